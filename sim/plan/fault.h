@@ -11,6 +11,7 @@
 //     - {fault: host.send.errno, errno: EAGAIN, from: 3}
 //     - {fault: host.malloc.errno, errno: ENOMEM, one_in: 20}
 //     - {fault: host.recv.short, size: 3, nth: 1}
+//     - {fault: host.socket.errno, errno: EMFILE, process: corosync-cmapctl}
 //     - {fault: host.signal, signal: SIGUSR1, call: poll, nth: 2}
 //     - {fault: service.reply.delay, nth: 2, delay: 24h}   # the second reply comes a day late
 //     - {fault: service.reply.error, error: CS_ERR_BUSY, nth: 1}
@@ -19,6 +20,7 @@
 // To add a fault, add its row to fault_table.inc and the one place in the code that asks for it.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -110,6 +112,14 @@ struct FaultRow {
 }
 [[nodiscard]] inline FaultMeaning MeaningOf(FaultKind kind) { return RowOf(kind).meaning; }
 
+// The name of a program's file, without its folder, and zeros after it. It is no string, because
+// faults also stand in memory that processes share.
+using ProgramName = std::array<char, 32>;
+[[nodiscard]] constexpr bool FitsProgramName(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+         std::string_view("._+-").find(c) != std::string_view::npos;
+}
+
 struct Fault {
   FaultKind kind = FaultKind::kServiceReplyDelay;
   // The call, for rows that are OfCall, and for host.signal with `call`.
@@ -123,6 +133,10 @@ struct Fault {
   int32_t number = 0;  // errno, cs_error_t, revents (bits of poll(2)) or signal
   int64_t size = 0;    // bytes, or the false number of a message
   Nanos delay_ns = 0;  // or how far a clock jumps, which may be negative
+
+  // For a fault of the host: it counts the calls of all processes that run this program. Empty: it
+  // counts those of the client, or of the process that the command starts.
+  ProgramName process = {};
 
   bool operator==(const Fault&) const = default;
 };

@@ -36,8 +36,8 @@ auto MembersOf(Is<FirstKey> auto& first) {
   return std::tie(key, value, read_only, map);
 }
 auto MembersOf(Is<Fault> auto& fault) {
-  auto& [kind, call, nth, from, one_in, number, size, delay_ns] = fault;
-  return std::tie(kind, call, nth, from, one_in, number, size, delay_ns);
+  auto& [kind, call, nth, from, one_in, number, size, delay_ns, process] = fault;
+  return std::tie(kind, call, nth, from, one_in, number, size, delay_ns, process);
 }
 auto MembersOf(Is<Reaction> auto& reaction) {
   auto& [nth, steps] = reaction;
@@ -97,6 +97,7 @@ class Writer {
     Put(static_cast<uint32_t>(bytes.size()));
     out_.append(bytes);
   }
+  void Put(const ProgramName& name) { Put(std::string(name.data())); }
   // An empty optional is the default, and so is never written.
   template <typename T>
   void Put(const std::optional<T>& value) {
@@ -156,6 +157,11 @@ class Reader {
     const size_t size = ReadCount(1);
     bytes = rest_.substr(0, size);
     rest_.remove_prefix(size);
+  }
+  void Read(ProgramName& name) {
+    std::string text;
+    Read(text);
+    if (text.copy(name.data(), name.size() - 1) != text.size()) Fail();
   }
   template <typename T>
   void Read(std::optional<T>& value) {

@@ -231,6 +231,7 @@ Gen<Fault> GenFault() {
     const auto name = FaultNames()[*gen::inRange<size_t>(0, FaultNames().size())];
     RC_ASSERT(ParseFaultName(name, fault));
     GenWhen(fault);
+    if (RowOf(fault.kind).OfHost() && *gen::arbitrary<bool>()) fault.process = {'a', '.', 'o'};
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
       if (RowOf(fault.kind).Takes(field)) GenFaultField(field, fault);

@@ -242,7 +242,9 @@ Json FaultSchema() {
       {"fault", Described(Words(FaultNames()), "layer.operation.effect; docs/faults.md has all.")},
       {"nth", Described(kCount, "Which occurrence is struck, from 1; 0 is every one.")},
       {"from", Described({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
-      {"one_in", Described({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")}};
+      {"one_in", Described({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
+      {"process", Described({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
+                            "Counts the calls of all processes that run this program.")}};
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     properties[std::string(FaultFieldNames()[i])] = SchemaOf(static_cast<FaultField>(i));
   }
@@ -250,6 +252,7 @@ Json FaultSchema() {
   for (const FaultRow& row : FaultTable()) {
     std::vector<std::string_view> needs;
     std::vector<std::string_view> takes = {"fault", "nth", "from", "one_in"};
+    if (row.OfHost()) takes.emplace_back("process");
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
       if (!row.Takes(field)) continue;

@@ -2,6 +2,7 @@
 
 #include <poll.h>
 
+#include <algorithm>
 #include <array>
 #include <vector>
 
@@ -16,13 +17,15 @@ namespace {
 constexpr std::array<std::pair<short, std::string_view>, 5> kRevents = {
     {{POLLIN, "IN"}, {POLLOUT, "OUT"}, {POLLERR, "ERR"}, {POLLHUP, "HUP"}, {POLLNVAL, "NVAL"}}};
 
-// FieldNames() has fault, nth, from and one_in first, and then all FaultFields in their order.
+// FieldNames() has fault, nth, from and one_in first, then all FaultFields in their order, and
+// process last.
 constexpr size_t kFirstField = 4;
 
 std::span<const std::string_view> FieldNames() {
   static const std::vector<std::string_view> names = [] {
     std::vector<std::string_view> all = {"fault", "nth", "from", "one_in"};
     all.insert(all.end(), FaultFieldNames().begin(), FaultFieldNames().end());
+    all.emplace_back("process");
     return all;
   }();
   return names;
@@ -33,6 +36,7 @@ std::string TakenNames(const FaultRow& row) {
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     if (row.Takes(static_cast<FaultField>(i))) names.push_back(FaultFieldNames()[i]);
   }
+  if (row.OfHost()) names.push_back(FieldNames().back());
   return JoinWords(names);
 }
 
@@ -142,6 +146,25 @@ void ReadWhen(const Fields& fields, Fault& fault) {
   }
 }
 
+void ReadProcess(const Fields& fields, Fault& fault) {
+  const size_t index = FieldNames().size() - 1;
+  const YamlNode* const node = fields.Value(index);
+  if (node == nullptr) return;
+  if (!RowOf(fault.kind).OfHost()) {
+    Fail(*fields.Name(index),
+         FaultName(fault) + " counts what all processes ask; expected process with host.* faults");
+  }
+  constexpr std::string_view kExpected =
+      "the name of a program without its folder, such as corosync-cmapctl: up to 31 letters, "
+      "digits and . _ + -";
+  const std::string_view name = ReadScalar(*node, kExpected);
+  if (name.empty() || name.size() >= fault.process.size() ||
+      !std::all_of(name.begin(), name.end(), &FitsProgramName)) {
+    FailExpected(*node, kExpected);
+  }
+  name.copy(fault.process.data(), name.size());
+}
+
 void AppendFieldValue(FaultField field, const Fault& fault, std::string& out) {
   switch (field) {
     case FaultField::kErrno:
@@ -192,6 +215,7 @@ Fault ReadFault(const YamlNode& node) {
   }
   const FaultRow& row = RowOf(fault.kind);
   ReadWhen(fields, fault);
+  ReadProcess(fields, fault);
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     const auto field = static_cast<FaultField>(i);
     const size_t index = kFirstField + i;
@@ -229,6 +253,7 @@ void AppendFault(const Fault& fault, std::string& out) {
     out += ": ";
     AppendFieldValue(field, fault, out);
   }
+  if (fault.process[0] != '\0') out.append(", process: \"").append(fault.process.data()) += '"';
   out += '}';
 }
 
