@@ -3,6 +3,7 @@ load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//conformance:defs.bzl", "cmap_client_test", "cmap_conformance_test")
 load("//tools/bazel:precompiled.bzl", "cc_test", cc_library = "cc_library_rapidcheck")
+load(":run_test.bzl", "run_test")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -325,7 +326,7 @@ sh_test(
 )
 
 # A preloaded sanitizer would have to come before the program's own start.
-sh_test(
+run_test(
     name = "run_test",
     size = "medium",
     srcs = ["run_test.sh"],
@@ -344,7 +345,7 @@ sh_test(
 )
 
 # As run_test.
-sh_test(
+run_test(
     name = "run_told_test",
     size = "medium",
     srcs = ["run_told_test.sh"],
@@ -405,6 +406,21 @@ sh_test(
 )
 
 sh_test(
+    name = "program_scripts_test",
+    size = "medium",
+    srcs = ["program_scripts_test.sh"],
+    data = [
+        "run_testing.sh",
+        ":cmapsim",
+        "//fixtures/programs/scripts",
+        "//fixtures/programs/wrong",
+        "@system//:corosync_daemon",
+        "@system//:libcmap",
+    ],
+    tags = ["no-asan"],
+)
+
+sh_test(
     name = "program_sweep_test",
     size = "medium",
     srcs = ["program_sweep_test.sh"],
@@ -450,7 +466,7 @@ sh_test(
     tags = ["no-asan"],
 )
 
-sh_test(
+run_test(
     name = "run_folders_test",
     size = "medium",
     srcs = ["run_folders_test.sh"],
@@ -463,7 +479,7 @@ sh_test(
 )
 
 # As run_test.
-sh_test(
+run_test(
     name = "run_programs_test",
     size = "medium",
     srcs = ["run_programs_test.sh"],
@@ -485,7 +501,7 @@ sh_test(
 )
 
 # As run_test.
-sh_test(
+run_test(
     name = "run_children_test",
     size = "medium",
     srcs = ["run_children_test.sh"],
@@ -547,7 +563,7 @@ sh_test(
 )
 
 # As run_test.
-sh_test(
+run_test(
     name = "run_ends_test",
     size = "medium",
     srcs = ["run_ends_test.sh"],

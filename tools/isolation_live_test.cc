@@ -30,6 +30,7 @@ struct Surroundings {
   std::string prefix;
   bool namespaces;
   bool calls;
+  bool world = false;
 };
 
 std::string Here(const std::string& path) { return std::filesystem::current_path() / path; }
@@ -45,7 +46,10 @@ std::string UnderSupervisor() { return Here("fixtures/isolation/under_supervisor
 std::vector<Surroundings> AllSurroundings() {
   return {{"Both", "", true, true},
           {"CallsOnly", WithoutNamespaces(), false, true},
-          {"NamespacesOnly", UnderSupervisor(), true, false}};
+          {"NamespacesOnly", UnderSupervisor(), true, false},
+          {"World", "", true, false, true},
+          {"WorldWithoutNamespaces", WithoutNamespaces(), false, false, true},
+          {"WorldUnderSupervisor", WithoutNamespaces() + UnderSupervisor(), false, false, true}};
 }
 
 std::string ReadFile(const std::string& path) {
@@ -69,7 +73,8 @@ Result Execute(const std::string& command) {
 }
 
 std::string Simulated(const Surroundings& surroundings, const std::string& command) {
-  return surroundings.prefix + Here("tools/cmapsim") + " run -- " + command;
+  return surroundings.prefix + Here("tools/cmapsim") +
+         (surroundings.world ? " run -- " : " run --virtual-host -- ") + command;
 }
 
 struct Way {
@@ -127,6 +132,13 @@ std::string WithKey(std::string command, const std::string& key) {
 
 bool IsSet(const std::string& key) { return Execute("corosync-cmapctl -g " + key).status == 0; }
 
+bool IsSetInWorld(const Surroundings& surroundings, const Way& way) {
+  const std::string key = "test.own." + way.name;
+  const std::string command = surroundings.prefix + Here("tools/cmapsim") + " run --dump-keys -- " +
+                              WithKey(way.command, key);
+  return Execute(command).out.find(key) != std::string::npos;
+}
+
 // Runs `body` beside a daemon of its own; the text is what went wrong.
 std::string Beside(Transport transport, const std::function<std::string()>& body) {
   const auto text = RunInSandbox([&]() -> std::string {
@@ -176,6 +188,9 @@ TEST_P(IsolationInTest, NoWayReachesADaemon) {
                  const bool told = result.err.find("on the real host") != result.err.npos;
                  if (told == way.simulated && surroundings.calls) {
                    wrong += way.name + (told ? " is told:\n" : " is not told:\n") + result.err;
+                 }
+                 if (surroundings.world && !IsSetInWorld(surroundings, way)) {
+                   wrong += way.name + " does not reach the service of its world\n";
                  }
                  if (result.status > 1) wrong += way.name + " cannot run: " + result.err;
                }
@@ -236,8 +251,9 @@ TEST_P(IsolationInTest, SystemCallsOfTheProgramItselfDoNotReachADaemon) {
                      std::string wrong;
                      for (const char* way : {" raw_connect", " raw_child"}) {
                        if (Execute(children + way).out != "reached\n") wrong += "control\n";
-                       // With both layers it is the run's own service that they reach.
-                       if (GetParam().namespaces && GetParam().calls) continue;
+                       // With both layers, or in a world, they reach the run's own service.
+                       if (GetParam().world || (GetParam().namespaces && GetParam().calls))
+                         continue;
                        wrong += Refusal(Execute(Simulated(GetParam(), children + way)));
                      }
                      return wrong;
@@ -262,7 +278,8 @@ TEST_P(IsolationInTest, FilesOfLibqbAreNotOpened) {
                        wrong += Refusal(result);
                        const bool told =
                            result.err.find("refused 2 uses of libqb files") != result.err.npos;
-                       if (told == GetParam().namespaces) wrong += result.err;
+                       if (told != (GetParam().calls && !GetParam().namespaces))
+                         wrong += result.err;
                      }
                      return wrong;
                    }),

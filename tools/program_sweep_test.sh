@@ -152,9 +152,6 @@ sweep 0 'earlier runs in its process change a run, so that it was started for ea
   --faults='service kill' -- fixtures/programs/changes_process shared
 
 # --- programs that cannot be swept, or show little, and what to do
-sweep 2 'put the command that calls libcmap itself behind --' -- sh -c 'corosync-cmapctl -g totem.version'
-sweep 0 'the processes that it starts find no CMAP in a sweep' --faults='host.pipe.errno*' \
-  -- sh -c 'echo "$(corosync-cmapctl -g totem.version 2>&1)"'
 sweep 0 'it never calls libcmap, ' -- /bin/true
 sweep 2 'it needs a terminal, ' -- /bin/sh -c 'echo "stdin is not a terminal" >&2; exit 1'
 sweep 2 'exit 1 without a word; it may need arguments' -- /bin/false

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests `cmapsim run --world --corosync`: the real, unmodified corosync serves a world.
+# Tests `cmapsim run --corosync`: the real, unmodified corosync serves a world.
 # shellcheck disable=SC2016 # what the inner shells expand
 set -uo pipefail
 
@@ -18,7 +18,7 @@ configuration() { # configuration TRANSPORT NODE...
 
 # --- all its services, in its own places
 
-run 0 --world --corosync -- sh -c 'corosync-cmapctl -g totem.version
+run 0 --corosync -- sh -c 'corosync-cmapctl -g totem.version
 corosync-quorumtool -s | grep Quorate:; corosync-cfgtool -s | head -n 1; corosync-cpgtool | head -n 1
 ls -d /run/* /var/lib/corosync/* /var/lib/pacemaker/cib; uname -n'
 prints_just 'totem.version (u32) = 2
@@ -38,20 +38,20 @@ steps:
   - {op: set, by: peer, key: test.b, value: "uint8:2", after: 10s}
   - {op: service, action: kill, after: 20s}
   - {op: service, action: start, after: 30s}' >"$work/plan.yaml"
-run 0 --world --corosync --plan="$work/plan.yaml" -- sh -c \
+run 0 --corosync --plan="$work/plan.yaml" -- sh -c \
   'corosync-cmapctl -g test.a; sleep 11; corosync-cmapctl -g test.b
 sleep 10; corosync-cmapctl -g test.b; sleep 20; corosync-quorumtool -s | grep Quorate:' 2>/dev/null
 prints_just 'test.a (u8) = 1
 test.b (u8) = 2
 Quorate:          Yes'
 echo 'faults: [{fault: service.reply.delay, nth: 1, delay: 2s}]' >>"$work/plan.yaml"
-run 2 --world --corosync --plan="$work/plan.yaml" -- true
+run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'service.reply.delay strikes the simulated service'
 
 # --- a cluster that its file describes
 
 configuration knet alpha beta gamma >"$work/three.conf"
-run 0 --world --corosync --config="$work/three.conf" -- sh -c \
+run 0 --corosync --config="$work/three.conf" -- sh -c \
   'uname -n; corosync-quorumtool -s | grep -E "^Nodes|Quorate:"; getent hosts gamma | cut -d " " -f 1'
 prints_just 'alpha
 Nodes:            3
@@ -61,14 +61,14 @@ Quorate:          Yes
 # --- what does not start
 
 { configuration knet alpha; printf 'totem {\n  token: soon\n}\n'; } >"$work/wrong.conf"
-run 2 --world --corosync --config="$work/wrong.conf" -- true
+run 2 --corosync --config="$work/wrong.conf" -- true
 says 'Value of key "totem.token" is expected to be integer'
-run 2 --world --corosync=/bin/false -- true
+run 2 --corosync=/bin/false -- true
 says 'corosync on node1 ended with exit status 1'
-run 2 --world --corosync=/nonexistent -- true
+run 2 --corosync=/nonexistent -- true
 says '--corosync=/nonexistent: No such file or directory'
-run 2 --corosync -- true
-says 'expected --world as well'
+run 2 --corosync --virtual-host -- true
+says '--corosync: needs a world'
 
 # --- the same calls in each run, also beside busy processes
 
@@ -77,7 +77,7 @@ for transport in knet udpu; do
   for place in idle busy; do
     busy=
     [[ $place != busy ]] || { while :; do :; done & busy=$!; }
-    "$cmapsim" run --world --corosync --config="$work/one.conf" --world-log="$work/$place" -- \
+    "$cmapsim" run --corosync --config="$work/one.conf" --world-log="$work/$place" -- \
       sh -c 'corosync-quorumtool -s; sleep 10; corosync-cmapctl' >"$work/$place.out" 2>"$work/err" ||
       fail "$place: $transport" "$(<"$work/err")"
     [[ -z $busy ]] || kill "$busy"

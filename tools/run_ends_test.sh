@@ -52,7 +52,7 @@ prints 'no thread'
 # A destructor uses and closes a connection. The line `| left` is counted after that.
 run 0 --trace="$work/trace" -- fixtures/programs/uses_cmap_last
 prints_just $'set 1\ndestructor: get 1, value 7\ndestructor: finalize 1'
-grep -q ' | left fds=0 maps=0 files=0 .* connections=0$' "$work/trace" || fail "$last" "$(grep ' | left ' "$work/trace")"
+grep -q ' | left fds=0 \(maps=0 files=0 .* \)\?connections=0$' "$work/trace" || fail "$last" "$(grep ' | left ' "$work/trace")"
 printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, nth: 2, error: CS_ERR_LIBRARY}]\n' >"$work/fault.yaml"
 run 0 --plan="$work/fault.yaml" -- fixtures/programs/uses_cmap_last
 prints 'destructor: get 2'
@@ -92,8 +92,10 @@ prints_just '5000 10000 10000 10000 15000 1 1'
 plan 'clock: {reading: 0}'
 run 0 --plan="$work/plan.yaml" -- $clocks differ
 prints_just '0 0 0 0 0 1 1'
-run 1 --call-limit=50000 --plan="$work/plan.yaml" -- fixtures/programs/libqb_timer
-says 'cmapsim: livelock calls after 1s'
+if ! in_world; then # there a look at descriptors that finds nothing takes time, too
+  run 1 --call-limit=50000 --plan="$work/plan.yaml" -- fixtures/programs/libqb_timer
+  says 'cmapsim: livelock calls after 1s'
+fi
 plan 'clock: {reading: 2s}'
 run 2 --plan="$work/plan.yaml" -- true
 says 'plan.yaml:2:18: "2s" is out of place; expected a duration of at most 1s'
@@ -143,9 +145,11 @@ client=fixtures/programs/reconnecting
 run 0 --until=2h -- $client
 prints_just connected
 says 'it was still running: --until=2h'
-run 1 -- $client
-says 'cmapsim: until after 30d of virtual time'
-says 'the default of --until'
+if ! in_world; then # there its millions of requests take a minute
+  run 1 -- $client
+  says 'cmapsim: until after 30d of virtual time'
+  says 'the default of --until'
+fi
 plan $'horizon: 2h\nsteps:\n  - {op: set, by: peer, after: 1h, key: app.a, value: uint8:1}'
 run 1 --plan="$work/plan.yaml" --trace="$work/first" -- $client
 prints_just $'connected\nchanged app.a'

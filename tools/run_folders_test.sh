@@ -7,6 +7,7 @@ cmapsim=tools/cmapsim
 folders=fixtures/programs/folders
 work=$TEST_TMPDIR
 failures=0
+engine=("$@")
 
 fail() {
   echo "FAILED: $1" >&2
@@ -17,10 +18,12 @@ fail() {
 run() { # TRACE ARGUMENT...
   local trace=$1
   shift
-  "$cmapsim" run --trace="$trace" "$@" -- $folders >"$work/out" 2>"$work/err" </dev/null
+  "$cmapsim" run "${engine[@]}" --trace="$trace" "$@" -- $folders >"$work/out" 2>"$work/err" </dev/null
 }
 
-before=$(ls /dev/shm)
+# Other tests have worlds at the same time.
+in_shm() { find /dev/shm -mindepth 1 -maxdepth 1 ! -name 'cmapsim-??????' | sort; }
+before=$(in_shm)
 "$folders" >"$work/native" || fail "$folders" "exit status $?"
 (($(wc -l <"$work/native") > 150)) || fail "$folders" 'prints too little'
 for trace in first second; do
@@ -29,8 +32,8 @@ for trace in first second; do
     fail "$folders" 'differs from a run without the virtual host' "$(diff "$work/native" "$work/out")"
 done
 cmp -s "$work/first" "$work/second" || fail "$folders" 'two runs differ' "$(diff "$work/first" "$work/second" | head)"
-grep -q ' | left fds=0 maps=0 files=0 .*connections=0$' "$work/first" || fail "$folders" "$(tail -n 2 "$work/first")"
-[[ $(ls /dev/shm) == "$before" ]] || fail "$folders" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
+grep -q ' | left fds=0 \(maps=0 files=0 .*\)\?connections=0$' "$work/first" || fail "$folders" "$(tail -n 2 "$work/first")"
+[[ $(in_shm) == "$before" ]] || fail "$folders" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
 
 # Each call of the program fails once. The fault must strike, and two runs must be the same.
 calls=$(sed -n 's/.* | counts //p' "$work/first" | tr ' ' '\n' | sed 's/=.*//')

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests whole programs on the virtual host, such as the installed corosync-cmapctl.
+# Tests whole programs under `cmapsim run`, such as the installed corosync-cmapctl.
 set -uo pipefail
 
 # shellcheck source=tools/run_testing.sh
@@ -102,7 +102,7 @@ for call in $calls; do
   [[ $call == epoll_ctl ]] && nth=2 || nth=1
   printf 'cmapsim: 1\nfaults: [{fault: host.%s.errno, errno: EINVAL, nth: %s}]\n' "$call" "$nth" >"$work/call.yaml"
   for trace in first second; do
-    "$cmapsim" run --plan="$work/call.yaml" --trace="$work/$trace" -- $waiting >"$work/out" 2>"$work/err" </dev/null
+    "$cmapsim" run "${engine[@]}" --plan="$work/call.yaml" --trace="$work/$trace" -- $waiting >"$work/out" 2>"$work/err" </dev/null
     status=$?
     ((status <= 1)) || fail "$waiting with host.$call.errno" "exit status $status" "$(<"$work/err")"
   done
@@ -128,10 +128,12 @@ prints_just $'posix_spawn: exit 0\nposix_spawn: ENOENT\nposix_spawnp: EAGAIN\npo
 # --- the last lines name each program that was started on the real host once
 run 0 -- bash -c 'true'
 [[ $err != *'real host'* ]] || fail "$last" "$err"
-run 0 -- env X=1 /usr/bin/true
-says 'cmapsim: started 1 process on the real host: /usr/bin/true'
-run 0 -- bash -c '/usr/bin/true; /usr/bin/true; (:); /usr/bin/env /usr/bin/id >/dev/null'
-says 'cmapsim: started 4 processes on the real host: /usr/bin/bash, /usr/bin/env, /usr/bin/id, /usr/bin/true'
+if ! in_world; then
+  run 0 -- env X=1 /usr/bin/true
+  says 'cmapsim: started 1 process on the real host: /usr/bin/true'
+  run 0 -- bash -c '/usr/bin/true; /usr/bin/true; (:); /usr/bin/env /usr/bin/id >/dev/null'
+  says 'cmapsim: started 4 processes on the real host: /usr/bin/bash, /usr/bin/env, /usr/bin/id, /usr/bin/true'
+fi
 # Arguments and environment may be long.
 # shellcheck disable=SC2016 # the program's own shell expands it
 run 0 -- bash -c 'echo ${#1}' bash "$(printf '%100000d' 7)"
@@ -142,6 +144,7 @@ cp /usr/bin/true "$shm/program"
 (cd "$shm" && echo 'cmapsim: 1' >plan.yaml && "$OLDPWD/$cmapsim" run --plan="$shm/plan.yaml" --trace="$shm/trace" -- ./program) \
   2>"$work/err" || fail "a program in /dev/shm" "$(<"$work/err")"
 [[ -s $shm/trace ]] || fail "a program in /dev/shm" "there is no trace"
+run 0 -- "$shm/program"
 rm -r "$shm"
 
 # When the program ends, its children are killed.

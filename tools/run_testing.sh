@@ -2,6 +2,7 @@
 # Shared functions of the tests of `cmapsim run`, which source this file.
 #
 #   run STATUS ARGUMENT...      calls `cmapsim run`; $out and $err have its output
+#   in_world                    false if the test was given --virtual-host, which `run` passes on
 #   says TEXT; prints TEXT; prints_just TEXT
 #   drawn EACH                  every EACH-th line, drawn by the command, as in tools/bazel/drawn.h
 
@@ -11,6 +12,8 @@ plans=fixtures/plans/run
 work=$TEST_TMPDIR
 failures=0
 count=0
+engine=("$@")
+in_world() { ((${#engine[@]} == 0)); }
 
 fail() {
   echo "FAILED: $1" >&2
@@ -23,8 +26,8 @@ run() {
   local expected=$1
   shift
   count=$((count + 1))
-  last="cmapsim run $*"
-  "$cmapsim" run "$@" >"$work/out" 2>"$work/err" </dev/null
+  last="cmapsim run ${engine[*]} $*"
+  "$cmapsim" run "${engine[@]}" "$@" >"$work/out" 2>"$work/err" </dev/null
   local status=$?
   out=$(tr -d '\0' <"$work/out")
   err=$(<"$work/err")

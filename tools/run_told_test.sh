@@ -45,17 +45,15 @@ run 0 --strict --plan=$plans/tracking-over-days.yaml -- corosync-cmapctl -t test
 # --- calls that the virtual host does not interpose
 run 0 -- corosync-cmapctl -g totem.version
 [[ $err != *note* ]] || fail "$last" "$err"
-if [[ -x /usr/bin/python3 ]]; then
+if ! in_world; then
   timer='import os, resource; resource.getrusage(0); print(os.pread(0, 9, 0))'
   run 0 -- /usr/bin/python3 -c "$timer"
   says "note: the program got the real host's getrusage, pread64, which the virtual host does not have"
   prints_just "b''"
   run 2 --strict -- /usr/bin/python3 -c "$timer"
-else
-  echo 'skipped: Python (no /usr/bin/python3)'
 fi
 run 1 -- corosync-quorumtool -s
-says "note: the program was refused corosync's quorum: of corosync's services only cmap is simulated"
+says "note: the program was refused corosync's quorum: of corosync's services only cmap is simulated; --corosync"
 
 # --- statistics: clients cannot set them, and they count by themselves
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"
@@ -114,7 +112,7 @@ run 139 --pass-status -- $sampler crash
 # --- a program that starts processes without end reaches a bound
 run 1 -- $sampler forks
 says 'cmapsim: limit processes after '
-says 'more than 1000 processes at once'
+says "more than $(in_world && echo 512 || echo 1000) processes at once"
 
 # --- if a program cannot run, the message has the reason
 printf '#!/no/such/interpreter\n' >"$work/script"

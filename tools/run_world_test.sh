@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests `cmapsim run --world`: a program and its children on one virtual clock, each time in the
+# Tests `cmapsim run` in a world: a program and its children on one virtual clock, each time in the
 # same way.
 # shellcheck disable=SC2016 # what the inner shells expand
 set -uo pipefail
@@ -14,14 +14,14 @@ leaves_nothing() {
 
 # --- one clock, one service
 
-run 0 --world -- sh -c 'sleep 3600; corosync-cmapctl -g totem.version; date +%H:%M'
+run 0 -- sh -c 'sleep 3600; corosync-cmapctl -g totem.version; date +%H:%M'
 prints_just 'totem.version (u32) = 2
 09:00'
 says 'exit 0 after 1h of virtual time'
 
 printf 'cmapsim: 1\n%s\n' 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3", after: 1h}]
 faults: [{fault: service.reply.delay, nth: 1, delay: 2s}, {fault: service.reply.delay, nth: 1000, delay: 2s}]' >"$work/plan.yaml"
-run 0 --world --plan="$work/plan.yaml" -- sh -c \
+run 0 --plan="$work/plan.yaml" -- sh -c \
   'corosync-cmapctl -s test.a u8 1; date +%S; sleep 3600; corosync-cmapctl -g test.a; corosync-cmapctl -g test.peer'
 prints_just '02
 test.a (u8) = 1
@@ -34,9 +34,9 @@ client=fixtures/programs/reconnecting
 for plan in 'faults: [{fault: service.process.restart, nth: 3, delay: 100s}, {fault: service.connection.close, nth: 9}]' \
   'steps: [{op: service, action: stop, after: 30s}, {op: service, action: kill, after: 40s}, {op: service, action: start, after: 50s}]'; do
   printf 'cmapsim: 1\n%s\n' "$plan" >"$work/plan.yaml"
-  run 0 --until=1h --plan="$work/plan.yaml" -- "$client"
+  run 0 --virtual-host --until=1h --plan="$work/plan.yaml" -- "$client"
   alone=$out
-  run 0 --world --until=1h --plan="$work/plan.yaml" -- stdbuf -oL "$client"
+  run 0 --until=1h --plan="$work/plan.yaml" -- "$client"
   [[ $alone == *connected*connected* ]] || fail "$last" 'never connects again' "$alone"
   prints_just "$alone"
 done
@@ -48,8 +48,8 @@ done
 alike() {
   local plan=$1 world status
   shift
-  for world in '' --world; do
-    "$cmapsim" run ${world:+"$world"} --plan="$plan" --trace="$work/trace" -- "$@" >"$work/out$world" 2>"$work/err" </dev/null
+  for world in --virtual-host --world; do
+    "$cmapsim" run "$world" --plan="$plan" --trace="$work/trace" -- "$@" >"$work/out$world" 2>"$work/err" </dev/null
     status=$?
     {
       echo "status $status"
@@ -59,51 +59,62 @@ alike() {
   done
   count=$((count + 2))
   # A signal that ends a program also ends what it has buffered, as on Linux.
-  grep -q '^= crash SIGTERM' "$work/told" || cmp -s "$work/out" "$work/out--world" ||
-    fail "$plan $*" "$(diff "$work/out" "$work/out--world")"
-  cmp -s "$work/told" "$work/told--world" || fail "$plan $*" "$(diff "$work/told" "$work/told--world")"
+  grep -q '^= crash SIGTERM' "$work/told--virtual-host" || cmp -s "$work/out--virtual-host" "$work/out--world" ||
+    fail "$plan $*" "$(diff "$work/out--virtual-host" "$work/out--world")"
+  cmp -s "$work/told--virtual-host" "$work/told--world" || fail "$plan $*" "$(diff "$work/told--virtual-host" "$work/told--world")"
 }
 for plan in "$plans"/*.yaml; do
   alike "$plan" corosync-cmapctl -t test.a
 done
 # The same calls have the same numbers.
-for world in '' --world; do
-  run 0 ${world:+"$world"} --nth --trace="$work/trace" -- corosync-cmapctl -g totem.version
+for world in --virtual-host --world; do
+  run 0 "$world" --nth --trace="$work/trace" -- corosync-cmapctl -g totem.version
   sed -nE 's/^[0-9]+ \| nth //p' "$work/trace" >"$work/calls$world"
 done
-[[ -s $work/calls ]] || fail "$last" 'its trace numbers no calls'
-cmp -s "$work/calls" "$work/calls--world" || fail "$last" "$(diff "$work/calls" "$work/calls--world")"
+[[ -s $work/calls--world ]] || fail "$last" 'its trace numbers no calls'
+cmp -s "$work/calls--virtual-host" "$work/calls--world" || fail "$last" "$(diff "$work/calls--virtual-host" "$work/calls--world")"
 
 # A fault counts the calls of the first process, also after it has replaced its program.
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/refused.yaml"
-run 1 --world --plan="$work/refused.yaml" -- env corosync-cmapctl -g totem.version
+run 1 --plan="$work/refused.yaml" -- env corosync-cmapctl -g totem.version
 says 'Failed to initialize the cmap API'
-run 2 --world --strict --plan="$work/refused.yaml" -- sh -c 'corosync-cmapctl -g totem.version; true'
+run 2 --strict --plan="$work/refused.yaml" -- sh -c 'corosync-cmapctl -g totem.version; true'
 prints_just 'totem.version (u32) = 2'
 says 'fault 0, host.connect.errno, never struck'
 
-run 1 --world -- fixtures/programs/ends status
+# With `process` it counts those of all processes that run a program.
+printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED, nth: 2, process: corosync-cmapctl}]\n' \
+  >"$work/second.yaml"
+run 0 --strict --plan="$work/second.yaml" --trace="$work/trace" -- sh -c \
+  'for i in 1 2 3; do corosync-cmapctl -g totem.version >/dev/null; echo $?; done'
+prints_just $'0\n1\n0'
+for line in ' | in corosync-cmapctl connect [0-9]* result=-111$' ' > [0-9]* initialize_map map=0 task=[0-9]*$' \
+  ' | program corosync-cmapctl later client socket=3 '; do
+  grep -q "$line" "$work/trace" || fail "$last" "the trace lacks $line"
+done
+
+run 1 -- fixtures/programs/ends status
 says 'in an exit handler or destructor'
-run 0 --world -- fixtures/programs/signal_names
+run 0 -- fixtures/programs/signal_names
 prints 'interrupted read: -1'
 
-run 0 --world --dump-keys -- corosync-cmapctl -s test.a u8 1
+run 0 --dump-keys -- corosync-cmapctl -s test.a u8 1
 prints '{key: test.a, value: uint8:1}'
-run 1 --world --output-limit=100KiB -- yes
+run 1 --output-limit=100KiB -- yes
 says 'limit output'
 
 # --- Linux answers as it does without a world
 
 for program in sim/world/{calls,network}_test_program; do
   "$program" >"$work/linux" || fail "$program" 'fails without a world'
-  run 0 --world -- "$program"
+  run 0 -- "$program"
   [[ $out == "$(<"$work/linux")" ]] ||
     fail "$last" 'differs from Linux:' "$(diff "$work/linux" "$work/out")"
 done
 
 # --- a network of its own
 
-run 0 --world -- python3 -c 'import http.server, socket, threading, urllib.request
+run 0 -- python3 -c 'import http.server, socket, threading, urllib.request
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(200)
@@ -120,40 +131,40 @@ prints_just "b'/path'
 [Errno 101] Network is unreachable
 ['lo', 'eth0']"
 
-run 0 --world -- sh -c 'sleep 1000 & pgrep sleep; ps -p $! -o pid,ppid,args | tail -n 1; pkill sleep; wait $!; echo $?'
+run 0 -- sh -c 'sleep 1000 & pgrep sleep; ps -p $! -o pid,ppid,args | tail -n 1; pkill sleep; wait $!; echo $?'
 prints_just '104
     104     103 sleep 1000
 143'
 
 # --- endings
 
-run 0 --world -- sh -c 'stat -c %i /dev/shm; echo >/dev/shm/x; echo >/run/x; sleep 1000 &'
+run 0 -- sh -c 'stat -c %i /dev/shm; echo >/dev/shm/x; echo >/run/x; sleep 1000 &'
 leaves_nothing
-run 1 --world -- sh -c 'exit 7'
+run 1 -- sh -c 'exit 7'
 says 'exit 7'
-run 7 --world --pass-status -- sh -c 'exit 7'
-run 139 --world --pass-status -- sh -c 'kill -SEGV $$'
+run 7 --pass-status -- sh -c 'exit 7'
+run 139 --pass-status -- sh -c 'kill -SEGV $$'
 says 'crash SIGSEGV'
-run 0 --world --until=1h -- sleep 3601
+run 0 --until=1h -- sleep 3601
 says 'until after 1h'
-run 1 --world -- python3 -c 'import threading; lock = threading.Lock(); lock.acquire(); lock.acquire()'
+run 1 -- python3 -c 'import threading; lock = threading.Lock(); lock.acquire(); lock.acquire()'
 says 'deadlock sem_wait'
-run 1 --world --cpu-limit=100ms -- python3 -c 'while True: pass'
+run 1 --cpu-limit=100ms -- python3 -c 'while True: pass'
 says 'limit cpu-time'
-run 1 --world --call-limit=10000 -- python3 -c 'import os
+run 1 --call-limit=10000 -- python3 -c 'import os
 while True: os.getppid()'
 says 'livelock calls'
-run 1 --world -- python3 -c 'import os, time
+run 1 -- python3 -c 'import os, time
 print(os.stat("/dev/shm").st_ino, flush=True)
 while os.fork(): pass
 time.sleep(1000)'
 says 'limit processes'
 leaves_nothing
-run 2 --world -- python3 -c 'import ctypes; ctypes.CDLL(None).syscall(134)'
+run 2 -- python3 -c 'import ctypes; ctypes.CDLL(None).syscall(134)'
 says 'python3: makes the system call uselib, which a world does not know'
 
 # A child that borrows its parent's memory waits for another process, or does not begin.
-run 0 --world -- python3 -c 'import os, subprocess, sys, time
+run 0 -- python3 -c 'import os, subprocess, sys, time
 pipe = sys.argv[1]
 os.mkfifo(pipe)
 writer = subprocess.Popen(["sh", "-c", "sleep 2; echo through >" + pipe])
@@ -163,7 +174,7 @@ print(int(time.monotonic()), writer.wait(), flush=True)
 try: os.posix_spawn("/nonexistent", ["x"], {})
 except FileNotFoundError: print("no such program")' "$work/pipe"
 prints_just 'through
-2 0
+1002 0
 no such program'
 
 # A process that is killed from outside, while it has the turn, does not stop the others.
@@ -175,7 +186,7 @@ turn() {
     grep -qsaF "$mark" "$file" && basename "$(dirname "$file")"
   done
 }
-"$cmapsim" run --world -- sh -c 'python3 -c "while True: pass" "$0"; echo $?' "$mark" >"$work/killed" 2>"$work/err" &
+"$cmapsim" run -- sh -c 'python3 -c "while True: pass" "$0"; echo $?' "$mark" >"$work/killed" 2>"$work/err" &
 until pid=$(turn) && [[ -n $pid ]]; do sleep 0.01; done
 kill -KILL "$pid"
 wait $!
@@ -202,7 +213,7 @@ for program in "${programs[@]}"; do
     starter=()
     # As on Linux before 5.11, where only seccomp can catch system calls.
     [[ $place != without_dispatch ]] || starter=(sim/world/without_dispatch)
-    "${starter[@]}" "$cmapsim" run --world --world-log="$work/$place" -- sh -c "$program" \
+    "${starter[@]}" "$cmapsim" run --world-log="$work/$place" -- sh -c "$program" \
       >"$work/$place.out" 2>"$work/err" </dev/null || fail "$place: $program" "$(<"$work/err")"
     [[ -z $busy ]] || kill "$busy"
     [[ -s $work/$place ]] || fail "$place: $program" 'its log is empty'

@@ -110,6 +110,12 @@ class Judge {
   }
 
   Finding JudgeEnding() {
+    const bool child_crashed = run_.crashed != baseline_.run.crashed && !run_.crashed.empty();
+    if (child_crashed && ending_ != EndingKind::kCrash) {
+      if (meaning_.exhausts && GivesUp("crash " + run_.crashed)) return {};
+      return ProgramFinding{
+          FindingKind::kCrash, "one of its processes ends by " + run_.crashed + Where(), {}};
+    }
     switch (ending_) {
       case EndingKind::kCrash:
         return JudgeCrash();
@@ -149,7 +155,7 @@ class Judge {
         std::any_of(trial_.faults.begin(), trial_.faults.end(), [](const Fault& fault) {
           return MeaningOf(Trial{{fault}, {}}).exhausts;
         });
-    if (lacks && GivesUp()) return {};
+    if (lacks && GivesUp(run_.ending)) return {};
     std::string detail = run_.ending + Where();
     if (FreesLeftovers()) {
       detail +=
@@ -203,8 +209,8 @@ class Judge {
   }
 
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
-  [[nodiscard]] bool GivesUp() const {
-    if (run_.ending != "crash SIGABRT" && run_.ending != "crash SIGTRAP") return false;
+  [[nodiscard]] bool GivesUp(const std::string& ending) const {
+    if (ending != "crash SIGABRT" && ending != "crash SIGTRAP") return false;
     return !Lacking(errors_, baseline_.errors).empty() && !DamagedMemory(baseline_, run_);
   }
 

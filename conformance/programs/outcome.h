@@ -45,9 +45,7 @@ struct ProgramOutcome {
   std::string keys;                 // the service's map at the end: a line "KEY VALUE" for each
   std::vector<WrittenFile> wrote;   // files that the program created or rewrote
   std::string files;                // their content at the end: "NAME: LINE" for each line
-  // What its processes on the real host did. Known only for a run that started the program anew.
-  uint64_t started = 0;           // how many there were
-  bool children_refused = false;  // one of them looked for CMAP
+  std::string crashed;              // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;

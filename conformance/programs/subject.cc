@@ -11,10 +11,6 @@
 namespace cmapsim::inline programs {
 namespace {
 
-constexpr std::string_view kServesOne =
-    "the processes that it starts find no CMAP in a sweep or with fuzz, only under `cmapsim run`: "
-    "put the command that calls libcmap itself behind --";
-
 std::string LastLine(std::string_view text) {
   const auto lines = SplitLines(text);
   return lines.empty() ? std::string() : ": " + lines.back();
@@ -44,7 +40,6 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   if (IsExpectedExit(exits, run.ending)) return {};
   const std::string fails = "it fails without any fault: " + run.ending + LastLine(run.errors);
   if (ParseEnding(run.ending) == EndingKind::kExit) {
-    if (run.children_refused) return fails + "; " + std::string(kServesOne);
     if (AsksForTerminal(run)) {
       return fails +
              "; it needs a terminal, and has none here: give it options for scripts, and "
@@ -63,16 +58,10 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
 }
 
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
-  if (run.children_refused) return {std::string(kServesOne)};
   if (CallsLibcmap(run.trace)) return {};
-  if (run.started > 0) {
-    return {
-        "it never calls libcmap itself, and faults do not strike the processes that it starts: put "
-        "the command that does so behind --, and keep a daemon in the foreground"};
-  }
   return {
       "it never calls libcmap, so that only faults of the machine strike it: give it the arguments "
-      "with which it does"};
+      "with which it does, and keep a daemon in the foreground"};
 }
 
 }  // namespace cmapsim::programs

@@ -185,10 +185,11 @@ void PassOver(const Fault& first, Occurrences& after) {
 }
 
 int64_t CountPoints(const std::vector<Fault>& faults) {
-  std::set<std::tuple<LibcCall, FaultKind, int64_t>> points;
+  std::set<std::tuple<LibcCall, FaultKind, int64_t, ProgramName>> points;
   for (const Fault& fault : faults) {
     const bool of_call = RowOf(fault.kind).OfCall();
-    points.emplace(fault.call, of_call ? FaultKind::kHostErrno : fault.kind, fault.nth);
+    points.emplace(fault.call, of_call ? FaultKind::kHostErrno : fault.kind, fault.nth,
+                   fault.process);
   }
   return static_cast<int64_t>(points.size());
 }
@@ -211,6 +212,7 @@ std::string FaultText(const Fault& fault) {
     text += ' ';
     AppendNumber(fault.size, text);
   }
+  if (fault.process[0] != '\0') text.append(" in ").append(fault.process.data());
   return text;
 }
 

@@ -78,7 +78,7 @@ Leader::Leader(LeaderOptions options)
                 .link = options_.link,
                 .serves_all = options_.serves_all,
                 .surroundings = options_.surroundings}),
-      others_([this](const std::string& line) { Say(line); }),
+      others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
 }
@@ -93,6 +93,12 @@ Leader::~Leader() {
 
 void Leader::Say(const std::string& line) const {
   if (options_.say) options_.say(line);
+}
+
+void Leader::TellRefused(const std::string& service) const {
+  if (options_.surroundings != nullptr) return options_.surroundings->OnRefused(service);
+  Say("a client was refused corosync's " + service +
+      ": of corosync's services only cmap is served");
 }
 
 tl::expected<void, std::string> Leader::Begin() {
@@ -178,14 +184,7 @@ bool Leader::Run(std::optional<Nanos> begin) {
     const Nanos wait_ns = next_ns ? *next_ns - now_ns : 0;
     const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
-    if (polled[1].revents != 0) {
-      while (const auto answer = service_.alive() ? service_.Answer() : std::nullopt) {
-        if (asked_.empty()) break;
-        const Question question = asked_.front();
-        asked_.pop_front();
-        Tell(question, *answer);
-      }
-    }
+    if (polled[1].revents != 0) ReadAnswers();
     signalfd_siginfo signal = {};
     while (read(signals_, &signal, sizeof signal) == sizeof signal) {
       if (signal.ssi_signo == SIGURG) FollowProgram();
@@ -205,6 +204,23 @@ bool Leader::Run(std::optional<Nanos> begin) {
     ReadLines();
   }
   return false;
+}
+
+void Leader::ReadAnswers() {
+  while (const auto answer = service_.alive() ? service_.Answer() : std::nullopt) {
+    if (asked_.empty()) break;
+    const Question question = asked_.front();
+    asked_.pop_front();
+    Tell(question, *answer);
+  }
+}
+
+// Steps keep their order. But a service that is stopped does not answer.
+void Leader::AwaitAnswers() {
+  pollfd polled = {service_.fd(), POLLIN, 0};
+  while (!asked_.empty() && poll(&polled, 1, 1) > 0 && (polled.revents & POLLHUP) == 0) {
+    ReadAnswers();
+  }
 }
 
 void Leader::LookAtService() {
@@ -245,6 +261,7 @@ void Leader::Act(ServiceAction action) {
 void Leader::CarryOut(const Step& step, int user) {
   Surroundings* const around = options_.surroundings;
   if (step.op == Op::kService || step.op == Op::kSignal || step.op == Op::kInput) {
+    if (user < 0) AwaitAnswers();
     if (around != nullptr) around->OnStep(step, "CS_OK");
   }
   if (step.op == Op::kSignal || step.op == Op::kInput) {

@@ -90,6 +90,9 @@ class Leader {
   void Ask(const std::string& command, const Question& question);
   void Tell(const Question& question, std::string_view answer);
   void TellUser(int user, const std::string& text);
+  void TellRefused(const std::string& service) const;
+  void ReadAnswers();
+  void AwaitAnswers();
   void LookAtService();
   void FollowProgram();
   void AnswerForTheDead();

@@ -44,10 +44,7 @@ std::vector<int> OtherServices::fds() const {
 
 void OtherServices::Refuse(int listener) {
   Service& service = listeners_.at(listener);
-  if (!std::exchange(service.said, true)) {
-    say_("a client was refused corosync's " + service.name +
-         ": of corosync's services only cmap is served");
-  }
+  if (!std::exchange(service.said, true)) say_(service.name);
   std::string response(wire::kSetupResponseSize, '\0');
   wire::WriteSetupResponse({.error = -ECONNREFUSED, .request = {}, .response = {}, .event = {}},
                            response.data());

@@ -1,7 +1,7 @@
 // Refuses the clients of corosync's other services, which cmapsim does not serve. A client sees the
-// same error as without corosync, and `say` gets a line.
+// same error as without corosync, and `say` gets the name of the service, once.
 //
-//   OtherServices others([](const std::string& line) { ... });
+//   OtherServices others([](const std::string& service) { ... });
 //   others.Listen();                     // in a network namespace of its own
 //   for (int fd : others.fds()) ...      // readable if a client connects
 //   others.Refuse(fd);
@@ -18,7 +18,7 @@ namespace cmapsim::server {
 
 class OtherServices {
  public:
-  using Say = std::function<void(const std::string& line)>;
+  using Say = std::function<void(const std::string& service)>;
 
   explicit OtherServices(Say say) : say_(std::move(say)) {}
   ~OtherServices();

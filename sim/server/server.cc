@@ -62,7 +62,10 @@ Server::Server(ServerOptions options)
     : options_(std::move(options)),
       state_(options_.state != nullptr ? *options_.state : own_state_),
       faults_(options_.faults, options_.seed, state_),
-      strike_([this](FaultKind kind, int64_t nth) { return faults_.Strike(kind, nth); }),
+      strike_([this](FaultKind kind, int64_t nth) {
+        if (options_.surroundings != nullptr) options_.surroundings->OnPoint(kind, nth);
+        return faults_.Strike(kind, nth);
+      }),
       endpoint_(*this, strike_, state_.counts),
       service_(*options_.first_keys) {
   service_.SetNotify([this](cmap::ConnectionId to, const cmap::Notification& notification) {

@@ -41,6 +41,7 @@ void Server::SendReply(Endpoint::ClientId id, std::string_view bytes) {
 
 void Server::Notify(Client& client, const cmap::Notification& notification) {
   if (client.channel == nullptr) return;
+  if (options_.surroundings != nullptr) options_.surroundings->OnEvent();
   wire::EncodeNotification(notification, head_);
   endpoint_.Event(client.id, {head_, notification.new_value.bytes, notification.old_value.bytes});
   if (endpoint_.queued_bytes() <= kMostQueuedBytes) return;

@@ -21,6 +21,11 @@ class Surroundings {
   virtual ~Surroundings() = default;
   // The fault with this index in the plan struck, at the nth of what it counts.
   virtual void OnStrike(size_t fault, int64_t nth) = 0;
+  // The service has come to the nth point that a fault of this kind can strike.
+  virtual void OnPoint(FaultKind kind, int64_t nth) = 0;
+  virtual void OnEvent() = 0;
+  // A client has asked for another service of corosync.
+  virtual void OnRefused(std::string_view service) = 0;
   virtual void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) = 0;
   virtual void OnStep(const Step& step, std::string_view result) = 0;
   // Carries out a signal or an input.

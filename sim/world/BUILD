@@ -8,10 +8,15 @@ package(default_visibility = [
 
 cc_library(
     name = "world",
-    hdrs = ["world.h"],
+    hdrs = [
+        "program_state.h",
+        "world.h",
+    ],
     deps = [
         "//sim/client:worker_protocol",
         "//sim/core:time",
+        "//sim/plan:fault",
+        "//sim/plan:host_calls",
     ],
 )
 
@@ -37,12 +42,17 @@ cc_binary(
         "calls/proc.h",
         "calls/processes.cc",
         "calls/processes.h",
+        "calls/queues.cc",
         "calls/socket_options.cc",
         "calls/sockets.cc",
         "calls/system.cc",
         "calls/times.cc",
         "clock.cc",
         "clock.h",
+        "closing.cc",
+        "closing.h",
+        "files.cc",
+        "files.h",
         "kernel.cc",
         "kernel.h",
         "log.cc",
@@ -58,6 +68,8 @@ cc_binary(
         "starter.cc",
         "turn.cc",
         "turn.h",
+        "work.cc",
+        "work.h",
     ],
     copts = [
         "-O2",

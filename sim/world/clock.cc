@@ -1,23 +1,32 @@
 #include "sim/world/clock.h"
 
 #include <elf.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/time.h>
 
 #include <algorithm>
+#include <array>
+#include <cerrno>
 #include <cstring>
 #include <span>
 #include <string_view>
 
 #include "sim/world/kernel.h"
+#include "sim/world/names.h"
 #include "sim/world/turn.h"
+#include "sim/world/work.h"
 
 namespace cmapsim::inline world {
 namespace {
 
-constexpr Nanos kReading = 100;
+// A program never finds a machine that has just started.
+constexpr Nanos kUptime = 1000 * kSecond;
+
+// Makes kOwnCall from outside the starter, so that it is caught.
+void (*ask_starter)(uint64_t request) = nullptr;
 
 bool IsRealTime(int clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
@@ -25,10 +34,16 @@ bool IsRealTime(int clock) {
 
 Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
 
-// Most worlds have few.
-std::span<Timer> UsedTimers() {
-  World& world = TheWorld();
-  return std::span(world.timers).first(static_cast<size_t>(world.timer_top));
+// Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
+bool IsOfProcessor(int clock) {
+  return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
+}
+
+// What a clock shows at the instant 0.
+Nanos StartOf(int clock) {
+  const World& world = TheWorld();
+  if (IsOfProcessor(clock)) return world.of_program.worked - WorkedBefore() - world.now;
+  return IsRealTime(clock) ? kEpoch + world.jumped : Me().of_program ? kUptime : 0;
 }
 
 Timer* Find(int id, bool descriptor) {
@@ -46,9 +61,27 @@ void GoOn(Timer& timer) {
   }
 }
 
+// Whether a process has not yet taken a signal.
+bool IsPending(int pid, int signal) {
+  Text<64> path("/proc/");
+  path << static_cast<uint64_t>(pid) << "/status";
+  std::array<char, 4096> bytes;
+  const long fd = Kernel(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
+  const long size = Kernel(SYS_read, fd, bytes.data(), bytes.size());
+  Kernel(SYS_close, fd);
+  constexpr std::string_view kName = "ShdPnd:\t";
+  constexpr size_t kDigits = 16;
+  const std::string_view text(bytes.data(), static_cast<size_t>(std::max(size, 0L)));
+  const size_t at = text.find(kName);
+  if (at == text.npos || signal < 1 || at + kName.size() + kDigits > text.size()) return false;
+  const char digit = text[at + kName.size() + kDigits - 1 - static_cast<size_t>(signal - 1) / 4];
+  return ((digit <= '9' ? digit - '0' : digit - 'a' + 10) >> (signal - 1) % 4 & 1) != 0;
+}
+
 void Send(const Timer& timer) {
   siginfo_t information = {};
   information.si_code = SI_TIMER;
+  information.si_timerid = timer.id;
   information.si_value.sival_ptr = reinterpret_cast<void*>(timer.value);
   if (!timer.tells) {
     Kernel(SYS_kill, timer.pid, timer.signal);
@@ -60,19 +93,25 @@ void Send(const Timer& timer) {
 }
 
 // In place of the vDSO's functions. They run on the program's stack.
+timespec ReadInProgram(int clock) {
+  if (const uint64_t request = CountReading()) ask_starter(request);
+  return ReadClock(clock);
+}
+
 int ClockGettime(int clock, timespec* time) {
-  *time = ReadClock(clock);
+  if (!IsClock(clock)) return -EINVAL;
+  *time = ReadInProgram(clock);
   return 0;
 }
 
 int Gettimeofday(timeval* time, void* /*zone*/) {
-  const timespec now = ReadClock(CLOCK_REALTIME);
+  const timespec now = ReadInProgram(CLOCK_REALTIME);
   if (time != nullptr) *time = {now.tv_sec, now.tv_nsec / 1000};
   return 0;
 }
 
 time_t Time(time_t* time) {
-  const timespec now = ReadClock(CLOCK_REALTIME);
+  const timespec now = ReadInProgram(CLOCK_REALTIME);
   if (time != nullptr) *time = now.tv_sec;
   return now.tv_sec;
 }
@@ -96,9 +135,33 @@ uint64_t OwnFunction(std::string_view name) {
 timespec TimeOf(Nanos duration) { return {duration / kSecond, duration % kSecond}; }
 
 timespec ReadClock(int clock) {
+  PayReading();
+  return TimeOf(TheWorld().now + StartOf(clock));
+}
+
+Nanos DateNow() { return TheWorld().now + StartOf(CLOCK_REALTIME); }
+
+Nanos& WorkedBefore() {
+  static Nanos worked = 0;
+  return worked;
+}
+
+bool IsClock(int clock) {
+  constexpr int kRemoved = 10;
+  constexpr int kKindBits = 3;  // the other bits have the process
+  if (clock >= 0) return clock <= CLOCK_TAI && clock != kRemoved;
+  const int process = ~(clock >> kKindBits);
+  return (clock & kKindBits) != kKindBits && (process <= 1 || PidOf(process) != 0);
+}
+
+bool IsTime(const timespec& time) {
+  return time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < kSecond;
+}
+
+// Most worlds have few.
+std::span<Timer> UsedTimers() {
   World& world = TheWorld();
-  world.now += kReading;
-  return TimeOf(world.now + (IsRealTime(clock) ? kEpoch : 0));
+  return std::span(world.timers).first(static_cast<size_t>(world.timer_top));
 }
 
 Nanos After(const timespec* duration) {
@@ -112,7 +175,7 @@ Nanos AfterMs(int64_t duration_ms) {
 
 Nanos AtTime(int clock, const timespec& time) {
   if (time.tv_sec > kNever / kSecond / 2) return kNever;
-  return NanosOf(time) - (IsRealTime(clock) ? kEpoch : 0);
+  return NanosOf(time) - StartOf(clock);
 }
 
 Nanos NextTimer() {
@@ -128,13 +191,16 @@ void FireTimers() {
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == 0 || timer.due > world.now) continue;
     bool runs = false;
-    for (Thread& thread : world.threads) {
+    for (Thread& thread : UsedThreads()) {
       if (thread.pid != timer.pid || thread.state != State::kWaits) continue;
       thread.looks = true;
       runs = runs || !IsHeld(thread);
     }
     if (timer.signal != 0) {
-      Send(timer);
+      const bool pending = timer.tells && timer.rang && IsPending(timer.pid, timer.signal);
+      timer.overruns = pending ? timer.overruns + 1 : 0;
+      timer.rang = true;
+      if (!pending && timer.signal > 0) Send(timer);
       ++world.signals;
       GoOn(timer);
     } else if (!runs) {
@@ -160,6 +226,15 @@ TimerSetting TimerOf(int id, bool descriptor) {
   const Timer* const timer = Find(id, descriptor);
   if (timer == nullptr) return {};
   return {std::max<Nanos>(timer->due - TheWorld().now, 1), timer->interval};
+}
+
+int OverrunsOf(int id) {
+  const Timer* const timer = Find(id, false);
+  return timer == nullptr ? 0 : timer->overruns;
+}
+
+void AddOverruns(siginfo_t& information) {
+  if (information.si_code == SI_TIMER) information.si_overrun = OverrunsOf(information.si_timerid);
 }
 
 TimerSetting SetTimer(Timer wanted, TimerSetting setting) {
@@ -201,9 +276,13 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
     if (segments[i].p_type == PT_LOAD) size = segments[i].p_vaddr + segments[i].p_memsz;
     if (segments[i].p_type == PT_DYNAMIC) dynamic = segments[i].p_vaddr;
   }
-  Kernel(SYS_mmap, copy, size, PROT_READ | PROT_WRITE | PROT_EXEC,
+  // mov $kOwnCall, %eax; syscall; ret
+  constexpr std::array<unsigned char, 8> kAsk = {0xb8, kOwnCall, 0, 0, 0, 0x0f, 0x05, 0xc3};
+  Kernel(SYS_mmap, copy, size + kAsk.size(), PROT_READ | PROT_WRITE | PROT_EXEC,
          MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
   std::memcpy(reinterpret_cast<void*>(copy), vdso, size);
+  std::memcpy(reinterpret_cast<void*>(copy + size), kAsk.data(), kAsk.size());
+  ask_starter = reinterpret_cast<void (*)(uint64_t)>(copy + size);
   char* names = nullptr;
   Elf64_Sym* symbol = nullptr;
   for (const auto* entry = reinterpret_cast<const Elf64_Dyn*>(copy + dynamic); entry->d_tag != 0;

@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -103,6 +104,11 @@ pid_t StartService(const Plan& plan, const Pipe& input) {
 [[noreturn]] void Become(char** words, const Pipe& input) {
   // A group of its own: signals to the program's group do not reach the service.
   setpgid(0, 0);
+  RunningThread().of_program = TheWorld().has_program;
+  if (const uint64_t most = TheWorld().memory_limit; most != 0) {
+    const rlimit limit = {most, most};
+    setrlimit(RLIMIT_DATA, &limit);
+  }
   if (input[0] >= 0) dup2(input[0], STDIN_FILENO);
   execve(words[0], words + 1, environ);
   TheWorld().exec_error = errno;
@@ -124,7 +130,7 @@ int Run(char** words) {
   const pid_t service = StartService(*plan, input);
   world.no_service = service < 0;
   if (service < 0) return 1;
-  if (world.program_start == 0) {  // the real corosync serves: the input stays open and empty
+  if (world.corosync[0] != '\0') {  // the real corosync serves: the input stays open and empty
     world.program_start = world.now;
   } else {
     close(input[1]);
@@ -133,15 +139,16 @@ int Run(char** words) {
   if (program == 0) Become(words, input);
   close(input[0]);
   world.program = program;
-  for (pid_t ended = 0; ended != program;) {
+  for (pid_t ended = 0; ended != program && world.closing == WorldEnd::kNone;) {
     ended = waitpid(-1, &world.status, 0);
     if (ended < 0 && errno != EINTR) return 1;
   }
-  const int status = world.status;
+  if (world.closing == WorldEnd::kNone) world.closed_at = world.now;
+  if (!world.wants_keys) return 0;  // all other processes are killed
+  for (Thread& thread : UsedThreads()) thread.stopped = thread.stopped || thread.of_program;
   kill(service, SIGTERM);
   while (waitpid(service, nullptr, 0) < 0 && errno == EINTR) {
   }
-  world.status = status;
   return 0;
 }
 

@@ -10,13 +10,14 @@
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
-namespace {
 
-uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size) {  // FNV-1a
+uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size) {
   const auto* const at = static_cast<const unsigned char*>(bytes);
   for (uint64_t i = 0; i < size; ++i) hash = (hash ^ at[i]) * 0x100000001b3;
   return hash;
 }
+
+namespace {
 
 uint64_t HashOfParts(const iovec* parts, uint64_t count, uint64_t size) {
   uint64_t hash = 1;

@@ -11,4 +11,7 @@ namespace cmapsim::inline world {
 // Records a call of this thread. `arguments` as the program gave them.
 void Record(long call, const std::array<uint64_t, 6>& arguments, long result);
 
+// FNV-1a, which goes on from `hash`.
+[[nodiscard]] uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size);
+
 }  // namespace cmapsim::world

@@ -11,6 +11,7 @@
 
 #include "sim/world/clock.h"
 #include "sim/world/network.h"
+#include "sim/world/program.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
@@ -18,6 +19,8 @@ namespace {
 
 constexpr std::string_view kProc = "/proc/";
 constexpr std::string_view kShm = "/dev/shm";
+// A file that is there, by a name that no program uses: OpenMadeUp knows it.
+constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
 // Folders that each node has for itself.
 constexpr std::array<std::string_view, 2> kOwnFolders = {kShm, "/run"};
@@ -97,7 +100,7 @@ bool IsRemembered(uint64_t file) {
 uint64_t SocketFileOf(const SocketName& name) {
   struct stat status = {};
   const auto& address = reinterpret_cast<const sockaddr_un&>(name.address);
-  return Kernel(SYS_stat, address.sun_path, &status) == 0 ? status.st_ino ^ (status.st_dev << 40)
+  return Kernel(SYS_stat, address.sun_path, &status) == 0 ? IdentityOf(status.st_dev, status.st_ino)
                                                           : 0;
 }
 
@@ -127,28 +130,23 @@ Path& OwnProgram() {
   return program;
 }
 
-int& OwnProgramNumber() {
-  static int number = 0;
-  return number;
-}
-
 const char* FileName(const char* name, Path& room) {
   if (name == nullptr || name[0] != '/') return name;
   Path resolved;
   Resolve(name, resolved);
   const std::string_view path = resolved.view();
   if (path == "/proc/self/exe") return FileName(OwnProgram().c_str(), room);
-  if (path == "/etc/ld.so.preload" && TheWorld().preloads && OwnProgramNumber() == 1) {
-    room = Path("/proc/self/fd/");
-    room << static_cast<uint64_t>(kPreloadFd);
-    return room.c_str();
-  }
+  if (path == "/etc/ld.so.preload" && Preloaded().size() > 0) return kPreloadList.data();
   for (const std::string_view hidden : kHidden) {
     if (path.starts_with(hidden)) return "/proc/none";
   }
   if (const std::string_view own = OwnPart(path); !own.empty()) {
     room = Path(RootOf(Me().node).view());
     room << own;
+    // The kernel gives these ends of a name a meaning.
+    for (const std::string_view end : {"/", "/."}) {
+      if (std::string_view(name).ends_with(end)) room << end;
+    }
     return room.c_str();
   }
   if (path.starts_with(kProc) && path.size() > kProc.size() && path[kProc.size()] >= '0' &&
@@ -197,6 +195,7 @@ void MakeOwnFolders(int node) {
 }
 
 long OpenMadeUp(std::string_view name) {
+  if (name == kPreloadList) return FileOf(Preloaded().view());
   if (name == "/etc/hosts") return OpenHosts();
   if (name == "/proc/loadavg") return FileOf("0.00 0.00 0.00 1/100 100\n");
   if (name == "/proc/uptime") {

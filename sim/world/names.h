@@ -19,8 +19,6 @@ namespace cmapsim::inline world {
 void MakeOwnFolders(int node);
 // The program of this process, as its name was given to exec.
 [[nodiscard]] Path& OwnProgram();
-// kProgramNumber of this process.
-[[nodiscard]] int& OwnProgramNumber();
 
 // Opens files whose text is the machine's or chance: /proc/uptime and the like. 0: no such file.
 [[nodiscard]] long OpenMadeUp(std::string_view name);

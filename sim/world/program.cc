@@ -101,6 +101,34 @@ void MapFile(const char* file, uint64_t base, Mapped& mapped) {
   Kernel(SYS_close, fd);
 }
 
+// The names of the symbols and libraries that a mapped program needs.
+std::string_view DynamicNames(const Mapped& program) {
+  uint64_t names = 0;
+  uint64_t size = 0;
+  for (size_t i = 0; i < program.header.e_phnum; ++i) {
+    if (program.segments[i].p_type != PT_DYNAMIC) continue;
+    const auto* entry =
+        reinterpret_cast<const Elf64_Dyn*>(program.base + program.segments[i].p_vaddr);
+    for (; entry->d_tag != DT_NULL; ++entry) {
+      if (entry->d_tag == DT_STRTAB) names = program.base + entry->d_un.d_ptr;
+      if (entry->d_tag == DT_STRSZ) size = entry->d_un.d_val;
+    }
+  }
+  return {reinterpret_cast<const char*>(names), size};
+}
+
+// The library that counts calls, for a program that can have it.
+void ChoosePreloaded(const Mapped& program) {
+  const std::string_view names = DynamicNames(program);
+  const auto has = [&](std::string_view name) { return names.find(name) != names.npos; };
+  if (has("__tsan_init") || has("__msan_init") || has("_cgo_topofstack")) return;
+  // AddressSanitizer's library must be loaded first.
+  if (const size_t at = names.find("libasan.so."); at != names.npos) {
+    Preloaded() << names.data() + at << " ";
+  }
+  Preloaded() << "/proc/self/fd/" << static_cast<uint64_t>(kPreloadFd) << "\n";
+}
+
 // Memory that a loader needs in one piece.
 uint64_t SizeOf(const char* file) {
   const long fd = Kernel(SYS_open, file, O_RDONLY | O_CLOEXEC);
@@ -168,10 +196,16 @@ bool IsSameForAll(uint64_t type) {
 
 }  // namespace
 
+Text<128>& Preloaded() {
+  static Text<128> libraries;
+  return libraries;
+}
+
 LoadedProgram LoadProgram(const ProgramStart& start) {
   static Mapped program;
   static Mapped loader;
   MapFile(start.file, kProgram, program);
+  if (start.counted) ChoosePreloaded(program);
   uint64_t entry = program.base + program.header.e_entry;
   const uint64_t program_entry = entry;
   if (program.loader.size() > 0) {
@@ -219,7 +253,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   put(AT_RANDOM, random);
   put(AT_EXECFN, name);
   put(AT_PLATFORM, platform);
-  put(kProgramNumber, static_cast<uint64_t>(start.number));
+  put(kIsCounted, start.counted ? 1 : 0);
   put(AT_NULL, 0);
   return {entry, reinterpret_cast<uint64_t>(begin)};
 }

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 
+#include "sim/world/kernel.h"
+
 namespace cmapsim::inline world {
 
 struct ProgramStart {
@@ -11,13 +13,16 @@ struct ProgramStart {
   char** arguments;  // up to a null pointer
   char** variables;
   const uint64_t* auxiliary;  // the kernel's vector for the starter
-  int number;                 // kProgramNumber
+  bool counted;               // its calls of the C library, if they can be
 };
 
 struct LoadedProgram {
   uint64_t entry;
   uint64_t stack;
 };
+
+// What this process's dynamic linker finds in /etc/ld.so.preload. Empty: it finds the machine's.
+[[nodiscard]] Text<128>& Preloaded();
 
 // Ends the process if the file is no program.
 [[nodiscard]] LoadedProgram LoadProgram(const ProgramStart& start);

@@ -35,9 +35,21 @@ TraceWriter& ServiceTrace::Line(char mark) {
 void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
   const std::string name = FaultName(plan_.faults[fault]);
   Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
+  TheWorld().of_program.NoteStrike();
+}
+
+void ServiceTrace::OnPoint(FaultKind kind, int64_t nth) {
+  TheWorld().of_program.points[static_cast<size_t>(kind)] = nth;
+}
+
+void ServiceTrace::OnEvent() { TheWorld().of_program.has_events = true; }
+
+void ServiceTrace::OnRefused(std::string_view service) {
+  TheWorld().of_program.Note("refused " + std::string(service) + "\n");
 }
 
 void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, int64_t nth) {
+  TheWorld().of_program.last_event = TheWorld().now;
   if (!TheWorld().traces) return;
   std::string key;
   std::string value;
@@ -52,6 +64,7 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
 }
 
 void ServiceTrace::OnStep(const Step& step, std::string_view result) {
+  TheWorld().of_program.last_event = TheWorld().now;
   Line('@').Int(step.id).Word(OpName(step.op)).Word(result).End();
 }
 

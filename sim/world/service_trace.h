@@ -20,6 +20,9 @@ class ServiceTrace : public server::Surroundings {
   ServiceTrace(const Plan& plan, int input);
 
   void OnStrike(size_t fault, int64_t nth) override;
+  void OnPoint(FaultKind kind, int64_t nth) override;
+  void OnEvent() override;
+  void OnRefused(std::string_view service) override;
   void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) override;
   void OnStep(const Step& step, std::string_view result) override;
   void Reach(const Step& step) override;

@@ -11,7 +11,9 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/world/calls/calls.h"
 #include "sim/world/calls/processes.h"
+#include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
@@ -21,7 +23,8 @@ namespace {
 
 constexpr uint64_t kHasRestorer = 0x04000000;
 constexpr long kMaskSize = sizeof(SignalMask);
-constexpr std::array<int, 5> kFaults = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
+constexpr std::array<int, 6> kFaults = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, kCallSignal};
+constexpr int kCancelSignal = 32;  // of the C library
 
 constexpr int kMostSignals = 64;
 
@@ -29,11 +32,11 @@ constexpr int kMostSignals = 64;
 std::array<KernelAction, kFaults.size()> fault_actions;
 // And for other signals with a handler: the kernel runs OnSignal.
 std::array<KernelAction, kMostSignals + 1> handled_actions;
-uint64_t calls_seen = 0;  // when the watch last looked
 bool reads_code = false;  // the code of the program, which may not be readable
 
 struct HandlerCall;
 extern "C" void CmapsimCallOn(const HandlerCall* call, uint64_t stack);  // starter.cc
+extern "C" void CmapsimOnSignal();                                       // likewise
 
 KernelAction* FaultAction(int signal) {
   const auto* const found = std::find(kFaults.begin(), kFaults.end(), signal);
@@ -76,10 +79,10 @@ ByDefault DefaultOf(int signal) {
 // The kernel ends the process by this signal, which is pending.
 [[noreturn]] void EndBy(int signal) {
   const KernelAction standard = {};
+  Leave(true);
   if (FaultAction(signal) != nullptr) {
     Kernel(SYS_rt_sigaction, signal, &standard, nullptr, kMaskSize);
   }
-  Leave(true);
   const SignalMask others = ~MaskOf(signal);
   Kernel(SYS_rt_sigprocmask, SIG_SETMASK, &others, nullptr, kMaskSize);
   for (;;) Kernel(SYS_pause);
@@ -89,7 +92,7 @@ void StopBy(int signal) {
   const SignalMask taken = MaskOf(signal);
   const timespec at_once = {};
   Kernel(SYS_rt_sigtimedwait, &taken, nullptr, &at_once, kMaskSize);
-  StopHere();
+  StopHere(signal);
 }
 
 // The pending signals that `blocked` lets through.
@@ -98,7 +101,6 @@ SignalMask Pending(SignalMask blocked) {
   if (Own().signals_seen == TheWorld().signals + 1) return 0;
   SignalMask pending = 0;
   Kernel(SYS_rt_sigpending, &pending, kMaskSize);
-  pending &= ~kOwnSignals;
   if (pending == 0) Own().signals_seen = TheWorld().signals + 1;
   return pending & ~blocked;
 }
@@ -112,7 +114,10 @@ bool AnswerClockOf(ucontext_t& context) {
   const bool with_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
   reads_code = false;
   if (!plain && !with_processor) return false;
-  const auto now = static_cast<uint64_t>(TheWorld().now += 10);
+  // The dynamic linker reads it, and takes no time.
+  static Nanos readings = 0;
+  (Me().of_program || TheWorld().corosync[0] == '\0' ? readings : TheWorld().now) += 10;
+  const auto now = static_cast<uint64_t>(TheWorld().now + readings);
   registers[REG_RAX] = static_cast<greg_t>(now & 0xffffffff);
   registers[REG_RDX] = static_cast<greg_t>(now >> 32);
   registers[REG_RIP] += plain ? 2 : 3;
@@ -120,19 +125,34 @@ bool AnswerClockOf(ucontext_t& context) {
   return true;
 }
 
+SignalMask MaskIn(const ucontext_t& context) {
+  SignalMask mask = 0;
+  std::memcpy(&mask, &context.uc_sigmask, sizeof mask);
+  return mask;
+}
+
+bool IsCrash(int signal) {
+  return signal == SIGABRT || (FaultAction(signal) != nullptr && signal != kCallSignal);
+}
+
+}  // namespace
+
 void OnFault(int signal, siginfo_t* information, void* given) {
   auto& context = *static_cast<ucontext_t*>(given);
   if (signal == SIGSEGV && information->si_code == SI_KERNEL && AnswerClockOf(context)) return;
   KernelAction& action = *FaultAction(signal);
+  if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
   if (IsDefault(action) || IsIgnored(action)) {
     // Sent again, because this one is no longer pending.
     const SignalMask all = ~SignalMask{0};
     Kernel(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, kMaskSize);
+    action = {};
+    if (IsCrash(signal) && SayLastWords(signal, context)) return;
     Kernel(SYS_tgkill, Me().pid, Me().tid, signal);
     EndBy(signal);
   }
-  SignalMask blocked = 0;
-  std::memcpy(&blocked, &context.uc_sigmask, sizeof blocked);
+  if (information->si_code <= 0) information->si_pid = NumberOf(information->si_pid);
+  SignalMask blocked = MaskIn(context);
   blocked |= action.mask | ((action.flags & SA_NODEFER) != 0 ? 0 : MaskOf(signal));
   blocked &= ~kOwnSignals;
   const auto handler = reinterpret_cast<void (*)(int, siginfo_t*, void*)>(action.handler);
@@ -140,6 +160,8 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   Kernel(SYS_rt_sigprocmask, SIG_SETMASK, &blocked, nullptr, kMaskSize);
   handler(signal, information, given);
 }
+
+namespace {
 
 struct HandlerCall {
   void* handler;
@@ -181,37 +203,50 @@ uint64_t StackFor(const KernelAction& action, uint64_t interrupted) {
   return (is_there ? interrupted - kRedZone : end) & ~uint64_t{15};
 }
 
-// The kernel runs this for every handler of the program.
-void OnSignal(int signal, siginfo_t* information, void* given) {
+// The kernel runs CmapsimOnSignal for every handler of the program. That calls this, and then jumps
+// to the handler that this returns. So no frame of the starter is in the way if the handler unwinds
+// the stack, as a cancellation does. Null: the handler has run.
+extern "C" [[gnu::used]] void* CmapsimHandlerOf(int signal, siginfo_t* information, void* given) {
   const KernelAction action = handled_actions[static_cast<size_t>(signal)];
   const bool has_sender = information->si_code == SI_USER || information->si_code == SI_TKILL ||
                           information->si_code == SI_QUEUE || signal == SIGCHLD;
   if (has_sender) information->si_pid = NumberOf(information->si_pid);
+  AddOverruns(*information);
   const greg_t* const registers = static_cast<ucontext_t*>(given)->uc_mcontext.gregs;
   const bool in_call = static_cast<uint64_t>(registers[REG_RIP]) - kStarterAddress < kStarterSize;
   const uint64_t program_stack = Own().program_stack;
   const HandlerCall call = {action.handler, signal, information, given, in_call};
   const uint64_t stack =
       StackFor(action, in_call ? program_stack : static_cast<uint64_t>(registers[REG_RSP]));
+  if (stack == 0 && !in_call) return action.handler;
   if (stack != 0) {
     CmapsimCallOn(&call, stack);
   } else {
     reinterpret_cast<void (*)(int, siginfo_t*, void*)>(action.handler)(signal, information, given);
   }
   Own().program_stack = program_stack;
-}
-
-void OnWatch(int /*signal*/) {
-  World& world = TheWorld();
-  if (world.calls == calls_seen) EndWorld(WorldEnd::kProcessor, Own().index);
-  calls_seen = world.calls;
+  return nullptr;
 }
 
 }  // namespace
 
-SignalsRun RunSignals(SignalMask blocked) {
+bool SayLastWords(int signal, ucontext_t& context) {
+  const uint64_t handler = std::exchange(Me().last_words, 0);
+  if (handler == 0) return false;
+  const KernelAction action = {reinterpret_cast<void*>(handler),
+                               SA_SIGINFO | SA_ONSTACK | SA_RESETHAND | SA_NODEFER | kHasRestorer,
+                               reinterpret_cast<void*>(&CmapsimReturnFromSignal), 0};
+  Kernel(SYS_rt_sigaction, signal, &action, nullptr, kMaskSize);
+  const SignalMask others = ~(MaskOf(signal) | kOwnSignals);
+  std::memcpy(&context.uc_sigmask, &others, sizeof others);
+  Kernel(SYS_tgkill, Me().pid, Me().tid, signal);
+  return true;
+}
+
+SignalsRun TakeSignals(const Call& call) {
   SignalsRun run;
-  const SignalMask pending = Pending(blocked);
+  const SignalMask pending = Pending(call.blocked);
+  if (pending == 0) return run;
   for (int signal = 1; signal <= 64; ++signal) {
     if ((pending & MaskOf(signal)) == 0) continue;
     const KernelAction action = ActionOf(signal);
@@ -225,31 +260,28 @@ SignalsRun RunSignals(SignalMask blocked) {
       EndBy(signal);
     }
   }
-  if (run.ran) {
-    const SignalMask mask = blocked & ~kOwnSignals;
+  if (run.ran && call.blocked != MaskIn(*call.context) && pending != MaskOf(kCancelSignal)) {
+    const SignalMask mask = call.blocked & ~kOwnSignals;
     Kernel(SYS_rt_sigsuspend, &mask, kMaskSize);
   }
   return run;
 }
 
-void EndOrStopBySignal(SignalMask blocked) {
-  const SignalMask pending = Pending(blocked);
+void EndOrStopBySignal(const Call& call) {
+  const SignalMask pending = Pending(call.blocked);
   if (pending == 0) return;
   for (int signal = 1; signal <= 64; ++signal) {
     if ((pending & MaskOf(signal)) == 0 || !IsDefault(ActionOf(signal))) continue;
     if (DefaultOf(signal) == ByDefault::kStops) StopBy(signal);
+    if (IsCrash(signal) && SayLastWords(signal, *call.context)) return;
     if (DefaultOf(signal) == ByDefault::kEnds) EndBy(signal);
   }
 }
 
 long SetAction(int signal, const KernelAction* action, KernelAction* before) {
-  if (signal == kCallSignal || signal == kWatchSignal) {
-    if (before != nullptr) *before = {};
-    return 0;
-  }
   if (KernelAction* const fault = FaultAction(signal)) {
     const KernelAction old = *fault;
-    if (action != nullptr) *fault = *action;
+    if (action != nullptr && !Me().borrows) *fault = *action;
     if (before != nullptr) *before = old;
     return 0;
   }
@@ -257,7 +289,7 @@ long SetAction(int signal, const KernelAction* action, KernelAction* before) {
   KernelAction& own = handled_actions[static_cast<size_t>(signal)];
   KernelAction changed = action == nullptr ? KernelAction() : *action;
   if (!IsDefault(changed) && !IsIgnored(changed)) {
-    changed.handler = reinterpret_cast<void*>(&OnSignal);
+    changed.handler = reinterpret_cast<void*>(&CmapsimOnSignal);
     changed.mask &= ~kOwnSignals;
     changed.flags |= SA_SIGINFO | kHasRestorer;
     changed.restorer = reinterpret_cast<void*>(&CmapsimReturnFromSignal);
@@ -267,46 +299,38 @@ long SetAction(int signal, const KernelAction* action, KernelAction* before) {
       Kernel(SYS_rt_sigaction, signal, action == nullptr ? nullptr : &changed, &old, kMaskSize);
   if (result != 0) return result;
   const KernelAction old_own = own;
-  if (action != nullptr) own = *action;
-  const bool had_handler = old.handler == reinterpret_cast<void*>(&OnSignal);
+  // The child of posix_spawn resets all handlers, and this memory is its parent's too.
+  if (action != nullptr && !Me().borrows) own = *action;
+  if (action != nullptr && Me().process == TheWorld().program) {
+    uint64_t& handled = TheWorld().of_program.handled;
+    const bool has_handler = !IsDefault(*action) && !IsIgnored(*action);
+    handled = has_handler ? handled | MaskOf(signal) : handled & ~MaskOf(signal);
+  }
+  const bool had_handler = old.handler == reinterpret_cast<void*>(&CmapsimOnSignal);
   if (before != nullptr) *before = had_handler ? old_own : old;
   return 0;
 }
 
 void CatchFaults() {
-  KernelAction action = {reinterpret_cast<void*>(&OnFault),
-                         SA_SIGINFO | SA_ONSTACK | SA_NODEFER | kHasRestorer,
-                         reinterpret_cast<void*>(&CmapsimReturnFromSignal), 0};
-  for (const int signal : kFaults) Kernel(SYS_rt_sigaction, signal, &action, nullptr, kMaskSize);
-  action.handler = reinterpret_cast<void*>(&OnWatch);
-  action.mask = ~SignalMask{0};
-  Kernel(SYS_rt_sigaction, kWatchSignal, &action, nullptr, kMaskSize);
+  const KernelAction action = {reinterpret_cast<void*>(&OnFault),
+                               SA_SIGINFO | SA_ONSTACK | SA_NODEFER | kHasRestorer,
+                               reinterpret_cast<void*>(&CmapsimReturnFromSignal), 0};
+  for (const int signal : kFaults) {
+    if (signal != kCallSignal) Kernel(SYS_rt_sigaction, signal, &action, nullptr, kMaskSize);
+  }
   Kernel(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
-}
-
-void WatchProcessor() {
-  const Nanos limit = TheWorld().processor_limit;
-  if (limit == 0) return;
-  sigevent event = {};
-  event.sigev_notify = SIGEV_SIGNAL;
-  event.sigev_signo = kWatchSignal;
-  int timer = 0;
-  if (Kernel(SYS_timer_create, CLOCK_PROCESS_CPUTIME_ID, &event, &timer) != 0) return;
-  const timespec period = {limit / kSecond, limit % kSecond};
-  const itimerspec setting = {period, period};
-  Kernel(SYS_timer_settime, timer, 0, &setting, nullptr);
 }
 
 long SendSignal(int pid, int signal) {
   World& world = TheWorld();
   const bool own = pid == Me().pid;
   if (signal == SIGSTOP && own) {
-    StopHere();
+    StopHere(signal);
     return 0;
   }
   if (signal == SIGKILL && own) Leave(true);
   if (signal == SIGCONT) {
-    for (Thread& thread : world.threads) {
+    for (Thread& thread : UsedThreads()) {
       if (thread.pid == pid) thread.stopped = false;
     }
   }
@@ -321,8 +345,10 @@ long SendSignal(int pid, int signal) {
   }
   if (signal == SIGSTOP) {
     AwaitStopOf(pid);
-    for (Thread& thread : world.threads) {
-      if (thread.pid == pid) thread.stopped = true;
+    for (Thread& thread : UsedThreads()) {
+      if (thread.pid != pid) continue;
+      thread.stopped = true;
+      thread.stop_signal = signal;
     }
   }
   ++world.signals;

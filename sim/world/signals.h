@@ -5,6 +5,7 @@
 #pragma once
 
 #include <signal.h>
+#include <ucontext.h>
 
 #include <cstdint>
 
@@ -12,13 +13,14 @@
 
 namespace cmapsim::inline world {
 
-// The starter's own signals: the program's handlers and masks do not reach them.
-inline constexpr int kCallSignal = SIGSYS;    // a system call
-inline constexpr int kWatchSignal = SIGPROF;  // processor time without a call
+struct Call;
+
+// The starter's own signal, for each system call. The program cannot block it.
+inline constexpr int kCallSignal = SIGSYS;
 
 using SignalMask = uint64_t;
 [[nodiscard]] constexpr SignalMask MaskOf(int signal) { return SignalMask{1} << (signal - 1); }
-inline constexpr SignalMask kOwnSignals = MaskOf(kCallSignal) | MaskOf(kWatchSignal);
+inline constexpr SignalMask kOwnSignals = MaskOf(kCallSignal);
 
 // What rt_sigaction(2) takes.
 struct KernelAction {
@@ -32,20 +34,26 @@ struct SignalsRun {
   bool ran = false;      // a handler
   bool restarts = true;  // all of them want that the call goes on
 };
-// Runs the handlers of pending signals that `blocked` lets through. A signal without a handler may
-// end or stop the process here.
-[[nodiscard]] SignalsRun RunSignals(SignalMask blocked);
+// Looks at the pending signals that the call lets through. Their handlers run when the program goes
+// on; here only if the call has a mask of its own. A signal without a handler may end or stop the
+// process here.
+[[nodiscard]] SignalsRun TakeSignals(const Call& call);
 
 // Before the program goes on: the kernel will run the handlers, but must not end the process,
 // because then nobody would pass the turn.
-void EndOrStopBySignal(SignalMask blocked);
+void EndOrStopBySignal(const Call& call);
+
+// Thread::last_words runs as the handler of this signal when the program goes on, right above the
+// program's own frames. Returns false if the thread has none.
+bool SayLastWords(int signal, ucontext_t& context);
+
+// The handler of the signals of faults, and of a kCallSignal that a program has sent.
+void OnFault(int signal, siginfo_t* information, void* given);
 
 // rt_sigaction(2).
 [[nodiscard]] long SetAction(int signal, const KernelAction* action, KernelAction* before);
-// Catches crashes, reads of the processor's clock, and computing without a call.
+// Catches crashes, and reads of the processor's clock.
 void CatchFaults();
-// Begins to count the processor time of this process. A forked one must do it, too.
-void WatchProcessor();
 
 // Sends a signal to one process of the world.
 [[nodiscard]] long SendSignal(int pid, int signal);

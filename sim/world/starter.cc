@@ -59,9 +59,24 @@ CmapsimResume:
   mov %rdi, %rsp
 .globl CmapsimReturnFromSignal
 CmapsimReturnFromSignal:
-  mov $15, %eax
+  movq $15, %rax  # by these bytes an unwinder knows the frame of a signal
   syscall
   ud2
+
+.globl CmapsimOnSignal
+CmapsimOnSignal:
+  push %rdi
+  push %rsi
+  push %rdx
+  call CmapsimHandlerOf
+  pop %rdx
+  pop %rsi
+  pop %rdi
+  test %rax, %rax
+  jz 1f
+  jmp *%rax
+1:
+  ret
 
 # void CmapsimCallOn(call, stack): CmapsimRunHandler on this stack
 .globl CmapsimCallOn
@@ -103,7 +118,8 @@ extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
 
 constexpr long kMaskSize = sizeof(SignalMask);
 
-void OnCall(int /*signal*/, siginfo_t* information, void* given) {
+void OnCall(int signal, siginfo_t* information, void* given) {
+  if (information->si_code <= 0) return OnFault(signal, information, given);  // it was sent
   auto& context = *static_cast<ucontext_t*>(given);
   greg_t* const registers = context.uc_mcontext.gregs;
   // The kernel's 32-bit entry has other numbers.
@@ -125,7 +141,7 @@ void MapWorld() {
   const long mapped = Kernel(SYS_mmap, kWorldAddress, kWorldSize, PROT_READ | PROT_WRITE,
                              MAP_SHARED | MAP_FIXED, kMemoryFd, 0);
   if (mapped >= 0) return;
-  constexpr std::string_view kWhy = "cmapsim: this program is a part of cmapsim run --world\n";
+  constexpr std::string_view kWhy = "cmapsim: this program is a part of cmapsim run\n";
   Kernel(SYS_write, STDERR_FILENO, kWhy.data(), kWhy.size());
   for (;;) Kernel(SYS_exit_group, 2);
 }
@@ -138,7 +154,7 @@ void BeginWorld(int pid) {
   unsigned number = 0;
   Kernel(SYS_getcpu, &number, nullptr, nullptr);
   std::array<uint64_t, 16> processors = {};
-  processor = number;
+  processor = world.processor > 0 ? static_cast<uint64_t>(world.processor - 1) : number;
   processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
   Kernel(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   Kernel(SYS_setsid);
@@ -165,7 +181,7 @@ void RememberProgram(const char* file) {
 }
 
 int IndexOf(int pid) {
-  const auto& threads = TheWorld().threads;
+  const auto threads = UsedThreads();
   const auto is_it = [&](const Thread& thread) {
     return thread.pid == pid && thread.state == State::kRuns;
   };
@@ -180,7 +196,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   Thread& me = Me();
   ReturnMemory(me);
   // The kernel has deleted the last program's timers, and closed some descriptors.
-  for (Timer& timer : TheWorld().timers) {
+  for (Timer& timer : UsedTimers()) {
     if (timer.pid == pid && timer.tells) timer.pid = 0;
   }
   Notice(kData | kRoom);
@@ -198,14 +214,18 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   std::copy_n(short_name.data(), std::min(short_name.size(), me.program.size() - 1),
               me.program.data());
   Kernel(SYS_prctl, PR_SET_NAME, me.program.data());
-  if (me.order == 0 && TheWorld().program != 0) me.order = ++TheWorld().programs;
-  OwnProgramNumber() = me.order;
+  me.last_words = 0;
+  me.libc_call = 0;
+  ProgramState& state = TheWorld().of_program;
+  if (me.process == TheWorld().program) state.handled = 0;
+  const bool counted =
+      me.of_program || (state.counts_service && name == TheWorld().corosync.data());
   const LoadedProgram program = LoadProgram({.file = words[1],
                                              .name = words[2],
                                              .arguments = words + kOwnWords,
                                              .variables = variables,
                                              .auxiliary = reinterpret_cast<uint64_t*>(end + 1),
-                                             .number = OwnProgramNumber()});
+                                             .counted = counted});
 
   static_cast<void>(UseHandlerStack());
   const KernelAction on_call = {reinterpret_cast<void*>(&OnCall),
@@ -213,7 +233,6 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
                                 reinterpret_cast<void*>(&CmapsimReturnFromSignal), ~SignalMask{0}};
   Kernel(SYS_rt_sigaction, kCallSignal, &on_call, nullptr, kMaskSize);
   CatchFaults();
-  WatchProcessor();
   Kernel(SYS_rt_sigprocmask, SIG_UNBLOCK, &kOwnSignals, nullptr, kMaskSize);
   if (const long error = CatchCalls(); error != 0) {
     EndWorld(WorldEnd::kRefused, static_cast<int>(-error));

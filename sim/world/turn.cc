@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "sim/world/clock.h"
+#include "sim/world/closing.h"
 #include "sim/world/kernel.h"
 #include "sim/world/network.h"
 
@@ -71,22 +72,9 @@ bool CanRun(const Thread& thread) {
   return thread.state == State::kReady || (thread.state == State::kWaits && thread.looks);
 }
 
-// The world must end. Returns the program's first thread, which ends the program before. If it
-// cannot, the world ends now.
-int CloseProgram(WorldEnd end, int from) {
-  World& world = TheWorld();
-  for (int i = 0; i < world.top && world.closing == WorldEnd::kNone; ++i) {
-    Thread& thread = world.threads[static_cast<size_t>(i)];
-    if (thread.state != State::kWaits || thread.stopped || thread.number != world.program) continue;
-    world.closing = end;
-    world.closed_at = world.now;
-    world.waiting_call = thread.call;
-    Kernel(SYS_tgkill, thread.pid, thread.tid, kCloseSignal);
-    ++world.signals;
-    thread.looks = true;
-    return i;
-  }
-  EndWorld(end, from);
+int Close(WorldEnd end, int from) {
+  BeginClosing(end, from);
+  return NextToClose();
 }
 
 // Nobody in the world can help anybody.
@@ -98,7 +86,7 @@ int NextByOutside(int from) {
     thread.waits_really = true;
     return i;
   }
-  return CloseProgram(WorldEnd::kDeadlock, from);
+  return Close(WorldEnd::kDeadlock, from);
 }
 
 void MoveTo(Nanos instant) {
@@ -107,11 +95,33 @@ void MoveTo(Nanos instant) {
   const timespec difference = TimeOf(instant - world.now);
   if (world.real_time) Kernel(SYS_nanosleep, &difference, nullptr);
   world.now = instant;
+  ++world.moves;
+  world.calls_at_move = world.calls;
+}
+
+// Threads that keep each other busy each wait all the time. Their calls take time all the same.
+void MoveForCalls() {
+  constexpr uint64_t kMostCalls = 10'000;
+  World& world = TheWorld();
+  if (!world.has_program || world.program == 0 || world.calls - world.calls_at_move < kMostCalls) {
+    return;
+  }
+  world.calls_at_move = world.calls;
+  const Nanos until = world.program_start + world.until;
+  world.now = std::max(world.now,
+                       std::min(until, world.now + Nanos{kMostCalls} * world.of_program.call_cost));
+  FireTimers();
+  BringDatagrams();
+  for (Thread& thread : UsedThreads()) {
+    if (thread.state == State::kWaits && thread.deadline <= world.now) thread.looks = true;
+  }
 }
 
 // The next thread that can run after `from`, in the order of their indices. Moves time if it must.
 int Next(int from) {
   World& world = TheWorld();
+  if (IsClosing()) return NextToClose();
+  MoveForCalls();
   for (;;) {
     for (int i = 1; i <= world.top; ++i) {
       const int next = (from + i) % world.top;
@@ -131,7 +141,7 @@ int Next(int from) {
     if (timer == kNever && due == kNever) return NextByOutside(from);
     if (std::min(timer, due) > until) {
       MoveTo(until);
-      return CloseProgram(WorldEnd::kUntil, from);
+      return Close(WorldEnd::kUntil, from);
     }
     MoveTo(std::min(timer, due));
     if (timer <= due) {
@@ -165,7 +175,28 @@ bool TakeFromTheDead() {
   return true;
 }
 
+// Ends the world if the process that has the turn computes for too long without a call.
+void WatchProcessor() {
+  static uint64_t calls = 0;
+  static Nanos since = 0;
+  const World& world = TheWorld();
+  const int turn = world.turn;
+  const int pid = world.threads[static_cast<size_t>(turn)].pid;
+  constexpr int kOfProcess = 2;  // as clock_getcpuclockid(3) makes it
+  timespec used = {};
+  if (pid <= 0 || Kernel(SYS_clock_gettime, ~pid * 8 + kOfProcess, &used) != 0) return;
+  const Nanos now = used.tv_sec * kSecond + used.tv_nsec;
+  if (std::exchange(calls, world.calls) != world.calls) since = now;
+  if (now - since > world.processor_limit) EndWorld(WorldEnd::kProcessor, turn);
+}
+
 }  // namespace
+
+Nanos NextDue() {
+  Nanos due = std::min(NextTimer(), NextDatagram());
+  for (const Thread& thread : UsedThreads()) due = std::min(due, DueOf(thread));
+  return due;
+}
 
 bool IsHeld(const Thread& thread) {
   const World& world = TheWorld();
@@ -205,10 +236,14 @@ void Notice(uint32_t awaited) {
 
 void AwaitTurn() {
   Thread& me = Me();
-  constexpr timespec kPatience = {.tv_sec = 1, .tv_nsec = 0};
+  // The first process of the world waits nearly all the time.
+  const bool watches = me.number == kFirstNumber && TheWorld().processor_limit != 0;
+  const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
   while (me.go == 0) {
-    const long woken = Kernel(SYS_futex, &me.go, FUTEX_WAIT, 0, &kPatience);
-    if (woken == -ETIMEDOUT && me.go == 0 && TakeFromTheDead()) break;
+    const long woken = Kernel(SYS_futex, &me.go, FUTEX_WAIT, 0, &patience);
+    if (woken != -ETIMEDOUT || me.go != 0) continue;
+    if (TakeFromTheDead()) break;
+    if (watches) WatchProcessor();
   }
   me.go = 0;
   me.state = State::kRuns;
@@ -218,6 +253,7 @@ void AwaitTurn() {
 void Wait(uint32_t awaits, Nanos deadline) {
   Thread& me = Me();
   if (awaits != kNothing) TheWorld().no_wait = 0;
+  const uint64_t moves = TheWorld().moves;
   me.awaits = awaits;
   me.deadline = deadline;
   me.looks = false;
@@ -229,7 +265,14 @@ void Wait(uint32_t awaits, Nanos deadline) {
     GiveTurn(next);
     AwaitTurn();
   }
+  if (awaits != kNothing && moves != TheWorld().moves) me.work = {};
   FireDescriptorTimers();
+}
+
+void SwitchTo(int index) {
+  Me().state = State::kReady;
+  GiveTurn(index);
+  AwaitTurn();
 }
 
 void ReturnMemory(Thread& borrower) {
@@ -245,7 +288,7 @@ void Forget(int pid) {
     thread.state = State::kFree;
     ReturnMemory(thread);
   }
-  for (Timer& timer : world.timers) {
+  for (Timer& timer : UsedTimers()) {
     if (timer.pid == pid) timer.pid = 0;
   }
 }
@@ -258,7 +301,7 @@ void Leave(bool process) {
   const auto is_of_mine = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == me.pid;
   };
-  process = process || std::none_of(world.threads.begin(), world.threads.end(), is_of_mine);
+  process = process || std::ranges::none_of(UsedThreads(), is_of_mine);
   if (process && me.process == kFirstNumber) return;  // the world ends with it
   world.leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
   world.leaving_pid = me.pid;
@@ -267,7 +310,7 @@ void Leave(bool process) {
     Forget(me.pid);
     Notice(kAnything);
   } else {
-    for (Thread& thread : world.threads) {
+    for (Thread& thread : UsedThreads()) {
       if (!is_of_mine(thread) || thread.state != State::kWaits) continue;
       if ((thread.awaits & kFutex) == 0 || thread.futex != me.clear_tid) continue;
       thread.looks = true;
@@ -293,11 +336,13 @@ void AwaitEndOf(int pid) {
   Kernel(SYS_waitid, P_ALL, 0, &information, WEXITED | WNOHANG | WNOWAIT, 0);
 }
 
-void StopHere() {
+void StopHere(int signal) {
   World& world = TheWorld();
   Thread& me = Me();
-  for (Thread& thread : world.threads) {
-    if (thread.pid == me.pid) thread.stopped = true;
+  for (Thread& thread : UsedThreads()) {
+    if (thread.pid != me.pid) continue;
+    thread.stopped = true;
+    thread.stop_signal = signal;
   }
   me.state = State::kReady;
   world.leaving = Leaving::kProcessStops;
@@ -323,7 +368,7 @@ void AwaitStopOf(int pid) {
 
 void EndWorld(WorldEnd end, int detail) {
   World& world = TheWorld();
-  world.detail = detail;
+  if (world.closing == WorldEnd::kNone) world.detail = detail;
   world.end = world.closing == WorldEnd::kNone ? end : world.closing;
   Kernel(SYS_futex, &world.end, FUTEX_WAKE, 1);
   for (;;) Kernel(SYS_pause);

@@ -18,6 +18,8 @@ struct OwnThread {
   OwnThread* self;
   int index;               // in World::threads
   int empty_looks;         // polls without a timeout that found nothing, in a row
+  bool restarts;           // the call that a signal has ended begins again after the handler
+  bool blocks_calls;       // the program believes that it has blocked kCallSignal
   uint64_t signals_seen;   // World::signals when no signal was pending
   uint64_t program_stack;  // where it was at the last call
   void* handler_stack;     // the program's own, as it set it
@@ -43,6 +45,10 @@ void BecomeThread(int index);
 
 // Gives the turn away. Returns when something was noticed that is awaited, or at the deadline.
 void Wait(uint32_t awaits, Nanos deadline);
+// Gives the turn to the thread with this index. This one can go on whenever it gets it back.
+void SwitchTo(int index);
+// The first instant at which another thread can run, or a timer is due.
+[[nodiscard]] Nanos NextDue();
 // Sleeps until another thread gives the turn to this one.
 void AwaitTurn();
 // All threads that wait for one of these look again.
@@ -57,7 +63,7 @@ void Forget(int pid);
 // Returns when the kernel has ended the process, and its parent knows it.
 void AwaitEndOf(int pid);
 // This thread's process stops until it gets SIGCONT.
-void StopHere();
+void StopHere(int signal);
 void AwaitStopOf(int pid);
 
 // Ends the world: the command kills all its processes.

@@ -4,7 +4,7 @@
 // thread of all processes runs at a time, and virtual time moves when no thread can go on. So the
 // same programs make the same system calls with the same results in each run.
 //
-//   cmapsim run --world -- sh -c 'sleep 3600; corosync-cmapctl -g totem.version'
+//   cmapsim run -- sh -c 'sleep 3600; corosync-cmapctl -g totem.version'
 //
 // How it works:
 // - The starter (starter.cc) is a static program at a fixed address. It maps a program into its own
@@ -20,23 +20,21 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 
 #include "sim/client/worker_protocol.h"
 #include "sim/core/time.h"
+#include "sim/world/program_state.h"
 
 namespace cmapsim::inline world {
 
 // Descriptors that each process of the world has, and that programs neither see nor close.
-inline constexpr int kMemoryFd = 199;  // of the World
-inline constexpr int kLogFd = 198;     // of LogRecords; not open if there is no log
-// In place of /etc/ld.so.preload: names what the first program of the world loads before its own
-// libraries. Not open if that is nothing.
-inline constexpr int kPreloadFd = 197;
+inline constexpr int kMemoryFd = 199;   // of the World
+inline constexpr int kLogFd = 198;      // of LogRecords
+inline constexpr int kPreloadFd = 197;  // the library that counts calls
 
-// The type of the entry of a program's auxiliary vector (getauxval(3)) that has its number: 1 for
-// the first process that the command runs, and so on in the order in which processes begin a
-// program. A process that replaces its program keeps its number.
-inline constexpr uint64_t kProgramNumber = 0x636d6170;
+// The type of an entry of a program's auxiliary vector (getauxval(3)): 1 if its calls are counted.
+inline constexpr uint64_t kIsCounted = 0x636d6170;
 
 // As its first word, it makes the first process lead a cluster (cluster.h).
 inline constexpr char kClusterLeader[] = "cmapsim-cluster";
@@ -97,19 +95,32 @@ struct Thread {
   uint64_t futex_order;
   uint64_t clear_tid;  // the kernel clears this word when the thread ends
   std::array<char, 16> program;
-  int order;  // kProgramNumber, for the first thread of a process that has begun a program
+
+  // A new thread or process has these from the thread that begins it.
+  bool of_program;      // and not of the service
+  uint64_t last_words;  // a handler for a crash and for kCloseSignal, or 0
+
+  bool closes;      // its wait ends, because the world does (closing.h)
+  bool keeps_turn;  // for example while it writes a line of the trace
+  int task;         // its number in traces and schedules, in the first process of the program
+  int stop_signal;
+  int raises;     // a fault's signal, which comes when it waits next
+  int libc_call;  // a LibcCall that has not returned, plus 1
+  Work work;
 };
 
 // A timer that sends a signal, or that makes a descriptor of timerfd_create ready.
 struct Timer {
   int pid;  // 0: free
   int id;
-  int signal;  // 0: `id` is a descriptor
+  int signal;  // 0: `id` is a descriptor; -1: it sends none
   int tid;     // the only thread that gets the signal, or 0
   bool tells;  // the signal brings `value`
   uint64_t value;
   Nanos due;
   Nanos interval;
+  bool rang;
+  int overruns;  // times that it was due again before its signal was taken
 };
 
 // One system call. `data` is a hash of the bytes that it read or wrote.
@@ -135,7 +146,7 @@ enum class WorldEnd : uint32_t {
   kRefused,      // the kernel refuses what a world needs; `detail`: errno
 };
 
-// Lets the program write what it has buffered, and end, before the world does.
+// With this signal a process says its last words.
 inline constexpr int kCloseSignal = 16;  // SIGSTKFLT, which nobody uses
 
 enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
@@ -220,33 +231,34 @@ struct World {
   // Set by the command.
   std::array<char, 16> folder;  // "/cmapsim-AbCdEf": in /dev/shm, and the world's own /dev/shm
   bool by_filter;               // catches system calls by seccomp even where prctl could do it
-  bool preloads;                // kPreloadFd is open
+  bool has_program;             // false: the first process starts one of cmapsim's own
+  bool has_namespaces;          // false: the machine's /dev/shm can be reached
+  int processor;                // the one that all threads run on, plus 1; 0: where it begins
   bool traces;                  // the trace has the host level
   bool lists_calls;             // and numbers interposed calls
   bool plans_input;             // the program's standard input comes from the plan
   bool wants_keys;              // of the service, at the end
   bool real_time;               // virtual time passes no faster than real time
   size_t plan_size;             // at kPlanAt
+  size_t faults_size;           // at kFaultsAt: the plan without keys and steps
   bool logs;
   Nanos until;          // counted from the program's start
   uint64_t call_limit;  // calls without a wait; 0: none
+  uint64_t idle_limit;  // calls without a wait and without data; 0: none
   Nanos processor_limit;
+  uint64_t memory_limit;             // bytes of data for each process of the program; 0: none
   uint64_t output_limit;             // bytes; 0: none
   std::array<char, 4096> corosync;   // the real one, which serves in the simulated one's place
   std::array<char, 4096> libraries;  // the folder of its libraries; empty: the machine's
-  int64_t real_start_s;              // files that change after this have virtual times
+  Nanos real_start;                  // files that change after this have virtual times
 
   std::atomic<WorldEnd> end;
   int detail;
-  WorldEnd closing;  // the program got kCloseSignal, for this reason
+  WorldEnd closing;  // why the world ends while its program runs (closing.h)
   Nanos closed_at;
-  int waiting_call;  // in which its first thread waited then
-  int libc_call;     // a LibcCall of the program's that has not returned, plus 1
-  int programs;      // processes that have begun one
-  // What the first of them has done, whichever program it runs: interposed calls, by LibcCall, and
-  // the number of its next call of libcmap in the trace.
-  std::array<int64_t, 256> counts;
-  int64_t next_call;
+  int waiting_call;     // of the thread `detail`, then
+  int stopping_signal;  // that had stopped it, or 0
+  bool closed;          // the program has said its last words
   // What the first process tells of the program.
   int program;       // its number; 0: it has not begun
   int status;        // as from wait
@@ -256,6 +268,9 @@ struct World {
   Nanos program_start;
 
   Nanos now;
+  Nanos jumped;  // how far faults have moved the clock of the date
+  uint64_t calls_at_move;
+  uint64_t moves;    // how often time has moved because nobody could run
   int turn;          // the thread that runs
   int top;           // threads from here on were never used
   uint64_t calls;    // all system calls
@@ -298,17 +313,27 @@ struct World {
   std::array<Thread, kMostThreads> threads;
   uint64_t recorded;
   std::array<LogRecord, kBufferedRecords> records;
+  ProgramState of_program;
 };
 
 // What stands behind the World in the same memory: the trace, as in client::SharedState, and the
 // encoded plan.
 inline constexpr size_t kTraceAt = (sizeof(World) + 4095) & ~size_t{4095};
-inline constexpr size_t kPlanAt = kTraceAt + kTraceFileSize;
+inline constexpr size_t kFaultsAt = kTraceAt + kTraceFileSize;
+inline constexpr size_t kFaultsRoom = size_t{16} << 20;
+inline constexpr size_t kPlanAt = kFaultsAt + kFaultsRoom;
 inline constexpr size_t kPlanRoom = size_t{64} << 20;
 inline constexpr size_t kWorldSize = kPlanAt + kPlanRoom;
 
 // Where each process of the world has it.
 inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline World& TheWorld() { return *reinterpret_cast<World*>(kWorldAddress); }
+[[nodiscard]] inline std::span<Thread> UsedThreads() {
+  return {TheWorld().threads.data(), static_cast<size_t>(TheWorld().top)};
+}
+// For code outside the starter.
+[[nodiscard]] inline Thread& RunningThread() {
+  return TheWorld().threads[static_cast<size_t>(TheWorld().turn)];
+}
 
 }  // namespace cmapsim::inline world

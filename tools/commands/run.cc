@@ -1,4 +1,4 @@
-// cmapsim run: runs an unmodified program on the virtual host, with a plan's faults.
+// cmapsim run: runs an unmodified program in a world, or on the virtual host, with a plan's faults.
 
 #include <algorithm>
 #include <cerrno>
@@ -49,6 +49,7 @@ struct RunOptions {
   bool pass_status = false;
   bool strict = false;
   bool world = false;
+  bool virtual_host = false;
   std::string world_log;
   RealCorosyncOptions corosync;
   BoundOptions bounds;
@@ -87,7 +88,7 @@ void AddCallNotes(const std::vector<std::string>& calls, std::vector<std::string
   }
   if (!services.empty()) {
     notes.push_back("the program was refused corosync's " + services +
-                    ": of corosync's services only cmap is simulated");
+                    ": of corosync's services only cmap is simulated; --corosync gives it all");
   }
 }
 
@@ -154,10 +155,10 @@ int Finish(const RunOptions& options, const Plan& plan, const ProgramRun& run,
   }
   if (options.dump_keys) PrintKeys(run);
   const std::string why = ExplainEnding(run, bounds, !options.plan.empty());
-  std::fprintf(stderr, "cmapsim: %s after %s of virtual time, %llu %s calls%s%s\n",
-               run.ending.c_str(), RoundedDuration(run.end_ns).c_str(),
-               static_cast<unsigned long long>(run.calls), options.world ? "system" : "interposed",
-               why.empty() ? "" : "; ", why.c_str());
+  std::fprintf(
+      stderr, "cmapsim: %s after %s of virtual time, %llu %s calls%s%s\n", run.ending.c_str(),
+      RoundedDuration(run.end_ns).c_str(), static_cast<unsigned long long>(run.calls),
+      run.counts_system_calls ? "system" : "interposed", why.empty() ? "" : "; ", why.c_str());
   for (const std::string& frame : DescribeFrames(run.frames)) {
     std::fprintf(stderr, "cmapsim:   in %s\n", frame.c_str());
   }
@@ -213,6 +214,40 @@ bool HasTests(const std::string& program, const std::vector<std::string>& variab
   return KindOf(program).has_tests || std::any_of(variables.begin(), variables.end(), says_so);
 }
 
+ErrorOr<ProgramRun> RunWorld(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
+                             std::vector<std::string> variables) {
+  if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan}); !ready) {
+    return Error(ready.error());
+  }
+  auto world =
+      PrepareWorld({options.plan, std::move(variables), options.program, options.corosync}, plan);
+  if (!world) return Error(world.error());
+  WorldStart& start = world->start;
+  start.bounds = bounds;
+  start.logs = !options.world_log.empty();
+  start.traces = !options.trace.empty();
+  start.lists_calls = options.list_calls;
+  start.dump_keys = options.dump_keys;
+  start.real_time = options.real_time;
+  auto ended = RunInWorld(start);
+  if (!ended) return Error(ended.error());
+  if (start.logs) {
+    if (auto written = WriteOutput(options.world_log, ended->log); !written) {
+      return Error(written.error());
+    }
+  }
+  ended->run.told.insert(ended->run.told.end(), world->told.begin(), world->told.end());
+  return std::move(ended->run);
+}
+
+// The first given option that needs a world. Empty if there is none.
+std::string ForWorldsOnly(const RunOptions& options) {
+  if (options.world) return "--world";
+  if (!options.world_log.empty()) return "--world-log";
+  if (!options.corosync.build.empty()) return "--corosync";
+  return options.corosync.configuration.empty() ? "" : "--config";
+}
+
 int Run(const RunOptions& options) {
   auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan);
   if (!plan) return Trouble(plan.error());
@@ -221,42 +256,31 @@ int Run(const RunOptions& options) {
   if (!bounds) return Trouble(bounds.error());
   auto variables = VariablesOf(options);
   if (!variables) return Trouble(variables.error());
-  if (!options.corosync.configuration.empty() && options.corosync.build.empty()) {
-    return Trouble("--config: is for the real corosync; expected --corosync as well");
-  }
-  if (!options.world && !options.world_log.empty()) {
-    return Trouble("--world-log: records the calls of a world; expected --world as well");
-  }
-  if (!options.world && !options.corosync.build.empty()) {
-    return Trouble("--corosync: runs in a world; expected --world as well");
-  }
   if (options.list_calls && options.trace.empty()) {
     return Trouble("--nth: numbers the calls in a trace; expected --trace=PATH as well");
   }
   if (auto ready = CheckOutput("--trace", options.trace, {options.plan}); !ready) {
     return Trouble(ready.error());
   }
-  if (options.world) {
+  const auto file = FindExecutable(options.program.front());
+  if (!file) return Trouble(file.error());
+  const bool has_tests = HasTests(*file, *variables);
+  if (!has_tests && !options.virtual_host) {
     bounds->most_processes = kMostThreads;
-    const auto run = RunWorld({.plan_file = options.plan,
-                               .log = options.world_log,
-                               .variables = std::move(*variables),
-                               .program = options.program,
-                               .corosync = options.corosync,
-                               .traces = !options.trace.empty(),
-                               .lists_calls = options.list_calls,
-                               .dump_keys = options.dump_keys,
-                               .real_time = options.real_time},
-                              *plan, *bounds);
+    const auto run = RunWorld(options, *plan, *bounds, std::move(*variables));
     return run ? Finish(options, *plan, *run, *bounds) : Trouble(run.error());
+  }
+  if (const std::string option = ForWorldsOnly(options); !option.empty()) {
+    return Trouble(option + ": needs a world, but " +
+                   (has_tests ? *file + " has tests with a virtual host each"
+                              : "--virtual-host runs the program without one") +
+                   "; leave it out");
   }
   const auto preload = FindPreload();
   if (!preload) return Trouble(preload.error());
   const auto program = FindProgram(options.program.front());
   if (!program) return Trouble(program.error());
-  if (HasTests(*program, *variables)) {
-    return RunOwnTests(options, *program, std::move(*variables));
-  }
+  if (has_tests) return RunOwnTests(options, *program, std::move(*variables));
   ProgramOptions of_program;
   of_program.preload = *preload;
   of_program.program = *program;
@@ -289,7 +313,7 @@ int Run(const RunOptions& options) {
 
 Command AddRun(CommandLine& line) {
   auto options = std::make_shared<RunOptions>();
-  CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on the virtual host");
+  CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on a virtual clock");
   run.AddOption("--plan", options->plan,
                 "Plan with faults, first keys, and what others do; - reads standard input")
       .TypeName("FILE");
@@ -313,14 +337,12 @@ Command AddRun(CommandLine& line) {
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
   run.AddFlag("--world", options->world,
-              "Run the program and all that it starts on one virtual clock, as real processes");
+              "Run the program and all that it starts on one virtual clock (the default)");
+  run.AddFlag("--virtual-host", options->virtual_host,
+              "Run one process on the virtual host, as quick sweeps do; its children are real");
   run.AddOption("--world-log", options->world_log, "Write each system call of a world to PATH")
       .TypeName("PATH");
-  run.AddFlag("--corosync", options->corosync.build, kMachinesCorosync,
-              "In a world: the real corosync serves, the machine's or --corosync=BUILD");
-  run.AddOption("--config", options->corosync.configuration,
-                "The configuration of that corosync; each of its nodes is in the world")
-      .TypeName("FILE");
+  AddCorosyncOptions(run, options->corosync);
   run.AddOption("program", options->program, "After --: the program and its arguments")
       .Required()
       .TypeName("PROGRAM ARG...");

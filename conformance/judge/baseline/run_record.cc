@@ -13,16 +13,6 @@ void ForEachNumber(std::string_view fields, Fn fn) {
   }
 }
 
-void ReadOccurrences(std::string_view fields, Occurrences& out) {
-  ForEachNumber(fields, [&](std::string_view name, int64_t number) {
-    if (const auto call = ParseLibcCall(name)) {
-      out.calls[static_cast<size_t>(*call)] = number;
-    } else if (const FaultRow* row = FindFaultRow(name)) {
-      out.kinds[static_cast<size_t>(row->kind)] = number;
-    }
-  });
-}
-
 void ReadLeft(std::string_view fields, Left& left) {
   ForEachNumber(fields, [&](std::string_view name, int64_t number) {
     if (name == "fds") left.fds = number;
@@ -36,6 +26,16 @@ void ReadLeft(std::string_view fields, Left& left) {
 }
 
 }  // namespace
+
+void ReadOccurrences(std::string_view fields, Occurrences& out) {
+  ForEachNumber(fields, [&](std::string_view name, int64_t number) {
+    if (const auto call = ParseLibcCall(name)) {
+      out.calls[static_cast<size_t>(*call)] = number;
+    } else if (const FaultRow* row = FindFaultRow(name)) {
+      out.kinds[static_cast<size_t>(row->kind)] = number;
+    }
+  });
+}
 
 std::optional<RunRecord> ReadRun(std::string_view trace) {
   auto events = ParseTrace(trace);

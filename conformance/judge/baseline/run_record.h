@@ -44,6 +44,9 @@ struct RunRecord {
   Left left;
 };
 
+// Reads fields such as "poll=3 service.reply.delay=2".
+void ReadOccurrences(std::string_view fields, Occurrences& out);
+
 // Returns nothing if the text is not a complete trace.
 [[nodiscard]] std::optional<RunRecord> ReadRun(std::string_view trace);
 

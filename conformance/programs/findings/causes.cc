@@ -53,6 +53,10 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
   }
   // A defect of the libraries is one cause, wherever the program called them.
   if (!finding.library.empty()) return key + "|" + finding.library;
+  // A script only sees that its command has failed, and not where.
+  if (!trial.faults.empty() && trial.faults.front().process[0] != '\0') {
+    return key + "|" + TroubleKind(trial) + "||";
+  }
   return key + "|" + TroubleKind(trial) + "|" + struck.function + "|" + struck.program;
 }
 

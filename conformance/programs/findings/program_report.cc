@@ -80,10 +80,11 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
   for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
   if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
   const std::string place = fs::absolute(folder).lexically_normal();
-  return text + "\nRepeat it:\n  " + command.cmapsim +
-         " run --plan=" + ShellWord(place + "/plan.yaml") + " -- " + command.TextAnywhere() +
-         "\n\nAfter a change, see whether it is mended:\n  " + command.cmapsim +
-         " sweep --again=" + ShellWord(place) + " -- " + command.TextAnywhere() + "\n";
+  return text + "\nRepeat it:\n  " + command.cmapsim + " run" + command.run_words +
+         " --plan=" + ShellWord(place + "/plan.yaml") + " -- " + command.TextAnywhere() +
+         "\n\nAfter a change, see whether it is mended:\n  " + command.cmapsim + " sweep" +
+         command.search_words + " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() +
+         "\n";
 }
 
 // Removes old folders of findings, and nothing else. A folder of a known finding stays, because the

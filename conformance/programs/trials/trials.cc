@@ -11,6 +11,7 @@
 #include "conformance/programs/trials/between.h"
 #include "conformance/programs/trials/early_calls.h"
 #include "conformance/programs/trials/met_waits.h"
+#include "conformance/programs/trials/processes.h"
 #include "conformance/programs/trials/repetitions.h"
 #include "conformance/programs/trials/trouble.h"
 #include "conformance/sweep/fair.h"
@@ -160,13 +161,51 @@ std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& af
   return trials;
 }
 
-std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts, bool unfair) {
-  const AlikePoints alike(baseline.run.trace, counts);
-  std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, alike, unfair);
-  if (const auto early = EarlyCallsIn(baseline.run.trace)) {
-    std::erase_if(trials,
-                  [&early](const Trial& trial) { return early->Has(trial.faults.front()); });
+namespace {
+
+// The faults at the points of this trace.
+std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trace,
+                                 const Occurrences& counts, bool unfair) {
+  std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, {trace, counts}, unfair);
+  if (const auto early = EarlyCallsIn(trace)) {
+    std::erase_if(trials, [&early](const Trial& trial) {
+      return early->Has(trial.faults.front()) && !StrikesStart(trial.faults.front());
+    });
   }
+  return trials;
+}
+
+// Faults of the host strike each process that is a client. In a first process that only starts
+// such processes, as a shell does, they strike only these starts.
+void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair,
+                std::vector<Trial>& trials) {
+  const std::vector<Client> clients = ClientsIn(baseline.run.trace);
+  if (clients.empty()) return;
+  const bool by_name = std::ranges::any_of(clients, &Client::has_first);
+  if (by_name || counts.calls[static_cast<size_t>(LibcCall::connect)] == 0) {
+    std::erase_if(trials, [by_name](const Trial& trial) {
+      const Fault& fault = trial.faults.front();
+      return RowOf(fault.kind).OfHost() && (by_name || !StrikesStart(fault));
+    });
+  }
+  for (const Client& client : clients) {
+    for (Trial& trial : FaultTrialsIn(baseline, client.trace, client.counts, unfair)) {
+      Fault& fault = trial.faults.front();
+      // It is known only for the first process which signals it handles.
+      if (fault.kind == FaultKind::kHostSignal) continue;
+      fault.process = client.name;
+      trials.push_back(std::move(trial));
+    }
+  }
+  if (!by_name) return;
+  AddSignals(baseline, {}, counts, {baseline.run.trace, counts}, trials);
+}
+
+}  // namespace
+
+std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts, bool unfair) {
+  std::vector<Trial> trials = FaultTrialsIn(baseline, baseline.run.trace, counts, unfair);
+  AddClients(baseline, counts, unfair, trials);
   AddLateStart(baseline, trials);
   AddOutages(baseline, trials);
   AddSurprises(baseline, trials);

@@ -26,6 +26,10 @@ FolderStream* FindVirtual(DIR* stream) {
   return InClient() ? CurrentHost()->folders().streams().Find(stream) : nullptr;
 }
 
+bool IsCountedInWorld(DIR* stream) {
+  return InWorld() && stream != nullptr && IsCounted(Real().dirfd(stream));
+}
+
 DIR* StreamOf(HostCall& call, int fd) { return call.host.folders().streams().Add(fd); }
 
 // `fd` is below 0 if the call failed.
@@ -179,10 +183,12 @@ DIR* opendir(const char* path) {
   if (at.owner == PathOwner::kRealHost) return Real().opendir(path);
   if (at.owner == PathOwner::kRealHostAt) return Real().opendir(at.path.text);
   if (t_client == Caller::kReal) {
-    const Struck struck = CountRealCall(LibcCall::opendir);
-    if (struck.error == 0) return Real().opendir(path);
-    errno = struck.error;
-    return nullptr;
+    DIR* stream = nullptr;
+    const auto real = [&](size_t) { return (stream = Real().opendir(path)) == nullptr ? -1 : 0; };
+    if (OnRealHost(LibcCall::opendir, real, at.path.text) == 0 && InWorld()) {
+      SetCounted(Real().dirfd(stream), true);
+    }
+    return stream;
   }
   HostCall call(LibcCall::opendir);
   const int failed = call.struck.error;
@@ -190,6 +196,11 @@ DIR* opendir(const char* path) {
 }
 
 DIR* fdopendir(int fd) {
+  if (InWorld() && IsCounted(fd)) {
+    DIR* stream = nullptr;
+    OnRealHost(LibcCall::opendir, [&](size_t) { return (stream = Real().fdopendir(fd)) ? 0 : -1; });
+    return stream;
+  }
   if (!InClient() || !CurrentHost()->descriptors().IsVirtual(fd)) return Real().fdopendir(fd);
   HostCall call(LibcCall::opendir);
   int result = -call.struck.error;
@@ -204,6 +215,11 @@ DIR* fdopendir(int fd) {
 
 struct dirent* readdir(DIR* stream) {
   FolderStream* const ours = FindVirtual(stream);
+  if (IsCountedInWorld(stream)) {
+    struct dirent* entry = nullptr;
+    OnRealHost(LibcCall::readdir, [&](size_t) { return (entry = Real().readdir(stream)) ? 1 : 0; });
+    return entry;
+  }
   if (ours == nullptr) return Real().readdir(stream);
   HostCall call(LibcCall::readdir);
   const int failed = call.struck.error;
@@ -231,6 +247,11 @@ int readdir_r(DIR* stream, struct dirent* entry, struct dirent** result) {
 
 int closedir(DIR* stream) {
   FolderStream* const ours = FindVirtual(stream);
+  if (IsCountedInWorld(stream)) {
+    SetCounted(Real().dirfd(stream), false);
+    const int result = Real().closedir(stream);
+    return OnRealHost(LibcCall::closedir, [result](size_t) { return result; });
+  }
   if (ours == nullptr) return Real().closedir(stream);
   HostCall call(LibcCall::closedir);
   const int fd = ours->fd;

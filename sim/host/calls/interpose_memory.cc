@@ -79,7 +79,7 @@ bool IsLoaded(const void* block) {
 
 // Counts a block that a program got from the C library.
 void* Counted(void* block) {
-  if (block != nullptr && t_client == Caller::kVirtual) ++g_program_blocks;
+  if (block != nullptr && t_client != Caller::kNone) ++g_program_blocks;
   return block;
 }
 
@@ -112,7 +112,7 @@ void free(void* block) noexcept {
   // Does not free memory that the target allocated while it was loaded, because every case starts
   // from that state.
   if (!FromArena()) {
-    if (t_client == Caller::kVirtual) --g_program_blocks;
+    if (t_client != Caller::kNone) --g_program_blocks;
     return __libc_free(block);
   }
   if (IsLoaded(block)) AbortOfBrokenHeap();

@@ -318,6 +318,7 @@ namespace {
 
 template <typename Try>
 int TryLock(Try real) {
+  WorkInWorld();
   if (!InProgram()) return real();
   PlainCall call;
   return call.Leave(real());
@@ -341,6 +342,16 @@ int pthread_create(pthread_t* thread, const pthread_attr_t* attributes, void* (*
       });
 }
 
+int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
+  return OnThreads(
+      LibcCall::pthread_spin_lock, [&](VirtualHost& host) { return LockSpin(host, lock); },
+      [&] {
+        if (!InWorld()) return Real().pthread_spin_lock(lock);
+        while (Real().pthread_spin_trylock(lock) != 0) WorkInWorld();
+        return 0;
+      });
+}
+
 // These never wait. But a program may call them until another thread has released the lock.
 
 int pthread_rwlock_tryrdlock(pthread_rwlock_t* lock) noexcept {
@@ -354,6 +365,7 @@ int pthread_spin_trylock(pthread_spinlock_t* lock) noexcept {
 }
 
 int pthread_tryjoin_np(pthread_t thread, void** result) noexcept {
+  WorkInWorld();
   if (!InClient()) return Real().pthread_tryjoin_np(thread, result);
   PlainCall call;
   const ClientThread* const task = call.host.tasks().FindThread(thread);

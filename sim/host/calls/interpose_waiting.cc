@@ -150,30 +150,23 @@ int EpollClient(LibcCall id, int fd, struct epoll_event* events, int most, Nanos
   return call.Leave(count);
 }
 
-// A signal of a fault comes during the wait.
-int EpollInWorld(LibcCall id, int fd, struct epoll_event* events, int most, Nanos timeout_ns,
-                 const sigset_t* mask) {
-  const Struck struck = CountRealCall(id, true);
-  const int timeout_ms = timeout_ns < 0 ? -1 : static_cast<int>(timeout_ns / kMillisecond);
-  const auto wait = [&](const sigset_t* meanwhile) {
-    if (struck.error != 0) {
-      errno = struck.error;
-      return -1;
-    }
-    if (struck.ready) return PretendWatched(fd, events, most, struck.revents);
-    return Real().epoll_pwait(fd, events, most, timeout_ms, meanwhile);
-  };
-  const int result = struck.signal == 0 ? wait(mask) : WaitForSignal(struck.signal, wait);
+template <typename RealCall>
+int EpollInWorld(LibcCall id, int fd, struct epoll_event* events, int most, RealCall real) {
+  const Struck struck = CountRealCall(id);
+  int result = -struck.error;
+  if (result == 0)
+    result = struck.ready ? PretendWatched(fd, events, most, struck.revents) : real(0);
+  if (struck.error != 0) errno = struck.error;
   const int64_t argument = fd;
   NoteRealCall(id, &argument, result < 0 ? -errno : result);
-  return result;
+  return std::max(result, -1);
 }
 
 // Waits in a virtual epoll or in a real one.
 template <typename RealCall>
 int EpollCall(LibcCall id, int fd, struct epoll_event* events, int most, Nanos timeout_ns,
               const sigset_t* mask, RealCall real) {
-  if (InWorld()) return EpollInWorld(id, fd, events, most, timeout_ns, mask);
+  if (InWorld()) return EpollInWorld(id, fd, events, most, real);
   if (t_client == Caller::kReal) return OnRealHost(id, real);
   if (t_client == Caller::kNone || !CurrentHost()->descriptors().IsVirtual(fd)) return real(0);
   return EpollClient(id, fd, events, most, timeout_ns, mask);

@@ -13,12 +13,6 @@
 namespace cmapsim::inline host {
 namespace {
 
-void Delay(Nanos delay_ns) {
-  struct timespec left = {delay_ns / kSecond, delay_ns % kSecond};
-  while (Real().nanosleep(&left, &left) != 0 && errno == EINTR) {
-  }
-}
-
 void AwaitReply(int fd) {
   constexpr int kLongestMs = 50;
   const int before = errno;
@@ -29,6 +23,12 @@ void AwaitReply(int fd) {
 
 }  // namespace
 
+void DelayReally(Nanos delay_ns) {
+  struct timespec left = {delay_ns / kSecond, delay_ns % kSecond};
+  while (Real().nanosleep(&left, &left) != 0 && errno == EINTR) {
+  }
+}
+
 void SetRealClient(const RealClient& client) { g_real_client = client; }
 
 void EnterRealClient() {
@@ -38,10 +38,10 @@ void EnterRealClient() {
 }
 
 Struck CountRealCall(LibcCall call, bool waits) {
+  if (g_world_client != nullptr) return CountInWorld(call);
   Injector* const injector = g_real_client.injector;
   if (injector == nullptr) return {};
   const bool armed = injector->Count(call);
-  if (g_world_client != nullptr) NoteCount(call, injector->count(call));
   if (g_real_client.livelock != nullptr &&
       injector->calls() - g_real_client.calls_at_entry > kRealCallsMax) {
     SetClient(Caller::kNone);
@@ -50,10 +50,9 @@ Struck CountRealCall(LibcCall call, bool waits) {
   if (!armed) return {};
   const int before = errno;
   SetClient(Caller::kNone);
-  if (g_world_client != nullptr) g_world_client->trace.Follow();
   const Struck struck = injector->Take(call, g_real_client.now());
   g_real_client.jump_ns += struck.jump_ns;
-  if (struck.delay_ns > 0) Delay(struck.delay_ns);
+  if (struck.delay_ns > 0) DelayReally(struck.delay_ns);
   SetClient(Caller::kReal);
   if (struck.signal != 0 && !waits) RaiseReally(struck.signal);
   errno = before;

@@ -59,6 +59,8 @@ int WaitEndably(int time_is_up, Wait wait) {
 // How far faults have moved the real-time clock.
 [[nodiscard]] Nanos RealClockJump();
 
+// Sleeps for the whole time, whatever signals come.
+void DelayReally(Nanos delay_ns);
 // Raises a real signal in this thread.
 void RaiseReally(int signal);
 

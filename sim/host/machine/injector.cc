@@ -1,5 +1,8 @@
 #include "sim/host/machine/injector.h"
 
+#include <algorithm>
+#include <numeric>
+
 namespace cmapsim::inline host {
 namespace {
 
@@ -23,8 +26,9 @@ bool Concerns(const Fault& fault, LibcCall call) {
 
 }  // namespace
 
-void Injector::Begin(const Plan& plan) {
+void Injector::Begin(const Plan& plan, const ProgramName& process) {
   plan_ = &plan;
+  process_ = process;
   calls_ = 0;
   counts_.fill(0);
   if (plan.faults.empty() && names_.empty()) return;  // the run before had no faults either
@@ -49,11 +53,16 @@ void Injector::BeginAddedFaults() {
     names_.push_back(FaultName(fault));
     // Each fault draws from a sequence of its own. So other faults do not change its draws.
     chances_.emplace_back(plan_->seed ^ Random(i + 1).Next());
-    if (!RowOf(fault.kind).OfHost()) continue;
+    if (!RowOf(fault.kind).OfHost() || fault.process != process_) continue;
     for (size_t call = 0; call < kLibcCallCount; ++call) {
       if (Concerns(fault, static_cast<LibcCall>(call))) armed_[call] = true;
     }
   }
+}
+
+void Injector::SetCounts(std::span<const int64_t> counts) {
+  std::copy_n(counts.begin(), counts_.size(), counts_.begin());
+  calls_ = std::accumulate(counts_.begin(), counts_.end(), int64_t{0});
 }
 
 int64_t Injector::Occurred(const Fault& fault) const {
@@ -89,7 +98,9 @@ Struck Injector::Take(LibcCall call, Nanos now_ns) {
   Struck struck;
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
-    if (!RowOf(fault.kind).OfHost() || !Concerns(fault, call)) continue;
+    if (!RowOf(fault.kind).OfHost() || fault.process != process_ || !Concerns(fault, call)) {
+      continue;
+    }
     const int64_t occurrence = Occurred(fault);
     if (!Strikes(i, occurrence)) continue;
     Note(i, occurrence, now_ns);

@@ -41,17 +41,16 @@ class Injector {
  public:
   explicit Injector(TraceWriter& trace) : trace_(trace) {}
 
-  void Begin(const Plan& plan);
+  // Of the host's faults only those strike that name this process.
+  void Begin(const Plan& plan, const ProgramName& process = {});
   // Call this when the plan got more faults, after those that it had. They strike from now on.
   void BeginAddedFaults();
   // Call this when the plan has other faults than before, and none of them has struck. The counts
   // stay.
   void ReplaceFaults();
-  // The process has replaced its program, and had counted this call so often before.
-  void GoOnFrom(LibcCall call, int64_t count) {
-    counts_[static_cast<size_t>(call)] = count;
-    calls_ += count;
-  }
+  // For calls that others count: whether Take must be asked, and the counts to tell it before.
+  [[nodiscard]] bool armed(LibcCall call) const { return armed_[static_cast<size_t>(call)]; }
+  void SetCounts(std::span<const int64_t> counts);
   // Called at each strike, on the stack of the call that it strikes. It must not allocate.
   void OnStrike(void (*hook)()) { on_strike_ = hook; }
 
@@ -94,6 +93,7 @@ class Injector {
   TraceWriter& trace_;
   void (*on_strike_)() = nullptr;
   const Plan* plan_ = nullptr;
+  ProgramName process_ = {};
   int64_t calls_ = 0;
   std::array<int64_t, kLibcCallCount> counts_{};
   std::array<int64_t, kLibcCallCount> counts_at_strike_{};

@@ -2,6 +2,7 @@
 
 #include <map>
 #include <utility>
+#include <vector>
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/turns.h"
@@ -9,8 +10,6 @@
 
 namespace cmapsim::inline host {
 namespace {
-
-thread_local int32_t t_task = 0;
 
 // Calls whose result is a descriptor that the virtual host would have made.
 bool Opens(LibcCall call) {
@@ -41,70 +40,176 @@ Turns& OwnTurns() {
   return *turns;
 }
 
-// The next thread is the one that the world chooses.
+// Gives the turn to the thread that the plan's schedule chooses.
 void TakeTurns() {
-  if (!OwnTurns().Before(g_real_client.injector->calls())) return;
-  SetClient(Caller::kNone);
-  Real().sched_yield();
-  SetClient(Caller::kReal);
+  const auto turn = OwnTurns().Before(g_world_client->calls);
+  if (!turn) return;
+  const Thread& me = RunningThread();
+  std::vector<const Thread*> others;
+  for (const Thread& thread : UsedThreads()) {
+    const bool woken = thread.looks || thread.deadline <= TheWorld().now;
+    const bool can_run = thread.state == State::kReady || (thread.state == State::kWaits && woken);
+    if (can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task)) {
+      others.push_back(&thread);
+    }
+  }
+  if (others.empty()) return;
+  const Thread& next = *others[turn->draw % others.size()];
+  if (g_world_client->traces) {
+    TraceWriter& line = WorldLine('|').Word("switch").Field("from", me.task).Field("to", next.task);
+    line.Field("at", g_world_client->calls).End();
+  }
+  AskStarter(kSwitch, &next - UsedThreads().data());
+}
+
+bool Allocates(LibcCall call) {
+  return call == LibcCall::malloc || call == LibcCall::calloc || call == LibcCall::realloc ||
+         call == LibcCall::posix_memalign;
+}
+
+// The signal of a fault comes now if the call has not waited.
+void EndCall() {
+  Thread& me = RunningThread();
+  me.libc_call = 0;
+  const int signal = std::exchange(me.raises, 0);
+  if (signal == 0) return;
+  const int before = errno;
+  RaiseReally(signal);
+  errno = before;
+}
+
+// Begins a line of the host level. Null: the trace leaves it out.
+TraceWriter* HostLine() {
+  const Thread& me = RunningThread();
+  if (!g_world_client->traces || !me.of_program || me.work.idle > kMostIdleCalls) return nullptr;
+  TraceWriter& line = WorldLine('|');
+  return IsFirstProcess() ? &line : &line.Word("in").Word(g_world_client->program.name.data());
+}
+
+void PayCall() {
+  Thread& me = RunningThread();
+  if (!me.of_program) return;
+  if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs) me.work.idle = 0;
+  me.work.AddCall(TheWorld().of_program.call_cost);
+  if (me.work.of_turn >= kCallsOfATurn) AskStarter(kEndTurn);
+}
+
+void CountWork(LibcCall call) {
+  WorldClient& client = *g_world_client;
+  Thread& me = RunningThread();
+  PayCall();
+  if (me.work.idle > kMostIdleCalls) ++TheWorld().of_program.untraced;
+  if (client.last_task > 0 && IsFirstProcess() && OwnTurns().armed()) TakeTurns();
+  if (client.trace.full()) AskStarter(kTraceIsFull);
+  ++client.shared.calls;
+  me.libc_call = static_cast<int>(call) + 1;
+}
+
+// What strikes the call that `counts` has counted last.
+void Strike(Injector& injector, const CallCounts& counts, LibcCall call, Struck& all) {
+  if (!injector.armed(call)) return;
+  World& world = TheWorld();
+  injector.SetCounts(counts);
+  g_world_client->trace.Follow();
+  const Struck struck = injector.Take(call, world.now - world.program_start);
+  if (all.error == 0) all.error = struck.error;
+  if (struck.most >= 0) all.most = struck.most;
+  all.end = all.end || struck.end;
+  if (struck.ready) all.revents = struck.revents;
+  all.ready = all.ready || struck.ready;
+  all.delay_ns += struck.delay_ns;
+  world.jumped += struck.jump_ns;
+  if (struck.signal != 0) all.signal = struck.signal;
 }
 
 struct ThreadStart {
   void* (*start)(void*);
   void* argument;
-  int32_t task;
 };
 
 void* RunThread(void* given) {
   const ThreadStart start = *static_cast<ThreadStart*>(given);
   delete static_cast<ThreadStart*>(given);
-  t_task = start.task;
   SetClient(Caller::kReal);
   return start.start(start.argument);
 }
 
 }  // namespace
 
+bool IsFirstProcess() { return RunningThread().process == TheWorld().program; }
+
+void AskStarter(OwnRequest request, long argument) {
+  long result = kOwnCall;
+  asm volatile("syscall" : "+a"(result) : "D"(request), "S"(argument) : "rcx", "r11", "memory");
+}
+
+void SetCounted(int fd, bool counted) {
+  auto& all = g_world_client->counted_fds;
+  if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
+  const bool before = std::exchange(all[static_cast<size_t>(fd)], counted);
+  if (before != counted && IsFirstProcess()) TheWorld().of_program.open_fds += counted ? 1 : -1;
+}
+
 TraceWriter& WorldLine(char mark) {
-  const World& world = TheWorld();
+  World& world = TheWorld();
   TraceWriter& trace = g_world_client->trace;
+  const Nanos now = world.now - world.program_start;
   trace.Follow();
-  return trace.Begin(world.now - world.program_start, mark);
+  const auto untraced = static_cast<int64_t>(std::exchange(world.of_program.untraced, 0));
+  if (untraced > 0) trace.Begin(now, '|').Word("untraced").Field("calls", untraced).End();
+  return trace.Begin(now, mark);
 }
 
 TraceWriter* WorldLine(LibcCall call) {
-  return g_world_client->traces ? &WorldLine('|').Word(LibcCallName(call)) : nullptr;
+  EndCall();
+  TraceWriter* const line = HostLine();
+  return line == nullptr ? nullptr : &line->Word(LibcCallName(call));
 }
 
-int32_t WorldTask() { return t_task; }
+int32_t WorldTask() { return IsFirstProcess() ? RunningThread().task : RunningThread().number; }
 
-void NoteCount(LibcCall call, int64_t count) {
-  const bool allocates = call == LibcCall::malloc || call == LibcCall::calloc ||
-                         call == LibcCall::realloc || call == LibcCall::posix_memalign;
-  TheWorld().counts[static_cast<size_t>(call)] = count;
-  if (allocates) return;  // they are too many, and never wait
-  if (g_world_client->last_task > 0 && OwnTurns().armed()) TakeTurns();
-  TheWorld().libc_call = static_cast<int>(call) + 1;
-  if (g_world_client->trace.full()) {
-    TheWorld().end = WorldEnd::kTrace;
-    SetClient(Caller::kNone);
-    for (;;) Real().pause();  // the command kills it
+void WorkInWorld() {
+  if (InWorld()) PayCall();
+}
+
+Struck CountInWorld(LibcCall call) {
+  WorldClient& client = *g_world_client;
+  ProgramState& state = TheWorld().of_program;
+  const auto index = static_cast<size_t>(call);
+  const bool first = IsFirstProcess();
+  const int before = errno;
+  if (!Allocates(call)) EndCall();  // one without a line
+  SetClient(Caller::kNone);
+  ++client.calls;
+  if (!Allocates(call)) CountWork(call);  // they are too many, and never wait
+  ++client.program.counts[index];
+  if (first) ++state.counts[index];
+  if (call == LibcCall::connect) client.program.is_client = true;
+  if (TraceWriter* const line = client.lists_calls && !Allocates(call) ? HostLine() : nullptr) {
+    const CallCounts& counts = first ? state.counts : client.program.counts;
+    line->Word("nth").Field(LibcCallName(call), counts[index]).End();
   }
-  if (g_world_client->lists_calls) {
-    WorldLine('|').Word("nth").Field(LibcCallName(call), count).End();
-  }
+  Struck struck;
+  if (first) Strike(client.of_first, state.counts, call, struck);
+  Strike(client.of_program, client.program.counts, call, struck);
+  if (struck.delay_ns > 0) DelayReally(struck.delay_ns);
+  const int signal = std::exchange(struck.signal, 0);
+  if (!Allocates(call)) RunningThread().raises = signal;
+  SetClient(Caller::kReal);
+  errno = before;
+  return struck;
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {
-  TheWorld().libc_call = 0;
   if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
   if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();
 }
 
 void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
-  TheWorld().libc_call = 0;
-  // A forked child is another process: it is counted when it begins a program.
-  if (call == LibcCall::fork && result == 0) return SetClient(Caller::kNone);
+  if (call == LibcCall::fork && result == 0) {
+    ++g_world_client->program.processes;
+    return;
+  }
   if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
   // A mapping's result is an address (interpose_files.cc).
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
@@ -142,9 +247,16 @@ void NotePair(const int* fds) {
 int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
                  void* argument) {
   SetClient(Caller::kNone);
-  auto* const given = new ThreadStart{start, argument, ++g_world_client->last_task};
+  auto* const given = new ThreadStart{start, argument};
+  Thread& me = RunningThread();
+  me.keeps_turn = true;  // until the new thread has its number
   const int error = Real().pthread_create(thread, attributes, &RunThread, given);
+  me.keeps_turn = false;
   if (error != 0) delete given;
+  for (Thread& each : UsedThreads()) {
+    if (error != 0 || each.state == State::kFree || each.number != TheWorld().last_number) continue;
+    each.task = ++g_world_client->last_task;
+  }
   SetClient(Caller::kReal);
   return error;
 }

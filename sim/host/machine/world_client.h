@@ -21,16 +21,22 @@
 #include "sim/host/machine/caller.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
+#include "sim/world/program_state.h"
 
 namespace cmapsim::inline host {
 
 struct WorldClient {
   SharedState& shared;
   TraceWriter trace;
+  NamedProgram& program;
   bool traces;                              // the host level
   bool lists_calls;                         // a line before each call has its number
+  Injector of_first{trace};                 // faults without `process`
+  Injector of_program{trace};               // faults that name this program
   std::array<bool, 1 << 16> counted_fds{};  // by descriptor: on the virtual host it is virtual
   int32_t last_task = 0;
+  int64_t calls = 0;     // of the first process
+  uint64_t outputs = 0;  // cmapsim_outputs at the last call
 };
 
 // Null: this process is in no world, or nothing of it is counted.
@@ -40,9 +46,14 @@ struct WorldClient {
   return t_client == Caller::kReal && g_world_client != nullptr;
 }
 
+// Whether this is the process that the command has started.
+[[nodiscard]] bool IsFirstProcess();
+// Makes kOwnCall.
+void AskStarter(OwnRequest request, long argument = 0);
+
 // The program's exit handlers and destructors are about to run.
 inline void NoteExit() {
-  if (InWorld()) g_world_client->shared.phase = ProgramPhase::kExits;
+  if (InWorld() && IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kExits;
 }
 
 // Whether the virtual host would carry out calls on this descriptor. Only such calls are counted.
@@ -50,20 +61,21 @@ inline void NoteExit() {
   const auto& counted = g_world_client->counted_fds;
   return fd >= 0 && static_cast<size_t>(fd) < counted.size() && counted[static_cast<size_t>(fd)];
 }
-inline void SetCounted(int fd, bool counted) {
-  auto& all = g_world_client->counted_fds;
-  if (fd >= 0 && static_cast<size_t>(fd) < all.size()) all[static_cast<size_t>(fd)] = counted;
-}
+void SetCounted(int fd, bool counted);
 
 // Begins a line. The caller ends it.
 [[nodiscard]] TraceWriter& WorldLine(char mark);
-// A line of the host level, or null where it is not wanted.
+// Ends a call, and begins its line of the host level. Null where it is not wanted.
 [[nodiscard]] TraceWriter* WorldLine(LibcCall call);
-// The number of the running thread, in the order in which threads began.
+// The number of the running thread: in the first process 0, 1 and so on, in the order in which
+// threads began. In others it is what gettid(2) returns.
 [[nodiscard]] int32_t WorldTask();
 
-// Before a call: numbers it in the trace, if that is wanted.
-void NoteCount(LibcCall call, int64_t count);
+// A call that no fault counts. It takes time too, and may end the turn (sim/world/work.h).
+void WorkInWorld();
+// Before a call: counts it, and returns what strikes it. Delays, jumps of the clock and signals are
+// taken care of.
+[[nodiscard]] Struck CountInWorld(LibcCall call);
 
 inline constexpr const int64_t* kNoArgument = nullptr;
 

@@ -1,10 +1,10 @@
 #include "sim/host/process/crash_record.h"
 
 #include <dlfcn.h>
-#include <execinfo.h>
 #include <sys/mman.h>
 #include <ucontext.h>
 #include <unistd.h>
+#include <unwind.h>
 
 #include <algorithm>
 #include <array>
@@ -57,10 +57,24 @@ void* ModuleOf(const void* address) {
 void OnCrash(int /*signal*/, siginfo_t* /*information*/, void* context) {
   if (Real().getpid() != g_process) return;  // a process that the program forked
   SetClient(Caller::kNone);
+  RecordFrames(*g_shared, context);
+}
+
+}  // namespace
+
+void RecordFrames(SharedState& shared, const void* context) {
+  g_shared = &shared;
   void* const where = reinterpret_cast<void*>(  // NOLINT(performance-no-int-to-ptr)
       static_cast<const ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP]);
   std::array<void*, kMostFrames> frames;
-  const int count = backtrace(frames.data(), kMostFrames);
+  int count = 0;
+  const auto visit = [&](_Unwind_Context* frame) {
+    frames[static_cast<size_t>(count++)] = reinterpret_cast<void*>(_Unwind_GetIP(frame));
+    return count < kMostFrames ? _URC_NO_REASON : _URC_END_OF_STACK;
+  };
+  _Unwind_Backtrace([](_Unwind_Context* frame,
+                       void* given) { return (*static_cast<decltype(&visit)>(given))(frame); },
+                    const_cast<void*>(static_cast<const void*>(&visit)));
   // Leaves out this handler, the callers of main or of the thread's function, and the virtual host
   // between them.
   void* const own = ModuleOf(reinterpret_cast<const void*>(&OnCrash));
@@ -79,14 +93,9 @@ void OnCrash(int /*signal*/, siginfo_t* /*information*/, void* context) {
   g_shared->crash_size.store(static_cast<uint32_t>(size), std::memory_order_release);
 }
 
-}  // namespace
-
 void RecordCrashes(SharedState& shared) {
   g_shared = &shared;
   g_process = Real().getpid();
-  // The first call loads the unwinder, which may fail in a crashed process.
-  std::array<void*, 1> one;
-  static_cast<void>(backtrace(one.data(), 1));
   stack_t stack = {};
   stack.ss_sp =
       Real().mmap(nullptr, kStackSize, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);

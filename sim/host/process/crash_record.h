@@ -13,5 +13,7 @@
 namespace cmapsim::inline host {
 
 void RecordCrashes(SharedState& shared);
+// For a handler of its own: writes the frames above the `context` that the handler got.
+void RecordFrames(SharedState& shared, const void* context);
 
 }  // namespace cmapsim::host

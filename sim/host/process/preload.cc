@@ -349,8 +349,8 @@ void WidenHeap() {
 }
 
 int ProgramMain(int argc, char** argv, char** environment) {
-  if (const int number = NumberInWorld(); number > 0) {
-    CountCalls(number);
+  if (IsCountedInWorld()) {
+    CountCalls();
     const int status = g_main(argc, argv, environment);
     NoteExit();
     return status;

@@ -13,13 +13,11 @@
 #include <corosync/cmap.h>
 #include <dlfcn.h>
 
-#include <algorithm>
 #include <cstring>
 #include <map>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "sim/core/value.h"
 #include "sim/host/calls/same_types.h"
@@ -39,22 +37,23 @@ thread_local bool t_in_library = false;
 int64_t g_next_call = -1;
 int64_t g_call = -1;
 
-// Names by first appearance: h1, h2.
+// Names by first appearance: h1, h2. All processes of a world count together.
 class Names {
  public:
+  explicit Names(int64_t ProgramState::*last) : last_(last) {}
   int64_t Of(uint64_t raw) {
-    const auto at = std::find(seen_.rbegin(), seen_.rend(), raw);
-    if (at != seen_.rend()) return seen_.rend() - at;
-    seen_.push_back(raw);
-    return static_cast<int64_t>(seen_.size());
+    const auto [at, fresh] = seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1);
+    if (fresh && g_world_client != nullptr) at->second = ++(TheWorld().of_program.*last_);
+    return at->second;
   }
 
  private:
-  std::vector<uint64_t> seen_;
+  int64_t ProgramState::*last_;
+  std::map<uint64_t, int64_t> seen_;
 };
-Names g_handles;
-Names g_trackers;
-Names g_iterators;
+Names g_handles(&ProgramState::handles);
+Names g_trackers(&ProgramState::trackers);
+Names g_iterators(&ProgramState::iterators);
 
 std::string KeyText(const char* key) {
   if (key == nullptr) return std::string(kTraceNull);
@@ -81,13 +80,13 @@ std::string NotifiedText(const cmap_notify_value& value) {
 
 // Whether this thread's calls are in a trace, on the virtual host or in a world.
 bool IsTraced() {
-  if (InWorld()) return g_world_client->traces;
+  if (InWorld()) return g_world_client->traces && RunningThread().of_program;
   return InClient() && CurrentHost() != nullptr && CurrentHost()->at_host_level();
 }
 
 // The numbers of calls. The steps of the plan come before.
 int64_t& CallNumber() {
-  if (InWorld()) return TheWorld().next_call;
+  if (InWorld()) return TheWorld().of_program.next_call;
   if (g_next_call < 0) g_next_call = static_cast<int64_t>(CurrentHost()->plan().steps.size());
   return g_next_call;
 }
@@ -97,13 +96,13 @@ class CallLine {
  public:
   CallLine(char mark, int64_t call) : caller_(t_client), line_(Begin(mark).Int(call)) {
     // The system calls below must not pass the turn: others write to the same trace.
-    if (InWorld()) burst_ = std::exchange(TheWorld().burst, 0);
+    if (InWorld()) RunningThread().keeps_turn = true;
     SetClient(Caller::kNone);
   }
   ~CallLine() {
     line_.End();
     SetClient(caller_);
-    if (InWorld()) TheWorld().burst = burst_;
+    if (InWorld()) RunningThread().keeps_turn = false;
   }
   CallLine(const CallLine&) = delete;
   CallLine& operator=(const CallLine&) = delete;
@@ -119,14 +118,16 @@ class CallLine {
 
   Caller caller_;
   TraceWriter& line_;
-  uint64_t burst_ = 0;
 };
 
-// In a world nobody else knows at the end which connections the program has closed.
+// In a world nobody else knows at the end which connections the program has closed, and whether it
+// has looked for events.
 template <typename Real>
 cs_error_t CountConnections(std::string_view name, Real real) {
+  if (name == "track_add") TheWorld().of_program.tracks = true;
+  if (name == "dispatch") TheWorld().of_program.dispatches = true;
   const bool opens = name.starts_with("initialize");
-  if (!opens && name != "finalize") return real();
+  if ((!opens && name != "finalize") || !IsFirstProcess()) return real();
   const bool before = std::exchange(t_in_library, true);  // one of them calls the other
   const cs_error_t result = real();
   t_in_library = before;

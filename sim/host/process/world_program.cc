@@ -2,13 +2,20 @@
 
 #include <sys/auxv.h>
 
+#include <algorithm>
 #include <csignal>
 #include <cstdio>
+#include <functional>
+#include <numeric>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include "sim/client/worker_protocol.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/world_client.h"
+#include "sim/host/process/call_stack.h"
+#include "sim/host/process/crash_record.h"
 #include "sim/host/process/program_end.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/world/world.h"
@@ -16,43 +23,103 @@
 namespace cmapsim::inline host {
 namespace {
 
-Nanos Now() { return TheWorld().now - TheWorld().program_start; }
+// A fault may strike at every call. Only the first strikes are noted.
+constexpr int kStrikesNoted = 4;
 
-// The world ends. As on the virtual host, nothing that was written is lost.
-void Close(int /*signal*/) {
+void NoteStack(std::string_view word) {
+  ProgramState& state = TheWorld().of_program;
+  if (!state.takes_notes) return;
+  char line[kCallStackSize + 16];
+  size_t size = word.copy(line, word.size());
+  size += WriteCallStack(line + size, kCallStackSize);
+  line[size++] = '\n';
+  state.Note({line, size});
+}
+
+void OnStrike() {
+  ProgramState& state = TheWorld().of_program;
+  state.NoteStrike();
+  if (state.strikes++ < kStrikesNoted) NoteStack("struck ");
+}
+
+void NoteBlocks() {
+  if (IsFirstProcess()) TheWorld().of_program.blocks = g_program_blocks;
+}
+
+// The world ends (sim/world/closing.h), or the process crashes.
+void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kNone);
-  std::fflush(nullptr);
-  Real()._exit(0);
+  World& world = TheWorld();
+  if (signal == kCloseSignal) {
+    if (world.turn == world.detail) NoteStack("ended ");
+    NoteBlocks();
+    std::fflush(nullptr);
+    AskStarter(kSaidLastWords);
+  }
+  if (world.of_program.crash == 0) {
+    world.of_program.crash = signal;
+    NoteStack("crashed ");
+  }
+  if (IsFirstProcess()) RecordFrames(g_world_client->shared, context);
+  Real().raise(signal);
+}
+
+// The last entry serves all programs for which there is no room.
+NamedProgram& OwnProgram() {
+  std::string_view path = reinterpret_cast<const char*>(getauxval(AT_EXECFN));
+  ProgramName name = {};
+  const size_t size = path.substr(path.rfind('/') + 1).copy(name.data(), name.size() - 1);
+  std::replace_if(name.begin(), name.begin() + size, std::not_fn(&FitsProgramName), '_');
+  ProgramState& state = TheWorld().of_program;
+  for (size_t i = 0; i < state.programs; ++i) {
+    if (state.named[i].name == name) return state.named[i];
+  }
+  if (state.programs < state.named.size()) state.named[state.programs++].name = name;
+  return state.named[state.programs - 1];
 }
 
 }  // namespace
 
-int NumberInWorld() { return static_cast<int>(getauxval(kProgramNumber)); }
+bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
-void CountCalls(int number) {
-  if (number != 1) return;
-  const World& world = TheWorld();
+void CountCalls() {
+  World& world = TheWorld();
   char* const begin = reinterpret_cast<char*>(kWorldAddress);
   // Never destroyed: exit handlers and destructors are counted, too.
   auto* const plan = new Plan;
-  if (auto decoded = DecodePlan({begin + kPlanAt, world.plan_size})) *plan = std::move(*decoded);
+  if (auto decoded = DecodePlan({begin + kFaultsAt, world.faults_size}))
+    *plan = std::move(*decoded);
   auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
-  g_world_client = new WorldClient{
+  WorldClient& client = *new WorldClient{
       .shared = *shared,
       .trace = TraceWriter(shared, begin + kTraceAt + kTraceTextOffset, kTraceTextCapacity),
+      .program = OwnProgram(),
       .traces = world.traces,
       .lists_calls = world.lists_calls};
-  auto* const injector = new Injector(g_world_client->trace);
-  injector->Begin(*plan);
-  for (size_t i = 0; i < kLibcCallCount; ++i) {
-    injector->GoOnFrom(static_cast<LibcCall>(i), world.counts[i]);
+  g_world_client = &client;
+  // Each process draws other numbers for faults with a chance.
+  if (!IsFirstProcess()) plan->seed += static_cast<uint64_t>(client.program.processes);
+  ++client.program.processes;
+  client.of_first.Begin(*plan);
+  client.of_program.Begin(*plan, client.program.name);
+  for (Injector* const injector : {&client.of_first, &client.of_program}) {
+    injector->OnStrike(&OnStrike);
   }
-  AtTrueEnd([](int /*status*/) { g_world_client->shared.phase = ProgramPhase::kEnded; });
-  ScheduleTurns(*plan);
-  struct sigaction closes = {};
-  closes.sa_handler = &Close;
-  Real().sigaction(kCloseSignal, &closes, nullptr);
-  SetRealClient({.injector = injector, .now = &Now});
+  if (IsFirstProcess()) {
+    client.program.has_first = true;
+    const CallCounts& counts = world.of_program.counts;
+    client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
+    world.of_program.open_fds = shared->connections_left = 0;
+    shared->phase = ProgramPhase::kRuns;
+    ScheduleTurns(*plan);
+  }
+  AtTrueEnd([](int /*status*/) {
+    NoteBlocks();
+    if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
+  });
+  Thread& me = RunningThread();
+  me.last_words = reinterpret_cast<uint64_t>(&SayLastWords);
+  me.work = {};  // the dynamic linker takes no time
   SetClient(Caller::kReal);
 }
 

@@ -1,18 +1,22 @@
 #include "sim/world/calls/calls.h"
 
+#include <fcntl.h>
 #include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <utility>
 
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/clock.h"
+#include "sim/world/files.h"
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
+#include "sim/world/work.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -39,15 +43,25 @@ constexpr std::array<Row, kCalls> kTable = [] {
   return table;
 }();
 
-// A thread that never waits gives others the turn after so many calls, and time passes.
-constexpr uint64_t kBurst = 200;
-constexpr Nanos kBurstTime = 200 * kMicrosecond;
+// The folder from which the name in this argument begins.
+int FolderOf(const Call& call, int argument) {
+  const bool after_folder = argument > 0 && call.number >= SYS_openat;
+  return after_folder ? call.Int(argument - 1) : AT_FDCWD;
+}
 
-void PassTurnIfDue() {
-  World& world = TheWorld();
-  if (++world.burst < kBurst || Me().borrows) return;
-  world.burst = 0;
-  Wait(kNothing, world.now + kBurstTime);
+// Gives the names of files to the kernel as it has them. Returns 0 or -errno.
+long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
+  size_t room = 0;
+  for (int i = 0; paths >> i != 0; ++i) {
+    if ((paths >> i & 1) == 0) continue;
+    const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
+    call.arguments[i] = reinterpret_cast<uint64_t>(name);
+    if (!TheWorld().has_namespaces && Me().of_program &&
+        IsOfMachinesLibqb(FolderOf(call, i), name)) {
+      return -EACCES;
+    }
+  }
+  return 0;
 }
 
 }  // namespace
@@ -58,18 +72,37 @@ long Call::Pass() const {
 }
 
 bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
+  if (const int signal = std::exchange(Me().raises, 0)) {
+    Kernel(SYS_tgkill, Me().pid, Me().tid, signal);
+    ++TheWorld().signals;
+  }
+  const SignalsRun run = TakeSignals(call);
+  Own().restarts = run.ran && run.restarts && restarts && deadline == kNever;
+  if (run.ran) return true;
+  // As on Linux, the caller looks for what it waits for before it looks for signals again.
   Wait(awaits, deadline);
-  const SignalsRun run = RunSignals(call.blocked);
-  return run.ran && !(restarts && run.restarts);
+  return Me().closes;
+}
+
+long OwnCall(Call& call) {
+  const uint64_t request = call.arguments[0];
+  if (request == kSaidLastWords) {
+    for (;;) Wait(kNothing, kNever);
+  }
+  if (request == kTraceIsFull) EndWorld(WorldEnd::kTrace, Own().index);
+  if (request == kSwitch) {
+    SwitchTo(call.Int(1));
+    return 0;
+  }
+  if (request != kEndTurn && request != kSpins) return -ENOSYS;
+  EndTurn(request);
+  return 0;
 }
 
 long CarryOut(Call& call) {
   World& world = TheWorld();
   const auto number = static_cast<size_t>(call.number);
   ++world.calls;
-  if (world.call_limit != 0 && ++world.no_wait > world.call_limit) {
-    EndWorld(WorldEnd::kCalls, Own().index);
-  }
   constexpr size_t kOtherEntry = size_t{1} << 30;  // x32
   if (number >= kOtherEntry || (number < kCalls && kTable[number].function == nullptr)) {
     EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
@@ -79,19 +112,24 @@ long CarryOut(Call& call) {
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<Path, 2> rooms;
-  size_t room = 0;
-  for (int i = 0; row.paths >> i != 0; ++i) {
-    if ((row.paths >> i & 1) == 0) continue;
-    call.arguments[i] =
-        reinterpret_cast<uint64_t>(FileName(call.Pointer<const char>(i), rooms[room++]));
+  long result = TranslateNames(call, row.paths, rooms);
+  if (result == 0) {
+    NetworkSocket* const socket = NetworkSocketOf(call);
+    result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
   }
-  NetworkSocket* const socket = NetworkSocketOf(call);
-  const long result =
-      socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
-  PassTurnIfDue();
+  const bool restarts = std::exchange(Own().restarts, false) && result == -EINTR;
+  // Another thread would take the signal that has ended the call.
+  if (call.number != kOwnCall) CountSystemCall(result == -EINTR);
   Record(call.number, given, result);
-  EndOrStopBySignal(call.blocked);
-  return result;
+  if (std::exchange(Me().closes, false)) {
+    SayLastWords(kCloseSignal, *call.context);
+    return result;
+  }
+  EndOrStopBySignal(call);
+  if (!restarts) return result;
+  constexpr greg_t kInstructionSize = 2;
+  call.context->uc_mcontext.gregs[REG_RIP] -= kInstructionSize;
+  return call.number;
 }
 
 }  // namespace cmapsim::world

@@ -31,8 +31,8 @@ using CallFunction = long (*)(Call& call);
 // Carries out a call of the program, and records it. Returns what the program gets.
 [[nodiscard]] long CarryOut(Call& call);
 
-// Waits, and runs handlers of signals. Returns true if the call must fail with EINTR. `restarts`:
-// it does not after handlers with SA_RESTART.
+// Waits. Returns true if the call must end with EINTR, because a handler of a signal is to run.
+// `restarts`: without a deadline the call then begins again, after handlers with SA_RESTART.
 [[nodiscard]] bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline,
                                    bool restarts);
 

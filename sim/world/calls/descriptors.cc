@@ -17,12 +17,15 @@
 #include <cerrno>
 #include <cstddef>
 #include <string_view>
+#include <utility>
 
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/clock.h"
+#include "sim/world/files.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
+#include "sim/world/network.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
@@ -31,7 +34,7 @@ namespace {
 constexpr uint64_t kAtomic = 4096;  // PIPE_BUF: a pipe that has room takes so much at once
 
 uint64_t IdentityOf(const struct stat& status) {
-  return status.st_ino ^ (status.st_dev << 40) ^ (uint64_t{1} << 63);
+  return world::IdentityOf(status.st_dev, status.st_ino);
 }
 
 struct stat StatusOf(int fd) {
@@ -172,6 +175,7 @@ long Read(Call& call) {
   if (result > 0 && call.number == SYS_read) {
     const struct stat status = StatusOf(call.Int(0));
     const auto size = static_cast<uint64_t>(result);
+    if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.idle = 0;
     if (IsRandomDevice(status)) FillWithDraws(call.Pointer<void>(1), size);
     // Only files without a name have no type.
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
@@ -185,7 +189,8 @@ long Read(Call& call) {
 long Write(Call& call) {
   const int fd = call.Int(0);
   long result = 0;
-  const mode_t mode = StatusOf(fd).st_mode;
+  const struct stat status = StatusOf(fd);
+  const mode_t mode = status.st_mode;
   if (call.number == SYS_write && call.arguments[2] > kAtomic &&
       (S_ISFIFO(mode) || S_ISSOCK(mode)) && !IsNonblocking(fd) && !IsOutside(fd)) {
     result = WriteInParts(call);
@@ -194,8 +199,35 @@ long Write(Call& call) {
     if (result == 0) result = call.Pass();
   }
   if (result == -EPIPE) ++TheWorld().signals;
-  if (result > 0 && !S_ISSOCK(mode)) CountOutput(static_cast<uint64_t>(result));
+  if (result > 0 && !S_ISSOCK(mode)) {
+    if ((mode & S_IFMT) != 0) Me().work.idle = 0;
+    NoteChange(status);
+    CountOutput(static_cast<uint64_t>(result));
+  }
   Notice(kData);
+  return result;
+}
+
+// sendfile, splice and tee
+long Transfer(Call& call) {
+  const int from = call.Int(call.number == SYS_sendfile ? 1 : 0);
+  const int to = call.Int(call.number == SYS_sendfile ? 0 : call.number == SYS_splice ? 2 : 1);
+  // Programs read and write instead.
+  if (IsOutside(from) || IsOutside(to) || FindSocket(from) != nullptr ||
+      FindSocket(to) != nullptr) {
+    return -EINVAL;
+  }
+  const bool waits = call.number == SYS_sendfile ||
+                     (call.Int(call.number == SYS_splice ? 5 : 3) & SPLICE_F_NONBLOCK) == 0;
+  for (const auto& [fd, events] : {std::pair<int, short>(from, POLLIN), {to, POLLOUT}}) {
+    if (const long error = waits ? AwaitReady(call, fd, events) : 0; error != 0) return error;
+  }
+  const Nonblocking reader(from);
+  const Nonblocking writer(to);
+  const long result = call.Pass();
+  if (result == -EPIPE) ++TheWorld().signals;
+  if (result > 0) NoteChange(StatusOf(to));
+  Notice(kData | kRoom);
   return result;
 }
 

@@ -6,7 +6,9 @@
 #include <climits>
 
 #include "sim/world/calls/calls.h"
+#include "sim/world/calls/processes.h"
 #include "sim/world/clock.h"
+#include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
@@ -16,9 +18,8 @@ constexpr uint64_t kPage = 4095;
 
 uint32_t ValueAt(uint64_t address) { return *reinterpret_cast<const volatile uint32_t*>(address); }
 
-long WaitAt(const Call& call, uint64_t address, bool shared, Nanos deadline) {
+long WaitAt(const Call& call, uint64_t address, bool shared, Nanos deadline, uint32_t expected) {
   Thread& me = Me();
-  const auto expected = static_cast<uint32_t>(call.arguments[2]);
   if (ValueAt(address) != expected) return -EAGAIN;
   me.futex = address;
   me.shares_futex = shared;
@@ -57,7 +58,42 @@ long WakeAt(uint64_t address, bool shared, int most) {
   return std::min(woken, most);
 }
 
+uint32_t& WordAt(uint64_t address) { return *reinterpret_cast<uint32_t*>(address); }
+
+// A mutex that inherits priorities, of which a world has none. Its word has the owner's number.
+long LockAt(const Call& call, uint64_t address, bool shared, Nanos deadline) {
+  for (uint32_t& word = WordAt(address);;) {
+    const uint32_t owner = word & FUTEX_TID_MASK;
+    const auto mine = static_cast<uint32_t>(Me().number);
+    if (owner == mine) return -EDEADLK;
+    word |= FUTEX_WAITERS | (owner == 0 ? mine : 0);
+    if (owner == 0) return 0;
+    const long result = WaitAt(call, address, shared, deadline, word);
+    if (result == -EINTR) Own().restarts = true;
+    if (result == -ETIMEDOUT || result == -EINTR) return result;
+  }
+}
+
 }  // namespace
+
+// The kernel does this too, but it looks for its own numbers of threads.
+void GiveUpRobustLocks() {
+  robust_list_head* head = nullptr;
+  size_t size = 0;
+  if (Kernel(SYS_get_robust_list, 0, &head, &size) != 0 || head == nullptr) return;
+  const auto next = [](uint64_t entry) {
+    return *reinterpret_cast<uint64_t*>(entry) & ~uint64_t{1};
+  };
+  const auto end = reinterpret_cast<uint64_t>(head);
+  uint64_t entry = next(end);
+  for (int i = 0; i < ROBUST_LIST_LIMIT && entry != end && entry != 0; ++i, entry = next(entry)) {
+    const uint64_t address = entry + static_cast<uint64_t>(head->futex_offset);
+    uint32_t& word = WordAt(address);
+    if ((word & FUTEX_TID_MASK) != static_cast<uint32_t>(Me().number)) continue;
+    word = (word & FUTEX_WAITERS) | FUTEX_OWNER_DIED;
+    WakeAt(address, true, 1);
+  }
+}
 
 long Futex(Call& call) {
   const uint64_t address = call.arguments[0];
@@ -65,11 +101,25 @@ long Futex(Call& call) {
   const bool shared = (call.Int(1) & FUTEX_PRIVATE_FLAG) == 0;
   const auto* const time = call.Pointer<timespec>(3);
   const int clock = (call.Int(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  const bool waits = operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET;
+  if (waits && time != nullptr && !IsTime(*time)) return -EINVAL;
+  const auto expected = static_cast<uint32_t>(call.arguments[2]);
   switch (operation) {
     case FUTEX_WAIT:
-      return WaitAt(call, address, shared, After(time));
+      return WaitAt(call, address, shared, After(time), expected);
     case FUTEX_WAIT_BITSET:
-      return WaitAt(call, address, shared, time == nullptr ? kNever : AtTime(clock, *time));
+      return WaitAt(call, address, shared, time == nullptr ? kNever : AtTime(clock, *time),
+                    expected);
+    case FUTEX_LOCK_PI:
+      return LockAt(call, address, shared,
+                    time == nullptr ? kNever : AtTime(CLOCK_REALTIME, *time));
+    case FUTEX_TRYLOCK_PI:
+      return LockAt(call, address, shared, 0) == 0 ? 0 : -EAGAIN;
+    case FUTEX_UNLOCK_PI:
+      if ((ValueAt(address) & FUTEX_TID_MASK) != static_cast<uint32_t>(Me().number)) return -EPERM;
+      WordAt(address) = 0;
+      WakeAt(address, shared, 1);
+      return 0;
     case FUTEX_WAKE:
     case FUTEX_WAKE_BITSET:
       return WakeAt(address, shared, call.Int(2));

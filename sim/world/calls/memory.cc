@@ -3,6 +3,8 @@
 
 #include <sys/mman.h>
 
+#include <cerrno>
+
 #include "sim/world/calls/calls.h"
 #include "sim/world/kernel.h"
 
@@ -44,6 +46,17 @@ long Remap(Call& call) {
       Kernel(call.number, address, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, next_mapping);
   if (result > 0) static_cast<void>(TakeAddresses(size));
   return result;
+}
+
+// Locks nothing: that needs rights, and memory of the machine.
+long LockMemory(Call& call) {
+  const uint64_t begin = call.arguments[0] & ~(kPage - 1);
+  return Kernel(SYS_msync, begin, call.arguments[0] - begin + call.arguments[1], MS_ASYNC);
+}
+
+long LockAllMemory(Call& call) {
+  const int when = call.Int(0) & ~MCL_ONFAULT;
+  return when == 0 || (when & ~(MCL_CURRENT | MCL_FUTURE)) != 0 ? -EINVAL : 0;
 }
 
 long SetHeapEnd(Call& call) {

@@ -110,10 +110,12 @@ long SelectUntil(const Call& call, Nanos deadline) {
   });
 }
 
+bool IsTimeout(const timespec* timeout) { return timeout == nullptr || IsTime(*timeout); }
+
 long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
   while (TheWorld().now < deadline) {
     if (!WaitInterrupted(call, kSignal, deadline, false)) continue;
-    if (TheWorld().now >= deadline) break;
+    if (TheWorld().now >= deadline && !Me().closes) break;
     if (left != nullptr) *left = TimeOf(deadline - TheWorld().now);
     return -EINTR;
   }
@@ -125,20 +127,31 @@ long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
 long Poll(Call& call) { return PollUntil(call, AfterMs(call.Int(2))); }
 
 long PollMasked(Call& call) {
+  if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   return PollUntil(WithMask(call, call.Pointer<SignalMask>(3)), After(call.Pointer<timespec>(2)));
 }
 
+// Linux writes the time that is left into the timeout (select(2)).
 long Select(Call& call) {
-  const auto* const timeout = call.Pointer<timeval>(4);
+  auto* const timeout = call.Pointer<timeval>(4);
   if (timeout == nullptr) return SelectUntil(call, kNever);
+  if (timeout->tv_sec < 0 || timeout->tv_usec < 0) return -EINVAL;
   const timespec duration = {timeout->tv_sec, timeout->tv_usec * 1000};
-  return SelectUntil(call, After(&duration));
+  const Nanos deadline = After(&duration);
+  const long result = SelectUntil(call, deadline);
+  const timespec left = TimeOf(std::max<Nanos>(deadline - TheWorld().now, 0));
+  if (deadline != kNever) *timeout = {left.tv_sec, left.tv_nsec / 1000};
+  return result;
 }
 
 long SelectMasked(Call& call) {
+  auto* const timeout = call.Pointer<timespec>(4);
+  if (!IsTimeout(timeout)) return -EINVAL;
   const auto* const mask = call.Pointer<SignalMask*>(5);
-  return SelectUntil(WithMask(call, mask == nullptr ? nullptr : *mask),
-                     After(call.Pointer<timespec>(4)));
+  const Nanos deadline = After(timeout);
+  const long result = SelectUntil(WithMask(call, mask == nullptr ? nullptr : *mask), deadline);
+  if (deadline != kNever) *timeout = TimeOf(std::max<Nanos>(deadline - TheWorld().now, 0));
+  return result;
 }
 
 long EpollControl(Call& call) {
@@ -154,18 +167,29 @@ long EpollControl(Call& call) {
 }
 
 long EpollWait(Call& call) {
-  const auto* const mask = call.number == SYS_epoll_pwait ? call.Pointer<SignalMask>(4) : nullptr;
-  return LookUntil(WithMask(call, mask), epoll_awaits, AfterMs(call.Int(3)), [&](int really_ms) {
+  const auto* const mask = call.number == SYS_epoll_wait ? nullptr : call.Pointer<SignalMask>(4);
+  const bool exact = call.number == SYS_epoll_pwait2;
+  if (exact && !IsTimeout(call.Pointer<timespec>(3))) return -EINVAL;
+  const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
+  return LookUntil(WithMask(call, mask), epoll_awaits, deadline, [&](int really_ms) {
     return Kernel(SYS_epoll_wait, call.Int(0), call.arguments[1], call.Int(2), really_ms);
   });
 }
 
 long Nanosleep(Call& call) {
+  if (call.arguments[0] == 0) return -EFAULT;
+  if (!IsTime(*call.Pointer<timespec>(0))) return -EINVAL;
   return SleepUntil(call, After(call.Pointer<timespec>(0)), call.Pointer<timespec>(1));
 }
 
 long ClockNanosleep(Call& call) {
   const auto* const time = call.Pointer<timespec>(2);
+  const int clock = call.Int(0);
+  constexpr int kOfThread = 4;  // a bit of the clocks below 0
+  if (!IsClock(clock) || (clock < 0 && (clock & kOfThread) != 0)) return -EINVAL;
+  if (clock >= CLOCK_THREAD_CPUTIME_ID && clock <= CLOCK_MONOTONIC_COARSE) return -EOPNOTSUPP;
+  if (time == nullptr) return -EFAULT;
+  if (!IsTime(*time)) return -EINVAL;
   const bool absolute = call.Int(1) == TIMER_ABSTIME;
   return absolute ? SleepUntil(call, AtTime(call.Int(0), *time), nullptr)
                   : SleepUntil(call, After(time), call.Pointer<timespec>(3));
@@ -179,13 +203,13 @@ long Pause(Call& call) {
 
 long Suspend(Call& call) {
   const Call masked = WithMask(call, call.Pointer<SignalMask>(0));
-  if (RunSignals(masked.blocked).ran) return -EINTR;
   while (!WaitInterrupted(masked, kSignal, kNever, false)) {
   }
   return -EINTR;
 }
 
 long AwaitSignal(Call& call) {
+  if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   const Nanos deadline = After(call.Pointer<timespec>(2));
   Call masked = call;
   masked.blocked |= *call.Pointer<SignalMask>(0);  // they are for this call, not for handlers
@@ -198,6 +222,7 @@ long AwaitSignal(Call& call) {
       const bool has_sender =
           result > 0 && information != nullptr && information->si_code != SI_TIMER;
       if (has_sender) information->si_pid = NumberOf(information->si_pid);
+      if (result > 0 && information != nullptr) AddOverruns(*information);
       if (has_sender && result == SIGCHLD) information->si_utime = information->si_stime = 0;
       return result;
     }

@@ -6,11 +6,13 @@
 #include <sys/vfs.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
 
 #include "sim/world/calls/calls.h"
+#include "sim/world/calls/descriptors.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
@@ -50,13 +52,20 @@ std::string_view TakeLine(std::string_view& text, char end) {
   return line;
 }
 
+bool Waits(int tid) {
+  return std::ranges::any_of(UsedThreads(), [tid](const Thread& thread) {
+    return thread.tid == tid && thread.state == State::kWaits && thread.awaits != kNothing;
+  });
+}
+
 // "103 (sh) S 100 103 100 0 -1 ..." (proc(5))
 long OpenStat(std::string_view text) {
   constexpr int kState = 3;
   constexpr int kThreads = 20;
   const size_t name_end = text.rfind(')') + 1;
+  const int pid = NumberIn(text);
   Contents changed;
-  changed << static_cast<uint64_t>(NumberOf(NumberIn(text)));
+  changed << static_cast<uint64_t>(NumberOf(pid));
   changed << text.substr(text.find(' '), name_end - text.find(' '));
   text.remove_prefix(std::min(name_end + 1, text.size()));
   for (int field = kState; !text.empty(); ++field) {
@@ -64,7 +73,7 @@ long OpenStat(std::string_view text) {
     changed << " ";
     // The parent, the group and the session. What follows counts work, memory and time.
     if (field == kState) {
-      changed << (word == "Z" || word == "T" ? word : "S");
+      changed << (word == "Z" || word == "T" ? word : Waits(pid) ? "S" : "R");
     } else if (field <= kState + 3) {
       changed << static_cast<uint64_t>(NumberOf(NumberIn(word)));
     } else {
@@ -140,7 +149,7 @@ long OpenMaps(std::string_view name) {
 
 // On another node of the world.
 bool IsElsewhere(int pid) {
-  for (const Thread& thread : TheWorld().threads) {
+  for (const Thread& thread : UsedThreads()) {
     if (thread.state != State::kFree && thread.pid == pid) return thread.node != Me().node;
   }
   return false;
@@ -153,6 +162,15 @@ bool IsProc(int fd) {
   constexpr uint64_t kRoot = 1;
   return Kernel(SYS_fstatfs, fd, &status) == 0 && status.f_type == kProcMagic &&
          Kernel(SYS_fstat, fd, &file) == 0 && file.st_ino == kRoot;
+}
+
+bool IsFolderOfDescriptors(int fd) {
+  Text<16> own;
+  own << static_cast<uint64_t>(kMemoryFd);
+  std::array<char, 64> name;
+  const long size = Kernel(SYS_readlinkat, fd, own.c_str(), name.data(), name.size());
+  return size > 0 &&
+         std::string_view(name.data(), static_cast<size_t>(size)).starts_with("/memfd:cmapsim");
 }
 
 }  // namespace
@@ -173,12 +191,14 @@ long OpenProcFile(std::string_view name) {
   return file == "status" ? OpenStatus(contents.view()) : OpenWords(contents.view());
 }
 
-// Processes have the names of their numbers. Those outside the world are not there.
+// Processes have the names of their numbers. Those outside the world are not there, and neither
+// are the starter's descriptors.
 long ListFolder(Call& call) {
   const bool is_proc = IsProc(call.Int(0));
+  const bool has_descriptors = !is_proc && IsFolderOfDescriptors(call.Int(0));
   for (;;) {
     const long size = call.Pass();
-    if (size <= 0 || !is_proc) return size;
+    if (size <= 0 || !(is_proc || has_descriptors)) return size;
     auto* const begin = call.Pointer<char>(1);
     size_t kept = 0;
     for (size_t at = 0; at < static_cast<size_t>(size);) {
@@ -186,7 +206,8 @@ long ListFolder(Call& call) {
       const size_t length = entry->d_reclen;
       at += length;
       const std::string_view name = entry->d_name;
-      if (name.find_first_not_of(kDigits) == name.npos) {
+      if (has_descriptors && IsOwnDescriptor(NumberIn(name))) continue;
+      if (is_proc && name.find_first_not_of(kDigits) == name.npos) {
         const int pid = NumberIn(name);
         const Text<16> number = Text<16>()
                                 << static_cast<uint64_t>(IsElsewhere(pid) ? 0 : NumberOf(pid));

@@ -22,6 +22,7 @@
 
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/memory.h"
+#include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
@@ -69,9 +70,9 @@ extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
     NameProcess(me.pid, me.number);
   } else {
     AwaitTurn();
-    SignalMask blocked = 0;
-    std::memcpy(&blocked, &beginning->context.uc_sigmask, sizeof blocked);
-    EndOrStopBySignal(blocked);
+    Call none = {.number = 0, .arguments = {}, .blocked = 0, .context = &beginning->context};
+    std::memcpy(&none.blocked, &beginning->context.uc_sigmask, sizeof none.blocked);
+    EndOrStopBySignal(none);
   }
   CmapsimResume(&beginning->context);
 }
@@ -94,8 +95,8 @@ long Fork(const Wanted& wanted, int index) {
   Own().handler_stack_flags = parent.handler_stack_flags;
   Own().handler_stack_size = parent.handler_stack_size;
   static_cast<void>(CatchCalls());
-  WatchProcessor();
   AwaitTurn();
+  WorkedBefore() = TheWorld().of_program.worked;
   return 0;
 }
 
@@ -128,6 +129,8 @@ long Begin(const Call& call, Wanted wanted) {
   child.process = is_thread ? me.process : number;
   child.program = me.program;
   child.node = me.node;
+  child.of_program = me.of_program;
+  child.last_words = me.last_words;
   child.state = State::kReady;
   if ((wanted.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = wanted.child_tid;
   const uint64_t flags = wanted.flags;
@@ -188,12 +191,27 @@ std::string_view Trimmed(std::string_view text) {
   return text.substr(first, text.find_last_not_of(kBlank) + 1 - first);
 }
 
+// The world's own folders begin empty, but programs that the machine has there can be executed.
+const char* ProgramFile(const char* name, Path& room) {
+  const char* const file = FileName(name, room);
+  return Kernel(SYS_access, file, 0) == -ENOENT ? name : file;
+}
+
+void TellOfRights(const char* name, const struct stat& status) {
+  const bool other_user = (status.st_mode & S_ISUID) != 0 && status.st_uid != Kernel(SYS_geteuid);
+  const bool other_group = (status.st_mode & S_ISGID) != 0 && status.st_gid != Kernel(SYS_getegid);
+  if (!other_user && !other_group) return;
+  Path note("told ");
+  note << name << " is set-user-ID or set-group-ID, and ran without these rights\n";
+  TheWorld().of_program.Note(note.view());
+}
+
 // 0, or -errno. The kernel would check the file, but it executes only the starter.
 long FindInterpreter(const char* name, Interpreter& found) {
   found.file = Path(name);
   for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
     Path room;
-    const char* const file = FileName(found.file.c_str(), room);
+    const char* const file = ProgramFile(found.file.c_str(), room);
     struct stat status = {};
     if (const long error = Kernel(SYS_stat, file, &status); error != 0) return error;
     if (!S_ISREG(status.st_mode)) return -EACCES;
@@ -207,6 +225,7 @@ long FindInterpreter(const char* name, Interpreter& found) {
     const std::string_view text(begin.data(), static_cast<size_t>(size));
     if (text.starts_with(ELFMAG)) {
       const bool is_64_bit = text.size() > EI_CLASS && text[EI_CLASS] == ELFCLASS64;
+      TellOfRights(found.file.c_str(), status);
       return is_64_bit ? 0 : -ENOEXEC;
     }
     const size_t end = text.find('\n');
@@ -223,9 +242,14 @@ long FindInterpreter(const char* name, Interpreter& found) {
 }
 
 bool HasThreads(int pid) {
-  const auto& threads = TheWorld().threads;
-  return std::any_of(threads.begin(), threads.end(), [&](const Thread& thread) {
+  return std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == pid;
+  });
+}
+
+bool HasThread(int tid) {
+  return std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
+    return thread.state != State::kFree && thread.tid == tid;
   });
 }
 
@@ -306,8 +330,8 @@ long Execute(Call& call) {
   size_t at = 0;
   Path room;
   words[at++] = "cmapsim-world";
-  words[at++] = FileName(found.file.c_str(), room);
-  words[at++] = found.file.c_str();
+  words[at++] = ProgramFile(found.file.c_str(), room);
+  words[at++] = name;
   for (size_t i = 0; i < found.count; ++i) words[at++] = found.words[i].c_str();
   // A script's name takes the place of the first word.
   for (size_t i = found.count > 0 ? 1 : 0; i < count; ++i) words[at++] = given[i];
@@ -317,7 +341,7 @@ long Execute(Call& call) {
   World& world = TheWorld();
   Thread& me = Me();
   std::array<State, kMostThreads> states;
-  for (size_t i = 0; i < states.size(); ++i) {
+  for (size_t i = 0; i < UsedThreads().size(); ++i) {
     Thread& thread = world.threads[i];
     states[i] = thread.state;
     if (&thread != &me && thread.pid == me.pid) thread.state = State::kFree;
@@ -329,17 +353,19 @@ long Execute(Call& call) {
   const long error = Kernel(SYS_execve, "/proc/self/exe", words, call.arguments[2]);
   Kernel(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, sizeof all);
   me.tid = tid;
-  for (size_t i = 0; i < states.size(); ++i) world.threads[i].state = states[i];
+  for (size_t i = 0; i < UsedThreads().size(); ++i) world.threads[i].state = states[i];
   return error;
 }
 
 long ExitThread(Call& call) {
+  GiveUpRobustLocks();
   Record(call.number, {}, 0);
   Leave(false);
   return call.Pass();
 }
 
 long ExitProcess(Call& call) {
+  GiveUpRobustLocks();
   Record(call.number, {}, 0);
   Leave(true);
   return call.Pass();
@@ -394,9 +420,11 @@ long Kill(Call& call) {
     // The world's own processes are no targets: the first process, and the service.
     constexpr int kLastOwn = kFirstNumber + 2;
     return SendToAll(signal, [](const Thread& thread) {
-      return thread.process > kLastOwn && thread.pid != Me().pid;
+      const bool own = TheWorld().has_program ? !thread.of_program : thread.process <= kLastOwn;
+      return !own && thread.pid != Me().pid;
     });
   }
+  if (Me().of_program && (number == kFirstNumber || number == 1)) return -EPERM;  // as init
   if (number <= 0) {
     const int group = GroupOf(number == 0 ? 0 : PidOf(-number));
     if (number != 0 && PidOf(-number) == 0) return -ESRCH;
@@ -418,8 +446,8 @@ long KillThread(Call& call) {
   const auto is_it = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.tid == tid;
   };
-  const auto found = std::find_if(world.threads.begin(), world.threads.end(), is_it);
-  if (found == world.threads.end()) return -ESRCH;
+  const auto found = std::ranges::find_if(UsedThreads(), is_it);
+  if (found == UsedThreads().end()) return -ESRCH;
   if (has_process && found->process != call.Int(0)) return -ESRCH;
   if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(found->pid, signal);
   const long result = Kernel(SYS_tgkill, found->pid, tid, signal);
@@ -429,9 +457,16 @@ long KillThread(Call& call) {
 }
 
 long QueueSignal(Call& call) {
+  if (Me().of_program && (call.Int(0) == kFirstNumber || call.Int(0) == 1)) return -EPERM;
   const int pid = PidOf(call.Int(0));
   if (pid == 0 || !HasThreads(pid)) return -ESRCH;
-  const long result = Kernel(call.number, pid, call.arguments[1], call.arguments[2]);
+  const bool to_thread = call.number == SYS_rt_tgsigqueueinfo;
+  call.arguments[0] = static_cast<uint64_t>(pid);
+  if (to_thread) call.arguments[1] = static_cast<uint64_t>(PidOf(call.Int(1)));
+  siginfo_t information = *call.Pointer<siginfo_t>(to_thread ? 3 : 2);
+  if (information.si_code == SI_QUEUE) information.si_pid = PidOf(information.si_pid);
+  call.arguments[to_thread ? 3 : 2] = reinterpret_cast<uint64_t>(&information);
+  const long result = call.Pass();
   ++TheWorld().signals;
   Notice(kAnything);
   return result;
@@ -477,6 +512,19 @@ long Capabilities(Call& call) {
   const long result = call.Pass();
   header.pid = number;
   return result;
+}
+
+// A world has no priorities, but it refuses what Linux refuses.
+long SetScheduling(Call& call) {
+  const bool has_policy = call.number == SYS_sched_setscheduler;
+  const auto* const priority = call.Pointer<int>(has_policy ? 2 : 1);
+  if (call.Int(0) < 0 || priority == nullptr) return -EINVAL;
+  if (call.Int(0) == 1) return -EPERM;
+  if (call.Int(0) != 0 && !HasThread(PidOf(call.Int(0)))) return -ESRCH;
+  const int policy = has_policy ? call.Int(1) & ~SCHED_RESET_ON_FORK : SCHED_RR;
+  const long least = has_policy ? Kernel(SYS_sched_get_priority_min, policy) : 0;
+  const bool fits = *priority >= least && *priority <= Kernel(SYS_sched_get_priority_max, policy);
+  return least >= 0 && fits ? 0 : -EINVAL;
 }
 
 long OfProcess(Call& call) {

@@ -16,6 +16,9 @@ inline constexpr uint64_t kStarterSize = uint64_t{1} << 32;
 // Gives this thread a stack for handlers of signals.
 [[nodiscard]] stack_t UseHandlerStack();
 
+// This thread ends: its robust mutexes tell the next owner so.
+void GiveUpRobustLocks();
+
 // Returns to the program as from a signal.
 extern "C" [[noreturn]] void CmapsimResume(ucontext_t* context);
 

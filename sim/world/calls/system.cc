@@ -4,17 +4,20 @@
 #include <signal.h>
 #include <sys/stat.h>
 #include <sys/sysinfo.h>
+#include <sys/sysmacros.h>
 #include <sys/utsname.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <string_view>
+#include <utility>
 
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/proc.h"
 #include "sim/world/clock.h"
+#include "sim/world/files.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
@@ -22,13 +25,11 @@
 namespace cmapsim::inline world {
 namespace {
 
-// Files that changed during the run have its virtual begin as their time.
-template <typename Time>
-void MakeVirtual(Time& time) {
-  if (time.tv_sec >= TheWorld().real_start_s) {
-    time.tv_sec = kEpoch / kSecond;
-    time.tv_nsec = 0;
-  }
+void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written) {
+  const uint64_t device = makedev(status.stx_dev_major, status.stx_dev_minor);
+  const timespec seen = VirtualTime(device, status.stx_ino, {time.tv_sec, time.tv_nsec}, written);
+  time.tv_sec = seen.tv_sec;
+  time.tv_nsec = static_cast<uint32_t>(seen.tv_nsec);
 }
 
 // Opening one end of a named pipe waits for the other. Here the opener of the end that reads waits
@@ -72,7 +73,40 @@ long Open(Call& call) {
   }
   if (const long made_up = OpenMadeUp(text); made_up != 0) return made_up;
   if (const long translated = OpenProcFile(text); translated != 0) return translated;
+  if ((flags & O_ACCMODE) == O_RDONLY || (flags & O_TMPFILE) == O_TMPFILE) return call.Pass();
+  if (Me().of_program) NoteWriting(folder, name, (flags & O_TRUNC) != 0);
+  const long fd = call.Pass();
+  const bool empties = fd >= 0 && (flags & (O_CREAT | O_TRUNC)) != 0;
+  if (empties && Kernel(SYS_fstat, fd, &status) == 0 && status.st_size == 0) NoteChange(status);
+  return fd;
+}
+
+long Create(Call& call) {
+  call.number = SYS_open;
+  call.arguments[2] = std::exchange(call.arguments[1], O_CREAT | O_WRONLY | O_TRUNC);
+  const long fd = Open(call);
+  call.number = SYS_creat;
+  return fd;
+}
+
+long Rename(Call& call) {
+  const bool plain = call.number == SYS_rename;
+  if (Me().of_program) {
+    NoteWriting(plain ? AT_FDCWD : call.Int(2), call.Pointer<const char>(plain ? 1 : 3), true);
+  }
   return call.Pass();
+}
+
+long SetTimes(Call& call) {
+  const long result = call.Pass();
+  const auto* const name = call.Pointer<const char>(1);
+  const auto* const times = call.Pointer<timespec>(2);
+  struct stat status = {};
+  if (result != 0 || (times != nullptr && times[1].tv_nsec == UTIME_OMIT)) return result;
+  Kernel(SYS_newfstatat, call.Int(0), name == nullptr ? "" : name, &status,
+         call.Int(3) | AT_EMPTY_PATH);
+  NoteChange(status, times != nullptr && times[1].tv_nsec != UTIME_NOW);
+  return 0;
 }
 
 long Stat(Call& call) {
@@ -80,7 +114,7 @@ long Stat(Call& call) {
   if (result != 0) return result;
   auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
   for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
-    MakeVirtual(*time);
+    *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
   }
   return 0;
 }
@@ -91,7 +125,7 @@ long StatExtended(Call& call) {
   auto& status = *call.Pointer<struct statx>(4);
   for (auto* const time :
        {&status.stx_atime, &status.stx_btime, &status.stx_mtime, &status.stx_ctime}) {
-    MakeVirtual(*time);
+    MakeVirtual(status, *time, time == &status.stx_mtime);
   }
   return 0;
 }
@@ -121,14 +155,15 @@ long GetFolder(Call& call) {
 
 long SetMask(Call& call) {
   const int how = call.Int(0);
-  const SignalMask old = call.blocked;
+  const SignalMask old = call.blocked | (Own().blocks_calls ? kOwnSignals : 0);
   if (const auto* const set = call.Pointer<SignalMask>(1)) {
     if (how != SIG_BLOCK && how != SIG_UNBLOCK && how != SIG_SETMASK) return -EINVAL;
     SignalMask changed = *set;
     if (how == SIG_BLOCK) changed |= old;
     if (how == SIG_UNBLOCK) changed = old & ~changed;
     // The kernel sets it when the program goes on.
-    call.blocked = changed & ~kOwnSignals;
+    Own().blocks_calls = (changed & kOwnSignals) != 0;
+    call.blocked = changed & ~(kOwnSignals | MaskOf(SIGKILL) | MaskOf(SIGSTOP));
     std::memcpy(&call.context->uc_sigmask, &call.blocked, sizeof call.blocked);
   }
   if (auto* const before = call.Pointer<SignalMask>(2)) *before = old;
@@ -142,19 +177,30 @@ long SetSignalAction(Call& call) {
 // Handlers run on the starter's own stack, which is large enough for all.
 long SetHandlerStack(Call& call) {
   OwnThread& own = Own();
-  const stack_t before = {own.handler_stack, own.handler_stack_flags, own.handler_stack_size};
+  const bool on_it =
+      own.program_stack - reinterpret_cast<uint64_t>(own.handler_stack) < own.handler_stack_size;
+  const stack_t before = {own.handler_stack, own.handler_stack_flags | (on_it ? SS_ONSTACK : 0),
+                          own.handler_stack_size};
   if (const auto* const stack = call.Pointer<stack_t>(0)) {
+    constexpr int kAutoDisarm = 1 << 31;
+    if (on_it) return -EPERM;
+    if ((stack->ss_flags & ~(SS_DISABLE | SS_ONSTACK | kAutoDisarm)) != 0 ||
+        (stack->ss_flags & (SS_DISABLE | SS_ONSTACK)) == (SS_DISABLE | SS_ONSTACK)) {
+      return -EINVAL;
+    }
     constexpr size_t kLeast = 2048;  // MINSIGSTKSZ of the kernel
     if ((stack->ss_flags & SS_DISABLE) == 0 && stack->ss_size < kLeast) return -ENOMEM;
-    own.handler_stack = stack->ss_sp;
-    own.handler_stack_flags = stack->ss_flags;
-    own.handler_stack_size = stack->ss_size;
+    const bool disables = (stack->ss_flags & SS_DISABLE) != 0;
+    own.handler_stack = disables ? nullptr : stack->ss_sp;
+    own.handler_stack_flags = stack->ss_flags & SS_DISABLE;
+    own.handler_stack_size = disables ? 0 : stack->ss_size;
   }
   if (auto* const old = call.Pointer<stack_t>(1)) *old = before;
   return 0;
 }
 
 long Yield(Call& /*call*/) {
+  if (Me().borrows) return 0;
   Wait(kNothing, TheWorld().now + kMicrosecond);
   return 0;
 }

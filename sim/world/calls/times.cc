@@ -14,6 +14,7 @@
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
+#include "sim/world/work.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -27,10 +28,10 @@ std::array<Timer, kMostProgramTimers> program_timers;
 Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
 Nanos NanosOf(const timeval& time) { return time.tv_sec * kSecond + time.tv_usec * kMicrosecond; }
 
-bool IsValid(const timespec& time) {
-  return time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < kSecond;
+bool IsValid(const itimerspec& spec) { return IsTime(spec.it_value) && IsTime(spec.it_interval); }
+bool IsValid(const timeval& time) {
+  return time.tv_sec >= 0 && time.tv_usec >= 0 && time.tv_usec < kSecond / kMicrosecond;
 }
-bool IsValid(const itimerspec& spec) { return IsValid(spec.it_value) && IsValid(spec.it_interval); }
 
 itimerspec SpecOf(TimerSetting setting) {
   return {.it_interval = TimeOf(setting.interval), .it_value = TimeOf(setting.left)};
@@ -71,7 +72,18 @@ Timer* ProgramTimer(int id) {
 
 }  // namespace
 
+long GetResolution(Call& call) {
+  constexpr Nanos kTickOfDebian = 4 * kMillisecond;
+  const int clock = call.Int(0);
+  if (!IsClock(clock)) return -EINVAL;
+  const bool coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
+  if (auto* const time = call.Pointer<timespec>(1)) *time = TimeOf(coarse ? kTickOfDebian : 1);
+  return 0;
+}
+
 long ClockGettime(Call& call) {
+  if (!IsClock(call.Int(0))) return -EINVAL;
+  if (const uint64_t request = CountReading()) EndTurn(request);
   *call.Pointer<timespec>(1) = ReadClock(call.Int(0));
   return 0;
 }
@@ -96,42 +108,52 @@ long GetUsage(Call& call) {
 
 long GetTimes(Call& call) {
   constexpr Nanos kTick = 10 * kMillisecond;
-  if (auto* const times = call.Pointer<tms>(0)) *times = {};
-  return TheWorld().now / kTick;
+  if (auto* const times = call.Pointer<tms>(0))
+    *times = {NanosOf(ReadClock(CLOCK_PROCESS_CPUTIME_ID)) / kTick, 0, 0, 0};
+  return NanosOf(ReadClock(CLOCK_MONOTONIC)) / kTick;
 }
 
 long SetAlarm(Call& call) {
   const auto seconds = static_cast<Nanos>(call.arguments[0] & 0xffffffff);
   const TimerSetting before = SetTimer(AlarmTimer(), {seconds * kSecond, 0});
-  return (before.left + kSecond - 1) / kSecond;
+  // The kernel rounds to the next second, but never to 0.
+  return before.left == 0 ? 0 : std::max<Nanos>((before.left + kSecond / 2) / kSecond, 1);
 }
 
 long SetIntervalTimer(Call& call) {
-  // The others count processor time.
-  if (call.Int(0) != ITIMER_REAL) return -EINVAL;
+  if (call.Int(0) < ITIMER_REAL || call.Int(0) > ITIMER_PROF) return -EINVAL;
   const auto* const value = call.Pointer<itimerval>(1);
+  if (value != nullptr && !(IsValid(value->it_value) && IsValid(value->it_interval)))
+    return -EINVAL;
   TimerSetting setting = {};
   if (value != nullptr) setting = {NanosOf(value->it_value), NanosOf(value->it_interval)};
-  const TimerSetting before = SetTimer(AlarmTimer(), setting);
+  // The others count processor time, and never go off.
+  const TimerSetting before =
+      call.Int(0) == ITIMER_REAL ? SetTimer(AlarmTimer(), setting) : TimerSetting();
   if (auto* const old = call.Pointer<itimerval>(2)) *old = ValueOf(before);
   return 0;
 }
 
 long GetIntervalTimer(Call& call) {
+  if (call.Int(0) < ITIMER_REAL || call.Int(0) > ITIMER_PROF) return -EINVAL;
   *call.Pointer<itimerval>(1) =
       ValueOf(call.Int(0) == ITIMER_REAL ? TimerOf(kAlarm, false) : TimerSetting{});
   return 0;
 }
 
 long CreateTimer(Call& call) {
+  if (!IsClock(call.Int(0))) return -EINVAL;
   for (int id = 0; id < kMostProgramTimers; ++id) {
     Timer& timer = program_timers[static_cast<size_t>(id)];
     if (timer.signal != 0) continue;
     const auto* const event = call.Pointer<sigevent>(1);
-    if (event != nullptr && event->sigev_notify == SIGEV_NONE) return -EINVAL;
+    const bool silent = event != nullptr && event->sigev_notify == SIGEV_NONE;
+    if (event != nullptr && !silent && (event->sigev_signo < 1 || event->sigev_signo > 64)) {
+      return -EINVAL;
+    }
     timer = {};
     timer.id = id;
-    timer.signal = event == nullptr ? SIGALRM : event->sigev_signo;
+    timer.signal = event == nullptr ? SIGALRM : silent ? -1 : event->sigev_signo;
     timer.tells = true;
     timer.value = event == nullptr ? static_cast<uint64_t>(id)
                                    : reinterpret_cast<uint64_t>(event->sigev_value.sival_ptr);
@@ -148,6 +170,7 @@ long SetProgramTimer(Call& call) {
   const Timer* const timer = ProgramTimer(call.Int(0));
   if (timer == nullptr) return -EINVAL;
   const bool absolute = (call.Int(1) & TIMER_ABSTIME) != 0;
+  if (call.arguments[2] == 0) return -EINVAL;
   const itimerspec spec = *call.Pointer<itimerspec>(2);
   if (!IsValid(spec)) return -EINVAL;
   const TimerSetting before = SetTimer(*timer, SettingOf(spec, absolute ? ClockOf(spec) : -1));
@@ -159,6 +182,10 @@ long GetProgramTimer(Call& call) {
   if (ProgramTimer(call.Int(0)) == nullptr) return -EINVAL;
   *call.Pointer<itimerspec>(1) = SpecOf(TimerOf(call.Int(0), false));
   return 0;
+}
+
+long GetOverruns(Call& call) {
+  return ProgramTimer(call.Int(0)) == nullptr ? -EINVAL : OverrunsOf(call.Int(0));
 }
 
 long DeleteTimer(Call& call) {

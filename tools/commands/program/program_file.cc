@@ -67,18 +67,18 @@ bool IsStatic(std::string_view head, const Elf64_Ehdr& elf) {
   return true;
 }
 
-ErrorOr<void> CheckElf(std::string_view head) {
+ErrorOr<void> CheckElf(std::string_view head, bool preloads) {
   Elf64_Ehdr elf = {};
   std::memcpy(&elf, head.data(), std::min(sizeof elf, head.size()));
   // The machine has the same offset in 32-bit and 64-bit files.
   if (elf.e_machine != EM_X86_64) {
     return Error("is for " + MachineName(elf.e_machine) +
-                 ", and the virtual host is for x86-64; build it for that");
+                 ", and cmapsim is for x86-64; build it for that");
   }
   if (elf.e_type != ET_EXEC && elf.e_type != ET_DYN) {
     return Error("is no program: expected an executable file");
   }
-  if (!IsStatic(head, elf)) return {};
+  if (!preloads || !IsStatic(head, elf)) return {};
   // Go's programs have a note with this name near the beginning.
   if (head.find(std::string_view("Go\0\0", 4)) != head.npos) {
     return Error(
@@ -100,6 +100,14 @@ bool TakesOtherRights(const std::string& path) {
 
 }  // namespace
 
+bool IsShell(const std::string& path) {
+  const std::string head = HeadOf(path);
+  std::string name = ProgramOfEnv(path);
+  if (name.empty()) name = head.starts_with("#!") ? InterpreterOf(head) : path;
+  name.erase(0, name.rfind('/') + 1);
+  return name == "sh" || name == "bash" || name == "dash" || name == "ksh" || name == "zsh";
+}
+
 std::string ProgramOfEnv(const std::string& path) {
   const std::string head = HeadOf(path);
   if (!head.starts_with("#!")) return {};
@@ -112,7 +120,7 @@ std::string ProgramOfEnv(const std::string& path) {
   return line.find_first_of(" \t=-") == line.npos ? std::string(line) : std::string();
 }
 
-ErrorOr<void> CheckProgramFile(const std::string& path) {
+ErrorOr<void> CheckProgramFile(const std::string& path, bool preloads) {
   // The dynamic linker itself is static, but it still preloads libraries.
   if (path.substr(path.rfind('/') + 1).starts_with("ld-linux")) return {};
   std::string file = path;
@@ -122,10 +130,10 @@ ErrorOr<void> CheckProgramFile(const std::string& path) {
     if (head.starts_with(ELFMAG)) {
       if (TakesOtherRights(file)) {
         return Error(whose +
-                     "is set-user-ID or set-group-ID, so nothing can be preloaded into it; run a "
-                     "copy without that");
+                     "is set-user-ID or set-group-ID, and cmapsim cannot give it these rights; run "
+                     "a copy without that");
       }
-      if (auto fits = CheckElf(head); !fits) return Error(whose + fits.error());
+      if (auto fits = CheckElf(head, preloads); !fits) return Error(whose + fits.error());
       return {};
     }
     if (!head.starts_with("#!")) return {};  // execve(2) decides

@@ -12,8 +12,11 @@
 namespace cmapsim::inline tools {
 
 // The error continues a sentence that begins with the file's name. For a script, checks the
-// interpreter.
-[[nodiscard]] ErrorOr<void> CheckProgramFile(const std::string& path);
+// interpreter. `preloads`: the program must take a library that is preloaded.
+[[nodiscard]] ErrorOr<void> CheckProgramFile(const std::string& path, bool preloads = true);
+
+// Whether it is a shell, or a script for one.
+[[nodiscard]] bool IsShell(const std::string& path);
 
 // For a script with "#!/usr/bin/env NAME", returns NAME, such as "python3". The virtual host cannot
 // follow env, which replaces itself by NAME. Empty for any other file.

@@ -103,6 +103,7 @@ ProgramKind KindOf(const std::string& path) {
   };
   ProgramKind kind;
   kind.has_tests = Has(sections.names, ".cmapsim.tests");  // testing/client.c
+  kind.seeks_leaks = has("__asan_init") || has("__lsan_init");
   if (Has(sections.names, ".go.buildinfo") || Has(sections.names, ".note.go.buildid")) {
     kind.refusal =
         "looks like Go, whose programs make their system calls without the C library; "

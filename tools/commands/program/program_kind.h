@@ -18,6 +18,7 @@ struct ProgramKind {
   std::string refusal;
   // The program consists of tests, and each has a virtual host of its own (cmapsim/test.h).
   bool has_tests = false;
+  bool seeks_leaks = false;  // it has LeakSanitizer
 };
 
 // For a file that is not ELF, such as a script, nothing is set.

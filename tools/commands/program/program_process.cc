@@ -65,18 +65,6 @@ std::string EndingWords(const Watched& watched) {
   return "exit " + std::to_string(WEXITSTATUS(watched.end.status));
 }
 
-// Lines such as "5 | frame 0x11a9 client". They do not depend on the folders of the modules.
-std::string FrameLines(const ProgramRun& run) {
-  std::string lines;
-  for (const std::string& frame : run.frames) {
-    const size_t path = frame.find(' ') + 1;
-    const size_t name = std::max(path, frame.rfind('/') + 1);
-    lines += std::to_string(run.end_ns) + " | frame " + frame.substr(0, path) + frame.substr(name) +
-             "\n";
-  }
-  return lines;
-}
-
 // The trace gets its ending before stdio's buffers are written. That write can still exceed a
 // bound, or block if there is no reader. Then the trace's ending is wrong.
 bool IsOvertaken(const TraceEnding& ending, const Watched& watched) {
@@ -89,7 +77,29 @@ ErrorOr<std::string> Checked(const std::string& path) {
   return path;
 }
 
-// Explains why execve(2) failed for a file that exists and may be executed.
+bool IsProgram(const std::string& path) {
+  struct stat status = {};
+  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
+         access(path.c_str(), X_OK) == 0;
+}
+
+}  // namespace
+
+std::string FrameLines(const ProgramRun& run) {
+  std::string lines;
+  for (const std::string& frame : run.frames) {
+    const size_t path = frame.find(' ') + 1;
+    const size_t name = std::max(path, frame.rfind('/') + 1);
+    lines += std::to_string(run.end_ns) + " | frame " + frame.substr(0, path) + frame.substr(name) +
+             "\n";
+  }
+  return lines;
+}
+
+std::vector<std::string> FramesIn(const SharedState& shared) {
+  return LinesOf({shared.crash, std::min<size_t>(shared.crash_size.load(), kCrashCapacity)});
+}
+
 std::string WhyNotExecuted(int error) {
   if (error == ENOEXEC) {
     return "it is no program: expected an ELF file, or a script that begins with #!";
@@ -100,14 +110,6 @@ std::string WhyNotExecuted(int error) {
   }
   return std::strerror(error);
 }
-
-bool IsProgram(const std::string& path) {
-  struct stat status = {};
-  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-         access(path.c_str(), X_OK) == 0;
-}
-
-}  // namespace
 
 IsolatedStart StartOf(const ProgramOptions& options, int trace_fd, int plan_fd) {
   IsolatedStart start;
@@ -193,7 +195,7 @@ ErrorOr<ProgramRun> RunProgram(const Plan& plan, const ProgramOptions& options,
   run.output_unseen = watched.output_unseen;
   run.connections_left = shared.connections_left.load();
   run.connections_refused = shared.connections_refused.load();
-  run.frames = LinesOf({shared.crash, std::min<size_t>(shared.crash_size.load(), kCrashCapacity)});
+  run.frames = FramesIn(shared);
   run.real_calls = LinesOf(
       {shared.told_calls, std::min<size_t>(shared.told_calls_size.load(), kToldCallsCapacity)});
   if (const auto dumped = DecodePlan(keys.Read())) run.keys = dumped->keys;

@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
@@ -53,6 +54,7 @@ struct ProgramRun {
       false;           // the kernel did not count what was written: output_limit did not hold
   Nanos end_ns = 0;    // virtual time of the ending
   uint64_t calls = 0;  // interposed calls
+  bool counts_system_calls = false;  // in their place: no call of the program can be interposed
   // The simulated service's keys when the program ended. Empty without dump_keys, or after a crash
   // or a kill.
   std::optional<std::vector<FirstKey>> keys;
@@ -67,6 +69,13 @@ struct ProgramRun {
 // Fails if the program could not be started, or if the virtual host did not start in it.
 [[nodiscard]] ErrorOr<ProgramRun> RunProgram(const Plan& plan, const ProgramOptions& options,
                                              Isolation& isolation);
+
+// The frames of a crash, and their lines in a trace, such as "5 | frame 0x11a9 client". The lines
+// do not depend on the folders of the modules.
+[[nodiscard]] std::vector<std::string> FramesIn(const SharedState& shared);
+[[nodiscard]] std::string FrameLines(const ProgramRun& run);
+// Explains why execve(2) failed for a file that exists and may be executed.
+[[nodiscard]] std::string WhyNotExecuted(int error);
 
 // How the program is started, with the trace and the plan in these files.
 [[nodiscard]] IsolatedStart StartOf(const ProgramOptions& options, int trace_fd, int plan_fd);

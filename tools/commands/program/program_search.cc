@@ -14,6 +14,7 @@
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_file.h"
+#include "tools/commands/program/program_kind.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/target/identity.h"
@@ -47,9 +48,6 @@ ErrorOr<ServedBounds> BoundsOf(const ProgramLine& options) {
 }
 
 ErrorOr<ProgramOptions> OptionsOf(const std::vector<std::string>& words) {
-  if (words.empty()) {
-    return Error("a program is required: expected it behind --, with its arguments");
-  }
   const auto preload = FindPreload();
   if (!preload) return Error(preload.error());
   const auto program = FindProgram(words.front());
@@ -67,12 +65,23 @@ ErrorOr<ProgramOptions> OptionsOf(const std::vector<std::string>& words) {
   return options;
 }
 
+// Whether it is known beforehand that the virtual host cannot run the program.
+bool NeedsWorld(const ProgramSearch& search) {
+  const ProgramLine& options = search.options;
+  const auto names_process = [](const Fault& fault) { return fault.process[0] != '\0'; };
+  return options.world || !options.corosync.build.empty() ||
+         !options.corosync.configuration.empty() || IsShell(search.path) ||
+         !CheckProgramFile(search.path) || !KindOf(search.path).refusal.empty() ||
+         std::ranges::any_of(search.plan.faults, names_process);
+}
+
 void Say(const ProgramSearch& search, const std::string& sentence) {
   std::fprintf(stderr, "cmapsim: %s: %s\n", search.command.Name().c_str(), sentence.c_str());
 }
 
 void TellOfProgram(const ProgramSearch& search, const Baseline& baseline) {
   for (const std::string& sentence : baseline.told) Say(search, sentence);
+  if (search.programs.empty()) return;
   SnapshotProgram& program = *search.programs.front();
   const std::string& obstacle = program.where().obstacle;
   // A note about the program says so.
@@ -108,6 +117,7 @@ std::string CommandOf(const ProgramSearch& search) {
   add_all("--ignore", options.expectations.ignored);
   add("--check", options.expectations.check);
   if (options.unfair) command += " --unfair";
+  command += search.command.search_words;
   const ProgramLine usual;
   add("--for", options.duration);
   if (options.snapshot != usual.snapshot) add("--snapshot", options.snapshot);
@@ -155,6 +165,9 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
       .TypeName("FILE");
   line.AddFlag("--unfair", options.unfair,
                "Of a program: also faults that no correct kernel and service show");
+  line.AddFlag("--world", options.world,
+               "Of a program: run it in worlds, as one with children, which takes longer");
+  AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", options.known,
                  "Of a program: an earlier folder of findings; only new ones are findings")
@@ -188,20 +201,48 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
 std::vector<ProgramRunner*> ProgramSearch::runners() const {
   std::vector<ProgramRunner*> all;
   for (const auto& program : programs) all.push_back(program.get());
+  for (const auto& world : worlds) all.push_back(world.get());
   return all;
+}
+
+ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
+  const ProgramLine& options = search.options;
+  search.programs.clear();
+  const auto bounds = BoundsOf(options);
+  if (!bounds) return Error(bounds.error());
+  const auto prepared =
+      PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
+  if (!prepared) return Error(prepared.error());
+  for (int job = 0; job < search.jobs; ++job) {
+    auto worlds = Worlds::Make(search.jobs > 1 ? job : -1);
+    if (!worlds) return Error(worlds.error());
+    search.worlds.push_back(std::make_unique<WorldProgram>(*prepared, std::move(*worlds), *bounds));
+  }
+  for (const std::string& sentence : prepared->told) Say(search, sentence);
+  if (options.snapshot != ProgramLine().snapshot) {
+    Say(search, "--snapshot is left out: each run in a world starts the program anew");
+  }
+  search.command.run_words = CorosyncWords(options.corosync);
+  search.command.search_words = (options.world ? " --world" : "") + search.command.run_words;
+  return {};
 }
 
 ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const ProgramLine& options,
                                             int jobs) {
-  const auto of_program = OptionsOf(options.program);
-  if (!of_program) return Error(of_program.error());
+  if (options.program.empty()) {
+    return Error("a program is required: expected it behind --, with its arguments");
+  }
+  const auto file = FindExecutable(options.program.front());
+  if (!file) return Error(file.error());
   const auto bounds = BoundsOf(options);
   if (!bounds) return Error(bounds.error());
   ProgramSearch search;
   search.name = name;
   search.options = options;
-  search.command = {options.program.front(), of_program->arguments, OwnCommand()};
-  search.path = of_program->program;
+  search.command = {
+      options.program.front(), {options.program.begin() + 1, options.program.end()}, OwnCommand()};
+  search.path = *file;
+  search.jobs = jobs;
   for (const auto& [option, path] :
        {std::pair("--junit", options.junit), {"--json", options.json}}) {
     auto can = CheckOutput(option, path, {options.plan, options.expectations.file});
@@ -230,9 +271,17 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
     if (!plan) return Error(plan.error());
     search.plan = std::move(*plan);
   }
+  if (NeedsWorld(search)) {
+    if (auto moved = MoveIntoWorlds(search); !moved) return Error(moved.error());
+    return search;
+  }
+  const auto of_program = OptionsOf(options.program);
+  if (!of_program) return Error(of_program.error());
   auto programs = ServePrograms(*of_program, jobs, *bounds, options.snapshot);
   if (!programs) return Error(programs.error());
   search.programs = std::move(*programs);
+  search.programs.front()->SeekChildren();
+  search.command.run_words = " --virtual-host";
   return search;
 }
 

@@ -37,13 +37,6 @@ std::string EndingWords(int status) {
   return "crash " + SignalName(WTERMSIG(status));
 }
 
-// The sentences are those of IsolationRecord.
-bool RefusedCmap(const std::vector<std::string>& told) {
-  return std::any_of(told.begin(), told.end(), [](const std::string& sentence) {
-    return sentence.starts_with("refused ") && sentence.find(" cmap, by ") != sentence.npos;
-  });
-}
-
 SharedState& StateIn(char* mapping) { return *reinterpret_cast<SharedState*>(mapping); }
 
 }  // namespace
@@ -209,7 +202,7 @@ ErrorOr<ServedProgram::Ended> ServedProgram::Await() {
     if (!ends) return Error(ends.error());
     if (*ends) return ended;
     if (!ended.stopped.empty()) continue;  // it is being killed
-    if (CountDescendants(server_).count > kMostProcesses) {
+    if (CountDescendants(server_).count > (seeks_children_ ? 0 : kMostProcesses)) {
       // New processes start faster than they can be killed one by one. So this ends the whole
       // sandbox.
       ended.stopped = "limit processes";
@@ -243,6 +236,8 @@ ErrorOr<ProgramOutcome> ServedProgram::RunAfresh(const Plan& plan) {
   const bool may_fork = std::exchange(may_fork_, false);
   auto run = Run(plan);
   may_fork_ = may_fork;
+  if (std::exchange(seeks_children_, false) && started_ > 0)
+    return Error(std::string(kHasChildren));
   return run;
 }
 
@@ -287,10 +282,6 @@ ErrorOr<ProgramOutcome> ServedProgram::Run(const Plan& plan) {
     outcome.ending = ended->stopped.empty() ? EndingWords(ended->status) : ended->stopped;
     outcome.trace.resize(WithoutEnding(outcome.trace).size());
     outcome.trace += EndingLine(outcome.end_ns, outcome.ending);
-  }
-  if (!forks_) {
-    outcome.started = started_;
-    outcome.children_refused = RefusedCmap(told_);
   }
   outcome.output = output_.Read();
   outcome.errors = errors_.Read();

@@ -39,6 +39,9 @@ namespace cmapsim::inline tools {
 // The error of a program that never enters the function at which it should fork.
 inline constexpr std::string_view kNeverThere = "it never comes there";
 
+// The error for a program that starts other processes, or replaces itself.
+inline constexpr std::string_view kHasChildren = "it starts other processes";
+
 struct ServedBounds {
   int64_t cpu_seconds = 2;
   int64_t sleep_seconds = 10;       // without an interposed call
@@ -56,6 +59,8 @@ class ServedProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
   [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
   [[nodiscard]] bool StartAfresh() override;
+  // The next RunAfresh fails with kHasChildren if the program has any.
+  void SeekChildren() { seeks_children_ = true; }
   // Whether the program has one thread before main.
   [[nodiscard]] bool can_fork() const { return can_fork_; }
   // The number of processes of its forked runs. One process can serve many runs.
@@ -97,6 +102,7 @@ class ServedProgram : public ProgramRunner {
   int processes_ = 0;
   bool can_fork_ = true;
   bool may_fork_ = true;
+  bool seeks_children_ = false;
   bool forks_ = true;  // the server that runs
   std::vector<std::string> told_;
   uint64_t started_ = 0;  // processes on the real host, by the last server

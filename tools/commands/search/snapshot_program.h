@@ -43,6 +43,7 @@ class SnapshotProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
   // Also concerns the programs that ServePrograms made together with this one.
   [[nodiscard]] bool StartAfresh() override;
+  void SeekChildren() { from_main_->SeekChildren(); }
   [[nodiscard]] const Where& where() const { return where_; }
   // Why it is started for each run. Empty: its runs fork.
   [[nodiscard]] std::string WhyNoFork() const;

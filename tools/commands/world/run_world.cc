@@ -1,62 +1,87 @@
 #include "tools/commands/world/run_world.h"
 
-#include <optional>
+#include <algorithm>
+#include <filesystem>
 #include <utility>
 
-#include "sim/core/error_or.h"
-#include "tools/commands/output.h"
+#include "sim/core/shell.h"
 #include "tools/commands/program/environment.h"
+#include "tools/commands/program/program_file.h"
 #include "tools/commands/program/program_kind.h"
 #include "tools/commands/program/program_process.h"
-#include "tools/commands/world/world_run.h"
 
 namespace cmapsim::inline tools {
 namespace {
 
+// LeakSanitizer stops the threads of its process by ptrace, which a world refuses.
 std::vector<std::string> EnvironmentOf(const std::vector<std::string>& added) {
   std::vector<std::string> variables = ProgramEnvironment({}, added, {});
   std::erase(variables, "LD_PRELOAD=");
+  const auto options = std::find_if(variables.begin(), variables.end(), [](const auto& variable) {
+    return variable.starts_with("LSAN_OPTIONS=");
+  });
+  if (options != variables.end()) {
+    *options += ":detect_leaks=0";
+  } else {
+    variables.emplace_back("LSAN_OPTIONS=detect_leaks=0");
+  }
   return variables;
 }
 
 }  // namespace
 
-ErrorOr<ProgramRun> RunWorld(const WorldOptions& options, const Plan& plan,
-                             const RunBounds& bounds) {
-  if (auto ready = CheckOutput("--world-log", options.log, {options.plan_file}); !ready) {
-    return Error(ready.error());
-  }
-  std::optional<RealCorosync> corosync;
+void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
+  line.AddFlag("--corosync", options.build, kMachinesCorosync,
+               "The real corosync serves the program: the machine's, or --corosync=BUILD");
+  line.AddOption("--config", options.configuration,
+                 "The configuration of that corosync; each of its nodes is in the world")
+      .TypeName("FILE");
+}
+
+std::string CorosyncWords(const RealCorosyncOptions& options) {
+  const auto path = [](const std::string& name) {
+    return ShellWord(std::filesystem::absolute(name).lexically_normal().string());
+  };
+  if (options.build.empty()) return {};
+  return (options.build == kMachinesCorosync ? " --corosync"
+                                             : " --corosync=" + path(options.build)) +
+         (options.configuration.empty() ? "" : " --config=" + path(options.configuration));
+}
+
+ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan) {
+  PreparedWorld prepared;
   if (!options.corosync.build.empty()) {
     if (auto fits = CheckForCorosync(plan, options.plan_file); !fits) return Error(fits.error());
     auto found = FindRealCorosync(options.corosync);
     if (!found) return Error(found.error());
-    corosync = std::move(*found);
+    prepared.corosync = std::make_shared<RealCorosync>(std::move(*found));
+  } else if (!options.corosync.configuration.empty()) {
+    return Error("--config: is for the real corosync; expected --corosync as well");
   }
   const auto program = FindExecutable(options.program.front());
   if (!program) return Error(program.error());
-  if (KindOf(*program).has_tests) {
-    return Error(*program + " has tests with a virtual host each; leave out --world");
+  if (auto fits = CheckProgramFile(*program, false); !fits) {
+    return Error(*program + " " + fits.error());
   }
-  auto world = RunInWorld({.plan = plan,
-                           .program = *program,
-                           .arguments = options.program,
-                           .variables = EnvironmentOf(options.variables),
-                           .bounds = bounds,
-                           .logs = !options.log.empty(),
-                           .corosync = corosync ? &*corosync : nullptr,
-                           .traces = options.traces,
-                           .lists_calls = options.lists_calls,
-                           .own_input = !options.plan_file.empty(),
-                           .dump_keys = options.dump_keys,
-                           .real_time = options.real_time});
-  if (!world) return Error(world.error());
-  if (!options.log.empty()) {
-    if (auto written = WriteOutput(options.log, world->log); !written) {
-      return Error(written.error());
-    }
+  const ProgramKind kind = KindOf(*program);
+  if (!kind.refusal.empty() || !CheckProgramFile(*program)) {
+    prepared.told.push_back(
+        *program +
+        " is static, in Go, or has the thread or memory sanitizer: host.* faults "
+        "do not strike its calls, and traces do not show them");
   }
-  return std::move(world->run);
+  prepared.has_sanitizer = kind.seeks_leaks || !kind.refusal.empty();
+  if (kind.seeks_leaks) {
+    prepared.told.emplace_back("LeakSanitizer is off in a world; it works with --virtual-host");
+  }
+  prepared.start = {.plan = plan,
+                    .program = *program,
+                    .arguments = options.program,
+                    .variables = EnvironmentOf(options.variables),
+                    .bounds = {},
+                    .corosync = prepared.corosync.get(),
+                    .own_input = !options.plan_file.empty()};
+  return prepared;
 }
 
 }  // namespace cmapsim::tools

@@ -7,14 +7,17 @@
 // /dev/shm are removed.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "tools/commands/isolation/isolation.h"
 #include "tools/commands/program/program_process.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/world/real_corosync.h"
+#include "tools/commands/world/world_folder.h"
 
 namespace cmapsim::inline tools {
 
@@ -40,14 +43,42 @@ struct WorldStart {
   bool own_input = false;                  // the plan's `input` steps are the standard input
   bool dump_keys = false;                  // ProgramRun has the service's keys at the end
   bool real_time = false;                  // virtual time passes no faster than real time
+  // For searches.
+  bool takes_notes = false;
+  uint64_t idle_limit = 0;    // calls without a wait and without data; 0: none
+  uint64_t memory_limit = 0;  // bytes, for each process of the program; 0: none
+  int output = -1;            // descriptors for standard output and error; -1: this process's
+  int errors = -1;
 };
 
 struct WorldRun {
-  ProgramRun run;   // `calls` counts system calls
-  std::string log;  // a line for each system call
+  ProgramRun run;
+  std::string log;    // a line for each system call
+  std::string notes;  // as in sim/host/process/run_notes.h, without keys and trackers
+  int crash = 0;      // the signal by which a process of the program has crashed first
 };
 
-// Fails if the world could not begin, or if the program made a call that worlds do not know.
+// Runs one world after the other. Several of these can run at once, each on a thread of its own.
+class Worlds {
+ public:
+  // Call this while the command has one thread. The worlds of the nth `job` keep to the nth
+  // processor; -1: to the one on which they begin.
+  [[nodiscard]] static ErrorOr<std::unique_ptr<Worlds>> Make(int job = -1);
+
+  // Fails if the world could not begin, or if the program made a call that worlds do not know.
+  [[nodiscard]] ErrorOr<WorldRun> Run(const WorldStart& start);
+
+ private:
+  Worlds() = default;
+
+  std::string starter_;
+  std::string first_;
+  int processor_ = -1;
+  bool used_ = false;
+  std::unique_ptr<WorldFolder> folder_;
+  std::unique_ptr<Isolation> isolation_;  // ends before the folder is removed
+};
+
 [[nodiscard]] ErrorOr<WorldRun> RunInWorld(const WorldStart& start);
 
 }  // namespace cmapsim::tools

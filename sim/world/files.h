@@ -1,0 +1,24 @@
+// The machine's files that programs change: they get virtual times, and a search restores them.
+#pragma once
+
+#include <sys/stat.h>
+
+#include <cstdint>
+
+namespace cmapsim::inline world {
+
+// The file changes now. `by_hand`: the program sets its times, and they stay as they are.
+void NoteChange(const struct stat& status, bool by_hand = false);
+// The time that a program sees in place of the kernel's. `written`: it is the time of the last
+// change, and not of the last use.
+[[nodiscard]] timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written);
+
+// Before the program opens a file to write, or renames another to it. `replaces`: its content will
+// be lost. `name` is the kernel's.
+void NoteWriting(int folder, const char* name, bool replaces);
+
+// Whether a name leads to a file of a libqb outside the world. That can be so only where the world
+// has no /dev/shm of its own, by a link or a relative name.
+[[nodiscard]] bool IsOfMachinesLibqb(int folder, const char* name);
+
+}  // namespace cmapsim::world
