@@ -118,11 +118,23 @@ cc_library(
 )
 
 cc_library(
+    name = "typed_text",
+    srcs = ["typed_text.cc"],
+    hdrs = ["typed_text.h"],
+    deps = [
+        ":text",
+        ":value",
+        ":words",
+    ],
+)
+
+cc_library(
     name = "yaml_tree",
     srcs = ["yaml_tree.cc"],
     hdrs = ["yaml_tree.h"],
     deps = [
         ":text",
+        ":typed_text",
         "@system//:expected",
         "@system//:yaml_cpp",
     ],

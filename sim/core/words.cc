@@ -67,6 +67,10 @@ std::optional<std::string_view> WordWithParts(std::string_view word,
 std::optional<std::string_view> NearestWord(std::string_view word,
                                             std::span<const std::string_view> known) {
   if (word.size() > kLongestGuess) return std::nullopt;
+  const auto same_letter = [](char a, char b) { return (a | ' ') == (b | ' '); };
+  for (const std::string_view candidate : known) {
+    if (std::ranges::equal(word, candidate, same_letter)) return candidate;
+  }
   std::optional<std::string_view> nearest;
   size_t nearest_distance = std::max<size_t>(word.size() / 3, 1) + 1;
   for (const std::string_view candidate : known) {

@@ -5,11 +5,13 @@
 #include <yaml-cpp/mark.h>
 #include <yaml-cpp/parser.h>
 
+#include <algorithm>
 #include <exception>
 #include <sstream>
 #include <utility>
 
 #include "sim/core/text.h"
+#include "sim/core/typed_text.h"
 
 namespace cmapsim::inline core {
 namespace {
@@ -40,6 +42,43 @@ bool HasHighByteEscape(std::string_view source, size_t at) {
   return false;
 }
 
+// The place of the first byte that is not UTF-8, or npos.
+size_t FirstForeignByte(std::string_view text) {
+  for (size_t i = 0; i < text.size();) {
+    const auto first = static_cast<uint8_t>(text[i]);
+    if (first >= 0x80 && (first < 0xc2 || first > 0xf4)) return i;
+    const size_t size = first < 0x80 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
+    for (size_t k = 1; k < size; ++k) {
+      if (i + k >= text.size() || (static_cast<uint8_t>(text[i + k]) & 0xc0) != 0x80) return i;
+    }
+    i += size;
+  }
+  return text.npos;
+}
+
+// Refuses a scalar that would be read, but as another text than its author sees.
+void RefuseMisreading(const YAML::Mark& mark, bool plain, std::string_view text) {
+  if (const size_t at = FirstForeignByte(text); at != text.npos) {
+    std::string byte;
+    AppendEscaped(text.substr(at, 1), byte);
+    throw Refusal{mark, "this text has the byte " + byte +
+                            ", which is not UTF-8; save the file as UTF-8, or write " + byte +
+                            " if the byte is meant"};
+  }
+  if (!plain) return;
+  for (const std::string_view quote : {"\u201c", "\u201d", "\u201e", "\u2018", "\u2019"}) {
+    if (text.starts_with(quote)) throw Refusal{mark, "a curly quote; expected \" or '"};
+  }
+  // Within a text such a character may be meant. It has two or three bytes.
+  for (const size_t at : {size_t{0}, text.size() - 2, text.size() - 3}) {
+    if (at >= text.size() || (at > 0 && at + 3 == text.size() && text[at] == '\xc2')) continue;
+    const std::string_view name = HiddenCharacter(text.substr(at));
+    if (name.empty()) continue;
+    throw Refusal{mark, std::string(name) + (at == 0 ? " before" : " behind") +
+                            " this text; expected a blank, or nothing"};
+  }
+}
+
 class TreeBuilder : public YAML::EventHandler {
  public:
   TreeBuilder(std::string_view source, size_t max_depth) : source_(source), max_depth_(max_depth) {}
@@ -50,11 +89,18 @@ class TreeBuilder : public YAML::EventHandler {
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-    Append(MakeNode(YamlNode::Kind::kNull, mark, "", anchor));
+    YamlNode node = MakeNode(YamlNode::Kind::kNull, mark, "", anchor);
+    // If nothing stands there, the mark is that of what follows.
+    const std::string_view there =
+        source_.substr(std::min(static_cast<size_t>(mark.pos), source_.size()));
+    for (const std::string_view word : {"null", "Null", "NULL", "~"}) {
+      if (there.starts_with(word)) node.text = "null";
+    }
+    Append(std::move(node));
   }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t /*anchor*/) override {
-    throw Refusal{mark, "an alias; plans have no anchors and aliases"};
+    throw Refusal{mark, "an alias; expected the text itself, or quotes if * begins a text"};
   }
 
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -64,6 +110,7 @@ class TreeBuilder : public YAML::EventHandler {
                     "an escape from \\x80 up in double quotes is a character of two bytes; "
                     "write the byte in single quotes"};
     }
+    RefuseMisreading(mark, tag == "?", value);
     YamlNode node = MakeNode(YamlNode::Kind::kScalar, mark, tag, anchor);
     node.text = value;
     Append(std::move(node));
@@ -84,10 +131,14 @@ class TreeBuilder : public YAML::EventHandler {
  private:
   YamlNode MakeNode(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag,
                     YAML::anchor_t anchor) {
-    if (++node_count_ > kMaxNodes) throw Refusal{mark, "too many nodes for a plan"};
-    if (anchor != YAML::NullAnchor) throw Refusal{mark, "an anchor; plans have none"};
+    if (++node_count_ > kMaxNodes) throw Refusal{mark, "too many nodes; expected at most 4000000"};
+    if (anchor != YAML::NullAnchor) {
+      throw Refusal{mark, "an anchor; expected none, or quotes if & begins a text"};
+    }
     // yaml-cpp reports the tag "?" for a node without a tag, and "!" if that node is quoted.
-    if (!tag.empty() && tag != "?" && tag != "!") throw Refusal{mark, "a tag; plans have none"};
+    if (!tag.empty() && tag != "?" && tag != "!") {
+      throw Refusal{mark, "a tag; expected none, or quotes if ! begins a text"};
+    }
     YamlNode node;
     node.kind = kind;
     node.line = mark.line + 1;
@@ -96,7 +147,10 @@ class TreeBuilder : public YAML::EventHandler {
   }
 
   void Open(YamlNode node, const YAML::Mark& mark) {
-    if (open_.size() == max_depth_) throw Refusal{mark, "lists and maps nest too deep for a plan"};
+    if (open_.size() == max_depth_) {
+      throw Refusal{mark, "lists and maps nest too deep; expected at most " +
+                              std::to_string(max_depth_) + " levels"};
+    }
     open_.push_back(std::move(node));
   }
 
@@ -138,41 +192,102 @@ void RefuseControlCharacters(std::string_view text) {
   }
 }
 
-YamlNode Read(std::string_view text, size_t max_depth) {
-  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
+// The text as yaml-cpp takes it. Lines and columns stay as they are.
+std::string Cleaned(std::string_view given) {
+  if (given.starts_with("\xef\xbb\xbf")) given.remove_prefix(3);
+  std::string text(given);
+  for (size_t at = text.find('\r'); at != text.npos; at = text.find('\r', at + 1)) {
+    if (text[at + 1] != '\n') text[at] = '\n';
+  }
+  constexpr std::string_view kFence = "```";
+  constexpr std::string_view kSpace = " \t\r\n";
+  const size_t first = text.find_first_not_of(kSpace);
+  const size_t last = text.rfind(kFence);
+  if (last != text.npos && text.find(kFence) == first && last > first &&
+      text.find_first_not_of(kSpace, last + kFence.size()) == text.npos) {
+    text[first] = text[last] = '#';
+  }
+  return text;
+}
+
+YamlNode Read(const std::string& text, size_t max_depth) {
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
     throw Refusal{{}, "the text is UTF-16; expected UTF-8"};
   }
   RefuseControlCharacters(text);
-  std::istringstream stream{std::string(text)};
+  std::istringstream stream(text);
   YAML::Parser parser(stream);
   TreeBuilder builder(text, max_depth);
-  if (!parser.HandleNextDocument(builder)) throw Refusal{{}, "nothing in it; expected a plan"};
+  if (!parser.HandleNextDocument(builder)) {
+    throw Refusal{{}, "nothing in it; expected fields, name: value"};
+  }
   YamlNode root = builder.TakeRoot();
-  TreeBuilder second(text, max_depth);
-  if (parser.HandleNextDocument(second)) {
-    throw Refusal{{}, "more than one YAML document; expected one plan"};
+  // A line "---" at the end begins an empty document. More than a few are no accident.
+  constexpr int kMostEmpty = 4;
+  TreeBuilder next(text, max_depth);
+  for (int empty = 0; parser.HandleNextDocument(next); ++empty) {
+    const YamlNode second = next.TakeRoot();
+    if (second.kind == YamlNode::Kind::kNull && empty < kMostEmpty) continue;
+    YAML::Mark mark;
+    mark.line = second.line - 1;
+    mark.column = second.column - 1;
+    throw Refusal{mark, "a second YAML document; expected one in a file"};
   }
   return root;
+}
+
+// yaml-cpp's message in the words of those who write the file.
+std::string InPlainWords(const std::string& message) {
+  constexpr std::string_view kIndented =
+      "this line does not fit those before it; expected fields of one map, and dashes of one list, "
+      "in one column";
+  static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
+      {YAML::ErrorMsg::MAP_VALUE,
+       "a colon where no field can begin; expected one field a line, in the column of the others, "
+       "and quotes around a text with \": \""},
+      {YAML::ErrorMsg::END_OF_MAP_FLOW,
+       "a { before this place is not closed; expected }, and commas between its fields"},
+      {YAML::ErrorMsg::END_OF_SEQ_FLOW,
+       "a [ before this place is not closed; expected ], and commas between its items"},
+      {YAML::ErrorMsg::END_OF_MAP, kIndented},
+      {YAML::ErrorMsg::END_OF_SEQ, kIndented},
+      {YAML::ErrorMsg::BLOCK_ENTRY, "a dash where no list can begin; expected it first in a line"},
+      {YAML::ErrorMsg::EOF_IN_SCALAR, "a quote is not closed"},
+      {YAML::ErrorMsg::UNKNOWN_ANCHOR, "a text begins with *; expected quotes around it"},
+      {YAML::ErrorMsg::ALIAS_NOT_FOUND, "a text begins with *; expected quotes around it"},
+      {YAML::ErrorMsg::CHAR_IN_BLOCK, "a text begins with > or |; expected quotes around it"},
+      {YAML::ErrorMsg::UNKNOWN_TOKEN, "no text can begin so; expected quotes around it"}};
+  for (const auto& [theirs, ours] : kWords) {
+    if (message == theirs) return std::string(ours);
+  }
+  const bool escape = message.starts_with(YAML::ErrorMsg::INVALID_ESCAPE);
+  return escape ? message + "; expected single quotes around a text with a backslash" : message;
 }
 
 }  // namespace
 
 tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_view file_name,
                                              size_t max_depth) {
-  const auto error = [file_name](const YAML::Mark& mark, std::string_view message) {
-    return tl::unexpected(AtPlace(file_name, mark.line + 1, mark.column + 1, message));
-  };
   try {
-    return Read(text, max_depth);
+    return Read(Cleaned(text), max_depth);
   } catch (const Refusal& refusal) {
-    return error(refusal.mark, refusal.message);
+    const YAML::Mark& mark = refusal.mark;
+    return tl::unexpected(AtPlace(file_name, mark.line + 1, mark.column + 1, refusal.message));
   } catch (const YAML::Exception& exception) {
-    return error(exception.mark.is_null() ? YAML::Mark() : exception.mark,
-                 "not YAML: " + exception.msg);
+    const YAML::Mark mark = exception.mark.is_null() ? YAML::Mark() : exception.mark;
+    return tl::unexpected(AtCause(text, file_name, mark.line + 1, mark.column + 1,
+                                  "not YAML: " + InPlainWords(exception.msg)));
   } catch (const std::exception& exception) {
-    return error({}, std::string("cannot be read: ") + exception.what());
+    return tl::unexpected(
+        AtPlace(file_name, 1, 1, std::string("cannot be read: ") + exception.what()));
   }
+}
+
+std::string AtCause(std::string_view text, std::string_view file_name, int line, int column,
+                    std::string_view message) {
+  const auto cause = MistypedLine(Cleaned(text), line);
+  return cause ? AtPlace(file_name, cause->line, cause->column, cause->message)
+               : AtPlace(file_name, line, column, message);
 }
 
 std::string AtPlace(std::string_view file_name, int line, int column, std::string_view message) {

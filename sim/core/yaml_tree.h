@@ -3,10 +3,11 @@
 //   auto root = ReadYaml("seed: 7\n", "a.yaml", kMaxDepth);
 //   root->children[0].text == "seed"; root->children[1].line == 1
 //   ReadYaml("{", "a.yaml", kMaxDepth).error() ==
-//       "a.yaml:1:1: not YAML: end of map flow not found"
+//       "a.yaml:1:1: not YAML: a { before this place is not closed; ..."
 //
 // The text is one document of maps, lists and scalars, in UTF-8. Anchors, aliases and tags are
-// refused: plans do not need them, and a short text with aliases can expand without end.
+// refused: plans do not need them, and a short text with aliases can expand without end. Any
+// kind of line end is read, and so is the fence of Markdown around the text.
 #pragma once
 
 #include <string>
@@ -21,7 +22,7 @@ struct YamlNode {
   Kind kind = Kind::kNull;
   int line = 1;                    // from 1
   int column = 1;                  // from 1, in bytes
-  std::string text;                // of a scalar
+  std::string text;                // of a scalar; of a null "null", unless nothing stands there
   std::vector<YamlNode> children;  // of a list; of a map: key, value, key, value, ...
 };
 
@@ -30,6 +31,11 @@ struct YamlNode {
 [[nodiscard]] tl::expected<YamlNode, std::string> ReadYaml(std::string_view text,
                                                            std::string_view file_name,
                                                            size_t max_depth = 4);
+
+// "file:line:column: message" for a mistake in `text`. If MistypedLine finds a cause there, the
+// result has this cause instead.
+[[nodiscard]] std::string AtCause(std::string_view text, std::string_view file_name, int line,
+                                  int column, std::string_view message);
 
 // "file:line:column: message"
 [[nodiscard]] std::string AtPlace(std::string_view file_name, int line, int column,

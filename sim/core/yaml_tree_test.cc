@@ -40,29 +40,34 @@ TEST(YamlTree, KeepsRepeatedFields) {
 }
 
 TEST(YamlTree, SyntaxErrorsAreOneLineWithTheirPlace) {
-  EXPECT_EQ(ErrorOf("{"), "a.yaml:1:1: not YAML: end of map flow not found");
+  EXPECT_EQ(ErrorOf("{"),
+            "a.yaml:1:1: not YAML: a { before this place is not closed; expected }, and commas "
+            "between its fields");
   EXPECT_EQ(ErrorOf("a: b\n c: d\n").substr(0, 12), "a.yaml:2:3: ");
   EXPECT_EQ(ErrorOf("a: \"b").find('\n'), std::string::npos);
 }
 
 TEST(YamlTree, LimitsTheDepthOfNesting) {
   EXPECT_EQ(ErrorOf("[[[[1]]]]"), "no error");
-  EXPECT_EQ(ErrorOf("[[[[[1]]]]]"), "a.yaml:1:5: lists and maps nest too deep for a plan");
+  EXPECT_EQ(ErrorOf("[[[[[1]]]]]"),
+            "a.yaml:1:5: lists and maps nest too deep; expected at most 4 levels");
   EXPECT_NE(ErrorOf(std::string(100'000, '[')), "no error");
   EXPECT_NE(ErrorOf(std::string(100'000, '{')), "no error");
 }
 
 TEST(YamlTree, RefusesAnchorsAliasesAndTags) {
-  EXPECT_EQ(ErrorOf("[&a 1, *a]"), "a.yaml:1:2: an anchor; plans have none");
+  EXPECT_EQ(ErrorOf("[&a 1, *a]"),
+            "a.yaml:1:2: an anchor; expected none, or quotes if & begins a text");
   EXPECT_NE(ErrorOf("[*a]"), "no error");
-  EXPECT_EQ(ErrorOf("!!binary aaaa"), "a.yaml:1:1: a tag; plans have none");
+  EXPECT_EQ(ErrorOf("!!binary aaaa"),
+            "a.yaml:1:1: a tag; expected none, or quotes if ! begins a text");
 }
 
 TEST(YamlTree, RequiresExactlyOneDocument) {
-  EXPECT_EQ(ErrorOf(""), "a.yaml:1:1: nothing in it; expected a plan");
-  EXPECT_EQ(ErrorOf("# nothing\n"), "a.yaml:1:1: nothing in it; expected a plan");
+  EXPECT_EQ(ErrorOf(""), "a.yaml:1:1: nothing in it; expected fields, name: value");
+  EXPECT_EQ(ErrorOf("# nothing\n"), "a.yaml:1:1: nothing in it; expected fields, name: value");
   EXPECT_EQ(ErrorOf("a: 1\n---\na: 2\n"),
-            "a.yaml:1:1: more than one YAML document; expected one plan");
+            "a.yaml:3:1: a second YAML document; expected one in a file");
   EXPECT_EQ(ErrorOf("--- \na: 1\n"), "no error");
 }
 

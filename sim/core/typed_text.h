@@ -1,0 +1,35 @@
+// Reads what people type or paste, and says why a text has no meaning and what its right form is.
+//
+//   ParseTruth("Yes") == true
+//   ValueProblem("uint8:256")   // "does not fit its type; expected a whole number from 0 to 255"
+//   MistypedLine("a:\n\tb: 1\n", 2)->message   // "a tab before the text; expected blanks..."
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace cmapsim::inline core {
+
+// yes, true and on, or no, false and off, in any case.
+[[nodiscard]] std::optional<bool> ParseTruth(std::string_view text);
+
+// Why ParseValue refuses `text`. A message has it behind the quoted text.
+[[nodiscard]] std::string ValueProblem(std::string_view text);
+
+struct Mistyped {
+  int line;    // from 1
+  int column;  // from 1, in bytes
+  std::string message;
+};
+
+// Looks for the cause of a mistake that a reader of YAML met in `line`: a tab, a value that lacks
+// quotes, text of corosync-cmapctl or corosync.conf. A parser notices these late, so the lines just
+// before are looked at too. Returns nothing if there is no such cause.
+[[nodiscard]] std::optional<Mistyped> MistypedLine(std::string_view text, int line);
+
+// Names the character with which `text` begins, if it looks like a blank or like nothing, and YAML
+// takes it for a letter. Web pages and chats put such characters into text. Empty: it is none.
+[[nodiscard]] std::string_view HiddenCharacter(std::string_view text);
+
+}  // namespace cmapsim::core
