@@ -18,7 +18,7 @@ WRONG_PLANS = {
     "unknown field": "{cmapsim: 1, step: []}",
     "field of another operation": "{cmapsim: 1, steps: [{op: finalize, key: a}]}",
     "missing field": "{cmapsim: 1, steps: [{op: set, key: a}]}",
-    "wrong duration": "{cmapsim: 1, steps: [{op: sleep, duration: 5 minutes}]}",
+    "wrong duration": "{cmapsim: 1, steps: [{op: sleep, duration: 5 weeks}]}",
     "value without type": "{cmapsim: 1, keys: [{key: a, value: 7}]}",
     "unknown fault": "{cmapsim: 1, faults: [{fault: service.kill}]}",
     "fault of another field": "{cmapsim: 1, faults: [{fault: service.process.kill, errno: EINTR}]}",

@@ -25,19 +25,86 @@ constexpr std::array<Unit, 7> kUnits = {{{"d", kDay},
 // Sums of two durations or instants must not overflow.
 constexpr uint64_t kEndOfTime = uint64_t{1} << 62;
 
+// Other names of the units. "1M" and "1S" are refused, because M may be a month.
+constexpr std::array<Unit, 19> kOtherUnits = {{{"day", kDay},
+                                               {"days", kDay},
+                                               {"hr", kHour},
+                                               {"hrs", kHour},
+                                               {"hour", kHour},
+                                               {"hours", kHour},
+                                               {"min", 60 * kSecond},
+                                               {"mins", 60 * kSecond},
+                                               {"minute", 60 * kSecond},
+                                               {"minutes", 60 * kSecond},
+                                               {"sec", kSecond},
+                                               {"secs", kSecond},
+                                               {"second", kSecond},
+                                               {"seconds", kSecond},
+                                               {"msec", kMillisecond},
+                                               {"usec", kMicrosecond},
+                                               {"\u00b5s", kMicrosecond},
+                                               {"\u03bcs", kMicrosecond},
+                                               {"nsec", 1}}};
+
+constexpr std::string_view kDigits = "0123456789";
+
+std::string_view TakeFirst(std::string_view& text, size_t size) {
+  const std::string_view taken = text.substr(0, size);
+  text.remove_prefix(taken.size());
+  return taken;
+}
+
+// 0: there is no such unit.
+Nanos UnitOf(std::string_view name) {
+  for (const Unit& unit : kUnits) {
+    if (unit.name == name) return unit.ns;
+  }
+  for (const Unit& unit : kOtherUnits) {
+    if (unit.name == name) return unit.ns;
+  }
+  return 0;
+}
+
+// Takes a number with its unit from the front of `text`. The unit must be below `unit_ns`, which it
+// then replaces.
+std::optional<Nanos> TakePart(std::string_view& text, Nanos& unit_ns) {
+  const auto count = ParseNumber<uint64_t>(TakeFirst(text, text.find_first_not_of(kDigits)));
+  std::string_view fraction;
+  if (text.starts_with('.')) {
+    text.remove_prefix(1);
+    fraction = TakeFirst(text, text.find_first_not_of(kDigits));
+    if (fraction.empty()) return std::nullopt;
+  }
+  if (text.starts_with(' ')) text.remove_prefix(1);
+  const Nanos unit = UnitOf(TakeFirst(text, text.find_first_of(" 0123456789")));
+  if (!count || unit == 0 || unit >= unit_ns || *count >= (kEndOfTime + unit - 1) / unit) {
+    return std::nullopt;
+  }
+  unit_ns = unit;
+  Nanos sum = static_cast<Nanos>(*count) * unit;
+  Nanos place = unit;
+  for (const char digit : fraction) {
+    if (place % 10 != 0 && digit != '0') return std::nullopt;  // finer than a nanosecond
+    if (place % 10 == 0) place /= 10;
+    sum += (digit - '0') * place;
+  }
+  return sum;
+}
+
 }  // namespace
 
 std::optional<Nanos> ParseDuration(std::string_view text) {
   if (text == "0") return 0;
-  const size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
-  const auto count = ParseNumber<uint64_t>(text.substr(0, digits));
-  if (!count) return std::nullopt;
-  for (const Unit& unit : kUnits) {
-    if (text.substr(digits) != unit.name) continue;
-    if (*count >= (kEndOfTime + unit.ns - 1) / unit.ns) return std::nullopt;
-    return static_cast<Nanos>(*count) * unit.ns;
+  uint64_t sum = 0;
+  Nanos unit_ns = kDay + 1;
+  for (;;) {
+    const auto part = TakePart(text, unit_ns);
+    if (!part) return std::nullopt;
+    sum += static_cast<uint64_t>(*part);
+    if (sum >= kEndOfTime) return std::nullopt;
+    if (text.empty()) return static_cast<Nanos>(sum);
+    if (text.starts_with(' ')) text.remove_prefix(1);
   }
-  return std::nullopt;
 }
 
 std::string FormatDuration(Nanos duration_ns) {

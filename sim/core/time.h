@@ -22,8 +22,8 @@ inline constexpr Nanos kSecond = 1'000'000'000;
 inline constexpr Nanos kHour = 3'600 * kSecond;
 inline constexpr Nanos kDay = 24 * kHour;
 
-// "0", or a whole number and one of ns us ms s m h d, without a sign: "250us", "24h", "3d". Returns
-// nothing for any other text, or if the duration does not fit into 62 bits.
+// "0", or numbers with units, the largest first and without a sign: "250us", "1.5s", "1h 30min".
+// Returns nothing for any other text, or if the duration does not fit into 62 bits.
 [[nodiscard]] std::optional<Nanos> ParseDuration(std::string_view text);
 
 // The shortest exact text that ParseDuration reads back. Requires duration_ns >= 0.

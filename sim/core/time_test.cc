@@ -17,9 +17,18 @@ TEST(Duration, IsAWholeNumberAndAUnit) {
   EXPECT_EQ(ParseDuration("3d"), 3 * kDay);
 }
 
+TEST(Duration, IsReadAsPeopleWriteIt) {
+  EXPECT_EQ(ParseDuration("1.5s"), 1500 * kMillisecond);
+  EXPECT_EQ(ParseDuration("0.25h"), 15 * 60 * kSecond);
+  EXPECT_EQ(ParseDuration("5 min"), 300 * kSecond);
+  EXPECT_EQ(ParseDuration("1h30m"), 90 * 60 * kSecond);
+  EXPECT_EQ(ParseDuration("1 day 2 hours"), 26 * kHour);
+  EXPECT_EQ(ParseDuration("250\u00b5s"), 250 * kMicrosecond);
+}
+
 TEST(Duration, RejectsOtherText) {
-  for (const char* text :
-       {"", "1", "s", "-1s", "+1s", "1.5s", "1e3s", "1 s", " 1s", "1s ", "1sec", "0x1s", "1S"}) {
+  for (const char* text : {"", "1", "s", "-1s", "+1s", "1,5s", "1e3s", "1.s", "1.5ns", " 1s", "1s ",
+                           "1m1h", "1h30", "0x1s", "1S"}) {
     EXPECT_FALSE(ParseDuration(text)) << text;
   }
 }

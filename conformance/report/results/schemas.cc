@@ -61,21 +61,25 @@ const Json kNumber = {{"type", "integer"}};
 const Json kText = {{"type", "string"}};
 const Json kCount = {{"type", "integer"}, {"minimum", 0}};
 
+// Numbers with their units. cmapsim knows more names of units than a pattern should list.
+const std::string kParts = "([0-9]+([.][0-9]+)? ?[dhmnsu\u00b5\u03bc][a-z]* ?)+";
+
 Json Duration() {
-  return AnyOf(
-      {{{"const", 0}}, {{"type", "string"}, {"pattern", "^(0|[0-9]+(ns|us|ms|s|m|h|d))$"}}});
+  return AnyOf({{{"const", 0}}, {{"type", "string"}, {"pattern", "^(0|" + kParts + ")$"}}});
 }
 
 // The definitions to which the rest of a plan's schema refers.
 Json Definitions() {
-  return {{"duration", Described(Duration(), "A whole number and ns, us, ms, s, m, h or d; or 0.")},
-          // YAML reads a key such as 12 or true as a number or a boolean.
-          {"key", Described({{"type", {"string", "number", "boolean"}}},
-                            "A key's name. \\xNN is a byte.")},
-          {"value", Described({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
-                              "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
-          {"slot", Integer(0, kMaxSlot)},
-          {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
+  return {
+      {"duration",
+       Described(Duration(), "A number and ns, us, ms, s, m, h or d, as in 1.5s or 1h30m; or 0.")},
+      // YAML reads a key such as 12 or true as a number or a boolean.
+      {"key",
+       Described({{"type", {"string", "number", "boolean"}}}, "A key's name. \\xNN is a byte.")},
+      {"value", Described({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
+                          "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
+      {"slot", Integer(0, kMaxSlot)},
+      {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
 }
 
 Json SchemaOf(StepField field) {
@@ -212,7 +216,7 @@ Json SchemaOf(FaultField field) {
     case FaultField::kSignal:
       return Words(SignalNames());
     case FaultField::kJump:
-      return {{"type", "string"}, {"pattern", "^-?[0-9]+(ns|us|ms|s|m|h|d)$"}};
+      return {{"type", "string"}, {"pattern", "^-?" + kParts + "$"}};
     case FaultField::kDelay:
       return Ref("duration");
     case FaultField::kCall:

@@ -15,8 +15,12 @@ std::string DurationProblem(std::string_view text) {
   if (digits > 0 && is_unit && !ParseDuration(text)) {
     return "is longer than a run can be; expected at most " + FormatDuration(kLongest);
   }
-  return "is not a duration; expected a whole number and one of ns, us, ms, s, m, h and d, such as "
-         "2h";
+  if (digits > 0 && digits == text.size() && ParseDuration(std::string(text) + "s")) {
+    const std::string number(text);
+    return "has no unit; expected one, such as " + number + "ms or " + number + "s";
+  }
+  return "is not a duration; expected a number and one of ns, us, ms, s, m, h and d, such as "
+         "2h, 1.5s or 1h30m";
 }
 
 }  // namespace cmapsim::plan

@@ -1,7 +1,7 @@
 // Says why a text is not a duration, for the message after ParseDuration failed.
 //
 //   DurationProblem("106751d")  // "is longer than a run can be; expected at most 53375d"
-//   DurationProblem("5 min")    // "is not a duration; expected a whole number and one of ..."
+//   DurationProblem("5 weeks")  // "is not a duration; expected a number and one of ..."
 #pragma once
 
 #include <string>

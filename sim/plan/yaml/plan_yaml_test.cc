@@ -229,7 +229,7 @@ TEST(DurationProblem, SaysWhyATextIsNotADuration) {
   EXPECT_TRUE(DurationProblem("106751d").ends_with("expected at most 53375d"));
   EXPECT_TRUE(ParseDuration("53375d"));
   EXPECT_FALSE(ParseDuration("53376d"));
-  EXPECT_TRUE(DurationProblem("5 min").starts_with("is not a duration"));
+  EXPECT_TRUE(DurationProblem("5 weeks").starts_with("is not a duration"));
   EXPECT_TRUE(DurationProblem("").starts_with("is not a duration"));
 }
 
