@@ -118,6 +118,7 @@ cc_library(
         "//sim/core:error_or",
         "//sim/core:text",
         "//sim/core:time",
+        "//sim/core:typed_text",
         "//sim/core:value",
         "//sim/core:words",
         "//sim/core:yaml_tree",

@@ -97,7 +97,10 @@ void GenFieldOfOther(StepField field, Step& step) {
       step.joined = *gen::arbitrary<bool>();
       return;
     case StepField::kKeys:
-      for (int i = *gen::inRange(0, 3); i > 0; --i) step.keys.push_back({*GenKey(), *GenValue()});
+      for (std::string& key :
+           *gen::unique<std::vector<std::string>>(*gen::inRange<size_t>(0, 3), GenKey())) {
+        step.keys.push_back({std::move(key), *GenValue()});
+      }
       return;
     case StepField::kDeleted:
       for (int i = *gen::inRange(0, 3); i > 0; --i) step.deleted.push_back(*GenKey());
@@ -327,8 +330,10 @@ Gen<Plan> GenPlan() {
     if (*gen::arbitrary<bool>()) {
       plan.clock_reading_ns = *gen::inRange<Nanos>(0, kMaxClockReading + 1);
     }
-    if (*gen::arbitrary<bool>()) plan.keys = *gen::container<std::vector<FirstKey>>(GenFirstKey());
-    if (!plan.keys) plan.added_keys = *gen::container<std::vector<FirstKey>>(GenFirstKey());
+    const auto first_keys = gen::uniqueBy<std::vector<FirstKey>>(
+        GenFirstKey(), [](const FirstKey& first) { return first.key; });
+    if (*gen::arbitrary<bool>()) plan.keys = *first_keys;
+    if (!plan.keys) plan.added_keys = *first_keys;
     plan.faults = *gen::container<std::vector<Fault>>(GenFault());
     plan.steps = *gen::container<std::vector<Step>>(GenStep(kMaxReactionDepth));
     GenTasks(plan);

@@ -2,19 +2,24 @@
 
 #include <algorithm>
 
+#include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"
 
 namespace cmapsim::inline plan {
 namespace {
 
-constexpr std::string_view kDurationHelp =
-    "a whole number and one of ns us ms s m h d, such as 250us";
+constexpr std::string_view kDurationHelp = "a number and one of ns us ms s m h d, such as 250us";
 
 // poll(2) takes an int of milliseconds.
 constexpr Nanos kLongestPoll = Nanos{0x7fffffff} * kMillisecond;
 
-constexpr std::string_view kBools[] = {"false", "true"};
+// If nothing stands behind these fields, for example because their items are comments, they are as
+// if they were not there.
+constexpr std::string_view kMayBeEmpty[] = {"steps",       "faults",    "tasks",   "added_keys",
+                                            "on_callback", "on_signal", "deleted", "switches"};
+// These fields can only say null.
+constexpr std::string_view kOnlyNull[] = {"output", "notify", "type"};
 constexpr std::string_view kActors[] = {"client", "peer", "service"};
 constexpr std::string_view kTransports[] = {"shm", "socket"};
 constexpr std::string_view kMaps[] = {"ICMAP", "STATS"};
@@ -82,7 +87,12 @@ const std::vector<YamlNode>& ReadList(const YamlNode& node, std::string_view exp
   return node.children;
 }
 
-bool ReadBool(const YamlNode& node) { return ReadWord(node, "truth", kBools) == 1; }
+bool ReadBool(const YamlNode& node) {
+  constexpr std::string_view kExpected = "true or false";
+  const auto truth = ParseTruth(ReadScalar(node, kExpected));
+  if (!truth) FailExpected(node, kExpected);
+  return *truth;
+}
 
 bool ReadNull(const YamlNode& node) {
   if (!IsNull(node)) FailExpected(node, "null, the only thing to say here");
@@ -187,9 +197,18 @@ Fields::Fields(const YamlNode& map, std::span<const std::string_view> names, std
 void Fields::Add(const YamlNode& name, const YamlNode& value) {
   const std::string_view word = ReadScalar(name, "the name of a field");
   const auto index = FindWord(word, names_);
+  if (const size_t colon = word.find(':'); !index && FindWord(word.substr(0, colon), names_)) {
+    Fail(name, Quoted(word) + " lacks a blank after its colon; expected " +
+                   Quoted(std::string(word).insert(colon + 1, " ")));
+  }
   if (!index) FailUnknown(name, "field", word, names_);
   if (Name(*index) != nullptr) {
     Fail(name, "the field " + Quoted(word) + " stands here twice; expected it once");
+  }
+  if (IsNull(value) && value.text.empty() && !FindWord(word, kOnlyNull)) {
+    if (FindWord(word, kMayBeEmpty)) return;
+    Fail(name, "nothing stands behind the field " + Quoted(word) +
+                   "; expected its value, or null if NULL is meant");
   }
   found_[*index] = {&name, &value};
 }

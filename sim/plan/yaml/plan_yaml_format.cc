@@ -1,4 +1,7 @@
+#include <algorithm>
 #include <array>
+#include <set>
+#include <utility>
 
 #include "sim/core/text.h"
 #include "sim/plan/plan_fields.h"
@@ -76,10 +79,21 @@ void AppendMap(int32_t map, std::string& out) {
 }
 
 // [{key: totem.token, value: uint32:5000}]
+// Of keys with one name the last one counts, and a text may name a key only once.
+std::vector<FirstKey> EachOnce(const std::vector<FirstKey>& keys) {
+  std::set<std::pair<int32_t, std::string_view>> later;
+  std::vector<FirstKey> once;
+  for (auto key = keys.rbegin(); key != keys.rend(); ++key) {
+    if (later.emplace(key->map, key->key).second) once.push_back(*key);
+  }
+  std::reverse(once.begin(), once.end());
+  return once;
+}
+
 void AppendReloadedKeys(const std::vector<FirstKey>& keys, std::string& out) {
   std::string_view separator;
   out += '[';
-  for (const FirstKey& key : keys) {
+  for (const FirstKey& key : EachOnce(keys)) {
     out += separator;
     out += "{key: ";
     AppendKey(key.key, out);
@@ -351,8 +365,9 @@ std::string FormatPlan(const Plan& plan) {
   if (plan.clock_reading_ns) {
     out += "clock: {reading: " + FormatDuration(*plan.clock_reading_ns) + "}\n";
   }
-  if (plan.keys) AppendList("keys", *plan.keys, AppendFirstKey, out);
-  if (!plan.added_keys.empty()) AppendList("added_keys", plan.added_keys, AppendFirstKey, out);
+  if (plan.keys) AppendList("keys", EachOnce(*plan.keys), AppendFirstKey, out);
+  if (!plan.added_keys.empty())
+    AppendList("added_keys", EachOnce(plan.added_keys), AppendFirstKey, out);
   if (!plan.faults.empty()) AppendList("faults", plan.faults, AppendFault, out);
   AppendList("steps", plan.steps, AppendStep, out);
   if (!plan.tasks.empty()) AppendList("tasks", plan.tasks, AppendTask, out);

@@ -1,7 +1,9 @@
 #include <array>
 #include <exception>
+#include <map>
 #include <utility>
 
+#include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/plan_fields.h"
@@ -53,10 +55,9 @@ class PlanReader {
 
 Value PlanReader::ReadValue(const YamlNode& node) {
   constexpr std::string_view kExpected =
-      "a value of at most 16 MiB, type and payload, such as uint32:7, string:\"text\" or "
-      "binary:00ff";
+      "a value, such as uint32:7, string:\"text\" or binary:00ff";
   auto value = ParseValue(ReadScalar(node, kExpected));
-  if (!value) FailExpected(node, kExpected);
+  if (!value) Fail(node, Quoted(node.text) + " " + ValueProblem(node.text));
   values_size_ += value->bytes.size();
   if (values_size_ > kMaxPlanValuesSize) {
     Fail(node, "the values so far are too long together; expected at most " +
@@ -91,11 +92,23 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   return first;
 }
 
+// `keys` were read from the children of `list`. Nobody knows which of two values is meant.
+void RefuseTwoValues(const YamlNode& list, const std::vector<FirstKey>& keys) {
+  std::map<std::pair<int32_t, std::string_view>, size_t> places;
+  for (size_t i = 0; i < keys.size(); ++i) {
+    const size_t first = places.try_emplace({keys[i].map, keys[i].key}, i).first->second;
+    if (keys[first] == keys[i]) continue;
+    Fail(list.children[i], "the key " + Quoted(keys[i].key) + " stands here and in line " +
+                               std::to_string(list.children[first].line) + "; expected it once");
+  }
+}
+
 std::vector<FirstKey> PlanReader::ReadFirstKeys(const YamlNode& node) {
   std::vector<FirstKey> keys;
   for (const YamlNode& child : ReadList(node, "a list of first keys")) {
     keys.push_back(ReadFirstKey(child));
   }
+  RefuseTwoValues(node, keys);
   return keys;
 }
 
@@ -109,6 +122,7 @@ std::vector<FirstKey> PlanReader::ReadReloadedKeys(const YamlNode& node) {
     key.key = ReadKey(fields.Needed(0));
     key.value = ReadValue(fields.Needed(1));
   }
+  RefuseTwoValues(node, keys);
   return keys;
 }
 
@@ -472,7 +486,7 @@ ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name) {
     if (!root) return Error(root.error());
     return PlanReader().Read(*root);
   } catch (const Mistake& mistake) {
-    return Error(AtPlace(file_name, mistake.line, mistake.column, mistake.message));
+    return Error(AtCause(text, file_name, mistake.line, mistake.column, mistake.message));
   } catch (const std::exception& exception) {
     return Error(AtPlace(file_name, 1, 1, exception.what()));
   }
