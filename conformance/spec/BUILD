@@ -35,6 +35,7 @@ cc_room(
         "//sim/core:glob",
         "//sim/core:sha256",
         "//sim/core:text",
+        "//sim/core:typed_text",
         "//sim/core:value",
         "//sim/core:words",
         "//sim/core:yaml_tree",

@@ -8,6 +8,7 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/versions.h"
 #include "conformance/spec/yaml_fields.h"
+#include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 
@@ -42,14 +43,28 @@ std::vector<std::string> SplitVersions(const std::vector<std::string>& texts) {
   return versions;
 }
 
-constexpr char kNoVersions[] = "expected a version, such as 3.1.7, or a range: 3.0.0..3.1.10";
-
 std::vector<std::string> ReadVersions(FieldReader& fields, std::string_view name) {
-  std::vector<std::string> versions = SplitVersions(fields.TextsOrNone(name));
-  if (!std::all_of(versions.begin(), versions.end(), &AreVersions)) {
-    fields.Refuse(name, kNoVersions);
+  const std::vector<std::string> texts = fields.TextsOrNone(name);
+  std::vector<std::string> versions = SplitVersions(texts);
+  for (const std::string& one : versions) {
+    // "3,1,7" is not three versions.
+    const bool split = versions.size() > texts.size() && one.find('.') == one.npos;
+    if (AreVersions(one) && !split) continue;
+    fields.Refuse(name, Quoted(texts.size() == 1 ? texts[0] : one) +
+                            " names no versions; expected a version, such as 3.1.7, or a range "
+                            "from an earlier to a later one: 3.0.0..3.1.10");
   }
   return versions;
+}
+
+// The version of the build under test. Empty: the file names none.
+std::string ReadVersion(FieldReader& fields, std::string_view name) {
+  const std::string text = fields.TextOr(name, "");
+  if (!text.empty() && !IsVersion(text)) {
+    fields.Refuse(name, Quoted(text) + " is not one version; expected one such as 3.1.7, or no \"" +
+                            std::string(name) + "\" if it is unknown");
+  }
+  return std::string(BareVersion(text));
 }
 
 // "3.2.0", or "libqb 2.1.0".
@@ -58,11 +73,27 @@ void ReadMended(FieldReader& fields, Expectation& e) {
   const std::string text = fields.TextOr("mended", "");
   if (text.empty()) return;
   const bool libqb = text.starts_with(kLibqb);
-  (libqb ? e.mended_libqb : e.mended) = text.substr(libqb ? kLibqb.size() : 0);
-  const std::string& version = libqb ? e.mended_libqb : e.mended;
-  if (!IsAtLeast(version, version)) {
-    fields.Refuse("mended", "expected a version, such as 3.2.0 or libqb 2.1.0");
+  const std::string version = text.substr(libqb ? kLibqb.size() : 0);
+  (libqb ? e.mended_libqb : e.mended) = BareVersion(version);
+  if (!IsVersion(version)) {
+    fields.Refuse("mended",
+                  Quoted(text) + " is not one version; expected one such as 3.2.0 or libqb 2.1.0");
   }
+}
+
+// Without quotes, YAML takes [CS_OK, 0 callbacks] for two outcomes, and neither would ever match.
+std::vector<std::string> ReadOutcomes(FieldReader& fields) {
+  std::vector<std::string> outcomes = fields.Texts("accept");
+  for (size_t i = 1; i < outcomes.size(); ++i) {
+    const std::string& count = outcomes[i];
+    if (!outcomes[i - 1].starts_with("CS_") || outcomes[i - 1].find(',') != std::string::npos ||
+        (count != "0 callbacks" && count != "1 callback" && count != "several callbacks")) {
+      continue;
+    }
+    fields.Refuse("accept", "a comma splits an outcome in two; expected quotes around it: " +
+                                Quoted(outcomes[i - 1] + ", " + count));
+  }
+  return outcomes;
 }
 
 // Reads an id, or the sentence that stood for it in earlier files. Two plans can have one sentence.
@@ -81,7 +112,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   Expectation e;
   e.clause = fields.Text("clause");
   const std::vector<Situation> situations = ReadSituations(fields, e.clause);
-  e.accept = fields.Texts("accept");
+  e.accept = ReadOutcomes(fields);
   e.line = node.line;
   e.versions = ReadVersions(fields, "versions");
   e.libqb = ReadVersions(fields, "libqb");
@@ -140,22 +171,22 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
   FieldReader fields(*root, file_name);
   Expectations all;
   all.target = fields.Text("target");
-  const std::string compatible = fields.TextOr("compatible", "yes");
-  if (compatible != "yes" && compatible != "no") {
-    fields.Refuse("compatible", "expected yes or no");
-  }
-  all.compatible = compatible == "yes";
-  all.version = fields.TextOr("version", "");
-  all.libqb = fields.TextOr("libqb", "");
+  const auto compatible = ParseTruth(fields.TextOr("compatible", "yes"));
+  if (!compatible) fields.Refuse("compatible", "expected yes or no");
+  all.compatible = compatible.value_or(true);
+  all.version = ReadVersion(fields, "version");
+  all.libqb = ReadVersion(fields, "libqb");
   const std::vector<const YamlNode*> maps = fields.Maps("expectations");
   if (auto error = fields.Finish()) return Error(*error);
   for (const YamlNode* node : maps) {
     auto expectations = ReadExpectation(*node, file_name);
     if (!expectations) return Error(expectations.error());
     for (Expectation& expectation : *expectations) {
-      if (all.Find(expectation.clause, expectation.situation) != nullptr) {
+      if (const Expectation* first = all.Find(expectation.clause, expectation.situation)) {
         return Error(AtPlace(file_name, node->line, node->column,
-                             "a second expectation of one clause and situation"));
+                             "a second expectation of the clause and situation of line " +
+                                 std::to_string(first->line) +
+                                 "; expected one, with all outcomes in \"accept\""));
       }
       all.Add(std::move(expectation));
     }

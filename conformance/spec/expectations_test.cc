@@ -58,10 +58,12 @@ TEST(ExpectationsTest, ClauseAndSituationFindOne) {
 }
 
 TEST(ExpectationsTest, MistakesNameTheirPlace) {
-  EXPECT_EQ(ErrorOf("target: x\nexpectation: []\n"), "e.yaml:2:1: unknown field \"expectation\"");
+  EXPECT_EQ(ErrorOf("target: x\nexpectation: []\n"),
+            "e.yaml:2:1: unknown field \"expectation\"; did you mean \"expectations\"?");
   EXPECT_EQ(ErrorOf("target: x\ntarget: y\n"),
             "e.yaml:2:1: the field \"target\" stands here twice; expected it once");
-  EXPECT_EQ(ErrorOf("compatible: yes\n"), "e.yaml:1:1: \"target\" is missing");
+  EXPECT_EQ(ErrorOf("compatible: yes\n"),
+            "e.yaml:1:1: \"target\" is missing; expected it in this map");
   EXPECT_EQ(ErrorOf("target: x\ncompatible: maybe\n"), "e.yaml:2:13: expected yes or no");
   EXPECT_NE(ErrorOf("target: [\n").find("e.yaml:"), std::string::npos);
   const std::string unknown = ErrorOf(
@@ -77,9 +79,10 @@ TEST(ExpectationsTest, MistakesNameTheirPlace) {
       "target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a, reason: b, evidence: "
       "c, ";
   EXPECT_EQ(ErrorOf(one + "versions: 3.1.10..3.0.0}\n"),
-            "e.yaml:3:78: expected a version, such as 3.1.7, or a range: 3.0.0..3.1.10");
+            "e.yaml:3:78: \"3.1.10..3.0.0\" names no versions; expected a version, such as 3.1.7, "
+            "or a range from an earlier to a later one: 3.0.0..3.1.10");
   EXPECT_EQ(ErrorOf(one + "mended: soon}\n"),
-            "e.yaml:3:76: expected a version, such as 3.2.0 or libqb 2.1.0");
+            "e.yaml:3:76: \"soon\" is not one version; expected one such as 3.2.0 or libqb 2.1.0");
   EXPECT_NE(ErrorOf("target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a}\n")
                 .find("\"reason\" is missing"),
             std::string::npos);

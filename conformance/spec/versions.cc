@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cstdint>
+#include <cstring>
 
 namespace cmapsim::inline spec {
 namespace {
@@ -14,6 +15,7 @@ bool IsDigit(char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; 
 // Returns {3, 1, 7} for "3.1.7-1+deb12u2". Empty: the text does not begin with a number.
 std::vector<uint64_t> NumbersOf(std::string_view version) {
   std::vector<uint64_t> numbers;
+  version = BareVersion(version);
   while (!version.empty() && IsDigit(version.front())) {
     uint64_t number = 0;
     while (!version.empty() && IsDigit(version.front())) {
@@ -28,6 +30,8 @@ std::vector<uint64_t> NumbersOf(std::string_view version) {
 }
 
 bool IsBuildOf(std::string_view build, std::string_view version) {
+  build = BareVersion(build);
+  version = BareVersion(version);
   if (!build.starts_with(version)) return false;
   if (build.size() == version.size()) return true;
   const char next = build[version.size()];
@@ -36,11 +40,33 @@ bool IsBuildOf(std::string_view build, std::string_view version) {
 
 }  // namespace
 
+std::string_view BareVersion(std::string_view version) {
+  if (version.size() > 2 && IsDigit(version[0]) && version[1] == ':') version.remove_prefix(2);
+  const bool marked = version.starts_with('v') || version.starts_with('V');
+  return marked && version.size() > 1 && IsDigit(version[1]) ? version.substr(1) : version;
+}
+
+bool IsVersion(std::string_view text) {
+  text = BareVersion(text);
+  const auto is_word = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
+  const auto may_stand = [&](char c) { return is_word(c) || std::strchr(".-+~_^", c) != nullptr; };
+  if (text.empty() || !IsDigit(text.front()) || !is_word(text.back()) ||
+      !std::all_of(text.begin(), text.end(), may_stand) || text.find(kTo) != text.npos ||
+      text.ends_with(".x") || text.ends_with(".X")) {
+    return false;
+  }
+  // A package's revision, as in 3.1.7-1.1, has fewer numbers than its version.
+  const size_t dash = text.find('-');
+  return dash == text.npos ||
+         NumbersOf(text.substr(dash + 1)).size() < std::max<size_t>(NumbersOf(text).size(), 2);
+}
+
 bool AreVersions(std::string_view text) {
   const size_t to = text.find(kTo);
-  if (to == text.npos) return !text.empty();
+  if (to == text.npos) return IsVersion(text);
+  const std::string_view first = text.substr(0, to);
   const std::string_view last = text.substr(to + kTo.size());
-  return !NumbersOf(text.substr(0, to)).empty() && IsAtLeast(last, text.substr(0, to));
+  return IsVersion(first) && IsVersion(last) && IsAtLeast(last, first);
 }
 
 bool IncludesVersion(const std::vector<std::string>& versions, std::string_view build) {

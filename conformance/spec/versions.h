@@ -14,6 +14,11 @@
 
 namespace cmapsim::inline spec {
 
+// Tells whether the text is one version: numbers with dots, perhaps with "v" before them, and with
+// a suffix such as "-1+deb12u2" or "~rc1". "3.1.x" and "3.0.0-3.1.10" are not.
+[[nodiscard]] bool IsVersion(std::string_view text);
+// The version without "v" or a package's epoch before it.
+[[nodiscard]] std::string_view BareVersion(std::string_view version);
 // Tells whether the text is one version, or a range whose first end is not later than its last.
 [[nodiscard]] bool AreVersions(std::string_view text);
 // `build` may have a suffix: "3.1.7-1+deb12u2" is a build of 3.1.7, and 3.1.70 is not.

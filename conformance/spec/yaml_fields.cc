@@ -1,5 +1,7 @@
 #include "conformance/spec/yaml_fields.h"
 
+#include "sim/core/words.h"
+
 namespace cmapsim::inline spec {
 
 FieldReader::FieldReader(const YamlNode& map, std::string_view file_name)
@@ -23,7 +25,7 @@ const YamlNode* FieldReader::Find(std::string_view name) {
 std::string FieldReader::Text(std::string_view name) {
   const YamlNode* node = Find(name);
   if (node == nullptr) {
-    RefuseAt(map_, "\"" + std::string(name) + "\" is missing");
+    RefuseAt(map_, "\"" + std::string(name) + "\" is missing; expected it in this map");
     return {};
   }
   return TextOr(name, {});
@@ -33,7 +35,9 @@ std::string FieldReader::TextOr(std::string_view name, std::string_view otherwis
   const YamlNode* node = Find(name);
   if (node == nullptr) return std::string(otherwise);
   if (node->kind != YamlNode::Kind::kScalar || node->text.empty()) {
-    RefuseAt(*node, "\"" + std::string(name) + "\" wants a text");
+    // The place of an empty value is that of what follows it, so take the name's.
+    RefuseAt(*(node - 1), "the field " + Quoted(name) +
+                              " has no text; expected one, in quotes if it begins with [, { or #");
     return {};
   }
   return node->text;
@@ -41,12 +45,13 @@ std::string FieldReader::TextOr(std::string_view name, std::string_view otherwis
 
 std::vector<std::string> FieldReader::TextsOrNone(std::string_view name) {
   const YamlNode* node = Find(name);
-  if (node == nullptr) return {};
+  if (node == nullptr || node->kind == YamlNode::Kind::kNull) return {};
   if (node->kind == YamlNode::Kind::kScalar) return {node->text};
   std::vector<std::string> texts;
   if (node->kind != YamlNode::Kind::kList) RefuseAt(*node, "expected a list of texts");
   for (const YamlNode& item : node->children) {
-    if (item.kind != YamlNode::Kind::kScalar) RefuseAt(item, "expected a text");
+    if (item.kind != YamlNode::Kind::kScalar)
+      RefuseAt(item, "expected a text, in quotes if it has \": \", [ or {");
     texts.push_back(item.text);
   }
   return texts;
@@ -54,7 +59,8 @@ std::vector<std::string> FieldReader::TextsOrNone(std::string_view name) {
 
 std::vector<std::string> FieldReader::Texts(std::string_view name) {
   std::vector<std::string> texts = TextsOrNone(name);
-  if (texts.empty()) RefuseAt(map_, "\"" + std::string(name) + "\" is missing");
+  if (texts.empty())
+    RefuseAt(map_, "\"" + std::string(name) + "\" is missing; expected it in this map");
   return texts;
 }
 
@@ -62,7 +68,8 @@ std::vector<const YamlNode*> FieldReader::Maps(std::string_view name) {
   std::vector<const YamlNode*> maps;
   const YamlNode* node = Find(name);
   if (node == nullptr || node->kind == YamlNode::Kind::kNull) return maps;
-  if (node->kind != YamlNode::Kind::kList) RefuseAt(*node, "expected a list");
+  if (node->kind != YamlNode::Kind::kList)
+    RefuseAt(*node, "expected a list, with \"- \" before each item");
   for (const YamlNode& item : node->children) maps.push_back(&item);
   return maps;
 }
@@ -76,7 +83,11 @@ std::optional<std::string> FieldReader::Finish() {
   if (map_.kind == YamlNode::Kind::kMap) {
     for (size_t i = 0; i + 1 < map_.children.size(); i += 2) {
       const YamlNode& name = map_.children[i];
-      if (!asked_.contains(name.text)) RefuseAt(name, "unknown field \"" + name.text + "\"");
+      if (!asked_.contains(name.text)) {
+        const std::vector<std::string_view> known(asked_.begin(), asked_.end());
+        return AtPlace(file_name_, name.line, name.column,
+                       "unknown field " + Quoted(name.text) + "; " + Suggestion(name.text, known));
+      }
       if (Find(name.text) == &map_.children[i + 1]) continue;
       RefuseAt(name, "the field \"" + name.text + "\" stands here twice; expected it once");
     }

@@ -5,7 +5,8 @@
 //   std::string reason = fields.TextOr("reason", "");
 //   if (auto error = fields.Finish()) return *error;  // corosync.yaml:7:5: unknown field "raeson"
 //
-// The reader keeps the first mistake. A missing or wrong field reads as empty.
+// The reader keeps the first mistake, but an unknown field goes before all: it is the likely cause
+// of a missing one. A missing or wrong field reads as empty.
 #pragma once
 
 #include <optional>

@@ -7,6 +7,7 @@
 
 #include "conformance/judge/verdict.h"
 #include "conformance/spec/expectations.h"
+#include "conformance/spec/versions.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -83,7 +84,7 @@ std::string EntryOf(const std::string& indent, const std::string& clause, const 
   std::string entry = indent + "- clause: " + clause + "\n";
   if (!shown.situation.IsUsual()) entry += field + "situation: " + shown.situation.Id() + "\n";
   entry += field + "accept: " + ListOf(shown.failures) + "\n";
-  if (!shown.version.empty()) entry += field + "versions: " + InQuotes(shown.version) + "\n";
+  if (IsVersion(shown.version)) entry += field + "versions: " + InQuotes(shown.version) + "\n";
   entry += field + "reason: " + InQuotes("Not explained yet. " + shown.detail) + "\n";
   return entry + field + "evidence: " + InQuotes(shown.plan.empty() ? command : shown.plan) + "\n";
 }
