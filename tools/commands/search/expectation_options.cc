@@ -4,6 +4,7 @@
 
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/text.h"
+#include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 #include "tools/commands/read_file.h"
 #include "tools/commands/search/run_check.h"
@@ -14,8 +15,47 @@ namespace {
 constexpr size_t kMaxDepth = 4;
 constexpr int kMaxExit = 255;
 
-void Append(std::vector<std::string>& list, const std::vector<std::string>& more) {
-  list.insert(list.end(), more.begin(), more.end());
+// Each returns what is wrong with the text. Empty: nothing is.
+std::string PatternProblem(const std::string& text) {
+  const auto pattern = Pattern::Parse(text);
+  if (pattern) return {};
+  return pattern.error() + "; expected an extended regular expression, as grep -E takes it";
+}
+
+std::string KeyProblem(const std::string& text) {
+  const size_t equals = text.find('=');
+  const bool fits = equals != std::string::npos && equals > 0 && text.find(' ') > equals;
+  return fits ? "" : "expected KEY=VALUE without a blank before =, such as totem.version=2";
+}
+
+std::string ExitProblem(const std::string& text) {
+  const auto status = ParseNumber<int>(text);
+  return status && *status >= 0 && *status <= kMaxExit ? "" : "expected a number from 0 to 255";
+}
+
+// The lists that both the file and options can give.
+struct List {
+  std::string_view field;
+  std::string_view option;
+  std::vector<std::string> ExpectationOptions::*texts;
+  std::string (*problem)(const std::string& text);
+};
+constexpr List kLists[] = {
+    {"output", "--expect-output", &ExpectationOptions::output, &PatternProblem},
+    {"keys", "--expect-key", &ExpectationOptions::keys, &KeyProblem},
+    {"exit", "--expect-exit", &ExpectationOptions::exits, &ExitProblem},
+    {"ignore", "--ignore", &ExpectationOptions::ignored, &PatternProblem}};
+
+void ReadList(FieldReader& fields, const List& list, ExpectationOptions& options) {
+  const std::vector<std::string> texts = fields.TextsOrNone(list.field);
+  for (size_t i = 0; i < texts.size(); ++i) {
+    const YamlNode& node = *fields.Find(list.field);
+    if (const std::string problem = list.problem(texts[i]); !problem.empty()) {
+      fields.RefuseAt(node.children.empty() ? node : node.children[i],
+                      Quoted(texts[i]) + ": " + problem);
+    }
+    (options.*list.texts).push_back(texts[i]);
+  }
 }
 
 // Adds the file's expectations to the options.
@@ -26,10 +66,7 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, std::map<std::string, std:
   const auto root = ReadYaml(*text, options.file, kMaxDepth);
   if (!root) return Error(root.error());
   FieldReader fields(*root, options.file);
-  Append(options.output, fields.TextsOrNone("output"));
-  Append(options.keys, fields.TextsOrNone("keys"));
-  Append(options.exits, fields.TextsOrNone("exit"));
-  Append(options.ignored, fields.TextsOrNone("ignore"));
+  for (const List& list : kLists) ReadList(fields, list, options);
   const std::string check = fields.TextOr("check", "");
   if (options.check.empty()) options.check = check;
   for (const YamlNode* const node : fields.Maps("known")) {
@@ -40,13 +77,6 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, std::map<std::string, std:
   }
   if (auto error = fields.Finish()) return Error(*error);
   return {};
-}
-
-ErrorOr<Pattern> PatternOf(const std::string& option, const std::string& text) {
-  auto pattern = Pattern::Parse(text);
-  if (pattern) return pattern;
-  return Error(option + "=" + text + ": " + pattern.error() +
-               "; expected an extended regular expression, as grep -E takes it");
 }
 
 }  // namespace
@@ -77,30 +107,23 @@ void AddExpectationOptions(CommandLine& line, ExpectationOptions& options) {
 
 ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
   GivenExpectations given;
+  for (const List& list : kLists) {
+    for (const std::string& text : options.*list.texts) {
+      const std::string problem = list.problem(text);
+      if (!problem.empty()) return Error(std::string(list.option) + "=" + text + ": " + problem);
+    }
+  }
   if (auto read = ReadFileOf(options, given.known); !read) return Error(read.error());
   for (const std::string& text : options.output) {
-    auto pattern = PatternOf("--expect-output", text);
-    if (!pattern) return Error(pattern.error());
-    given.every_run.output.push_back({text, std::move(*pattern)});
+    given.every_run.output.push_back({text, *Pattern::Parse(text)});
   }
-  for (const std::string& text : options.ignored) {
-    auto pattern = PatternOf("--ignore", text);
-    if (!pattern) return Error(pattern.error());
-    given.ignored.push_back(std::move(*pattern));
-  }
+  for (const std::string& text : options.ignored) given.ignored.push_back(*Pattern::Parse(text));
   for (const std::string& text : options.keys) {
     const size_t equals = text.find('=');
-    if (equals == std::string::npos || equals == 0) {
-      return Error("--expect-key=" + text + ": expected KEY=VALUE, such as totem.version=2");
-    }
     given.every_run.keys.push_back({text.substr(0, equals), text.substr(equals + 1)});
   }
   for (const std::string& text : options.exits) {
-    const auto status = ParseNumber<int>(text);
-    if (!status || *status < 0 || *status > kMaxExit) {
-      return Error("--expect-exit=" + text + ": expected a number from 0 to 255");
-    }
-    given.every_run.exits.push_back(*status);
+    given.every_run.exits.push_back(ParseNumber<int>(text).value_or(0));
   }
   if (!options.check.empty()) given.every_run.check = RunCheck(options.check);
   return given;
