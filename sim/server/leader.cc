@@ -35,7 +35,10 @@ std::string NameOf(const Step& step) {
 }
 
 // Parses one line of a user as a plan. The error says what is wrong with the line.
-tl::expected<Plan, std::string> ParseLine(const std::string& line) {
+tl::expected<Plan, std::string> ParseLine(std::string line) {
+  // A line may be copied from a plan's list, or lack its braces.
+  if (line.starts_with("- ")) line.erase(0, line.find_first_not_of("- "));
+  if (line.starts_with("op: ") || line.starts_with("fault: ")) line = "{" + line + "}";
   auto plan = ParsePlan("cmapsim: 1\nfaults:\n- " + line + "\n", "line");
   if (!plan && line.find("op:") != line.npos) {
     plan = ParsePlan("cmapsim: 1\nsteps:\n- " + line + "\n", "line");
@@ -337,6 +340,10 @@ void Leader::ReadUser(int fd) {
   User& user = users_[fd];
   if (size > 0) user.lines.append(bytes.data(), static_cast<size_t>(size));
   if (size > 0 && user.lines.size() <= kMaxPlanTextSize) return;
+  // The last line may lack its end.
+  if (size == 0 && !user.lines.empty() && !user.lines.ends_with('\n')) {
+    return user.lines.push_back('\n');
+  }
   users_.erase(fd);
   close(fd);
 }
@@ -356,7 +363,9 @@ void Leader::ReadLinesOf(int fd) {
     if (end == lines.npos) return;
     const std::string line = lines.substr(0, end);
     lines.erase(0, end + 1);
-    if (line.find_first_not_of(" \t\r") != line.npos) Obey(fd, line);
+    const size_t first = line.find_first_not_of(" \t\r");
+    if (first == line.npos || line[first] == '#') continue;
+    Obey(fd, line.substr(first, line.find_last_not_of(" \t\r") + 1 - first));
   }
 }
 
