@@ -322,11 +322,17 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   Shared(mapping_).trace_size.store(0, std::memory_order_relaxed);
   // The log is only used for its last lines after a failure, so old output can go.
   constexpr off_t kMostLog = off_t{16} << 20;
-  if (lseek(log_.fd(), 0, SEEK_END) > kMostLog) (void)!ftruncate(log_.fd(), 0);
+  off_t log_size = lseek(log_.fd(), 0, SEEK_END);
+  if (log_size > kMostLog && ftruncate(log_.fd(), 0) == 0) log_size = 0;
   const auto sent = SendRequest();
   const ErrorOr<std::string> message = sent ? Receive() : Error(sent.error());
   if (!message) {
-    AppendEnding(message.error());
+    // The virtual host says so and aborts if it gets no memory for itself.
+    const bool no_memory = message.error() == "crash SIGABRT" &&
+                           lseek(log_.fd(), 0, SEEK_END) > log_size &&
+                           (LogTail(1).starts_with("cmapsim: cannot ") ||
+                            (plan.faults.empty() && LogTail(1).ends_with("std::bad_alloc\n")));
+    AppendEnding(no_memory ? "limit memory" : message.error());
     return TraceText();
   }
   in_upkeep_ = !options_.watch_calls;

@@ -140,8 +140,13 @@ void VirtualHost::OnCall() {
   if (program_ != nullptr) {
     if (trace_.full()) End(EndingKind::kLimit, "trace");
   } else if (++idle_calls_ > kIdleCallsMax || ++still_calls_ > kStillCallsMax || trace_.full()) {
-    // A plan's trace becomes full only if its client makes calls without end.
-    End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
+    // Only calls without end take a short plan so far. A long one may have so much work.
+    constexpr size_t kStepsOfLongPlan = 500;
+    if (idle_calls_ > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
+      End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
+    }
+    if (trace_.full()) End(EndingKind::kLimit, "trace");
+    if (still_calls_ > 50 * kStillCallsMax) End(EndingKind::kLimit, "calls");
   }
   if (service_->has_queued()) service_->FlushQueues();
   if (scheduler_.NextTime().value_or(kForever) <= clock_.now_ns) HappenDue();
@@ -213,6 +218,8 @@ void VirtualHost::OtherStep(const Step& step) {
 }
 
 void VirtualHost::CarryOut(const Step& step) {
+  // The work for steps of others is no hang of the client. Unlike timers, they come to an end.
+  if (program_ == nullptr) shared_->calls.fetch_add(1, std::memory_order_relaxed);
   if (step.op == Op::kInput) {
     if (program_ != nullptr) program_->Input(step.value->bytes);
     trace_.Begin(clock_.now_ns, '@').Int(step.id).Word(OpName(step.op)).Word("CS_OK").End();
