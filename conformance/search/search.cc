@@ -1,6 +1,7 @@
 #include "conformance/search/search.h"
 
 #include <algorithm>
+#include <chrono>
 #include <condition_variable>
 #include <exception>
 #include <map>
@@ -91,7 +92,9 @@ class Searcher {
 
   std::optional<CaseRun> Take(size_t& number) {
     std::unique_lock lock(mutex_);
-    merged_.wait(lock, [this] { return error_ || waiting_.size() < kRunsWaiting; });
+    // wait() would need the libstdc++ of GCC 12, and the archive runs with that of GCC 11.
+    merged_.wait_until(lock, std::chrono::steady_clock::time_point::max(),
+                       [this] { return error_ || waiting_.size() < kRunsWaiting; });
     if (error_) return std::nullopt;
     const std::optional<CaseRun> run = source_.Next();
     if (run) number = taken_++;

@@ -2,13 +2,15 @@
 
 namespace cmapsim::inline host {
 
+// An older C library lacks some functions, such as epoll_pwait2 before glibc 2.35. Programs that
+// run with it do not call them.
 void* FindNext(const char* name) {
-  void* const function = dlsym(RTLD_NEXT, name);
-  if (function == nullptr) {
-    std::fprintf(stderr, "cmapsim: the C library has no %s\n", name);
+  void (*const lacking)() = [] {
+    std::fputs("cmapsim: a function was called that this C library lacks\n", stderr);
     std::abort();
-  }
-  return function;
+  };
+  void* const function = dlsym(RTLD_NEXT, name);
+  return function != nullptr ? function : reinterpret_cast<void*>(lacking);
 }
 
 const RealCalls& LookUpRealCalls() {

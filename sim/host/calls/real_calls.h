@@ -37,8 +37,8 @@
 
 namespace cmapsim::inline host {
 
-// Finds the next definition of the function after ours (RTLD_NEXT). If there is none, ends the
-// process.
+// Finds the next definition of the function after ours (RTLD_NEXT). If there is none, returns a
+// function that ends the process.
 [[nodiscard]] void* FindNext(const char* name);
 
 // Converts to a pointer to the function of that name.

@@ -44,6 +44,7 @@ constexpr std::string_view kHarmless[] = {
     "strstr "
     "strtok strtok_r __strtok_r strcasestr stpcpy stpncpy __strcat_chk __strcpy_chk __strncat_chk "
     "__strncpy_chk __stpcpy_chk __stpncpy_chk rawmemchr __rawmemchr ffs qsort bsearch",
+    "strlcpy strlcat __strlcpy_chk __strlcat_chk",  // from glibc 2.38 on
     // These allocate with malloc, which is interposed.
     "strdup strndup __strdup __strndup asprintf vasprintf __asprintf_chk __vasprintf_chk",
     // Numbers and characters.
