@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace cmapsim::inline judge {
@@ -55,12 +56,22 @@ class Comparison {
     for (const TraceEvent& event : baseline.events) {
       if (event.mark == '<') expected_results_.emplace(event.step, event.word);
     }
+    for (const Step* step : steps) {
+      if (!ChangesKey(step->op) || !step->key || step->op == Op::kDelete) continue;
+      if (step->op != Op::kSet) {
+        changed_otherwise_.insert(*step->key);
+      } else if (step->value) {
+        ++sets_[{*step->key, step->value->type, step->value->bytes}];
+      }
+    }
   }
 
   std::vector<WrongDelivery> Compare() {
     for (const Step* step : steps_) {
       if (step->op != Op::kTrackAdd || step->by != Actor::kClient) continue;
       const size_t before = wrong_.size();
+      in_baseline_ = EventsOf(baseline_, *step);
+      in_run_ = EventsOf(run_, *step);
       CompareTracker(*step);
       // The runs may have differed, so compare single changes.
       if (wrong_.size() == before) CompareChanges(*step);
@@ -110,53 +121,69 @@ class Comparison {
     return waiting_ == connection ? run.events.size() : emptied;
   }
 
-  std::set<std::string_view> KeysOf(const Step& tracker) const {
-    std::set<std::string_view> keys;
-    for (const RunRecord* run : {&baseline_, &run_}) {
-      for (const TraceEvent& event : run->events) {
-        if (event.mark == '!' && event.step == tracker.id) keys.insert(event.Field("key"));
+  // The events of a run that concern one tracker, as indexes. With them a comparison takes time in
+  // proportion to the run.
+  struct TrackerEvents {
+    std::vector<size_t> of_all_keys;  // the tracker or its connection comes or goes
+    std::map<std::string, std::vector<size_t>, std::less<>> of_key;         // changes and callbacks
+    std::map<std::pair<std::string_view, std::string_view>, int64_t> told;  // by key and value
+
+    [[nodiscard]] int64_t TimesTold(std::string_view key, std::string_view value) const {
+      const auto at = told.find({key, value});
+      return at == told.end() ? 0 : at->second;
+    }
+  };
+
+  TrackerEvents EventsOf(const RunRecord& run, const Step& tracker) const {
+    TrackerEvents events;
+    for (size_t i = 0; i < run.events.size(); ++i) {
+      const TraceEvent& event = run.events[i];
+      if (event.mark == '!' && event.step == tracker.id) {
+        events.of_key[std::string(event.Field("key"))].push_back(i);
+        ++events.told[{event.Field("key"), event.Field("new")}];
       }
+      const Step* step = ResultOf(event).empty() ? nullptr : steps_.Of(event);
+      if (step == nullptr) continue;
+      if (step->op == Op::kTrackAdd || step->op == Op::kTrackDelete) {
+        if (step->tracker == tracker.tracker) events.of_all_keys.push_back(i);
+      } else if (step->op == Op::kInitialize || step->op == Op::kFinalize) {
+        if (step->connection == tracker.connection) events.of_all_keys.push_back(i);
+      } else if (ChangesKey(step->op) && step->key) {
+        events.of_key[KeyText(*step->key)].push_back(i);
+      }
+    }
+    return events;
+  }
+
+  std::set<std::string_view> KeysTold() const {
+    std::set<std::string_view> keys;
+    for (const TrackerEvents* events : {&in_baseline_, &in_run_}) {
+      for (const auto& [change, times] : events->told) keys.insert(change.first);
     }
     return keys;
   }
 
-  static bool Concerns(const Step& step, const Step& tracker, std::string_view key) {
-    if (step.op == Op::kTrackAdd || step.op == Op::kTrackDelete) {
-      return step.tracker == tracker.tracker;
-    }
-    if (step.op == Op::kInitialize || step.op == Op::kFinalize) {
-      return step.connection == tracker.connection;
-    }
-    if (!ChangesKey(step.op) || !step.key) return false;
-    return KeyText(*step.key) == key;
-  }
-
   // Returns the key's history up to event `end`, or until `most` things have happened.
-  History HistoryOf(const RunRecord& run, size_t end, size_t most, const Step& tracker,
-                    std::string_view key) const {
+  static History HistoryOf(const RunRecord& run, const TrackerEvents& events, size_t end,
+                           size_t most, std::string_view key) {
+    std::vector<size_t> indexes = events.of_all_keys;
+    if (const auto at = events.of_key.find(key); at != events.of_key.end()) {
+      const auto middle = indexes.insert(indexes.end(), at->second.begin(), at->second.end());
+      std::inplace_merge(indexes.begin(), middle, indexes.end());
+    }
     History history;
-    for (size_t i = 0; i < std::min(end, run.events.size()); ++i) {
+    for (const size_t i : indexes) {
+      if (i >= end) break;
       const TraceEvent& event = run.events[i];
-      if (event.mark == '!' && event.step == tracker.id && event.Field("key") == key) {
+      if (event.mark == '!') {
         history.told.push_back({event.Field("event"), event.Field("new"), event.Field("old")});
+        continue;
       }
-      const std::string_view result = ResultOf(event);
-      const Step* step = result.empty() ? nullptr : steps_.Of(event);
-      if (step == nullptr || !Concerns(*step, tracker, key)) continue;
       history.cut = history.happened.size() == most;
       if (history.cut) break;
-      history.happened.push_back({event.step, result});
+      history.happened.push_back({event.step, ResultOf(event)});
     }
     return history;
-  }
-
-  // How often the tracker was told of this value.
-  static int64_t TimesTold(const RunRecord& run, const Step& tracker, std::string_view key,
-                           std::string_view value) {
-    return std::count_if(run.events.begin(), run.events.end(), [&](const TraceEvent& event) {
-      return event.mark == '!' && event.step == tracker.id && event.Field("key") == key &&
-             event.Field("new") == value;
-    });
   }
 
   // Tells whether the tracker existed at this event of the run, and also when the event's call
@@ -176,12 +203,10 @@ class Comparison {
     return there;
   }
 
+  // Tells whether no other step can give the key this value.
   bool OnlyOneSets(const Step& set) const {
-    return std::count_if(steps_.begin(), steps_.end(), [&](const Step* other) {
-             return ChangesKey(other->op) && other->key == set.key &&
-                    (other->op != Op::kSet || other->value == set.value) &&
-                    other->op != Op::kDelete;
-           }) == 1;
+    return sets_.at({*set.key, set.value->type, set.value->bytes}) == 1 &&
+           !changed_otherwise_.contains(*set.key);
   }
 
   // The events between which a change was in flight.
@@ -234,15 +259,16 @@ class Comparison {
       if (step == nullptr || step->op != Op::kSet || !step->value || !step->key) continue;
       const std::string key = KeyText(*step->key);
       const std::string value = ValueText(step->value->type, step->value->bytes);
-      const int64_t expected = TimesTold(baseline_, tracker, key, value);
+      const int64_t expected = in_baseline_.TimesTold(key, value);
       if (expected != 1 || !OnlyOneSets(*step)) continue;
+      if (in_run_.TimesTold(key, value) == 1) continue;
       CompareChange(tracker, key, value, i < end && WasThere(tracker, i));
     }
   }
 
   void CompareChange(const Step& tracker, const std::string& key, const std::string& value,
                      bool has_to_be_told) {
-    const int64_t told = TimesTold(run_, tracker, key, value);
+    const int64_t told = in_run_.TimesTold(key, value);
     const std::string of = " of the value " + value + " of " + key;
     if (told > 1) {
       wrong_.push_back({"event doubled", NameOf(tracker) + " was told more than once" + of});
@@ -256,10 +282,10 @@ class Comparison {
     const size_t end = EmptiedAt(run_, tracker.connection);
     if (end == 0) return;
     const size_t baseline_end = EmptiedAt(baseline_, tracker.connection);
-    for (const std::string_view key : KeysOf(tracker)) {
-      const History run = HistoryOf(run_, end, SIZE_MAX, tracker, key);
+    for (const std::string_view key : KeysTold()) {
+      const History run = HistoryOf(run_, in_run_, end, SIZE_MAX, key);
       const History expected =
-          HistoryOf(baseline_, baseline_end, run.happened.size(), tracker, key);
+          HistoryOf(baseline_, in_baseline_, baseline_end, run.happened.size(), key);
       if (expected.happened == run.happened) CompareKey(expected, run.told, tracker, key);
     }
   }
@@ -296,6 +322,10 @@ class Comparison {
   const RunRecord& run_;
   std::optional<int32_t> waiting_;
   std::set<std::pair<int32_t, std::string_view>> expected_results_;
+  std::map<std::tuple<std::string_view, ValueType, std::string_view>, int64_t> sets_;  // steps
+  std::set<std::string_view> changed_otherwise_;                                       // keys
+  TrackerEvents in_baseline_;  // of the tracker that is compared
+  TrackerEvents in_run_;
   std::vector<WrongDelivery> wrong_;
 };
 
