@@ -60,6 +60,9 @@ struct Result {
   // How often each part of the clause was seen (parts.h). Empty: the clause has no parts, or none
   // was seen.
   std::vector<int64_t> parts = {};
+  // What came out in `plan`, if `detail` is of this very plan. Otherwise empty.
+  std::string outcome = {};
+  size_t steps = 0;  // of `plan`, if it was made smaller
 };
 
 // Returns the worse of two verdicts: fail > unexpected pass > flaky > expected fail > inconclusive

@@ -12,6 +12,7 @@
 #include "conformance/search/findings/c_program.h"
 #include "conformance/search/findings/findings.h"
 #include "conformance/search/findings/shrink_findings.h"
+#include "conformance/search/findings/structural.h"
 #include "conformance/search/repeat.h"
 #include "conformance/search/repeat_fixed.h"
 #include "conformance/search/steering.h"
@@ -360,25 +361,34 @@ class CheckRun {
                         const Observation& seen) { return FailsAgain(plan, seen); },
         .interrupted = options_.interrupted};
     ShrinkFindings(findings, shrinking, deadline, [this](const ShrunkFinding& shrunk) {
-      const Failing& failing = *shrunk.finding.failing;
+      Failing failing = *shrunk.finding.failing;
       const SearchJob& job = *shrunk.finding.job;
+      // In live runs, one more run of a plan that hangs its daemon takes seconds.
+      const bool late = live() && shown_ >= kFindingsShown && Clock::now() > shrunk.deadline;
+      // The words about a finding must be those of the plan that is shown.
+      if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
+        if (auto seen = SeenAgain(shrunk.plan.plan, *trace, failing.seen)) failing.seen = *seen;
+      }
+      examples_[{job.property, failing.seen.clause}] = {failing.seen, CountSteps(shrunk.plan.plan)};
       const auto path =
           folder_.WriteShrunk({job.property->name, failing}, shrunk.plan, shrunk.reproduced);
       Note(path);
       paths_[{job.property, failing.seen.clause}] = path.value_or("");
-      // In live runs, one more run of a plan that hangs its daemon takes seconds.
-      const bool late = live() && shown_ >= kFindingsShown && Clock::now() > shrunk.deadline;
       if (path && !late) Keep(shrunk.plan.plan, *path, failing.seen);
     });
   }
 
   [[nodiscard]] bool FailsAgain(const Plan& plan, const Observation& seen) {
     const auto trace = targets_[0]->Run(plan, live() ? TraceLevel::kApi : TraceLevel::kHost);
-    if (!trace) return false;
-    const auto again = options_.judge(plan, *trace, {.live = under_test_.generate.live});
-    return std::any_of(again.begin(), again.end(), [&](const Observation& other) {
-      return FailsInTheSameWay(seen, other) && weighing_.Fails(weighing_.Of(other));
-    });
+    return trace && SeenAgain(plan, *trace, seen);
+  }
+
+  [[nodiscard]] std::optional<Observation> SeenAgain(const Plan& plan, std::string_view trace,
+                                                     const Observation& seen) const {
+    for (Observation& other : options_.judge(plan, trace, {.live = live()})) {
+      if (FailsInTheSameWay(seen, other) && weighing_.Fails(weighing_.Of(other))) return other;
+    }
+    return std::nullopt;
   }
 
   // Writes the trace of a shrunk finding beside its plan in `path`. Shows the first few.
@@ -410,6 +420,15 @@ class CheckRun {
     result.reason = tally.reason;
     const auto path = paths_.find({job.property, clause});
     result.plan = path != paths_.end() ? path->second : tally.evidence;
+    if (const auto at = examples_.find({job.property, clause}); at != examples_.end()) {
+      const auto& [seen, steps] = at->second;
+      // Notes on repetitions and on expectations stand behind the words of the first case.
+      const std::string first = Describe(tally.first_failing->seen);
+      if (!tally.detail.starts_with(first)) return result;
+      result.detail = Describe(seen) + tally.detail.substr(first.size());
+      result.outcome = seen.outcome;
+      result.steps = steps;
+    }
     return result;
   }
 
@@ -427,6 +446,7 @@ class CheckRun {
     result.compatible = judgement.compatible;
     result.cases = fixed.cases;
     result.situation = fixed.seen->situation;
+    if (!fixed.plan.empty() || fixed.finding) result.outcome = fixed.seen->outcome;
     if (const Expectation* known = weighing_.ExpectationFor(*fixed.seen)) {
       result.reason = known->reason;
     }
@@ -491,6 +511,8 @@ class CheckRun {
   FindingFolder folder_;
   std::vector<SearchJob> jobs_;
   std::map<std::pair<const Property*, std::string_view>, std::string> paths_;
+  // What each shrunk plan shows, and its number of steps.
+  std::map<std::pair<const Property*, std::string_view>, std::pair<Observation, size_t>> examples_;
   mutable std::optional<std::pair<Plan, std::string>> last_run_;  // of TraceOf
   int shown_ = 0;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge

@@ -46,6 +46,12 @@ struct Call : StepObserver {
   bool in_callback = false;
   const Step* tracked = nullptr;  // the track_add of the running callback, or null
 
+  // "2 events were pending, 1 callback ran"
+  [[nodiscard]] std::string EventsInWords() const {
+    return std::to_string(at_begin.due) + (at_begin.due == 1 ? " event was" : " events were") +
+           " pending, " + std::to_string(callbacks) +
+           (callbacks == 1 ? " callback ran" : " callbacks ran");
+  }
   [[nodiscard]] bool Ok() const { return result == "CS_OK"; }
   [[nodiscard]] std::string_view Output(std::string_view name) const {
     return outputs->Field(name);

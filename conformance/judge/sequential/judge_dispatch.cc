@@ -24,8 +24,8 @@ constexpr SituationId kOnlyGhosts = SituationId::kOnlyDeletedTrackers;
 constexpr SituationId kGhostsFirst = SituationId::kDeletedTrackerFirst;
 
 std::string Detail(const Call& call, std::string_view expected) {
-  return fmt::format("expected {}; got {} after {} callbacks, {} were pending", expected,
-                     call.result, call.callbacks, call.at_begin.due);
+  return fmt::format("{}, and the call returned {}; expected {}", call.EventsInWords(), call.result,
+                     expected);
 }
 
 void Departs(const Call& call, std::string_view clause_id, std::string_view expected,

@@ -50,8 +50,11 @@ struct LostEvents::Survey {
 
 void LostEvents::PassBy(const Call& call, std::string_view clause, std::string_view outcome,
                         Nanos due_by_ns) {
+  // An event may also have come while the call ran.
+  const bool counts_tell = call.at_begin.due > call.callbacks;
   const Index<Passing> passing =
-      passings_.Add({call, call.connection, clause, outcome, GhostSituation(call.at_begin)});
+      passings_.Add({call, call.connection, clause, outcome, GhostSituation(call.at_begin),
+                     counts_tell ? call.EventsInWords() : "an event stayed pending"});
   for (const Index<Event> event : delivery_.QueueOf(*call.connection)) {
     if (delivery_.events()[event].IsDue(due_by_ns)) passed_by_[event].push_back(passing);
   }
@@ -150,8 +153,7 @@ void LostEvents::Judge() {
   }
   for (const Passing& passing : passings_) {
     if (!passing.convicted) continue;
-    passing.call.Departs(passing.clause, passing.outcome, "pending callbacks did not run",
-                         passing.situation);
+    passing.call.Departs(passing.clause, passing.outcome, passing.seen, passing.situation);
   }
 }
 

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -39,6 +40,7 @@ class LostEvents {
     std::string_view clause;
     std::string_view outcome;
     SituationId situation;
+    std::string seen;  // in words
     bool convicted = false;
   };
   struct Survey;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "conformance/spec/clause.h"
@@ -53,6 +54,17 @@ class Met {
       }
     }
     return cases;
+  }
+
+  // Returns the number of cases with the result's clause, situation and outcome.
+  [[nodiscard]] int64_t CasesLike(const Result& result) const {
+    for (const SituationMet& met : situations_) {
+      if (met.clause != result.clause || met.tally.situation != result.situation) continue;
+      for (const OutcomeTally& one : met.tally.outcomes) {
+        if (one.outcome == result.outcome) return one.cases;
+      }
+    }
+    return 0;
   }
 
   // Returns the share of the clause's cases in which it fails.
@@ -109,15 +121,20 @@ std::string_view NameOf(const CauseTally& tally, const std::set<std::string_view
   return name;
 }
 
-// Prefers a result in the cause's own situation.
-void Describe(const std::vector<const Result*>& failing, Cause& cause) {
+// The example is the way in which the clause fails most often. Of such results it takes one in the
+// cause's own situation, with the shortest plan.
+void ChooseExample(const std::vector<const Result*>& failing, const Met& met, Cause& cause) {
+  const auto rank = [&](const Result& result) {
+    return std::tuple(met.CasesLike(result), result.situation == cause.situation, result.steps > 0,
+                      -static_cast<int64_t>(result.steps));
+  };
   const Result* best = nullptr;
   for (const Result* result : failing) {
     if (result->clause != cause.clause) continue;
-    const bool fits = result->situation == cause.situation;
-    if (best == nullptr || (fits && best->situation != cause.situation)) best = result;
+    if (best == nullptr || rank(*result) > rank(*best)) best = result;
   }
   if (best == nullptr) return;
+  if (!best->outcome.empty()) cause.situation = best->situation;
   cause.detail = best->detail;
   cause.plan = best->plan;
   cause.property = best->property;
@@ -180,10 +197,10 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
       told.insert(clause);
       if (clause != name) cause.also.emplace_back(clause);
     }
-    Describe(failing, cause);
     causes.push_back(std::move(cause));
   }
   std::vector<Cause> merged = OneOfEachClause(std::move(causes));
+  for (Cause& cause : merged) ChooseExample(failing, met, cause);
   for (const Result* result : failing) {
     if (!told.insert(result->clause).second) continue;
     if (!result->judged_as.empty() && told.contains(result->judged_as)) continue;

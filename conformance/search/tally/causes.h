@@ -22,7 +22,7 @@ struct Cause {
   Situation situation;
   int64_t cases = 0;  // cases in which it failed first
   int64_t of = 0;     // cases that judged it in this situation
-  // From the result of the clause that fits the situation best: what was expected and seen, the
+  // From a result that fails as the clause mostly does: what was expected and seen, the
   // plan that shows it, and the property that drew it.
   std::string detail = {};
   std::string plan = {};

@@ -62,6 +62,20 @@ class Causes : public testing::Test {
   Situation situation_;  // the situation of the next cases
 };
 
+TEST_F(Causes, HaveTheUsualOutcomeAsTheirExample) {
+  Case({"cmap_dispatch.all"});
+  SituationMet met = Met("cmap_dispatch.all", 100);
+  met.tally.outcomes = {{"rare", 3}, {"usual", 40}};
+  std::vector<Result> failing;
+  for (const auto& [outcome, steps] : {std::pair("rare", 2), {"usual", 9}, {"usual", 5}}) {
+    Result& result = failing.emplace_back(Failing("cmap_dispatch.all"));
+    result.outcome = outcome;
+    result.steps = static_cast<size_t>(steps);
+    result.plan = result.outcome + std::to_string(steps);
+  }
+  EXPECT_EQ(Of(failing, {met}).at(0).plan, "usual5");
+}
+
 TEST_F(Causes, AreTheFirstFailureOfACase) {
   Case({"cmap_dec.decreases", "cmap_get.value"});
   Case({"cmap_dec.decreases", "cmap_dec.types"});

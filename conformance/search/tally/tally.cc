@@ -27,12 +27,6 @@ void Count(int64_t case_index, const Observation& seen, const Step* step, Clause
 
 bool IsGraver(Verdict a, Verdict b) { return a != b && Worse(a, b) == a; }
 
-std::string Describe(const Observation& seen) {
-  std::string text;
-  if (!seen.situation.IsUsual()) text = seen.situation.Sentence() + ": ";
-  return text + (seen.detail.empty() ? seen.outcome : seen.detail);
-}
-
 void Enter(int64_t case_index, const Observation& seen, const Judgement& judgement,
            ToRepeat& findings) {
   findings.documented = Worse(findings.documented, judgement.documented);
@@ -54,6 +48,17 @@ void Merge(ToRepeat later, ToRepeat& into) {
 }
 
 }  // namespace
+
+std::string Describe(const Observation& seen) {
+  std::string text;
+  if (!seen.situation.IsUsual()) text = seen.situation.Sentence() + ": ";
+  if (seen.detail.empty()) return text + seen.outcome;
+  // Some details, such as "1 bytes", only add to the outcome.
+  const bool whole = seen.conformity != Conformity::kDeparts ||
+                     seen.detail.find("expected") != std::string::npos ||
+                     seen.detail.find(seen.outcome) != std::string::npos;
+  return text + (whole ? "" : seen.outcome + ": ") + seen.detail;
+}
 
 bool Weighing::Fails(const Judgement& judgement) const {
   return IsFinding(judgement.documented) ||

@@ -131,4 +131,7 @@ class Tally {
   CauseTallies causes_;
 };
 
+// What was seen, in words.
+[[nodiscard]] std::string Describe(const Observation& seen);
+
 }  // namespace cmapsim::search
