@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/words.h"
 #include "tools/bazel_test.h"
@@ -84,8 +83,7 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
             const Command* command = FindCommand(commands, *word);
             if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);
             const std::string text = command == nullptr ? overview : command->line->help("cmapsim");
-            if (auto written = WriteOutput({}, WrapLines(text, OutputWidth())); !written)
-              return Trouble(written.error());
+            if (auto written = WriteText(text); !written) return Trouble(written.error());
             return kConforms;
           }};
 }

@@ -2,7 +2,10 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <utility>
+
+#include "conformance/report/terminal/wrap.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -39,8 +42,12 @@ void Progress::Update(int64_t done, int64_t total) {
                     .total = total,
                     .findings = findings_,
                     .passed = std::chrono::duration_cast<std::chrono::milliseconds>(now - begin_)});
-  std::fprintf(out_, "%s%s: %s%s", terminal_ ? "\r\x1b[K" : "", what_.c_str(), line.c_str(),
-               terminal_ ? "" : "\n");
+  std::string text = what_ + ": " + line;
+  // A line that the terminal wraps cannot be drawn again.
+  const size_t width = TerminalWidth(fileno(out_));
+  if (width > 0 && text.size() >= width)
+    text.erase(std::min(text.rfind(',', width - 1), width - 1));
+  std::fprintf(out_, "%s%s%s", terminal_ ? "\r\x1b[K" : "", text.c_str(), terminal_ ? "" : "\n");
   std::fflush(out_);
   drawn_ = terminal_;
 }
@@ -52,7 +59,7 @@ void Progress::SayFinding(const std::string& line) {
 
 void Progress::Say(const std::string& line) {
   Clear();
-  std::fprintf(out_, "%s\n", line.c_str());
+  Inform(line, out_);
   std::fflush(out_);
 }
 

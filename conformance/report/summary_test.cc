@@ -157,16 +157,17 @@ TEST(WrapLines, BreaksBetweenWords) {
   EXPECT_EQ(WrapLines("aaa bbb\n", 0), "aaa bbb\n");
   EXPECT_EQ(WrapLines("\n\n", 10), "\n\n");
   EXPECT_EQ(WrapLines("a/long/path/that/does/not/fit b\n", 10),
-            "a/long/path/that/does/not/fit\n  b\n");
+            "a/long/\\\npath/\\\nthat/\\\ndoes/not/\\\nfit b\n");
+  EXPECT_EQ(WrapLines("-x   a bbbbbbbbbb\n", 12), "-x   a\n  bbbbbbbbbb\n");
 }
 
 TEST(WrapLines, GoesOnBelowTheText) {
   EXPECT_EQ(WrapLines("-x   aaa bbb ccc\n", 12), "-x   aaa bbb\n     ccc\n");
 }
 
-TEST(WrapLines, LeavesCommandsWhole) {
-  EXPECT_EQ(WrapLines("  replay: cmapsim replay a.yaml\n", 12),
-            "  replay: cmapsim replay a.yaml\n");
+TEST(WrapLines, LetsAShellJoinTheLinesOfACommand) {
+  EXPECT_EQ(WrapLines("replay: cmapsim replay 'a b c.yaml'\n", 20),
+            "replay: cmapsim \\\n    replay \\\n    'a b c.yaml'\n");
 }
 
 TEST(WrapLines, GivesColoursNoRoom) {

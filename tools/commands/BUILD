@@ -117,6 +117,7 @@ cc_library(
     srcs = ["output.cc"],
     hdrs = ["output.h"],
     deps = [
+        "//conformance/report",
         "//conformance/search",
         "//sim/core:error_or",
     ],

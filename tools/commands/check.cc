@@ -16,6 +16,8 @@
 #include "conformance/report/results/update_expectations.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
+#include "conformance/report/terminal/wrap.h"
+#include "conformance/report/words.h"
 #include "conformance/spec/expectations.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/commands.h"
@@ -77,10 +79,9 @@ bool EndsWithResult(const CheckCommandOptions& options) {
   return options.format == "table" && options.output.empty();
 }
 
-// The result of the whole check in one line. Empty: no target was checked.
+// The result of the whole check in one line.
 std::string ResultLine(const CheckOutcome& outcome) {
-  if (outcome.reports.empty()) return {};
-  return OutcomeOf(outcome.reports, outcome.asking).line + "\n";
+  return OutcomeOf(outcome.reports, outcome.asking).line;
 }
 
 // Prints what changed since the baseline, and returns the exit status.
@@ -94,11 +95,11 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
   // The last line is the reason for the exit status.
   const bool newly = comparison.Count(Change::Kind::kNewlyFailing) > 0;
   if (!newly && comparison.trouble.empty() && outcome.status() == kTrouble) {
-    text += ResultLine(outcome);
+    if (!outcome.reports.empty()) text += ResultLine(outcome) + "\n";
   }
   if (!to_results) {
-    std::fputs(text.c_str(), stderr);
-  } else if (auto written = WriteOutput({}, text); !written) {
+    Inform(text.substr(0, text.size() - 1));
+  } else if (auto written = WriteText(text); !written) {
     return Error(written.error());
   }
   if (newly) return kFinding;
@@ -115,9 +116,8 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   const std::string& path = options.update_expectations;
   const auto update = UpdateExpectations(*text, outcome.reports, outcome.identity.command);
   if (!update) return Error("--update-expectations=" + path + ": " + update.error());
-  for (const std::string& change : update->changes) std::fprintf(stderr, "%s\n", change.c_str());
-  std::fprintf(stderr, "expectations: %s, %zu change%s\n", path.c_str(), update->changes.size(),
-               update->changes.size() == 1 ? "" : "s");
+  for (const std::string& change : update->changes) Inform(change);
+  Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);
 }
 
@@ -150,7 +150,7 @@ int Run(const CheckCommandOptions& options) {
     if (!options.output.empty()) static_cast<void>(WriteOutput({}, text));
     return Trouble(written.error());
   }
-  if (!EndsWithResult(options)) std::fputs(ResultLine(*outcome).c_str(), stderr);
+  if (!EndsWithResult(options) && !outcome->reports.empty()) Inform(ResultLine(*outcome));
   if (!outcome->trouble.empty()) {
     static_cast<void>(Trouble(outcome->trouble));
     return outcome->status();

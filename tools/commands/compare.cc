@@ -27,7 +27,7 @@ int Run(const CompareOptions& options) {
     targets[i] = std::move(*read);
   }
   const Comparison comparison = Compare(targets[0], targets[1]);
-  if (auto written = WriteOutput({}, FormatComparison(comparison)); !written) {
+  if (auto written = WriteText(FormatComparison(comparison)); !written) {
     return Trouble(written.error());
   }
   if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;

@@ -135,7 +135,7 @@ int Run(const std::string& word) {
   } else if (text = ListClauses(word) + ListFaults(*glob); text.empty()) {
     return Trouble(Unknown(word));
   }
-  if (auto written = WriteOutput({}, text); !written) return Trouble(written.error());
+  if (auto written = WriteText(text); !written) return Trouble(written.error());
   return kConforms;
 }
 

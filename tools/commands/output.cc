@@ -1,7 +1,6 @@
 #include "tools/commands/output.h"
 
 #include <signal.h>
-#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -9,6 +8,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 
 namespace cmapsim::inline tools {
@@ -64,11 +64,11 @@ ErrorOr<void> WriteOutput(const std::string& path, std::string_view text) {
   return path.empty() ? WriteToStandardOutput(text) : WriteFileAtomically(path, text);
 }
 
-size_t OutputWidth() {
-  winsize size = {};
-  if (isatty(STDOUT_FILENO) != 1 || ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) return 0;
-  return size.ws_col;
+ErrorOr<void> WriteText(const std::string& text) {
+  return WriteToStandardOutput(WrapLines(text, OutputWidth()));
 }
+
+size_t OutputWidth() { return TerminalWidth(STDOUT_FILENO); }
 
 bool OutputHasColours() {
   const char* no_color = std::getenv("NO_COLOR");

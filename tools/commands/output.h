@@ -25,6 +25,9 @@ void TakeSigpipe();
 // It is no error if the reader has closed the pipe, because it did not want the rest.
 [[nodiscard]] ErrorOr<void> WriteOutput(const std::string& path, std::string_view text);
 
+// Writes text for people to standard output. On a terminal its lines are wrapped between words.
+[[nodiscard]] ErrorOr<void> WriteText(const std::string& text);
+
 // The columns of the terminal on standard output. 0: it is no terminal.
 [[nodiscard]] size_t OutputWidth();
 

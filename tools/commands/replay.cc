@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/report/terminal/wrap.h"
 #include "sim/core/words.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
@@ -65,6 +66,13 @@ std::string Unexpected(const ReplayOptions& options, const Replayed& run) {
              : "expected the ending " + Quoted(options.expect) + ", got " + Quoted(words);
 }
 
+std::string_view WhyLimit(std::string_view limit) {
+  if (limit == "trace") return "the trace is full at 64 MiB; try --level=api, or a shorter plan";
+  if (limit == "calls") return "it makes more than 100,000,000 calls; try a shorter plan";
+  return "the virtual host got no more memory; raise ulimit -v, or let the plan hold fewer "
+         "connections and events";
+}
+
 ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
@@ -76,7 +84,10 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   const auto trace = (*target)->Run(*plan, level);
   if (!trace) return Error(trace.error());
   for (const std::string& note : PlanNotes(*plan, *trace)) {
-    std::fprintf(stderr, "cmapsim: note: %s: %s\n", options.run.plan.c_str(), note.c_str());
+    Inform("cmapsim: note: " + options.run.plan + ": " + note);
+  }
+  if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
+    Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
   }
   return Replayed{std::string(*trace), TraceDigest(*trace)};
 }

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/report/terminal/wrap.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/server/leader.h"
@@ -42,7 +43,7 @@ struct ServeOptions {
   std::vector<std::string> command;
 };
 
-void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c_str()); }
+void Say(const std::string& line) { Inform("cmapsim: " + line); }
 
 // Refuses steps of clients and faults of their hosts, because the clients are real.
 ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {

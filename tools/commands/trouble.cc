@@ -1,12 +1,11 @@
-#include <cstdio>
-
+#include "conformance/report/terminal/wrap.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 
 namespace cmapsim::inline tools {
 
 int Trouble(const std::string& message) {
-  std::fprintf(stderr, "%s: %s\n", g_speaker, message.c_str());
+  Inform(g_speaker + (": " + message));
   return kTrouble;
 }
 

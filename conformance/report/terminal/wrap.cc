@@ -1,36 +1,65 @@
 #include "conformance/report/terminal/wrap.h"
 
+#include <sys/ioctl.h>
+
 #include <algorithm>
 #include <string_view>
+
+#include "sim/core/text.h"
 
 namespace cmapsim::inline report {
 namespace {
 
 constexpr std::string_view kBlank = " ";
 
+constexpr size_t kCommandIndent = 4;
+
 bool HasCommand(std::string_view line) {
   line.remove_prefix(std::min(line.find_first_not_of(kBlank), line.size()));
-  return line.starts_with("again: ") || line.starts_with("replay: ");
+  return line.starts_with("again: ") || line.starts_with("replay: ") ||
+         (line.starts_with("cmapsim ") && line.find(" --") != line.npos);
 }
 
-// Returns the last blank before column `room`, or the first one behind it if a word is longer.
-// Returns the size of the line if it fits.
-size_t CutOf(std::string_view line, size_t room) {
-  size_t column = 0;
-  size_t blank = 0;
+// Codes of colours, and the later bytes of a character, take no room.
+size_t ColumnsOf(std::string_view text) {
+  size_t columns = 0;
   bool in_code = false;
-  bool in_text = false;
-  for (size_t i = 0; i < line.size(); ++i) {
-    in_code = in_code || line[i] == '\x1b';
-    if (line[i] == ' ' && in_text && !in_code) {
-      if (column > room) return blank > 0 ? blank : i;
-      blank = i;
-    }
-    in_text = in_text || line[i] != ' ';
-    column += in_code ? 0 : 1;
-    if (line[i] == 'm') in_code = false;
+  for (const char c : text) {
+    in_code = in_code || c == '\x1b';
+    if (!in_code && (static_cast<unsigned char>(c) & 0xc0) != 0x80) ++columns;
+    if (c == 'm') in_code = false;
   }
-  return column > room && blank > 0 ? blank : line.size();
+  return columns;
+}
+
+// Takes the blanks at the front, and the word behind them. In a command, quotes keep a word whole.
+std::string_view TakeWord(std::string_view& line, bool command) {
+  size_t end = std::min(line.find_first_not_of(kBlank), line.size());
+  for (bool quoted = false; end < line.size() && (quoted || line[end] != ' '); ++end) {
+    if (command && !quoted && line[end] == '\\' && end + 1 < line.size()) {
+      ++end;
+    } else if (command && line[end] == '\'') {
+      quoted = !quoted;
+    }
+  }
+  const std::string_view word = line.substr(0, end);
+  line.remove_prefix(end);
+  return word;
+}
+
+// Writes a word at the beginning of a line, and returns the column behind it. It stands further
+// left than `indent` if it then fits. A longer path is cut behind a slash.
+size_t BeginLine(std::string_view word, size_t indent, size_t room, std::string& out) {
+  while (ColumnsOf(word) > room && room > 1 && word.find('\'') == word.npos) {
+    const size_t slash = word.rfind('/', room - 2);
+    if (slash == word.npos || slash == 0) break;
+    out.append(word.substr(0, slash + 1)).append("\\\n");
+    word.remove_prefix(slash + 1);
+    indent = 0;  // a shell joins the parts
+  }
+  indent = std::min(indent, room - std::min(room, ColumnsOf(word)));
+  out.append(indent, ' ').append(word);
+  return indent + ColumnsOf(word);
 }
 
 // The column where the rest of the line begins.
@@ -41,26 +70,50 @@ size_t IndentOf(std::string_view line, size_t width) {
   return column <= width / 2 ? column : begin + 2;
 }
 
+void WrapLine(std::string_view line, size_t width, std::string& out) {
+  const bool command = HasCommand(line);
+  const std::string_view line_end = command ? " \\\n" : "\n";
+  const size_t room = width - std::min(width, line_end.size() - 1);
+  const size_t begin = std::min(line.find_first_not_of(kBlank), line.size());
+  const size_t indent = command ? begin + kCommandIndent : IndentOf(line, width);
+  line = line.substr(begin, line.find_last_not_of(kBlank) + 1 - begin);
+  size_t column = BeginLine(TakeWord(line, command), begin, room, out);
+  while (!line.empty()) {
+    const std::string_view word = TakeWord(line, command);
+    column += ColumnsOf(word);
+    if (column <= room) {
+      out.append(word);
+    } else {
+      out.append(line_end);
+      column = BeginLine(word.substr(word.find_first_not_of(kBlank)), indent, room, out);
+    }
+  }
+}
+
 }  // namespace
 
 std::string WrapLines(const std::string& text, size_t width) {
   if (width == 0) return text;
   std::string out;
   for (std::string_view rest = text; !rest.empty();) {
-    const size_t end = std::min(rest.find('\n'), rest.size());
-    std::string_view line = rest.substr(0, end);
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-    const size_t indent = std::min(IndentOf(line, width), width - 1);
-    size_t cut = HasCommand(line) ? line.size() : CutOf(line, width);
-    while (cut < line.size()) {
-      out.append(line.substr(0, line.find_last_not_of(kBlank, cut) + 1)).append("\n");
-      out.append(indent, ' ');
-      line.remove_prefix(std::min(line.find_first_not_of(kBlank, cut), line.size()));
-      cut = CutOf(line, width - indent);
+    const std::string_view line = TakeTo(rest, "\n");
+    if (ColumnsOf(line) <= width) {
+      out.append(line);
+    } else {
+      WrapLine(line, width, out);
     }
-    out.append(line).append("\n");
+    out += '\n';
   }
   return out;
+}
+
+size_t TerminalWidth(int fd) {
+  winsize size = {};
+  return ioctl(fd, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
+void Inform(const std::string& text, std::FILE* out) {
+  std::fputs(WrapLines(text + "\n", TerminalWidth(fileno(out))).c_str(), out);
 }
 
 }  // namespace cmapsim::report

@@ -79,7 +79,7 @@ int Run(const DriverTestOptions& options) {
   }
   text += fmt::format("{} as expected, {} wrong, {} not offered\n", outcomes[Tried::kAsExpected],
                       outcomes[Tried::kOtherwise], outcomes[Tried::kNotOffered]);
-  if (auto written = WriteOutput({}, text); !written) return Trouble(written.error());
+  if (auto written = WriteText(text); !written) return Trouble(written.error());
   return outcomes[Tried::kOtherwise] > 0 ? kFinding : kConforms;
 }
 

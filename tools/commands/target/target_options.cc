@@ -11,6 +11,7 @@
 #include <mutex>
 #include <utility>
 
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/driver/driver_target.h"
@@ -41,10 +42,9 @@ void WarnOnce(const std::vector<std::string>& calls_without_row) {
   if (calls_without_row.empty()) return;
   std::call_once(said, [&] {
     for (const std::string& call : calls_without_row) {
-      std::fprintf(stderr,
-                   "cmapsim: warning: %s is not in the table of interposed calls: its calls reach "
-                   "the real host, no fault strikes them, and runs may differ\n",
-                   call.c_str());
+      Inform("cmapsim: warning: " + call +
+             " is not in the table of interposed calls: its calls reach the real host, no fault "
+             "strikes them, and runs may differ");
     }
   });
 }
@@ -104,7 +104,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
       options.library = tree.library;
       said += ", library " + tree.library;
     }
-    std::fprintf(stderr, "%s\n", said.c_str());
+    Inform(said);
   }
   if (IsFolder(options.library)) {
     const BuildTree tree = LookIntoTree(options.library);
@@ -113,8 +113,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
                    ": there is no libcmap in this folder; looked for " + PlacesOfLibrary() +
                    "; build it (make) or name the file");
     }
-    std::fprintf(stderr, "cmapsim: --library=%s: library %s\n", options.library.c_str(),
-                 tree.library.c_str());
+    Inform("cmapsim: --library=" + options.library + ": library " + tree.library);
     options.library = tree.library;
   }
   return {};
