@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "conformance/generate/explicit_schedule.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/search/findings/structural.h"
 #include "conformance/spec/expectations.h"
@@ -27,6 +28,8 @@ namespace cmapsim::inline tools {
 namespace {
 
 using Clock = std::chrono::steady_clock;
+
+constexpr size_t kTraceLines = 200;
 
 struct ShrinkCommandOptions {
   PlanOptions run;
@@ -59,16 +62,18 @@ class ShrinkRun {
       : options_(options), target_(target), judge_(target, expectations) {}
 
   // Returns the exit status.
-  ErrorOr<int> Run(Plan plan) {
-    const Clock::time_point deadline =
-        Clock::now() + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000));
+  ErrorOr<int> Run(Plan plan, Clock::time_point begin) {
     plan.transport = target_.info().transport;
     const auto findings = judge_.Judge(plan);
     if (!findings) return Error(findings.error());
+    // The last try may begin just before the deadline, and the report runs the plan once more.
+    const Clock::time_point deadline =
+        begin + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000)) -
+        (Clock::now() - begin);
     const PlanFinding* chosen = Choose(*findings, options_.clause);
     if (chosen == nullptr) return SayNothingFound(*findings);
     name_ = chosen->name;
-    std::fprintf(stderr, "cmapsim: it shows: %s\n", name_.c_str());
+    Inform("cmapsim: it shows: " + name_);
     plan = WithExplicitSchedule(std::move(plan));
     const size_t steps = CountSteps(plan);
     const ShrunkPlan small = ShrinkStructure(
@@ -79,11 +84,10 @@ class ShrinkRun {
 
  private:
   int SayNothingFound(const std::vector<PlanFinding>& findings) {
-    std::fprintf(stderr, "cmapsim: %s shows nothing bad on %s%s\n", options_.run.plan.c_str(),
-                 target_.info().name.c_str(),
-                 options_.clause.empty() ? "" : " that matches --clause");
+    Inform("cmapsim: " + options_.run.plan + " shows nothing bad on " + target_.info().name +
+           (options_.clause.empty() ? "" : " that matches --clause"));
     for (const PlanFinding& other : findings) {
-      std::fprintf(stderr, "cmapsim: it shows: %s\n", other.name.c_str());
+      Inform("cmapsim: it shows: " + other.name);
     }
     return kConforms;
   }
@@ -111,17 +115,16 @@ class ShrinkRun {
                  small.complete ? "" : "; stopped by --seconds");
     std::string head = "# shows: " + name_ + "\n# on: " + target_.info().name + "\n";
     if (still == nullptr) {
-      std::fprintf(
-          stderr,
-          "cmapsim: note: the small plan did not show it again when it was run once more\n");
+      Inform("cmapsim: note: the small plan did not show it again when it was run once more");
     } else {
-      std::fprintf(stderr, "cmapsim: it still shows: %s%s%s\n", name_.c_str(),
-                   still->detail.empty() ? "" : ": ", still->detail.c_str());
+      Inform("cmapsim: it still shows: " + name_ + (still->detail.empty() ? "" : ": ") +
+             still->detail);
       if (!still->reason.empty()) {
-        std::fprintf(stderr, "cmapsim: known departure: %s\n", still->reason.c_str());
+        Inform("cmapsim: known departure: " + still->reason);
       }
     }
-    std::fprintf(stderr, "%s", IndentedApiTrace(judge_.trace()).c_str());
+    const std::string trace = IndentedApiTrace(judge_.trace(), kTraceLines);
+    Inform(trace.substr(0, trace.size() - 1));
     if (auto written = WriteOutput(options_.output, head + FormatPlan(small.plan)); !written) {
       return Error(written.error());
     }
@@ -134,7 +137,7 @@ class ShrinkRun {
     const auto program = FormatCProgram(
         plan, name_, std::filesystem::absolute(options_.c_program).lexically_normal());
     if (program) return WriteOutput(options_.c_program, *program);
-    std::fprintf(stderr, "cmapsim: note: no C program can show it: %s\n", program.error().c_str());
+    Inform("cmapsim: note: no C program can show it: " + program.error());
     return {};
   }
 
@@ -146,13 +149,14 @@ class ShrinkRun {
 };
 
 ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
+  const Clock::time_point begin = Clock::now();
   if (const auto glob = Glob::Parse(options.clause); !glob) {
     return Error("--clause=" + options.clause + ": " + glob.error());
   }
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
   for (const auto& [option, path] :
-       {std::pair("--output", options.output), std::pair("--c", options.c_program)}) {
+       {std::pair("--output", options.output), std::pair("--c-program", options.c_program)}) {
     if (auto ready = CheckOutput(option, path, {options.run.plan, options.expectations}); !ready) {
       return Error(ready.error());
     }
@@ -164,7 +168,7 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
   TakeVersions(*expectations, bench->library);
   const auto target = OpenTargetOf(*bench, options.run, *plan);
   if (!target) return Error(target.error());
-  return ShrinkRun(options, **target, *expectations).Run(*plan);
+  return ShrinkRun(options, **target, *expectations).Run(*plan, begin);
 }
 
 int Run(const ShrinkCommandOptions& options) {

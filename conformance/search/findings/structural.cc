@@ -110,20 +110,23 @@ class Shrinker {
   }
 
  private:
+  bool IsLate() {
+    late_ = late_ || Clock::now() >= deadline_;
+    return late_;
+  }
+
   // Keeps the changed plan if it still shows the failure. Returns whether it does.
   bool Try(const Change& change) {
+    if (IsLate()) return false;
     Plan plan = best_.plan;
-    if (late_ || !change(plan)) return false;
+    if (!change(plan)) return false;
     NumberSteps(plan);
     // A user must be able to read the plan again. Writing and reading also drops fields that a step
     // does not use.
     auto read = ParsePlan(FormatPlan(plan), "shrunk");
     if (!read || *read == best_.plan) return false;
     plan = std::move(*read);
-    if (Clock::now() >= deadline_) {
-      late_ = true;
-      return false;
-    }
+    if (IsLate()) return false;
     ++best_.tried;
     if (!shows_(plan)) return false;
     ++best_.accepted;
@@ -172,7 +175,7 @@ class Shrinker {
   }
 
   void RemoveSteps() {
-    for (size_t i = 0; i < ListsOf(best_.plan).size(); ++i) {
+    for (size_t i = 0; !IsLate() && i < ListsOf(best_.plan).size(); ++i) {
       RemoveFrom([i](Plan& plan) -> StepList* {
         const std::vector<StepList*> lists = ListsOf(plan);
         return i < lists.size() ? lists[i] : nullptr;
@@ -181,7 +184,7 @@ class Shrinker {
   }
 
   void RemoveReactions() {
-    for (size_t i = 0; i < StepsOf(best_.plan).size(); ++i) {
+    for (size_t i = 0; !IsLate() && i < StepsOf(best_.plan).size(); ++i) {
       RemoveFrom([i](Plan& plan) -> std::vector<Reaction>* {
         const std::vector<Step*> steps = StepsOf(plan);
         return i < steps.size() ? &steps[i]->on_callback : nullptr;
@@ -210,7 +213,7 @@ class Shrinker {
 
   void SimplifySteps() {
     const size_t count = StepsOf(best_.plan).size();
-    for (size_t i = 0; i < count && !late_; ++i) SimplifyStep(i);
+    for (size_t i = 0; i < count && !IsLate(); ++i) SimplifyStep(i);
   }
 
   void SimplifyStep(size_t i) {
