@@ -1,8 +1,11 @@
 // cmapsim fuzz: searches for combinations of troubles that break a program. A seed determines them.
 
+#include <strings.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +13,7 @@
 #include <utility>
 
 #include "conformance/programs/fuzz/program_fuzz.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/sha256.h"
 #include "sim/core/shell.h"
@@ -26,7 +30,7 @@ namespace cmapsim::inline tools {
 namespace {
 
 constexpr std::string_view kFormats = "# cmapsim fuzz: a case, format ";
-constexpr std::string_view kFormat = "1\n";
+constexpr std::string_view kFormat = "1";
 constexpr size_t kNameSize = 16;  // digits of a case's hash
 
 struct FuzzCommandOptions {
@@ -40,7 +44,8 @@ struct FuzzCommandOptions {
 };
 
 std::string TextOf(const FuzzCase& one) {
-  return std::string(kFormats).append(kFormat) + FormatPlan(TrialPlan(one.trial, one.transport));
+  return std::string(kFormats).append(kFormat) + "\n" +
+         FormatPlan(TrialPlan(one.trial, one.transport));
 }
 
 // A folder of cases. Each file is named by a hash of its content, so users can merge corpora of
@@ -49,23 +54,31 @@ class CorpusFolder {
  public:
   explicit CorpusFolder(std::string path) : path_(std::move(path)) {}
 
-  ErrorOr<std::vector<FuzzCase>> Read() const {
+  // Reads cases until `late`.
+  ErrorOr<std::vector<FuzzCase>> Read(const std::function<bool()>& late) {
     std::vector<FuzzCase> cases;
     if (path_.empty()) return cases;
     std::error_code error;
     std::filesystem::create_directories(path_, error);
     std::vector<std::string> files;
     for (const auto& entry : std::filesystem::directory_iterator(path_, error)) {
-      if (entry.path().extension() == ".yaml") files.push_back(entry.path());
+      const std::string extension = entry.path().extension();
+      // Archives of macOS have a file "._NAME" beside each file.
+      const bool hidden = entry.path().filename().string().starts_with('.');
+      if (!hidden && (strcasecmp(extension.c_str(), ".yaml") == 0 || extension == ".yml")) {
+        files.push_back(entry.path());
+      }
     }
     if (error) return Error("--corpus=" + path_ + ": " + error.message());
     std::sort(files.begin(), files.end());
+    size_ = files.size();
     for (const std::string& file : files) {
-      const auto text = ReadFile(file);
-      if (text && text->starts_with(kFormats) &&
-          !text->substr(kFormats.size()).starts_with(kFormat)) {
-        return Error("--corpus: " + file + ": is of another format: \"" +
-                     text->substr(0, text->find('\n')) +
+      if (late()) break;
+      const std::string text = ReadFile(file).value_or("");
+      std::string head = text.substr(0, text.find_first_of("\r\n"));
+      head.erase(head.find_last_not_of(" \t") + 1);
+      if (head.starts_with(kFormats) && head.substr(kFormats.size()) != kFormat) {
+        return Error("--corpus: " + file + ": is of another format: \"" + head +
                      "\"; expected format 1: take a newer cmapsim, or another folder");
       }
       const auto plan = ReadProgramPlan(file);
@@ -79,15 +92,19 @@ class CorpusFolder {
     if (path_.empty() || !trouble_.empty()) return;
     const std::string text = TextOf(one);
     const std::string name = Sha256Hex(text).substr(0, kNameSize) + ".yaml";
+    // The file may have other line ends by now, or a comment.
+    if (std::error_code error; std::filesystem::exists(path_ + "/" + name, error)) return;
     if (auto written = WriteFileAtomically(path_ + "/" + name, text); !written) {
       trouble_ = written.error();
     }
   }
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
+  [[nodiscard]] size_t size() const { return size_; }
 
  private:
   std::string path_;
   std::string trouble_;
+  size_t size_ = 0;  // files at first
 };
 
 std::string StateLine(const FuzzState& state, double seconds) {
@@ -126,11 +143,16 @@ class Watch : public FuzzWatch {
 
 ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   constexpr Nanos kDefault = 60 * kSecond;
-  CorpusFolder corpus(options.corpus);
-  auto cases = corpus.Read();
-  if (!cases) return Error(cases.error());
   auto search = PrepareProgramSearch("fuzz", options.program, options.jobs);
   if (!search) return Error(search.error());
+  StatusScreen screen(stderr, "fuzz " + search->command.Name());
+  // Half of the time stays for runs.
+  CorpusFolder corpus(options.corpus);
+  auto cases = corpus.Read([&] {
+    return search->for_ns > 0 && 2 * screen.Seconds() * static_cast<double>(kSecond) >=
+                                     static_cast<double>(search->for_ns);
+  });
+  if (!cases) return Error(cases.error());
   ProgramFuzzOptions fuzz;
   fuzz.baseline = search->baseline;
   fuzz.unfair = options.program.unfair;
@@ -145,7 +167,6 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
         ShellWord(std::filesystem::absolute(options.corpus).lexically_normal().string());
   }
   TakeInterrupt();
-  StatusScreen screen(stderr, "fuzz " + search->command.Name());
   const bool endless = fuzz.runs == 0 && search->for_ns == 0;
   Watch watch(corpus, screen, fuzz.runs, endless ? kDefault : search->for_ns);
   auto report = SearchProgram(*search, [&](const std::vector<ProgramRunner*>& runners) {
@@ -154,6 +175,11 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   screen.End();
   if (!report) return Error(search->command.Text() + ": " + report.error());
   const FuzzState& state = report->state;
+  const size_t of_corpus = std::min(static_cast<size_t>(state.runs), fuzz.corpus.size());
+  if (of_corpus < corpus.size()) {
+    Inform("cmapsim: --corpus: only " + std::to_string(of_corpus) + " of its " +
+           std::to_string(corpus.size()) + " cases ran; give more with --runs or --for");
+  }
   std::string trouble = report->trouble.empty() ? "" : "it ended early: " + report->trouble;
   if (trouble.empty() && !corpus.trouble().empty()) trouble = "--corpus: " + corpus.trouble();
   return TellFindings(*search,

@@ -48,7 +48,7 @@ class Fuzzer {
       if (auto made = MakeGround(transport); !made) return Error(made.error());
     }
     report_.baseline = grounds_.at(given_.transport).baseline;
-    std::vector<FuzzCase> round = options_.corpus;
+    std::vector<FuzzCase> round = DrawRound();
     do {
       RunRound(round);
       round = DrawRound();
@@ -81,6 +81,13 @@ class Fuzzer {
   std::vector<FuzzCase> DrawRound() {
     std::vector<FuzzCase> round;
     const int64_t left = options_.runs == 0 ? kRound : options_.runs - report_.state.runs;
+    // The given corpus comes first. It comes in rounds too, so that the bounds hold for it.
+    for (auto i = static_cast<size_t>(report_.state.runs);
+         i < options_.corpus.size() && std::cmp_less(round.size(), std::min<int64_t>(kRound, left));
+         ++i) {
+      round.push_back(options_.corpus[i]);
+    }
+    if (!round.empty()) return round;
     for (int64_t i = 0; i < std::min<int64_t>(kRound, left); ++i) {
       if (corpus_.empty() || random_.Below(kFreshOneIn) == 0) {
         const Transport transport = random_.Below(4) == 0 ? Transport::kSocket : Transport::kShm;
