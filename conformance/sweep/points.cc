@@ -49,6 +49,7 @@ class Lister {
     fault_ = {};
     fault_.call = call;
     fault_.nth = nth;
+    if (LeavesOut(FaultKind::kHostErrno)) return;
     for (const int error : DocumentedErrnos(call)) Number(FaultKind::kHostErrno, error);
     if (choice_.robustness && !Allocates(call)) {
       for (const int error : RobustnessErrnos(call)) Number(FaultKind::kHostErrno, error);
@@ -67,6 +68,7 @@ class Lister {
   void Clock(int64_t nth) {
     fault_ = {};
     fault_.nth = nth;
+    if (LeavesOut(FaultKind::kHostClockJump)) return;
     for (const Nanos jump : {kJump, -kJump}) Time(FaultKind::kHostClockJump, jump);
   }
 
@@ -74,12 +76,13 @@ class Lister {
     fault_ = {};
     fault_.call = call;
     fault_.nth = nth;
-    Number(FaultKind::kHostSignal, kSweepSignal);
+    if (!LeavesOut(FaultKind::kHostErrno)) Number(FaultKind::kHostSignal, kSweepSignal);
   }
 
   void Service(const FaultRow& row, int64_t nth) {
     fault_ = {};
     fault_.nth = nth;
+    if (LeavesOut(row.kind)) return;
     if (row.Takes(FaultField::kDelay)) fault_.delay_ns = kDelay;
     if (row.Takes(FaultField::kError)) {
       for (int error = 2; error <= kCsErrorMax; ++error) {
@@ -99,6 +102,10 @@ class Lister {
   std::vector<Fault> faults;
 
  private:
+  bool LeavesOut(FaultKind kind) {
+    fault_.kind = kind;
+    return choice_.leaves_out && choice_.leaves_out(fault_);
+  }
   void Number(FaultKind kind, int number) {
     Fault fault = fault_;
     fault.kind = kind;
@@ -161,8 +168,7 @@ std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& unti
   return std::move(lister.faults);
 }
 
-std::vector<Fault> SignalsOf(const Occurrences& until) {
-  const FaultChoice choice;
+std::vector<Fault> SignalsOf(const Occurrences& until, const FaultChoice& choice) {
   Lister lister(choice);
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     const auto call = static_cast<LibcCall>(i);

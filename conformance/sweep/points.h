@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,8 @@ struct FaultChoice {
   bool wrong_service = false;  // also faults that a correct service never causes
   bool timing = true;          // calls that begin late, and clocks that jump
   bool signals = true;         // signals, with SA_RESTART and without
+  // Tells whether to leave out the point at which a fault would strike. Empty: none is left out.
+  std::function<bool(const Fault& fault)> leaves_out = {};
 };
 // The signal of these faults. The plan sets a handler for it, which does nothing.
 inline constexpr int kSweepSignal = 10;  // SIGUSR1
@@ -31,7 +34,8 @@ inline constexpr int kSweepSignal = 10;  // SIGUSR1
 [[nodiscard]] std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& until,
                                              const FaultChoice& choice);
 // Returns a signal for each of these calls. Allocations are left out, because they never wait.
-[[nodiscard]] std::vector<Fault> SignalsOf(const Occurrences& until);
+[[nodiscard]] std::vector<Fault> SignalsOf(const Occurrences& until,
+                                           const FaultChoice& choice = {});
 // Moves `after` behind points that the run cannot reach any more after this fault. If the service
 // died at a request, or closed the connection, it never replies to that request.
 void PassOver(const Fault& first, Occurrences& after);

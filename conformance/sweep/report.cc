@@ -117,6 +117,10 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
                      " of them taken; " + Count(counts.faults) + " faults, " + Count(counts.runs) +
                      " runs, in " + Count(counts.taken) + " of them all faults struck";
   if (counts.left_out > 0) text += "; " + Count(counts.left_out) + " left out because of hangs";
+  if (counts.repeated > 0) {
+    text += "; " + Count(counts.repeated) +
+            " more points repeat these and are left out (--every-point)";
+  }
   if (counts.ended_early > 0) {
     text += "; after " + Count(counts.ended_early) + " first faults nothing came any more";
   }

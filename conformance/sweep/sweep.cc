@@ -11,6 +11,7 @@
 
 #include "conformance/judge/baseline/judge_run.h"
 #include "conformance/judge/baseline/run_record.h"
+#include "conformance/sweep/repeated_points.h"
 
 namespace cmapsim::inline sweep {
 namespace {
@@ -47,6 +48,7 @@ struct Variant {
   std::string baseline_text;
   RunRecord baseline;
   std::optional<RunJudge> judge;
+  std::optional<RepeatedPoints> repeated;  // of a long plan
 };
 
 // Adds a handler for the signal to the plan. The handler does nothing.
@@ -78,16 +80,18 @@ class Unit {
  private:
   ErrorOr<void> SweepPlain() {
     if (auto taken = TakeBaseline(scenario_.plan, "", plain_); !taken) return taken;
-    return SweepSingles(plain_, FaultsAfter({}, plain_.baseline.counts, options_.choice));
+    return SweepSingles(plain_,
+                        FaultsAfter({}, plain_.baseline.counts, ChoiceOf(plain_, report_.singles)));
   }
 
   ErrorOr<void> SweepSignals(bool restart) {
-    if (!options_.choice.signals) return {};
+    if (!options_.choice.signals || report_.singles.stopped) return {};
     Variant variant;
     const std::string suffix = restart ? " SA_RESTART" : "";
     const Plan plan = WithHandler(scenario_.plan, restart);
     if (auto taken = TakeBaseline(plan, suffix, variant); !taken) return taken;
-    return SweepSingles(variant, SignalsOf(variant.baseline.counts));
+    return SweepSingles(variant,
+                        SignalsOf(variant.baseline.counts, ChoiceOf(variant, report_.singles)));
   }
 
   ErrorOr<void> TakeBaseline(Plan plan, std::string suffix, Variant& variant) {
@@ -110,13 +114,36 @@ class Unit {
                    ": there is nothing to sweep");
     }
     variant.judge.emplace(variant.plan, variant.baseline);
+    if (!options_.every_point && StepsById(scenario_.plan).size() > kStepsOfShortPlan) {
+      variant.repeated.emplace(variant.baseline_text, variant.baseline.counts);
+    }
     return {};
+  }
+
+  // The choice counts the points that it leaves out.
+  FaultChoice ChoiceOf(const Variant& variant, SweepCounts& counts) const {
+    FaultChoice choice = options_.choice;
+    if (!variant.repeated) return choice;
+    choice.leaves_out = [&variant, &counts](const Fault& fault) {
+      const bool repeats = variant.repeated->Has(fault);
+      counts.repeated += repeats ? 1 : 0;
+      return repeats;
+    };
+    return choice;
+  }
+
+  bool GoesOn(size_t more_runs) {
+    bool& stopped = report_.singles.stopped;
+    stopped = stopped || !options_.go_on(static_cast<int64_t>(more_runs));
+    return !stopped;
   }
 
   ErrorOr<void> SweepSingles(Variant& variant, const std::vector<Fault>& faults) {
     CountPointsOf(faults, variant.suffix, report_.singles);
+    if (!faults.empty() && !GoesOn(faults.size())) return {};
     std::vector<Fault> taken;
     for (const Fault& fault : faults) {
+      if (!GoesOn(0)) break;
       const auto struck = RunWith(variant, {&fault, 1}, report_.singles);
       if (!struck) return Error(struck.error());
       if (*struck) taken.push_back(fault);
@@ -128,10 +155,11 @@ class Unit {
   // Strikes each fault once more, and after it each fault that is possible then.
   ErrorOr<void> SweepPairs() {
     if (!options_.pairs) return {};
-    FaultChoice choice = options_.choice;
+    FaultChoice choice = ChoiceOf(plain_, report_.pairs);
     choice.timing = false;
     SweepCounts again;
     for (const Fault& first : FaultsAfter({}, plain_.baseline.counts, choice)) {
+      if (!GoesOn(1) || !GoesOn(0)) break;
       const auto struck = RunWith(plain_, {&first, 1}, again);
       if (!struck) return Error(struck.error());
       if (!*struck) continue;
@@ -149,8 +177,10 @@ class Unit {
     PassOver(first, after);
     const std::vector<Fault> seconds = FaultsAfter(after, run_.counts, choice);
     CountPointsOf(seconds, "", report_.pairs);
+    if (!seconds.empty() && !GoesOn(seconds.size())) return {};
     std::vector<Fault> taken;
     for (const Fault& second : seconds) {
+      if (!GoesOn(0)) break;
       const Fault both[] = {first, second};
       const auto struck = RunWith(plain_, both, report_.pairs);
       if (!struck) return Error(struck.error());
@@ -301,6 +331,8 @@ void SweepCounts::Add(const SweepCounts& other) {
   runs += other.runs;
   taken += other.taken;
   left_out += other.left_out;
+  repeated += other.repeated;
+  stopped = stopped || other.stopped;
   ended_early += other.ended_early;
   of_one += other.of_one;
   for (const auto& [name, counts] : other.classes) {

@@ -38,6 +38,10 @@ struct SweepOptions {
   // Hangs and crashes cost time. After this many with one call and error in one scenario, the
   // others are left out, and the report says so.
   int64_t most_hangs = 3;
+  bool every_point = false;  // also those of a long plan that repeat others (repeated_points.h)
+  // Called with the number of runs that are newly known to come, and with 0 after each run. If it
+  // returns false, the sweep stops. Several threads may call it.
+  std::function<bool(int64_t more_runs)> go_on = [](int64_t) { return true; };
 };
 
 // What was found under one signature.
@@ -60,13 +64,15 @@ struct SweepCounts {
   int64_t runs = 0;
   int64_t taken = 0;        // runs in which all their faults struck
   int64_t left_out = 0;     // faults that were left out because of hangs
+  int64_t repeated = 0;     // points of long plans that were left out, because they repeat others
   int64_t ended_early = 0;  // first faults of pairs after which the run did not finish
   int64_t of_one = 0;       // findings of pairs that one of the two shows alone
+  bool stopped = false;     // by go_on
   std::map<std::string, ClassCounts> classes;
 
   void Add(const SweepCounts& other);
   [[nodiscard]] bool Complete() const {
-    return runs == taken && left_out == 0 && points == points_taken;
+    return runs == taken && left_out == 0 && points == points_taken && !stopped;
   }
 };
 

@@ -3,8 +3,11 @@
 
 #include "conformance/sweep/sweep.h"
 
+#include <algorithm>
+#include <chrono>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <utility>
 #include <vector>
@@ -14,9 +17,12 @@
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/words.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/yaml/duration_problem.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/sweep_program.h"
@@ -37,6 +43,7 @@ struct SweepCommandOptions {
   bool pairs = false;
   bool documented_only = false;
   bool wrong_service = false;
+  bool every_point = false;
   int jobs = 2;
   ProgramSweepLine of_program;
 };
@@ -69,10 +76,80 @@ ErrorOr<std::vector<Scenario>> ChooseScenarios(const SweepCommandOptions& option
   return chosen;
 }
 
+// Shows how far the runs are, and ends them after a time or an interrupt.
+class SweepWatch {
+ public:
+  // `units`: scenarios times transports. `for_ns`: 0 for no limit.
+  SweepWatch(size_t units, int jobs, Nanos for_ns)
+      : units_(static_cast<int64_t>(units)), jobs_(jobs), for_ns_(for_ns) {
+    progress_.Begin("sweep");
+  }
+
+  bool GoOn(int64_t more_runs) {
+    const std::lock_guard lock(mutex_);
+    known_ += more_runs;
+    done_ += more_runs == 0 ? 1 : 0;
+    // The units that have not begun are taken to be like the others.
+    progress_.Update(done_, known_ * units_ / std::min(units_, units_done_ + jobs_));
+    return !Interrupted() && (for_ns_ == 0 || std::chrono::steady_clock::now() - begin_ <
+                                                  std::chrono::nanoseconds(for_ns_));
+  }
+
+  void NoteUnits(int64_t done) {
+    const std::lock_guard lock(mutex_);
+    units_done_ = done;
+  }
+
+  void End() { progress_.End(); }
+
+ private:
+  const int64_t units_;
+  const int64_t jobs_;
+  const Nanos for_ns_;
+  const std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
+  std::mutex mutex_;
+  Progress progress_{stderr};
+  int64_t known_ = 0;
+  int64_t done_ = 0;
+  int64_t units_done_ = 0;
+};
+
+// Names an option that was given, and that only sweeps of programs have. Empty: there is none.
+std::string_view OptionOfPrograms(const ProgramSweepLine& given) {
+  const ProgramLine& line = given.program;
+  const ProgramLine usual;
+  const ExpectationOptions& expected = line.expectations;
+  const std::pair<std::string_view, bool> options[] = {
+      {"--plan", !line.plan.empty()},
+      {"--format", line.format != usual.format},
+      {"--json", !line.json.empty()},
+      {"--junit", !line.junit.empty()},
+      {"--faults", given.faults != "*"},
+      {"--shard", !given.shard.empty()},
+      {"--again", !given.again.empty()},
+      {"--baseline", !line.known.empty()},
+      {"--unfair", line.unfair},
+      {"--check", !expected.check.empty()},
+      {"--ignore", !expected.ignored.empty()},
+      {"--expect-output", !expected.output.empty()},
+      {"--expect-key", !expected.keys.empty()},
+      {"--expect-exit", !expected.exits.empty()}};
+  for (const auto& [name, is_given] : options) {
+    if (is_given) return name;
+  }
+  return {};
+}
+
 using NoFiles = std::map<std::string, std::string>;
 
 // Returns the exit status, or an error. After trouble, prints the findings until then.
 ErrorOr<int> Sweep(const SweepCommandOptions& options) {
+  if (const std::string_view name = OptionOfPrograms(options.of_program); !name.empty()) {
+    return Error(std::string(name) + " is of sweeps of programs; expected -- PROGRAM with it");
+  }
+  const std::string& duration = options.of_program.program.duration;
+  const auto for_ns = duration.empty() ? 0 : ParseDuration(duration);
+  if (!for_ns) return Error("--for: " + Quoted(duration) + " " + DurationProblem(duration));
   const auto scenarios = ChooseScenarios(options);
   if (!scenarios) return Error(scenarios.error());
   const auto known = ReadKnown(options.expectations);
@@ -83,13 +160,15 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   sweep.pairs = options.pairs;
   sweep.choice.robustness = !options.documented_only;
   sweep.choice.wrong_service = options.wrong_service;
-  Progress progress(stderr);
-  progress.Begin("sweep");
+  sweep.every_point = options.every_point;
+  const std::vector<Transport> transports = TransportsOf(options.transport);
+  TakeInterrupt();
+  SweepWatch watch(scenarios->size() * transports.size(), options.jobs, *for_ns);
+  sweep.go_on = [&watch](int64_t more_runs) { return watch.GoOn(more_runs); };
   const auto report = SweepAll(
-      *scenarios, TransportsOf(options.transport),
-      [&](Transport transport) { return bench->OpenSimulated(transport); }, sweep, options.jobs,
-      [&](int64_t done, int64_t total) { progress.Update(done, total); });
-  progress.End();
+      *scenarios, transports, [&](Transport transport) { return bench->OpenSimulated(transport); },
+      sweep, options.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });
+  watch.End();
   if (!report) return Error(report.error());
   const SweepVerdict verdict = WeighSweep(*report, *known);
   TargetInfo info;
@@ -102,11 +181,15 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
                            (scenarios->size() == 1 ? " scenario, " : " scenarios, ") +
                            (options.transport == "both" ? "shm and socket" : options.transport);
   const std::string text = head + "\n" + FormatSweep(*report, verdict, paths.value_or(NoFiles()));
-  if (auto written = WriteOutput({}, text); !written) return Error(written.error());
+  if (auto written = WriteText(text); !written) return Error(written.error());
   if (!report->trouble.empty()) {
     return Error("the sweep is not complete: " + report->trouble);
   }
   if (!paths) return Error(paths.error());
+  if (Interrupted()) return kInterruptedStatus;
+  if (report->singles.stopped) {
+    return Error("the sweep is not complete: the time was over; give it more with --for");
+  }
   return verdict.Good(*report) ? kConforms : kFinding;
 }
 
@@ -169,6 +252,8 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
                 "Only errnos that the manual pages of the calls name");
   sweep.AddFlag("--wrong-service", options->wrong_service,
                 "Also faults that a correct service never causes");
+  sweep.AddFlag("--every-point", options->every_point,
+                "Of a plan with more than 100 steps: also the points that repeat others");
   sweep
       .AddOption("--expectations", options->expectations,
                  "Known findings of the target (default: those of corosync 3.1); of a program: "
