@@ -16,11 +16,14 @@
 #include <system_error>
 #include <vector>
 
+#include "conformance/report/page/page.h"
+#include "conformance/report/results/report_data.h"
 #include "tools/bazel_test.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
+#include "tools/commands/read_file.h"
 #include "tools/commands/runfiles.h"
 
 namespace cmapsim::inline tools {
@@ -93,6 +96,16 @@ ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char
   return words;
 }
 
+// Makes a page of the results, if the search came so far that it wrote them.
+void WritePage(const std::string& folder) {
+  if (folder.empty()) return;
+  const auto results = ReadFile(folder + "/result.json");
+  if (!results || !CheckProgramResults(*results, "result.json")) return;
+  const auto written =
+      WriteOutput(folder + "/report.html", FormatPage(ReportData({{"result.json", {}, *results}})));
+  if (!written) static_cast<void>(Trouble(written.error()));
+}
+
 int Main(int argc, char** argv) {
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
@@ -110,10 +123,9 @@ int Main(int argc, char** argv) {
   const Command commands[] = {AddSweep(line, folder), AddFuzz(line, folder)};
   const auto status = line.Parse(static_cast<int>(pointers.size()), pointers.data(), Trouble);
   if (status) return *status;
-  for (const Command& command : commands) {
-    if (command.line->parsed()) return command.run();
-  }
-  return kTrouble;
+  const int result = (commands[0].line->parsed() ? commands[0] : commands[1]).run();
+  WritePage(bazel->outputs_dir);
+  return result;
 }
 
 }  // namespace

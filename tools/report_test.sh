@@ -5,6 +5,7 @@ set -uo pipefail
 cmapsim=$PWD/tools/cmapsim
 page=$PWD/conformance/report/page
 library=$PWD/fixtures/wrong/callback_twice.so
+stored=$PWD/fixtures/stored
 failures=0
 cd "$TEST_TMPDIR" || exit 1
 
@@ -26,8 +27,22 @@ report() { "$cmapsim" report "$@" || fail "report $*: status $?"; }
 # --- the page
 report good.json bad.json --output=report.html
 report good.json --output=one.html
-REPORT=$PWD/report.html ONE_TARGET=$PWD/one.html node --test "$page/browser_test.mjs" >browser 2>&1 || fail 'the page in a browser' "$(<browser)"
-grep -h 'ready after' browser
+"$cmapsim" sweep --faults='service.connection.*' --json=sweep.json -- corosync-cmapctl totem. >log 2>&1
+report sweep.json "$stored/program-result.json" --output=programs.html
+[[ $(report sweep.json --format=markdown) == *'- [ ] wrong answer in corosync-cmapctl: '* ]] || fail 'a checklist of a sweep'
+if command -v "${CHROMIUM:-chromium-headless-shell}" >/dev/null; then
+  # The reader of a page has none of these files.
+  rm -r "${TEST_UNDECLARED_OUTPUTS_DIR:-.}/cmapsim-findings"
+  PATH=${cmapsim%/*}:$PATH REPORT=$PWD/report.html ONE_TARGET=$PWD/one.html PROGRAMS=$PWD/programs.html \
+    node --test "$page/browser_test.mjs" >browser 2>&1 || fail 'the page in a browser' "$(<browser)"
+  grep -h 'ready after' browser
+else
+  echo 'SKIPPED the page in a browser: there is no chromium-headless-shell; run tools/setup browser'
+fi
+# The example of a cause has the words of the plan that is shown.
+jq -e '.[0] | .causes[0] as $cause | (.plans[] | select(.clauses | index($cause.clause))) as $shown
+  | $shown.plan == $cause.plan and ($shown.text | capture("# detail: (?<d>.*)").d as $d | $cause.detail | endswith($d))' \
+  bad.json >/dev/null || fail 'the words of a cause are not those of the plan that is shown'
 ! grep -qE '(src|href)="?https?:' report.html || fail 'the page asks the network'
 jq '.[0].results[0].detail = "</script>"' good.json >markup.json
 report markup.json --output=markup.html
@@ -95,7 +110,7 @@ refuses 'is longer than' /dev/zero
 # --- the page is not printed on a terminal
 script --quiet --return --command "stty cols 80 && '$cmapsim' report good.json" typescript >out </dev/null
 status=$?
-[[ $status == 2 && $(wc -l <out) == 1 && $(<out) == *--output=report.html* ]] || fail "a page on a terminal: status $status" "$(head -c 300 out)"
+[[ $status == 2 && $(wc -l <out) == 2 && $(<out) == *--output=report.html* ]] || fail "a page on a terminal: status $status" "$(head -c 300 out)"
 
 # --- an output that cannot be written, or is an input
 cp good.json kept.json

@@ -11,6 +11,7 @@
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
+#include "tools/commands/read_file.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -20,6 +21,18 @@ struct ReportOptions {
   std::string format = "html";
   std::string output;
 };
+
+ErrorOr<ResultFile> ReadAnyResults(const std::string& path) {
+  auto text = ReadFile(path);
+  if (!text) return Error("results " + path + ": " + text.error());
+  if (IsOfPrograms(*text)) {
+    if (auto fits = CheckProgramResults(*text, path); !fits) return Error(fits.error());
+    return ResultFile{path, {}, std::move(*text)};
+  }
+  auto targets = ReadResults(*text, path);
+  if (!targets) return Error(targets.error());
+  return ResultFile{path, std::move(*targets)};
+}
 
 std::string Format(const std::vector<ResultFile>& files, const std::string& format) {
   if (format == "markdown") return FormatChecklist(files);
@@ -36,9 +49,9 @@ int Run(const ReportOptions& options) {
   }
   std::vector<ResultFile> files;
   for (const std::string& path : options.results) {
-    auto targets = ReadResultFile(path);
-    if (!targets) return Trouble(targets.error());
-    files.push_back({path, std::move(*targets)});
+    auto file = ReadAnyResults(path);
+    if (!file) return Trouble(file.error());
+    files.push_back(std::move(*file));
   }
   if (auto fits = CheckReportable(files); !fits) return Trouble(fits.error());
   const std::string text = Format(files, options.format);
@@ -58,8 +71,8 @@ int Run(const ReportOptions& options) {
 Command AddReport(CommandLine& line) {
   auto options = std::make_shared<ReportOptions>();
   CommandLine& report =
-      line.AddSubcommand("report", "Show the results of checks as one page to look at");
-  report.AddOption("results", options->results, "Results of one or more checks")
+      line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
+  report.AddOption("results", options->results, "Files of results")
       .Required()
       .TypeName("RESULT.json...");
   report.AddOption("--format", options->format, "Format of the report (default: html)")
@@ -69,9 +82,10 @@ Command AddReport(CommandLine& line) {
       .AddOption("--output", options->output, "Write the report to PATH (default: standard output)")
       .TypeName("PATH");
   report.SetFooter(
-      "The results are written by `cmapsim check --format=json --output=PATH`.\n"
-      "The page is one file that needs no network. markdown is a checklist. perfetto has the\n"
-      "traces of what fails or departs, for ui.perfetto.dev.\n"
+      "The results are written by `cmapsim check --format=json --output=PATH`,\n"
+      "and by `cmapsim sweep` and `cmapsim fuzz` of a program with --json=PATH.\n"
+      "The page is one file that needs no network. markdown is a checklist. perfetto\n"
+      "has the traces of what fails or departs, for ui.perfetto.dev.\n"
       "The exit status is 0 whatever the results say.\n"
       "Example:\n"
       "  cmapsim report release.json build.json --output=report.html");

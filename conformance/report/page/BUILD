@@ -8,12 +8,15 @@ package(default_visibility = ["//tools:__subpackages__"])
 MODULES = [
     "dom.mjs",
     "names.mjs",
+    "commands.mjs",
+    "tested.mjs",
     "verdicts.mjs",
     "filter.mjs",
     "trace.mjs",
     "sequence.mjs",
     "matrix.mjs",
     "clause.mjs",
+    "programs.mjs",
     "overview.mjs",
     "main.mjs",
 ]

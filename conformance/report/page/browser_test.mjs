@@ -1,7 +1,9 @@
 // The page in a browser. REPORT is a report of two files, of which the second has a library that runs
-// callbacks twice, and ONE_TARGET a report of the first alone. Screenshots are left among the test's outputs.
+// callbacks twice, and ONE_TARGET a report of the first alone. PROGRAMS has two sweeps.
+// Screenshots are left among the test's outputs.
 
 import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
@@ -44,6 +46,32 @@ for (const width of [360, 1024, 1920]) {
     assert.deepEqual(page.messages, []);
   });
 }
+
+const paste = (command) => execFileSync('bash', ['-c', command], {encoding: 'utf8', cwd: '/'});
+
+test('the first screen of a phone has what was tested, what was seen, and then the promise', async () => {
+  const page = await browser.open(address, {width: 390, height: 844});
+  assert.match(await page.run(() => document.querySelector('.checks').innerText),
+    /libcmap\.so\.4 \d.*sha256 [0-9a-f]{12}.*simulated.*callback_twice\.so/s);
+  assert.match(await page.run(() => document.querySelector('.finding').innerText), /^Called twice for one change.*cmap_track_add\(3\) promises/s);
+  assert.ok(await page.run(() => document.querySelector('.finding').getBoundingClientRect().bottom < innerHeight));
+  await page.click('.finding');
+  await page.until(isOpen);
+  assert.match(paste(await page.run(() => document.querySelector('pre.command').textContent)), /= finished/);
+});
+
+test('a finding of a sweep has its words, its trace, and a command that repeats it', async () => {
+  const page = await browser.open(`file://${process.env.PROGRAMS}`, {width: 390, height: 844});
+  assert.match(await page.run(() => document.querySelector('h1').textContent), /^\d+ findings in corosync-cmapctl/);
+  await page.click('.finding');
+  await page.until(() => document.querySelector('.program .event.fault') !== null);
+  await page.save(`${outputs}/390-program.png`);
+  assert.ok(await page.run(() => document.documentElement.scrollWidth <= innerWidth), 'the page is wider than the window');
+  assert.doesNotMatch(await page.run(() => document.body.innerText), /All clauses|\bundefined\b/);
+  const command = await page.run(() => document.querySelector('.program .body pre.command').textContent);
+  assert.notEqual(paste(command), paste('cmapsim run -- corosync-cmapctl totem.'));
+  assert.deepEqual(page.messages, []);
+});
 
 test('a report of one target has nothing to compare', async () => {
   const page = await browser.open(`file://${process.env.ONE_TARGET}`);

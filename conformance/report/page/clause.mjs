@@ -1,6 +1,7 @@
 // One clause, as one target keeps it: what is promised, what was seen, and how to see it again.
 
-import {breakable, copyable, h, withoutRuns} from './dom.mjs';
+import {withPlan} from './commands.mjs';
+import {breakable, copyable, h, sentence, withoutRuns} from './dom.mjs';
 import {columnTitle} from './names.mjs';
 import {sequence} from './sequence.mjs';
 import {describe, VERDICT_NAMES, worse, worstOf} from './verdicts.mjs';
@@ -86,9 +87,9 @@ function evidence(clause, cell, data) {
       sequence(trace, text ?? '', data.operations, `Trace of ${clause.id}`)),
     h('section', {},
       h('h3', {}, 'See it again'),
-      copyable(cell.replay, 'The command that replays the plan', 'command'),
-      text ? h('details', {open: true}, h('summary', {}, 'The shortest plan that shows it'), copyable(text, 'Plan'))
-        : h('p', {class: 'muted'}, 'The plan is too long for this page.'),
+      copyable(withPlan(cell.replay, text), 'The command that replays the plan', 'command'),
+      h('p', {class: 'muted'}, text ? 'The command has the plan in it. If your copy of the library is elsewhere, change its path.'
+        : 'The plan is too long for this page.'),
       program && h('details', {}, h('summary', {}, 'A C program that shows it without cmapsim'),
         copyable(program, 'C program'))),
   ];
@@ -97,7 +98,11 @@ function evidence(clause, cell, data) {
 // Fills the dialog. `show` is called with the column that is asked for.
 export function fillClause(dialog, data, clause, column, show) {
   const cell = clause.cells[column];
-  const detail = cell?.detail.replace(/ \(known: .*\)$/s, '');
+  const detail = (cell?.seen ?? cell?.detail)?.replace(/ \(known: .*\)$/s, '');
+  // The words of another case than the diagram's stand behind the diagram, and say so.
+  const ofPlan = cell && (cell.seen !== undefined || !cell.plan);
+  const seen = detail && h('section', {}, h('h3', {}, ofPlan ? 'What was seen' : 'Seen in another case'),
+    h('p', {class: 'seen'}, sentence(withoutRuns(detail))));
   dialog.replaceChildren(
     h('header', {},
       h('h2', {id: 'clause-title', tabindex: -1}, breakable(clause.id)),
@@ -111,8 +116,9 @@ export function fillClause(dialog, data, clause, column, show) {
           h('div', {}, h('dt', {}, 'compatible'), h('dd', {}, verdict(cell.compatible))),
           h('div', {}, h('dt', {}, 'cases'), h('dd', {}, String(cell.cases)))),
         reasons(cell, data.situations),
-        detail && h('section', {}, h('h3', {}, 'What was seen'), h('p', {class: 'seen'}, withoutRuns(detail))),
+        ofPlan && seen,
         evidence(clause, cell, data),
+        !ofPlan && seen,
         situations(clause, cell, data.situations),
       ] : h('p', {}, 'The results of this target do not have the clause.')));
 }

@@ -30,6 +30,11 @@ export function withoutRuns(text) {
   return text.replace(/(.)\1{23,}/gs, (run, one) => `${one.repeat(3)}… (${run.length} times)`);
 }
 
+// The text with a capital letter first, unless it begins with a name such as cmap_get.
+export function sentence(text) {
+  return text.replace(/^[a-z](?=[a-z]*(?:[ ,]|: |$))/, (letter) => letter.toUpperCase());
+}
+
 // Options of a command stay whole: a line may otherwise end behind their hyphens.
 export function withOptions(text) {
   return text.split(/(\(?--[a-z]\S*)/).map((part, i) => (i % 2 === 0 ? part : h('span', {class: 'whole'}, part)));

@@ -92,10 +92,12 @@ function fillTheme() {
   });
 }
 
-document.title = `${headline(data.targets).text} - cmapsim report`;
+document.title = `${headline(data).text} - cmapsim report`;
 document.getElementById('overview').append(...overview(data, openClause, showChanged).filter(Boolean));
 document.getElementById('legend').append(...VERDICT_NAMES.map((name) => h('div', {class: describe(name).tone},
   h('dt', {}, h('span', {class: 'sign', 'aria-hidden': 'true'}, describe(name).sign), ` ${name}`), h('dd', {}, describe(name).means))));
+// Results of programs have no clauses.
+for (const part of document.querySelectorAll('#clauses, .skip')) part.hidden = data.targets.length === 0;
 fillTheme();
 fillFilters();
 showClauses();

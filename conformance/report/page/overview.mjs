@@ -1,7 +1,10 @@
-// What a release manager reads first: does it conform, what is wrong, what has changed.
+// What a release manager reads first: what was tested, does it conform, what is wrong, what has changed.
 
-import {breakable, h, withOptions} from './dom.mjs';
+import {forReader} from './commands.mjs';
+import {breakable, h, sentence, withOptions, withoutRuns} from './dom.mjs';
 import {columnTitle, hasSeveralFiles} from './names.mjs';
+import {programHeadline, programPanel} from './programs.mjs';
+import {tested} from './tested.mjs';
 import {changeOf, describe, isBad, worstOf} from './verdicts.mjs';
 
 const MOST_ROWS = 8;
@@ -22,10 +25,20 @@ function statusOf(target) {
   return STATUS[target.status] ?? STATUS[2];
 }
 
-export function headline(targets) {
+// The verdict of the checks, or that of the programs if it is worse.
+export function headline({targets, programs}) {
+  const all = [targets.length > 0 && checkHeadline(targets), programs.length > 0 && programHeadline(programs)].filter(Boolean);
+  const rank = ({tone}) => ['bad', 'unsure', 'good'].indexOf(tone);
+  return all.sort((a, b) => rank(a) - rank(b))[0];
+}
+
+function checkHeadline(targets) {
   const like = (status) => targets.filter((target) => statusOf(target) === status);
-  const of = (number) => (targets.length === 1 ? 'The target' : `${number === targets.length ? 'All' : `${number} of`} ${targets.length} targets`);
-  const verb = (number, one, many) => (targets.length === 1 || number === 1 ? one : many);
+  // The targets of one check are one library.
+  const isOne = (number) => number === targets.length && !hasSeveralFiles(targets);
+  const subject = targets.some((target) => target.files.some((file) => file.role === 'service')) ? 'The service' : 'The library';
+  const of = (number) => (isOne(number) ? subject : `${number === targets.length ? 'All' : `${number} of`} ${targets.length} targets`);
+  const verb = (number, one, many) => (isOne(number) || number === 1 ? one : many);
   const [, bad, unsure] = STATUS.map((status) => like(status).length);
   if (bad > 0) return {tone: 'bad', text: `${of(bad)} ${verb(bad, 'does not conform', 'do not conform')}`};
   if (unsure > 0) return {tone: 'unsure', text: `${of(unsure)} ${verb(unsure, 'is', 'are')} not decided`};
@@ -35,7 +48,7 @@ export function headline(targets) {
     const [said] = little.outcome.split(/[;:(]/);
     return {tone: 'unsure', text: said[0].toUpperCase() + said.slice(1).trimEnd()};
   }
-  return {tone: 'good', text: `${of(targets.length)} ${verb(0, 'conforms', 'conform')}`};
+  return {tone: 'good', text: `${of(targets.length)} ${verb(targets.length, 'conforms', 'conform')}`};
 }
 
 // The causes of all targets, by clause; that which shows in most targets first.
@@ -68,23 +81,34 @@ function card(target, column, targets) {
         h('div', {}, h('dt', {}, 'results'), h('dd', {}, target.file)),
         h('div', {}, h('dt', {}, 'cases'), h('dd', {}, `${target.cases}, seed ${target.seed}`)),
         h('div', {}, h('dt', {}, `cmapsim ${target.cmapsim}`), h('dd', {}, target.kernel)),
-        h('div', {}, h('dt', {}, 'again'), h('dd', {}, h('code', {}, target.command))))));
+        h('div', {}, h('dt', {}, 'again'), h('dd', {}, h('code', {}, forReader(target.command)))))));
 }
 
 function more(rows, rest) {
   return rest > 0 ? [...rows, h('li', {class: 'muted'}, `and ${rest} more`)] : rows;
 }
 
+// "cmap_dispatch(3) promises for CS_DISPATCH_ALL: Every callback ..."
+function promiseOf(clause) {
+  if (!clause?.text) return null;
+  const constant = /\b(CS|CMAP)_[A-Z_0-9]+/.exec(clause.place)?.[0];
+  const who = clause.level === 'undocumented' ? 'Unlike corosync, where no page promises anything'
+    : `${clause.page} promises${constant ? ` for ${constant}` : ''}`;
+  return h('span', {}, h('span', {class: 'muted'}, `${who}: `), clause.text);
+}
+
 function wrong(data, open) {
   const causes = causesOf(data.targets);
-  const texts = new Map(data.clauses.map((clause) => [clause.id, clause.text]));
+  const clauses = new Map(data.clauses.map((clause) => [clause.id, clause]));
   const rows = causes.slice(0, MOST_ROWS).map((cause) => h('li', {},
     h('button', {type: 'button', class: 'finding bad', onclick: () => open(cause.clause, cause.columns[0])},
-      h('strong', {}, breakable(cause.clause)), h('span', {}, texts.get(cause.clause)),
+      h('strong', {}, sentence(withoutRuns(cause.detail || cause.clause))),
+      promiseOf(clauses.get(cause.clause)),
       h('small', {class: 'muted'}, [
+        cause.clause,
         `wrong in ${cause.cases} of ${cause.of} cases`,
         cause.also.size > 0 && `${cause.also.size} more ${cause.also.size === 1 ? 'clause fails' : 'clauses fail'} by the same cause`,
-        data.targets.length > 1 && cause.columns.map((column) => columnTitle(data.targets, column)).join('; '),
+        cause.columns.length < data.targets.length && cause.columns.map((column) => columnTitle(data.targets, column)).join('; '),
       ].filter(Boolean).join(' · ')))));
   return causes.length > 0 && h('section', {class: 'panel'},
     h('h2', {}, 'What is wrong'), h('ul', {class: 'findings'}, more(rows, causes.length - MOST_ROWS)));
@@ -111,10 +135,13 @@ function changed(data, open, showAll) {
 }
 
 export function overview(data, open, showChanged) {
-  const {tone, text} = headline(data.targets);
+  const {tone, text} = headline(data);
+  const checked = data.targets.length > 0;
   return [
     h('h1', {class: tone}, text),
+    checked && tested(data.targets),
     h('div', {class: 'panels'}, wrong(data, open), changed(data, open, showChanged)),
-    h('section', {class: 'panel'}, h('h2', {}, 'Targets'), h('ul', {class: 'cards'}, data.targets.map(card))),
+    checked && h('section', {class: 'panel'}, h('h2', {}, 'Targets'), h('ul', {class: 'cards'}, data.targets.map(card))),
+    ...data.programs.map((search) => programPanel(search, data.operations)),
   ];
 }

@@ -8,4 +8,4 @@ sed -n '/^<script type="module">$/,/^<\/script>$/p' page.html | sed '1d;$d' >"$T
 [[ -s $TEST_TMPDIR/all.mjs ]]
 node --check "$TEST_TMPDIR/all.mjs"
 if grep -nE '^(import|export) ' "$TEST_TMPDIR/all.mjs"; then exit 1; fi
-node --test filter_test.mjs trace_test.mjs
+node --test commands_test.mjs filter_test.mjs trace_test.mjs

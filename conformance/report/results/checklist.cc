@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <string_view>
 #include <utility>
 
@@ -85,7 +86,7 @@ std::vector<std::string> ToMend(const std::vector<ResultFile>& files) {
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
       for (const RecordedCause& cause : target.details->causes) {
-        lines.Add(Promise(cause.clause), Name(file, target));
+        lines.Add(Promise(cause.clause), Name(file, target) + ": " + Plain(cause.detail));
       }
     }
   }
@@ -148,12 +149,34 @@ std::string Fit(const std::string& title, std::vector<Part> parts) {
   return text;
 }
 
+// Adds a line for each search of a program, and one for each of its new findings. Returns how many
+// searches need a look.
+size_t AddPrograms(const ResultFile& file, Part& searches, Part& findings) {
+  if (file.of_programs.empty()) return 0;
+  size_t bad = 0;
+  for (const nlohmann::json& search : nlohmann::json::parse(file.of_programs)) {
+    const std::string name = Plain(search["program"][0].get<std::string>());
+    const bool good = search["summary"]["status"] == 0;
+    bad += good ? 0 : 1;
+    searches.lines.push_back(Box(good) + name + " (" + Plain(file.path) +
+                             "): " + Plain(search["summary"].value("outcome", "")));
+    for (const nlohmann::json& finding : search["findings"]) {
+      if (finding.contains("known") && !finding["known"].is_null()) continue;
+      findings.lines.push_back(Box(/*done=*/false) + Plain(finding.value("kind", "")) + " in " +
+                               name + ": " + Plain(finding.value("detail", "")) + ".");
+    }
+  }
+  return bad;
+}
+
 }  // namespace
 
 std::string FormatChecklist(const std::vector<ResultFile>& files) {
   Part targets;
+  Part to_mend = {"To mend", ToMend(files)};
   size_t bad = 0;
   for (const ResultFile& file : files) {
+    bad += AddPrograms(file, targets, to_mend);
     for (const RecordedTarget& target : file.targets) {
       const bool good = target.details->status == 0;
       bad += good ? 0 : 1;
@@ -165,7 +188,7 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
   const std::string title =
       "# cmapsim: " + std::to_string(bad) + " of " + std::to_string(all) + " targets to look at";
   return Fit(title, {std::move(targets),
-                     {"To mend", ToMend(files)},
+                     std::move(to_mend),
                      {"Known departures that no longer show",
                       With(files, Verdict::kUnexpectedPass, false)},
                      {"Flaky: run the check again", With(files, Verdict::kFlaky, false)},

@@ -34,6 +34,7 @@ Json JsonOf(const Result& result) {
                  {"situation", result.situation.Id()},
                  {"detail", std::move(detail)},
                  {"plan", result.plan.empty() ? Json() : Json(result.plan)}};
+  if (!result.outcome.empty()) object["outcome"] = result.outcome;
   const std::vector<std::string>& parts = PartsOf(result.clause);
   if (result.property.empty() || parts.empty()) return object;
   Json counts = Json::object();

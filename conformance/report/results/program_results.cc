@@ -2,11 +2,17 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cmath>
 #include <nlohmann/json.hpp>
+#include <span>
 
+#include "conformance/programs/lines.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/results/identity_json.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -25,11 +31,48 @@ Json JsonOf(const ProgramCause& cause) {
           {"repeated", cause.repeated}};
 }
 
-Json JsonOf(const ToldCause& told) {
+// The calls and callbacks around the last fault, or before the end if none struck.
+std::vector<std::string> LinesToShow(std::string_view trace) {
+  constexpr size_t kBefore = 40;
+  constexpr size_t kMost = 100;
+  std::vector<std::string_view> lines;
+  size_t struck = SIZE_MAX;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '*') struck = lines.size();
+    if (line.mark != 0 && line.mark != '|') lines.push_back(line.text);
+  }
+  struck = std::min(struck, lines.size());
+  const std::span<const std::string_view> rest =
+      std::span(lines).subspan(struck - std::min(struck, kBefore));
+  const auto shown = rest.first(std::min(rest.size(), kMost));
+  return {shown.begin(), shown.end()};
+}
+
+std::string OutputToShow(const ProgramCause& cause) {
+  constexpr size_t kMost = 4000;
+  const auto differ = [](const std::string& usual, const std::string& now) {
+    return usual == now ? "" : DiffOf(usual, now);
+  };
+  const std::string text = differ(cause.baseline.output, cause.run.output) +
+                           differ(cause.baseline.errors, cause.run.errors);
+  if (text.empty()) return text;
+  return "--- without the fault\n+++ with it\n" + text.substr(0, kMost) +
+         (text.size() > kMost ? " ...\n" : "");
+}
+
+Json JsonOf(const ToldCause& told, const ProgramCommand& command) {
   Json object = {{"id", told.id}};
   object.update(JsonOf(told.cause));
   object["known"] = TextOrNull(told.known);
   object["folder"] = TextOrNull(told.folder);
+  object["sentence"] = FindingKindSentence(told.cause.finding.kind);
+  object["plan"] = FormatPlan(told.cause.plan);
+  object["again"] = command.cmapsim + " run --plan=" +
+                    (told.folder.empty() ? "plan.yaml" : AbsoluteWord(told.folder + "/plan.yaml")) +
+                    " -- " + command.TextAnywhere();
+  object["output"] = OutputToShow(told.cause);
+  object["trace"] = LinesToShow(told.cause.run.trace);
   return object;
 }
 
@@ -60,7 +103,7 @@ std::string Case(const std::string& suite, std::string_view name, const std::str
 
 std::string FormatProgramJson(const ProgramResults& results) {
   Json findings = Json::array();
-  for (const ToldCause& told : results.findings) findings.push_back(JsonOf(told));
+  for (const ToldCause& told : results.findings) findings.push_back(JsonOf(told, results.command));
   Json of_libraries = Json::array();
   for (const ProgramCause& cause : results.of_libraries) {
     Json object = JsonOf(cause);

@@ -21,6 +21,7 @@ namespace cmapsim::inline report {
 struct ProgramResults {
   std::string search;                // "sweep" or "fuzz"
   std::vector<std::string> program;  // the program and its arguments
+  ProgramCommand command;            // the same, for commands that repeat findings
   Identity identity;
   std::vector<std::pair<std::string, int64_t>> counts;  // "runs" and others
   std::vector<std::string> notes;                       // remarks about the program

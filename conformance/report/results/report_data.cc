@@ -64,6 +64,9 @@ class Data {
  public:
   explicit Data(const std::vector<ResultFile>& files) {
     for (const ResultFile& file : files) {
+      if (!file.of_programs.empty()) {
+        for (Json& search : Json::parse(file.of_programs)) programs_.push_back(std::move(search));
+      }
       for (const RecordedTarget& target : file.targets) {
         columns_.push_back({&file, &target});
       }
@@ -80,11 +83,9 @@ class Data {
     for (const std::string& id : order_) clauses.push_back(std::move(clauses_[id]));
     Json sentences = Json::object();
     for (const std::string& id : situations_) sentences[id] = SentenceOf(id);
-    return {{"targets", std::move(targets)},
-            {"clauses", std::move(clauses)},
-            {"situations", std::move(sentences)},
-            {"operations", Operations()},
-            {"texts", texts_.Take()}};
+    return {{"targets", std::move(targets)},    {"clauses", std::move(clauses)},
+            {"programs", std::move(programs_)}, {"situations", std::move(sentences)},
+            {"operations", Operations()},       {"texts", texts_.Take()}};
   }
 
  private:
@@ -227,7 +228,10 @@ class Data {
       for (const RecordedClause& clause : columns_[i].target->clauses) {
         const auto plan = plans.find(clause.clause);
         if (plan == plans.end() || NeedOf(*columns_[i].target, clause) != need) continue;
-        EnterPlan(*plan->second, need, i, ClauseOf(clause.clause)["cells"][i]);
+        Json& cell = ClauseOf(clause.clause)["cells"][i];
+        EnterPlan(*plan->second, need, i, cell);
+        const auto seen = clause.seen_in.find(plan->second->plan);
+        if (seen != clause.seen_in.end()) cell["seen"] = Short(seen->second);
       }
     }
   }
@@ -264,6 +268,7 @@ class Data {
   }
 
   std::vector<Column> columns_;
+  Json programs_ = Json::array();
   std::map<std::string, Json> clauses_;
   std::vector<std::string> order_;  // the order of the register, which the results have too
   std::set<std::string> situations_;
@@ -275,7 +280,9 @@ class Data {
 ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files) {
   size_t targets = 0;
   for (const ResultFile& file : files) {
-    if (file.targets.empty()) return Error(file.path + ": has no results of any target");
+    if (file.targets.empty() && file.of_programs.empty()) {
+      return Error(file.path + ": has no results of any target");
+    }
     targets += file.targets.size();
     for (const RecordedTarget& target : file.targets) {
       if (target.details) continue;

@@ -9,7 +9,9 @@
 //                 "cells": [null, {"documented": "pass", "compatible": "pass", "cases": 12,
 //                           "detail": "", "met": [...],    situations, with their verdicts
 //                           "plan": ..., "replay": ...,    and numbers in "texts", or -1:
+//                           "seen": ...,                   the detail of this plan, if there is one
 //                           "text": 3, "program": -1, "trace": 4}, ...]}, ...],   for each target
+//    "programs": [...],                                    as `sweep` and `fuzz` wrote them
 //    "situations": {"deleted_tracker.only": "only events of deleted trackers pending", ...},
 //    "operations": {"sleep": "client", ...},               that are no calls of libcmap
 //    "texts": ["cmapsim: 1\nsteps: ...", ["0 > 0 initialize connection=0", ...], ...]}
@@ -26,6 +28,7 @@ namespace cmapsim::inline report {
 struct ResultFile {
   std::string path;
   std::vector<RecordedTarget> targets;  // with details
+  std::string of_programs = {};         // in their place: JSON that has passed CheckProgramResults
 };
 
 // A table with more columns would be too wide to read.

@@ -8,6 +8,8 @@
 #include "conformance/judge/verdict.h"
 #include "conformance/report/counts.h"
 #include "conformance/report/results/result_format.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -159,11 +161,11 @@ void Enter(const ReadJson& json, const std::string& place, std::vector<RecordedC
   const std::string detail = TextOf(json, "detail", place);
   const ReadJson& plan = FieldOf(json, "plan", place);
   const std::string path = plan.is_string() ? plan.get<std::string>() : std::string();
-  if (clauses.empty() || clauses.back().clause != clause) {
-    clauses.push_back({clause, verdict, compatible, cases, detail, path});
-    return;
-  }
+  const bool is_new = clauses.empty() || clauses.back().clause != clause;
+  if (is_new) clauses.push_back({clause, verdict, compatible, cases, detail, path});
   RecordedClause& known = clauses.back();
+  if (json.contains("outcome")) known.seen_in.emplace(path, detail);
+  if (is_new) return;
   const Verdict before = Worse(VerdictOf(known.verdict, place), VerdictOf(known.compatible, place));
   known.verdict = VerdictName(Worse(VerdictOf(known.verdict, place), VerdictOf(verdict, place)));
   known.compatible =
@@ -184,6 +186,9 @@ void CheckFormat(const ReadJson& json, const std::string& place) {
 
 RecordedTarget TargetOf(const ReadJson& json, const std::string& place) {
   CheckFormat(json, place);
+  if (json.is_object() && json.contains("search")) {
+    throw Wrong("these are results of a program, which only `cmapsim report` reads");
+  }
   RecordedTarget target;
   const ReadJson& head = FieldOf(json, "target", place);
   target.name = TextOf(head, "name", place + ".target");
@@ -205,6 +210,55 @@ RecordedTarget TargetOf(const ReadJson& json, const std::string& place) {
   return target;
 }
 
+void CheckSearch(const ReadJson& json, const std::string& place) {
+  const auto check_cause = [](const ReadJson& cause, const std::string& at) {
+    if (!FieldOf(cause, "faults", at).is_object()) throw Wrong(at + ".faults: expected an object");
+    if (cause.contains("trace")) static_cast<void>(TextsOf(cause, "trace", at));
+    return TextOf(cause, "kind", at) + TextOf(cause, "detail", at);
+  };
+  if (TextsOf(json, "program", place).empty()) throw Wrong(place + ".program: expected a program");
+  const ReadJson& identity = FieldOf(json, "identity", place);
+  static_cast<void>(TextOf(json, "search", place));
+  static_cast<void>(TextOf(identity, "command", place + ".identity"));
+  static_cast<void>(ReadList(identity, "files", place + ".identity", FileOf));
+  static_cast<void>(NumberOf<int64_t>(FieldOf(json, "summary", place), "status", place));
+  static_cast<void>(NumberOf<int64_t>(FieldOf(json, "counts", place), "runs", place + ".counts"));
+  static_cast<void>(TextsOf(json, "notes", place));
+  static_cast<void>(ReadList(json, "findings", place, check_cause));
+  static_cast<void>(ReadList(json, "of_libraries", place, check_cause));
+}
+
+// What stands where the parser stopped.
+std::string WhyNoJson(std::string_view text, size_t stop) {
+  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
+    return "it is UTF-16, not UTF-8";
+  if (text.find_first_not_of(" \t\r\n") == text.npos) return "it is empty";
+  if (stop >= text.size()) return "it is cut off there";
+  std::string_view line = text.substr(stop == 0 ? 0 : text.rfind('\n', stop - 1) + 1);
+  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+  return Quoted(TakeTo(line, "\r\n")) + " cannot stand there";
+}
+
+// Calls `read` with each element of the list in `text`, and with its number.
+template <typename Read>
+ErrorOr<void> ReadEach(std::string_view text, const std::string& file_name,
+                       const std::string& writer, Read read) {
+  const std::string expected = "; expected what `cmapsim " + writer + "` writes";
+  try {
+    const ReadJson json = ReadJson::parse(text);
+    if (!json.is_array()) throw Wrong("it is no list of targets");
+    for (size_t i = 0; i < json.size(); ++i) read(json[i], std::to_string(i + 1));
+  } catch (const ReadJson::parse_error& e) {
+    const size_t stop = std::min(std::max<size_t>(e.byte, 1) - 1, text.size());
+    const auto line = 1 + std::ranges::count(text.substr(0, stop), '\n');
+    return Error(file_name + ":" + std::to_string(line) + ": is no JSON: " + WhyNoJson(text, stop) +
+                 expected);
+  } catch (const std::exception& e) {
+    return Error(file_name + ": " + e.what() + expected);
+  }
+  return {};
+}
+
 }  // namespace
 
 bool RecordedTarget::Fails(std::string_view verdict, std::string_view compatible) const {
@@ -216,24 +270,27 @@ bool RecordedTarget::Fails(std::string_view verdict, std::string_view compatible
 
 ErrorOr<std::vector<RecordedTarget>> ReadResults(std::string_view text,
                                                  const std::string& file_name) {
-  constexpr std::string_view kExpected =
-      "expected what `cmapsim check --format=json --output=PATH` writes";
   std::vector<RecordedTarget> targets;
-  try {
-    const ReadJson json = ReadJson::parse(text);
-    if (!json.is_array()) throw Wrong("it is no list of targets");
-    for (size_t i = 0; i < json.size(); ++i) {
-      targets.push_back(TargetOf(json[i], "target " + std::to_string(i + 1)));
-    }
-  } catch (const ReadJson::parse_error& e) {
-    const std::string_view before = text.substr(0, std::min(e.byte, text.size()));
-    const auto line = 1 + std::count(before.begin(), before.end(), '\n');
-    return Error(file_name + ":" + std::to_string(line) + ": is no JSON, or is cut off there; " +
-                 std::string(kExpected));
-  } catch (const std::exception& e) {
-    return Error(file_name + ": " + e.what() + "; " + std::string(kExpected));
-  }
+  const auto read = ReadEach(text, file_name, "check --format=json --output=PATH",
+                             [&targets](const ReadJson& json, const std::string& number) {
+                               targets.push_back(TargetOf(json, "target " + number));
+                             });
+  if (!read) return Error(read.error());
   return targets;
+}
+
+bool IsOfPrograms(std::string_view text) {
+  // Results of checks are long, and the search is quicker than the parser.
+  if (text.find("\"search\"") == text.npos) return false;
+  const ReadJson json = ReadJson::parse(text, nullptr, /*allow_exceptions=*/false);
+  return json.is_array() && !json.empty() && json[0].contains("search");
+}
+
+ErrorOr<void> CheckProgramResults(std::string_view text, const std::string& file_name) {
+  return ReadEach(text, file_name, "sweep --json=PATH -- PROGRAM",
+                  [](const ReadJson& json, const std::string& number) {
+                    CheckSearch(json, "search " + number);
+                  });
 }
 
 }  // namespace cmapsim::report

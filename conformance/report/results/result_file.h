@@ -36,8 +36,9 @@ struct RecordedClause {
   std::string verdict;  // the worst verdict of its properties
   std::string compatible;
   int64_t cases = 0;
-  std::string detail = {};  // the detail of the worst result
-  std::string plan = {};    // the plan of the worst result; empty: none
+  std::string detail = {};                          // the detail of the worst result
+  std::string plan = {};                            // the plan of the worst result; empty: none
+  std::map<std::string, std::string> seen_in = {};  // by plan: the details that are of this plan
 };
 
 struct RecordedTrace {
@@ -105,6 +106,12 @@ struct RecordedTarget {
   // Tells whether these verdicts are a failure of this target.
   [[nodiscard]] bool Fails(std::string_view verdict, std::string_view compatible) const;
 };
+
+// Tells whether `sweep` or `fuzz` of a program wrote the text. The other reader refuses it.
+[[nodiscard]] bool IsOfPrograms(std::string_view text);
+// Checks such a text for what reports need. The error is like that of ReadResults.
+[[nodiscard]] ErrorOr<void> CheckProgramResults(std::string_view text,
+                                                const std::string& file_name);
 
 // The error names the file. It also names the line that is not valid JSON, or the field that is
 // missing or has the wrong type.

@@ -30,7 +30,9 @@ class Shower {
       const std::string& clause = report_.results[begin].clause;
       size_t end = begin;
       while (end < report_.results.size() && report_.results[end].clause == clause) ++end;
-      const std::string plan = Shortest(begin, end);
+      const auto cause = std::ranges::find(report_.causes, clause, &Cause::clause);
+      const bool has_example = cause != report_.causes.end() && !cause->plan.empty();
+      const std::string plan = has_example ? cause->plan : Shortest(begin, end);
       if (!plan.empty()) Enter(clause, plan);
       begin = end;
     }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "conformance/report/results/program_results.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
@@ -76,7 +77,7 @@ bool NeedsWorld(const ProgramSearch& search) {
 }
 
 void Say(const ProgramSearch& search, const std::string& sentence) {
-  std::fprintf(stderr, "cmapsim: %s: %s\n", search.command.Name().c_str(), sentence.c_str());
+  Inform("cmapsim: " + search.command.Name() + ": " + sentence);
 }
 
 void TellOfProgram(const ProgramSearch& search, const Baseline& baseline) {
@@ -151,9 +152,10 @@ ErrorOr<void> WriteReports(const ProgramSearch& search, const ProgramFindings& f
     auto written = WriteOutput(options.json, FormatProgramJson(results));
     if (!written) return written;
   }
-  return WriteOutput({}, options.format == "json"    ? FormatProgramJson(results)
-                         : options.format == "junit" ? FormatProgramJunit(results)
-                                                     : FormatText(results, found));
+  if (options.format == "text") return WriteText(FormatText(results, found));
+  Inform(results.outcome);
+  return WriteOutput(
+      {}, options.format == "json" ? FormatProgramJson(results) : FormatProgramJunit(results));
 }
 
 }  // namespace
@@ -172,7 +174,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.AddOption("--baseline", options.known,
                  "Of a program: an earlier folder of findings; only new ones are findings")
       .TypeName("DIR");
-  line.AddOption("--for", options.duration, "Of a program: how long to search, in real time")
+  line.AddOption("--for", options.duration, "How long to search, in real time")
       .TypeName("DURATION");
   line.AddOption("--snapshot", options.snapshot,
                  "Of a program: where runs fork, so that what comes before is done once: main, "
@@ -291,6 +293,7 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
   ProgramResults results;
   results.search = search.name;
   results.program = search.options.program;
+  results.command = search.command;
   results.counts = found.counts;
   results.notes = found.baseline.told;
   results.seconds = found.seconds;
