@@ -74,7 +74,7 @@ CMAPSIM_TEST(Bad, SetsKeysOfADeadService) {
   cmapsim::Set("test.a", uint32_t{1});
 }
 CMAPSIM_TEST(Bad, SetsATextWithoutAType) { cmapsim::Set("test.a", "node1"); }
-TEST(Bad, SetsWithoutABody) { EXPECT_DEATH(cmapsim::Kill(), "only in a test's body"); }
+TEST(Bad, SetsWithoutABody) { cmapsim::Set("test.a", uint32_t{1}); }
 CMAPSIM_TEST(Bad, ComesAfterAllOthers) { cmap_finalize(Connect()); }
 
 }  // namespace

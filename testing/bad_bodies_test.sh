@@ -53,7 +53,7 @@ says MayLeaveAConnection '     OK'
 says MisspellsAFault 'FAILED ' 'did you mean "service.process.kill"'
 says SetsKeysOfADeadService 'FAILED ' 'the service is not running'
 says SetsATextWithoutAType 'FAILED ' 'node1 is not a value' 'SetString in C++'
-says SetsWithoutABody '     OK'
+says SetsWithoutABody 'FAILED ' "cmapsim_set works only in a test's body" 'CMAPSIM_TEST for TEST'
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 

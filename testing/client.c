@@ -6,6 +6,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <limits.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +18,7 @@
 __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1";
 
 static const struct cmapsim_host* g_host;
+static void (*g_on_wrong_use)(const char* message);
 
 static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
@@ -91,28 +93,47 @@ const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* co
                                          void* context) {
   return g_host->run(name, body, context);
 }
+
+void cmapsim_on_wrong_use(void (*handler)(const char* message)) { g_on_wrong_use = handler; }
+
+/* The host, for a function that works only in a body. An older host aborts by itself. */
+static const struct cmapsim_host* for_body(const char* function) {
+  static char message[256];
+  if (g_host->size <= offsetof(struct cmapsim_host, in_body) || g_host->in_body()) return g_host;
+  snprintf(message, sizeof message,
+           "%s works only in a test's body; expected CMAPSIM_TEST for TEST, CMAPSIM_TEST_F for "
+           "TEST_F, CMAPSIM_START_TEST for START_TEST, cmapsim_unit_test for cmocka_unit_test, or "
+           "cmapsim_run",
+           function);
+  if (g_on_wrong_use != NULL) g_on_wrong_use(message);
+  fprintf(stderr, "cmapsim: %s\n", message);
+  abort();
+}
+
 void cmapsim_fail(const char* file, int line, const char* message) {
-  g_host->fail(file, line, message);
+  for_body(__func__)->fail(file, line, message);
   __builtin_unreachable();
 }
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message) {
-  g_host->report(kind, file, line, message);
+  for_body(__func__)->report(kind, file, line, message);
 }
-void cmapsim_set(const char* key, const char* value) { g_host->set(key, value); }
-void cmapsim_set_string(const char* key, const char* text) { g_host->set_string(key, text); }
-void cmapsim_delete(const char* key) { g_host->delete_key(key); }
-const char* cmapsim_get(const char* key) { return g_host->get(key); }
-void cmapsim_kill(void) { g_host->kill(); }
-void cmapsim_start(void) { g_host->start(); }
-void cmapsim_stop(void) { g_host->stop(); }
-void cmapsim_continue(void) { g_host->continue_service(); }
-void cmapsim_inject(const char* fault, int64_t nth) { g_host->inject(fault, nth); }
-int64_t cmapsim_now(void) { return g_host->now(); }
-void cmapsim_advance(int64_t duration_ns) { g_host->advance(duration_ns); }
+void cmapsim_set(const char* key, const char* value) { for_body(__func__)->set(key, value); }
+void cmapsim_set_string(const char* key, const char* text) {
+  for_body(__func__)->set_string(key, text);
+}
+void cmapsim_delete(const char* key) { for_body(__func__)->delete_key(key); }
+const char* cmapsim_get(const char* key) { return for_body(__func__)->get(key); }
+void cmapsim_kill(void) { for_body(__func__)->kill(); }
+void cmapsim_start(void) { for_body(__func__)->start(); }
+void cmapsim_stop(void) { for_body(__func__)->stop(); }
+void cmapsim_continue(void) { for_body(__func__)->continue_service(); }
+void cmapsim_inject(const char* fault, int64_t nth) { for_body(__func__)->inject(fault, nth); }
+int64_t cmapsim_now(void) { return for_body(__func__)->now(); }
+void cmapsim_advance(int64_t duration_ns) { for_body(__func__)->advance(duration_ns); }
 void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* context) {
-  g_host->after(delay_ns, function, context);
+  for_body(__func__)->after(delay_ns, function, context);
 }
-void cmapsim_load_plan(const char* path) { g_host->load_plan(path); }
-void cmapsim_use_plan(const char* plan) { g_host->use_plan(plan); }
-const char* cmapsim_trace(void) { return g_host->trace(); }
-void cmapsim_allow_leaks(void) { g_host->allow_leaks(); }
+void cmapsim_load_plan(const char* path) { for_body(__func__)->load_plan(path); }
+void cmapsim_use_plan(const char* plan) { for_body(__func__)->use_plan(plan); }
+const char* cmapsim_trace(void) { return for_body(__func__)->trace(); }
+void cmapsim_allow_leaks(void) { for_body(__func__)->allow_leaks(); }

@@ -170,4 +170,5 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
         },
     .trace = [] { return Body("cmapsim_trace").TraceText(); },
     .allow_leaks = [] { Body("cmapsim_allow_leaks").AllowLeaks(); },
+    .in_body = [] { return BodyHost::Current() != nullptr ? 1 : 0; },
 };

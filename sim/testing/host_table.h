@@ -34,6 +34,7 @@ struct cmapsim_host {
   void (*use_plan)(const char* plan);
   const char* (*trace)(void);
   void (*allow_leaks)(void);
+  int (*in_body)(void); /* 1 while a body runs in this process; not in cmapsim/test.h */
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -1,4 +1,4 @@
-/* Tests with Check: one passes, two fail. */
+/* Tests with Check: one passes, three fail. */
 #include <cmapsim/check.h>
 #include <corosync/cmap.h>
 
@@ -19,14 +19,18 @@ CMAPSIM_START_TEST(waits) {
 }
 END_TEST
 
+START_TEST(has_no_body) { cmapsim_set("test.a", "uint8:1"); }
+END_TEST
+
 int main(void) {
-  Suite *suite = suite_create("client");
-  TCase *tests = tcase_create("client");
+  Suite* suite = suite_create("client");
+  TCase* tests = tcase_create("client");
   tcase_add_test(tests, fails);
   tcase_add_test(tests, waits);
+  tcase_add_test(tests, has_no_body);
   tcase_add_test(tests, passes);
   suite_add_tcase(suite, tests);
-  SRunner *runner = srunner_create(suite);
+  SRunner* runner = srunner_create(suite);
   srunner_run_all(runner, CK_NORMAL);
   const int failed = srunner_ntests_failed(runner);
   srunner_free(runner);

@@ -9,6 +9,7 @@
  *   END_TEST
  *
  * The test is added by tcase_add_test, as every other. Its assertions keep their file and line.
+ * If it fails, the end of its trace is printed on standard error.
  * It works with CK_FORK=yes, Check's default, and with CK_FORK=no.
  */
 #ifndef CMAPSIM_CHECK_H
@@ -16,13 +17,32 @@
 
 #include <check.h>
 #include <cmapsim/test.h>
+#include <stdio.h>
+#include <string.h>
+
+static inline void cmapsim_check_wrong_use(const char* message) { ck_abort_msg("%s", message); }
+__attribute__((constructor)) static void cmapsim_check_begin(void) {
+  cmapsim_on_wrong_use(cmapsim_check_wrong_use);
+}
+
+/* Prints the trace of a failed test, and returns the length of the message before it. Check keeps
+ * only a test's first message, and only a short one. */
+static inline int cmapsim_check_show_trace(const char* name, const char* message) {
+  const char* trace = strstr(message, "\nThe end of the trace:");
+  const size_t length = trace != NULL ? (size_t)(trace - message) : strlen(message);
+  fprintf(stderr, "%s failed.%s\n", name, trace != NULL ? trace : "");
+  return length < 2000 ? (int)length : 2000;
+}
 
 #define CMAPSIM_START_TEST(name)                                                              \
   static void name##_cmapsim_test(int _i);                                                    \
   static void name##_cmapsim_body(void* number) { name##_cmapsim_test(*(const int*)number); } \
   START_TEST(name) {                                                                          \
     const struct cmapsim_result* result = cmapsim_run(#name, name##_cmapsim_body, &_i);       \
-    if (!result->passed) ck_abort_msg("%s", result->message);                                 \
+    if (!result->passed) {                                                                    \
+      const int length = cmapsim_check_show_trace(#name, result->message);                    \
+      ck_abort_msg("%.*s", length, result->message);                                          \
+    }                                                                                         \
   }                                                                                           \
   END_TEST                                                                                    \
   static void name##_cmapsim_test(int _i __attribute__((unused)))

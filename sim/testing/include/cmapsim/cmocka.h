@@ -47,6 +47,11 @@ struct cmapsim_unit {
     _skip(__FILE__, __LINE__);                                   \
   } while (0)
 
+static inline void cmapsim_cmocka_wrong_use(const char* message) { fail_msg("%s", message); }
+__attribute__((constructor)) static void cmapsim_cmocka_begin(void) {
+  cmapsim_on_wrong_use(cmapsim_cmocka_wrong_use);
+}
+
 static inline void cmapsim_cmocka_body(void* context) {
   void* state = NULL;
   /* An assertion then prints its message and aborts. Otherwise it jumps to cmocka's runner, which

@@ -83,6 +83,10 @@ struct cmapsim_result {
 const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
                                          void* context);
 
+/* For adapters of test frameworks. The functions below work only in a body. Elsewhere they call this
+ * handler, which fails the running test and does not return. Without one they abort. */
+void cmapsim_on_wrong_use(void (*handler)(const char* message));
+
 /* In a body: what the test finds. ------------------------------------------------------------- */
 
 /* Ends the body with a failure if the condition does not hold. */

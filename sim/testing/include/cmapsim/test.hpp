@@ -23,12 +23,19 @@
 #include <exception>
 #include <functional>
 #include <memory>
+#include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
 namespace cmapsim {
+
+namespace internal {
+// Every framework fails the one test that throws.
+[[noreturn]] inline void ThrowWrongUse(const char* message) { throw std::logic_error(message); }
+__attribute__((constructor)) static void TakeWrongUse() { cmapsim_on_wrong_use(ThrowWrongUse); }
+}  // namespace internal
 
 struct Failure {
   cmapsim_kind kind;
