@@ -24,6 +24,33 @@ Plans and traces of failures are in the test's undeclared outputs
 def _quoted(text):
     return "'" + text.replace("'", "'\\''") + "'"
 
+# What every test needs to write commands that run in the user's workspace.
+_FOR_USER = {
+    "_command": attr.label(default = Label("//tools:cmapsim"), executable = True, cfg = "target"),
+    "_for_user": attr.label(default = Label("//tools:for_user.sh"), allow_single_file = True),
+}
+
+# The path of a built file from the root of the workspace.
+def _in_workspace(file):
+    return "bazel-bin" + file.path[len(file.root.path):]
+
+# A test that runs the command `words`.
+def _test_of(ctx, words, runfiles):
+    launcher = ctx.actions.declare_file(ctx.label.name)
+    words = [
+        ctx.file._for_user.short_path,
+        _in_workspace(launcher) + ".runfiles",
+        _in_workspace(ctx.executable._command),
+    ] + words
+    ctx.actions.write(
+        launcher,
+        "#!/bin/sh\nexec %s \"$@\"\n" % " ".join([_quoted(word) for word in words]),
+        is_executable = True,
+    )
+    runfiles = runfiles.merge(ctx.runfiles(files = [ctx.file._for_user]))
+    runfiles = runfiles.merge(ctx.attr._command[DefaultInfo].default_runfiles)
+    return [DefaultInfo(executable = launcher, runfiles = runfiles)]
+
 # The rule that builds the library may also have other outputs.
 def _shared_object(ctx):
     files = [f for f in ctx.files.library if f.basename.endswith(".so") or ".so." in f.basename]
@@ -46,21 +73,15 @@ def _cmap_conformance_test_impl(ctx):
     }
     words = [ctx.executable._tool.short_path]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
-    launcher = ctx.actions.declare_file(ctx.label.name)
-    ctx.actions.write(
-        launcher,
-        "#!/bin/sh\nexec %s \"$@\"\n" % " ".join([_quoted(word) for word in words]),
-        is_executable = True,
-    )
     files = ctx.files.library + ctx.files.expectations + ctx.files.data + ctx.files._installed
     runfiles = ctx.runfiles(files = files)
     runfiles = runfiles.merge(ctx.attr._tool[DefaultInfo].default_runfiles)
-    return [DefaultInfo(executable = launcher, runfiles = runfiles)]
+    return _test_of(ctx, words, runfiles)
 
 _cmap_conformance_test = rule(
     implementation = _cmap_conformance_test_impl,
     test = True,
-    attrs = {
+    attrs = dict(_FOR_USER, **{
         "library": attr.label(allow_files = True),
         "library_path": attr.string(),
         "service": attr.string(values = ["sim", "corosync", "served", "both"]),
@@ -86,7 +107,7 @@ _cmap_conformance_test = rule(
                 Label("@system//:corosync_daemon"),
             ],
         ),
-    },
+    }),
 )
 
 def cmap_conformance_test(
@@ -164,22 +185,16 @@ def _cmap_client_test_impl(ctx):
     words = [ctx.executable._tool.short_path, ctx.attr.mode]
     words += ["%s=%s" % (name, value) for name, value in options.items() if value]
     words += ctx.attr.options + ["--", program]
-    launcher = ctx.actions.declare_file(ctx.label.name)
-    ctx.actions.write(
-        launcher,
-        "#!/bin/sh\nexec %s \"$@\"\n" % " ".join([_quoted(word) for word in words]),
-        is_executable = True,
-    )
     files = ctx.files.plan + ctx.files.expectations + ctx.files.corpus + ctx.files.data + ctx.files._installed
     runfiles = ctx.runfiles(files = files).merge(ctx.attr._tool[DefaultInfo].default_runfiles)
     if ctx.attr.program:
         runfiles = runfiles.merge(ctx.attr.program[DefaultInfo].default_runfiles)
-    return [DefaultInfo(executable = launcher, runfiles = runfiles)]
+    return _test_of(ctx, words, runfiles)
 
 _cmap_client_test = rule(
     implementation = _cmap_client_test_impl,
     test = True,
-    attrs = {
+    attrs = dict(_FOR_USER, **{
         "program": attr.label(
             allow_files = True,
             executable = True,
@@ -200,7 +215,7 @@ _cmap_client_test = rule(
         ),
         # As in cmap_conformance_test.
         "_installed": attr.label_list(default = [Label("@system//:libcmap")]),
-    },
+    }),
 )
 
 def cmap_client_test(

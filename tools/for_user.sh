@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# Runs the program of a Bazel test, and puts paths of the user's machine into its log, its XML and
+# its outputs: for_user.sh RUNFILES COMMAND PROGRAM ARG...
+#
+# The test runs in a sandbox that is gone when people read of it. RUNFILES is the folder of its
+# runfiles, and COMMAND is cmapsim, both as seen from the root of the user's workspace. Outputs get
+# their paths within outputs.zip.
+set -uo pipefail
+runfiles=$1 command=$2
+shift 2
+here=$(pwd -P)
+outputs=${TEST_UNDECLARED_OUTPUTS_DIR-}
+
+# Quotes a text for both sides of sed's command s.
+# shellcheck disable=SC2001 # the replacement needs what matched
+literal() { sed 's/[][\.*^$+?(){}|&#]/\\&/g' <<<"$1"; }
+
+edits=()
+[[ -z $outputs ]] || edits+=(-e "s#$(literal "$outputs")/##g")
+edits+=(-e "s#$(literal "${here%/*}")/#$(literal "$runfiles")/#g")
+commands='cmapsim (check|cluster|explain|fuzz|replay|run|shrink|sweep) '
+# The root of a workspace has its sources, but no built files and none of other repositories.
+read -ra words <<<"${*:2}"
+for word in "${words[@]#--*=}"; do
+  [[ $word != /* && -f $word && ($word == ../* || $word == external/* || $(realpath -- "$word") == */bazel-out/*) ]] || continue
+  # A plain name may be a word of a sentence, too.
+  [[ $word == *[./]* ]] && lines='' || lines="/$commands/"
+  edits+=(-e "${lines}s#(^|[ ='\"])$(literal "$word")([ ,'\"<&]|\$)#\\1$(literal "$runfiles/${here##*/}/${word#./}")\\2#g")
+done
+edits+=(-e "s#(^|[ >\"\`])$commands#\\1$(literal "$command") \\2 #g")
+
+"$@" 2>&1 | LC_ALL=C sed -u -E "${edits[@]}"
+status=${PIPESTATUS[0]}
+
+[[ ! -f ${XML_OUTPUT_FILE-} ]] || LC_ALL=C sed -i -E "${edits[@]}" "$XML_OUTPUT_FILE"
+if [[ -d $outputs ]]; then
+  # Traces and a program's output stay as they were.
+  LC_ALL=C find "$outputs" -type f ! -name '*.trace' ! -name trace.txt ! -name '*.diff' ! -path "$outputs/corpus/*" \
+    -exec sed -i -E "${edits[@]}" {} +
+  if ((status != 0)) && [[ -d $outputs/cmapsim-findings ]]; then
+    echo 'The commands run in the root of your workspace, after:'
+    echo "  unzip -o bazel-testlogs/${outputs#*/testlogs/}/outputs.zip 'cmapsim-findings/*'"
+  fi
+fi
+exit "$status"
