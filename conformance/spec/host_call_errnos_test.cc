@@ -116,7 +116,7 @@ class HostCallErrnosTest : public testing::Test {
   void SetUp() override {
     if (FindPage("epoll_ctl")) return;
     GTEST_SKIP() << "the manual pages of the C library's calls are not installed; install the "
-                    "package manpages-dev (tools/setup does)";
+                    "package manpages-dev (tools/setup tests does)";
   }
 };
 
