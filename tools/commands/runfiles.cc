@@ -5,9 +5,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <climits>
 #include <cstdlib>
+#include <filesystem>
 #include <memory>
+#include <mutex>
+#include <system_error>
 #include <vector>
 
 #include "tools/commands/program/subprocess.h"
@@ -63,6 +67,39 @@ std::string Missing(std::string_view place) {
          "; install cmapsim again, or build it with: bazel build //tools:cmapsim";
 }
 
+// LD_PRELOAD takes blanks and colons for separators, and has no quotes. So a library whose path has
+// one gets a link in a temporary folder, until the command ends.
+class PlainNames {
+ public:
+  ~PlainNames() {
+    std::error_code error;
+    if (getpid() == owner_) std::filesystem::remove_all(folder_, error);
+  }
+
+  ErrorOr<std::string> Of(const std::string& path) {
+    const std::lock_guard lock(mutex_);
+    const std::string problem = path +
+                                ": cannot be preloaded from a path with a blank or a colon, and a "
+                                "link in /tmp cannot be made";
+    if (owner_ == 0) {
+      if (mkdtemp(folder_.data()) == nullptr) return SystemError(problem);
+      owner_ = getpid();
+      chmod(folder_.c_str(), 0755);  // a program may become another user
+    }
+    // The link is to the library's folder, from which the library finds others.
+    const std::string name = path.substr(path.rfind('/'));
+    const std::string link = folder_ + name + ".in";
+    if (symlink(FolderOf(path).c_str(), link.c_str()) != 0 && errno != EEXIST)
+      return SystemError(problem);
+    return link + name;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::string folder_ = "/tmp/cmapsim-XXXXXX";
+  pid_t owner_ = 0;
+};
+
 }  // namespace
 
 void RememberCommand(const char* argv0) { RememberedCommand() = argv0 == nullptr ? "" : argv0; }
@@ -82,7 +119,10 @@ ErrorOr<std::string> FindPreload(std::string_view place) {
   if (!found) return Error(Missing(place));
   const std::unique_ptr<char, decltype(&std::free)> absolute(realpath(found->c_str(), nullptr),
                                                              &std::free);
-  return absolute ? std::string(absolute.get()) : *found;
+  const std::string path = absolute ? std::string(absolute.get()) : *found;
+  static PlainNames names;
+  const bool is_plain = !path.ends_with(".so") || path.find_first_of(" :") == std::string::npos;
+  return is_plain ? path : names.Of(path);
 }
 
 std::optional<std::string> FindCorosync() {

@@ -40,6 +40,17 @@ while IFS= read -r program; do
 done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
 ((programs > 5)) || fail "only $programs programs are built with the command"
 
+# A folder with a blank works, and --uninstall leaves what was there before.
+blank="$work/with space"
+mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
+before=$(find "$blank" | sort)
+expect 0 '^installed' "$install" '' "$blank"
+expect 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
+expect 0 'totem.version' "$blank/bin/cmapsim" run --world -- corosync-cmapctl -g totem.version
+expect 0 '^removed' "$install" --uninstall '' "$blank"
+[[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
+expect 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"
+
 mv "$work/stage/opt/cmapsim" "$work/moved"
 prefix=$work/moved
 mkdir "$work/elsewhere"
