@@ -47,14 +47,23 @@ sh_test(
 )
 
 sh_test(
+    name = "setup_test",
+    size = "small",
+    srcs = ["setup_test.sh"],
+    data = ["//tools:setup"],
+)
+
+sh_test(
     name = "package_test",
     size = "medium",
     srcs = ["package_test.sh"],
     data = [
+        "archive.sh",
         "control",
         "copyright",
         "fresh_root.sh",
         "in_root.sh",
+        "launcher.sh",
         ":installed",
         "//tools:cmapsim",
         "//tools:package",
