@@ -97,6 +97,8 @@ cc_binary(
     data = ["//sim/host:libcmapsim_preload.so"],
     deps = [
         ":bazel_test",
+        "//conformance/report",
+        "//conformance/report/page",
         "//sim/core:error_or",
         "//tools/commands",
         "//tools/commands:command_line",
@@ -296,6 +298,42 @@ sh_test(
     tags = ["no-asan"],
 )
 
+sh_test(
+    name = "typed_files_test",
+    size = "medium",
+    srcs = ["typed_files_test.sh"],
+    data = [
+        ":cmapsim",
+        "//fixtures/stored",
+        "@system//:libcmap",
+    ],
+    tags = ["no-asan"],
+)
+
+sh_test(
+    name = "long_input_test",
+    size = "medium",
+    srcs = ["long_input_test.sh"],
+    data = [
+        ":cmapsim",
+        "//fixtures/wrong:callback_twice.so",
+        "@system//:libcmap",
+    ],
+    tags = ["no-asan"],
+)
+
+sh_test(
+    name = "terminal_test",
+    size = "medium",
+    srcs = ["terminal_test.sh"],
+    data = [
+        ":cmapsim",
+        "//fixtures/wrong:callback_twice.so",
+        "@system//:libcmap",
+    ],
+    tags = ["no-asan"],
+)
+
 # The page is tried in Debian's Chromium.
 sh_test(
     name = "report_test",
@@ -305,6 +343,7 @@ sh_test(
         ":cmapsim",
         "//conformance/report/page:browser.mjs",
         "//conformance/report/page:browser_test.mjs",
+        "//fixtures/stored",
         "//fixtures/wrong:callback_twice.so",
         "@system//:libcmap",
     ],
@@ -760,6 +799,7 @@ sh_test(
 
 exports_files([
     "check",
+    "for_user.sh",
     "install",
     "matrix",
     "mutation",
