@@ -636,7 +636,7 @@ sh_test(
 )
 
 # The same program and plan, the same trace: a few runs of each program here, and as many as one
-# likes with `bazel run //tools:repeats -- 100`.
+# likes with `bazel run //tools:repeats -- 50`.
 REPEATED = [
     ":cmapsim",
     "//fixtures/plans",
@@ -648,6 +648,7 @@ REPEATED = [
     "//fixtures/programs:sockets",
     "//fixtures/programs:thread_kinds",
     "//fixtures/programs:threads",
+    "//fixtures/programs/scripts",
     "@system//:corosync_daemon",
     "@system//:libcmap",
 ]

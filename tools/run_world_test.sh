@@ -192,10 +192,23 @@ kill -KILL "$pid"
 wait $!
 [[ $(<"$work/killed") == 137 ]] || fail 'killed while it had the turn' "$(<"$work/killed")" "$(<"$work/err")"
 
+# --- an earlier log names the first call that differs
+
+echo 1 >"$work/read"
+run 0 --world-log="$work/first.log" -- cat "$work/read"
+run 0 --same-as="$work/first.log" -- cat "$work/read"
+echo 22 >"$work/read"
+run 2 --same-as="$work/first.log" -- cat "$work/read"
+says ' is the first that differs'
+says " = 3"
+run 2 --same-as="$work/read" -- true
+says 'expected a file that --world-log has written'
+
 # --- the same calls in each run, also beside busy processes
 
 programs=(
   'sleep 2; date; echo $$ $PPID; ls / | head -n 3; (sleep 1; kill -TERM $$) & trap "echo caught" TERM; wait'
+  'cat /proc/mounts /proc/self/mountinfo | wc -c'
   'yes | head -c 100000 | wc -c; timeout 5 sleep 10; echo $?; corosync-cmapctl | sort | tail -n 2'
   'exec python3 -c "import subprocess, time, random
 print(subprocess.run([\"sh\", \"-c\", \"sleep 1; echo \$\$\"], capture_output=True), time.time(), random.random())"'

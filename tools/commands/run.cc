@@ -34,6 +34,7 @@
 #include "tools/commands/program/test_program.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/world/run_world.h"
+#include "tools/commands/world/world_log.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -51,6 +52,7 @@ struct RunOptions {
   bool world = false;
   bool virtual_host = false;
   std::string world_log;
+  std::string same_as;
   RealCorosyncOptions corosync;
   BoundOptions bounds;
   std::vector<std::string> program;
@@ -214,36 +216,42 @@ bool HasTests(const std::string& program, const std::vector<std::string>& variab
   return KindOf(program).has_tests || std::any_of(variables.begin(), variables.end(), says_so);
 }
 
-ErrorOr<ProgramRun> RunWorld(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
-                             std::vector<std::string> variables) {
-  if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan}); !ready) {
-    return Error(ready.error());
+int RunWorld(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
+             std::vector<std::string> variables) {
+  if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan, options.same_as});
+      !ready) {
+    return Trouble(ready.error());
   }
+  const auto earlier = options.same_as.empty() ? std::string() : ReadWorldLog(options.same_as);
+  if (!earlier) return Trouble("--same-as=" + options.same_as + ": " + earlier.error());
   auto world =
       PrepareWorld({options.plan, std::move(variables), options.program, options.corosync}, plan);
-  if (!world) return Error(world.error());
+  if (!world) return Trouble(world.error());
   WorldStart& start = world->start;
   start.bounds = bounds;
-  start.logs = !options.world_log.empty();
+  start.logs = !options.world_log.empty() || !options.same_as.empty();
   start.traces = !options.trace.empty();
   start.lists_calls = options.list_calls;
   start.dump_keys = options.dump_keys;
   start.real_time = options.real_time;
   auto ended = RunInWorld(start);
-  if (!ended) return Error(ended.error());
-  if (start.logs) {
+  if (!ended) return Trouble(ended.error());
+  if (!options.world_log.empty()) {
     if (auto written = WriteOutput(options.world_log, ended->log); !written) {
-      return Error(written.error());
+      return Trouble(written.error());
     }
   }
   ended->run.told.insert(ended->run.told.end(), world->told.begin(), world->told.end());
-  return std::move(ended->run);
+  const int status = Finish(options, plan, ended->run, bounds);
+  const std::string differs = options.same_as.empty() ? "" : FirstDifference(*earlier, ended->log);
+  return differs.empty() ? status : Trouble("--same-as=" + options.same_as + ": " + differs);
 }
 
 // The first given option that needs a world. Empty if there is none.
 std::string ForWorldsOnly(const RunOptions& options) {
   if (options.world) return "--world";
   if (!options.world_log.empty()) return "--world-log";
+  if (!options.same_as.empty()) return "--same-as";
   if (!options.corosync.build.empty()) return "--corosync";
   return options.corosync.configuration.empty() ? "" : "--config";
 }
@@ -267,8 +275,7 @@ int Run(const RunOptions& options) {
   const bool has_tests = HasTests(*file, *variables);
   if (!has_tests && !options.virtual_host) {
     bounds->most_processes = kMostThreads;
-    const auto run = RunWorld(options, *plan, *bounds, std::move(*variables));
-    return run ? Finish(options, *plan, *run, *bounds) : Trouble(run.error());
+    return RunWorld(options, *plan, *bounds, std::move(*variables));
   }
   if (const std::string option = ForWorldsOnly(options); !option.empty()) {
     return Trouble(option + ": needs a world, but " +
@@ -342,6 +349,9 @@ Command AddRun(CommandLine& line) {
               "Run one process on the virtual host, as quick sweeps do; its children are real");
   run.AddOption("--world-log", options->world_log, "Write each system call of a world to PATH")
       .TypeName("PATH");
+  run.AddOption("--same-as", options->same_as,
+                "Name the first system call that differs from an earlier --world-log")
+      .TypeName("FILE");
   AddCorosyncOptions(run, options->corosync);
   run.AddOption("program", options->program, "After --: the program and its arguments")
       .Required()

@@ -14,6 +14,7 @@
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/kernel.h"
+#include "sim/world/log.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
 
@@ -123,7 +124,22 @@ void CopyMapping(std::string_view line, Contents& to) {
   to << (in_memory ? begin : line) << (in_memory ? "0\n" : "\n");
 }
 
-long OpenMaps(std::string_view name) {
+// "157 153 0:51 / /dev/shm rw ..." of mountinfo, or "tmpfs /dev/shm tmpfs rw ..." of mounts: without
+// the folders of worlds, and without the numbers that the kernel draws from those that are free.
+void CopyMount(std::string_view line, Contents& to) {
+  if (line.find(" /dev/shm/") != line.npos) return;
+  if (line.find_first_of(kDigits) == 0 && line[line.find_first_not_of(kDigits)] == ' ') {
+    for (int i = 0; i < 2; ++i) TakeLine(line, ' ');
+    const std::string_view device = TakeLine(line, ' ');
+    constexpr uint64_t kIds = 1'000'000'007;
+    to << Hash(0, line.data(), line.size()) % kIds << " 1 ";
+    to << (device.starts_with("0:") ? "0:0" : device) << " ";
+  }
+  to << line << "\n";
+}
+
+// A file with what `copy` makes of each line of another one.
+long OpenLines(std::string_view name, void (*copy)(std::string_view, Contents&)) {
   const Path path(name);
   const long fd = Kernel(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
   if (fd < 0) return fd;
@@ -137,7 +153,7 @@ long OpenMaps(std::string_view name) {
     lines.Cut(before + static_cast<size_t>(std::max(size, 0L)));
     std::string_view left = lines.view();
     changed.Cut(0);
-    while (left.find('\n') != left.npos) CopyMapping(TakeLine(left, '\n'), changed);
+    while (left.find('\n') != left.npos) copy(TakeLine(left, '\n'), changed);
     Kernel(SYS_write, file, changed.c_str(), changed.size());
     std::memmove(lines.data(), left.data(), left.size());
     lines.Cut(left.size());
@@ -182,8 +198,10 @@ long OpenProcFile(std::string_view name) {
   const size_t slash = std::min(rest.find('/'), rest.size());
   const std::string_view process = rest.substr(0, slash);
   const std::string_view file = rest.substr(std::min(slash + 1, rest.size()));
+  if (rest == "mounts") return OpenLines(name, CopyMount);
   if (process != "self" && process.find_first_not_of(kDigits) != process.npos) return 0;
-  if (file == "maps") return OpenMaps(name);
+  if (file == "maps") return OpenLines(name, CopyMapping);
+  if (file == "mounts" || file == "mountinfo") return OpenLines(name, CopyMount);
   if (file != "stat" && file != "status" && file != "cmdline") return 0;
   const Contents contents = Read(name);
   if (contents.size() == 0) return 0;
