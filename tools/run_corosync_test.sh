@@ -48,6 +48,15 @@ echo 'faults: [{fault: service.reply.delay, nth: 1, delay: 2s}]' >>"$work/plan.y
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'service.reply.delay strikes the simulated service'
 
+# Faults of the host strike the program, and with `process` the daemon.
+printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/plan.yaml"
+run 1 --corosync --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.version
+says 'Failed to initialize the cmap API'
+printf 'cmapsim: 1\nfaults: [{fault: host.socket.errno, errno: EMFILE, nth: 0, process: corosync}]\n' \
+  >"$work/plan.yaml"
+run 2 --corosync --plan="$work/plan.yaml" -- true
+says 'Too many open files'
+
 # --- a cluster that its file describes
 
 configuration knet alpha beta gamma >"$work/three.conf"

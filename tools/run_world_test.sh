@@ -112,6 +112,14 @@ for program in sim/world/{calls,network}_test_program; do
     fail "$last" 'differs from Linux:' "$(diff "$work/linux" "$work/out")"
 done
 
+# cmap_dispatch takes 1 MiB of its thread's stack.
+run 1 -- python3 -c 'import ctypes, threading
+cmap, handle = ctypes.CDLL("libcmap.so.4"), ctypes.c_uint64()
+cmap.cmap_initialize(ctypes.byref(handle))
+threading.stack_size(65536)
+threading.Thread(target=cmap.cmap_dispatch, args=(handle, 4)).start()'
+says 'crash SIGSEGV'
+
 # --- a network of its own
 
 run 0 -- python3 -c 'import http.server, socket, threading, urllib.request

@@ -32,6 +32,10 @@ uint64_t TakeAddresses(uint64_t size) {
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
   if ((flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0 || size == 0) return call.Pass();
+  // A frame that is too large for a thread's stack finds no other memory, as it mostly does not on
+  // Linux. That of cmap_dispatch has 1 MiB.
+  constexpr uint64_t kBelowStack = uint64_t{4} << 20;
+  if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
   address = next_mapping;
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();

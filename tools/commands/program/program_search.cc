@@ -70,8 +70,7 @@ ErrorOr<ProgramOptions> OptionsOf(const std::vector<std::string>& words) {
 bool NeedsWorld(const ProgramSearch& search) {
   const ProgramLine& options = search.options;
   const auto names_process = [](const Fault& fault) { return fault.process[0] != '\0'; };
-  return options.world || !options.corosync.build.empty() ||
-         !options.corosync.configuration.empty() || IsShell(search.path) ||
+  return options.world || IsShell(search.path) ||
          !CheckProgramFile(search.path) || !KindOf(search.path).refusal.empty() ||
          std::ranges::any_of(search.plan.faults, names_process);
 }
@@ -169,7 +168,6 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                "Of a program: also faults that no correct kernel and service show");
   line.AddFlag("--world", options.world,
                "Of a program: run it in worlds, as one with children, which takes longer");
-  AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", options.known,
                  "Of a program: an earlier folder of findings; only new ones are findings")
@@ -213,7 +211,7 @@ ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
   const auto bounds = BoundsOf(options);
   if (!bounds) return Error(bounds.error());
   const auto prepared =
-      PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
+      PrepareWorld({options.plan, {}, options.program}, search.plan);
   if (!prepared) return Error(prepared.error());
   for (int job = 0; job < search.jobs; ++job) {
     auto worlds = Worlds::Make(search.jobs > 1 ? job : -1);
@@ -224,8 +222,8 @@ ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
   if (options.snapshot != ProgramLine().snapshot) {
     Say(search, "--snapshot is left out: each run in a world starts the program anew");
   }
-  search.command.run_words = CorosyncWords(options.corosync);
-  search.command.search_words = (options.world ? " --world" : "") + search.command.run_words;
+  search.command.run_words = "";
+  search.command.search_words = options.world ? " --world" : "";
   return {};
 }
 

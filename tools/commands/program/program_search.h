@@ -41,7 +41,6 @@ struct ProgramLine {
   std::string json;
   bool unfair = false;
   bool world = false;
-  RealCorosyncOptions corosync;
 };
 
 void AddProgramOptions(CommandLine& line, ProgramLine& options);

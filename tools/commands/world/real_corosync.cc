@@ -198,8 +198,9 @@ ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) con
 }
 
 ErrorOr<void> CheckForCorosync(const Plan& plan, const std::string& file) {
-  if (!plan.faults.empty()) {
-    return Error(file + ": " + FaultName(plan.faults.front()) +
+  for (const Fault& fault : plan.faults) {
+    if (RowOf(fault.kind).OfHost()) continue;
+    return Error(file + ": " + FaultName(fault) +
                  " strikes the simulated service; leave out --corosync or the fault");
   }
   for (const Step& step : plan.steps) {

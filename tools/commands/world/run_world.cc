@@ -1,10 +1,8 @@
 #include "tools/commands/world/run_world.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
-#include "sim/core/shell.h"
 #include "tools/commands/program/environment.h"
 #include "tools/commands/program/program_file.h"
 #include "tools/commands/program/program_kind.h"
@@ -36,16 +34,6 @@ void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddOption("--config", options.configuration,
                  "The configuration of that corosync; each of its nodes is in the world")
       .TypeName("FILE");
-}
-
-std::string CorosyncWords(const RealCorosyncOptions& options) {
-  const auto path = [](const std::string& name) {
-    return ShellWord(std::filesystem::absolute(name).lexically_normal().string());
-  };
-  if (options.build.empty()) return {};
-  return (options.build == kMachinesCorosync ? " --corosync"
-                                             : " --corosync=" + path(options.build)) +
-         (options.configuration.empty() ? "" : " --config=" + path(options.configuration));
 }
 
 ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan) {

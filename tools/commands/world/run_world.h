@@ -18,8 +18,6 @@ namespace cmapsim::inline tools {
 
 // --corosync and --config.
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options);
-// These options for a shell in any folder, each after a blank.
-[[nodiscard]] std::string CorosyncWords(const RealCorosyncOptions& options);
 
 struct WorldOptions {
   std::string plan_file;

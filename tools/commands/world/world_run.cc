@@ -59,6 +59,9 @@ void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
   world.idle_limit = start.idle_limit;
   world.memory_limit = start.memory_limit;
   world.of_program.call_cost = start.plan.clock_reading_ns.value_or(kMicrosecond);
+  world.of_program.counts_service = std::ranges::any_of(start.plan.faults, [](const Fault& fault) {
+    return std::string_view(fault.process.data()) == "corosync";
+  });
   world.of_program.takes_notes = start.takes_notes;
   world.of_program.next_call = static_cast<int64_t>(start.plan.steps.size());
 }
@@ -107,6 +110,12 @@ ErrorOr<void> Begin(Isolation& isolation, IsolatedStart start) {
   close(fd);
   if (!pid) return Error(pid.error());
   return {};
+}
+
+bool IsNearlyFull(const std::string& folder) {
+  constexpr uintmax_t kRoom = uintmax_t{4} << 20;
+  std::error_code error;
+  return std::filesystem::space(folder, error).available < kRoom;
 }
 
 std::string WhyNotBegun(const World& world, const WorldStart& start) {
@@ -180,7 +189,12 @@ ErrorOr<WorldRun> Worlds::Run(const WorldStart& start) {
   const bool stopped = world.end.load() == WorldEnd::kNone && (late || end.lost || end.status != 0);
   if (stopped && !late) return Error("the first process of the world was killed from outside");
   auto run = ReadWorld(world, start, stopped ? "limit real-time" : "");
-  if (run && start.logs) run->log = LogOf(world, log);
+  if (!run) return run;
+  if (start.logs) run->log = LogOf(world, log);
+  if (IsNearlyFull(folder_->path())) {
+    run->run.told.emplace_back(
+        "/dev/shm is full, or nearly: a connection to CMAP needs 3 MiB there; make room");
+  }
   return run;
 }
 
