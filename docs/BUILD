@@ -41,6 +41,7 @@ sh_test(
         "//fixtures/expectations:corosync_sweep.yaml",
         "//fixtures/expectations:corosync_sweep_ends.yaml",
         "//fixtures/plans",
+        "//fixtures/programs/scripts",
         "//fixtures/services",
         "//tools:bench",
         "//tools:check",

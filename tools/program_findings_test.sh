@@ -12,6 +12,10 @@ part=$(wc -l <"$work/out")
 ((part > 0 && part < whole / 2)) || fail "$last" "$part of $whole keys"
 [[ $err != *CS_ERR* ]] || fail "$last" "it told of the error" "$err"
 
+run 0 --plan="$plans/get-refused.yaml" -- corosync-cmapctl -g totem.version
+prints_just ''
+says 'CS_ERR_NO_MEMORY'
+
 run 0 --dump-keys --plan="$plans/deletion-cut-short.yaml" -- corosync-cmapctl -D app.
 [[ $out != *app.limit* ]] || fail "$last" "it deleted nothing" "$out"
 prints 'key: app.mode'
