@@ -124,8 +124,8 @@ void CopyMapping(std::string_view line, Contents& to) {
   to << (in_memory ? begin : line) << (in_memory ? "0\n" : "\n");
 }
 
-// "157 153 0:51 / /dev/shm rw ..." of mountinfo, or "tmpfs /dev/shm tmpfs rw ..." of mounts: without
-// the folders of worlds, and without the numbers that the kernel draws from those that are free.
+// "157 153 0:51 / /dev/shm rw ..." of mountinfo, or "tmpfs /dev/shm tmpfs rw ..." of mounts:
+// without the folders of worlds, and without the numbers that the kernel takes from the free ones.
 void CopyMount(std::string_view line, Contents& to) {
   if (line.find(" /dev/shm/") != line.npos) return;
   if (line.find_first_of(kDigits) == 0 && line[line.find_first_not_of(kDigits)] == ' ') {

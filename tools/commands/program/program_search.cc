@@ -70,8 +70,8 @@ ErrorOr<ProgramOptions> OptionsOf(const std::vector<std::string>& words) {
 bool NeedsWorld(const ProgramSearch& search) {
   const ProgramLine& options = search.options;
   const auto names_process = [](const Fault& fault) { return fault.process[0] != '\0'; };
-  return options.world || IsShell(search.path) ||
-         !CheckProgramFile(search.path) || !KindOf(search.path).refusal.empty() ||
+  return options.world || IsShell(search.path) || !CheckProgramFile(search.path) ||
+         !KindOf(search.path).refusal.empty() ||
          std::ranges::any_of(search.plan.faults, names_process);
 }
 
@@ -210,8 +210,7 @@ ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
   search.programs.clear();
   const auto bounds = BoundsOf(options);
   if (!bounds) return Error(bounds.error());
-  const auto prepared =
-      PrepareWorld({options.plan, {}, options.program}, search.plan);
+  const auto prepared = PrepareWorld({options.plan, {}, options.program}, search.plan);
   if (!prepared) return Error(prepared.error());
   for (int job = 0; job < search.jobs; ++job) {
     auto worlds = Worlds::Make(search.jobs > 1 ? job : -1);

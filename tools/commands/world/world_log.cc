@@ -20,7 +20,8 @@ ErrorOr<std::string> ReadWorldLog(const std::string& path) {
   auto log = ReadFile(path);
   if (!log) return log;
   std::string_view rest = *log;
-  if (ParseNumber<int64_t>(TakeTo(rest, " ")) && ParseNumber<int64_t>(TakeTo(rest, " "))) return log;
+  if (ParseNumber<int64_t>(TakeTo(rest, " ")) && ParseNumber<int64_t>(TakeTo(rest, " ")))
+    return log;
   return Error("line 1 is no system call; expected a file that --world-log has written");
 }
 
@@ -32,8 +33,9 @@ std::string FirstDifference(std::string_view earlier, std::string_view log) {
     const std::string_view then = TakeCall(earlier);
     const std::string_view call = TakeCall(log);
     if (then == call) continue;
-    return "call " + std::to_string(number) + " is the first that differs\n  earlier:  " +
-           shown(then) + "\n  this run: " + shown(call);
+    return "call " + std::to_string(number) +
+           " is the first that differs\n  earlier:  " + shown(then) +
+           "\n  this run: " + shown(call);
   }
   return {};
 }
