@@ -134,7 +134,7 @@ Taken HandOver(const NetworkSocket& to, const DatagramHead& head, const iovec* p
   const long fd = Kernel(SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   const long sent = Kernel(SYS_sendmsg, fd, &message, MSG_NOSIGNAL);
   Kernel(SYS_close, fd);
-  if (sent >= 0) Notice(kData);
+  if (sent >= 0) NoticeOn(to.node, kData);
   if (sent == -EAGAIN) return Taken::kNoRoom;
   return sent == -ECONNREFUSED ? Taken::kGone : Taken::kYes;
 }

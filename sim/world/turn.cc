@@ -72,6 +72,17 @@ bool CanRun(const Thread& thread) {
   return thread.state == State::kReady || (thread.state == State::kWaits && thread.looks);
 }
 
+// Threads of one process share their descriptors. To look for another one is much cheaper than to
+// give it the turn.
+bool WouldFindNothing(const Thread& thread, const Thread& me) {
+  const World& world = TheWorld();
+  const bool only_for_data = thread.state == State::kWaits && thread.epoll != 0 &&
+                             thread.signals == world.signals && thread.deadline > world.now;
+  if (!only_for_data || thread.pid != me.pid || NextTimer() <= world.now) return false;
+  pollfd polled = {thread.epoll - 1, POLLIN, 0};
+  return Kernel(SYS_poll, &polled, 1, 0) == 0;
+}
+
 int Close(WorldEnd end, int from) {
   BeginClosing(end, from);
   return NextToClose();
@@ -125,7 +136,10 @@ int Next(int from) {
   for (;;) {
     for (int i = 1; i <= world.top; ++i) {
       const int next = (from + i) % world.top;
-      if (CanRun(world.threads[static_cast<size_t>(next)])) return next;
+      Thread& thread = world.threads[static_cast<size_t>(next)];
+      if (!CanRun(thread)) continue;
+      if (!WouldFindNothing(thread, Me())) return next;
+      thread.looks = false;
     }
     int first = -1;
     Nanos due = kNever;
@@ -226,8 +240,18 @@ int NewThread() {
   EndWorld(WorldEnd::kProcesses, Own().index);
 }
 
+void NoticeOn(int node, uint32_t awaited) {
+  World& world = TheWorld();
+  for (int i = 0; i < world.top; ++i) {
+    Thread& thread = world.threads[static_cast<size_t>(i)];
+    const bool waits = thread.state == State::kWaits && (thread.awaits & awaited) != 0;
+    if (waits && thread.node == node) thread.looks = true;
+  }
+}
+
 void Notice(uint32_t awaited) {
   World& world = TheWorld();
+  if ((awaited & ~(kData | kRoom)) == 0 && !Own().reaches_far) return NoticeOn(Me().node, awaited);
   for (int i = 0; i < world.top; ++i) {
     Thread& thread = world.threads[static_cast<size_t>(i)];
     if (thread.state == State::kWaits && (thread.awaits & awaited) != 0) thread.looks = true;
@@ -266,6 +290,7 @@ void Wait(uint32_t awaits, Nanos deadline) {
     AwaitTurn();
   }
   if (awaits != kNothing && moves != TheWorld().moves) me.work = {};
+  me.epoll = 0;  // a handler of a signal may wait for something else
   FireDescriptorTimers();
 }
 

@@ -20,6 +20,7 @@ struct OwnThread {
   int empty_looks;         // polls without a timeout that found nothing, in a row
   bool restarts;           // the call that a signal has ended begins again after the handler
   bool blocks_calls;       // the program believes that it has blocked kCallSignal
+  bool reaches_far;        // its call is one on a connection, whose other end may be on any node
   uint64_t signals_seen;   // World::signals when no signal was pending
   uint64_t program_stack;  // where it was at the last call
   void* handler_stack;     // the program's own, as it set it
@@ -51,8 +52,9 @@ void SwitchTo(int index);
 [[nodiscard]] Nanos NextDue();
 // Sleeps until another thread gives the turn to this one.
 void AwaitTurn();
-// All threads that wait for one of these look again.
+// All threads that wait for one of these look again. Data and room concern only the own node.
 void Notice(uint32_t awaited);
+void NoticeOn(int node, uint32_t awaited);
 // Passes the turn for good: this thread, or its whole process, makes no more call but the one that
 // ends it. The next thread waits until it is gone.
 void Leave(bool process);

@@ -91,6 +91,8 @@ struct Thread {
   int call;    // the system call that it is in
   int lender;  // whose memory a child borrows: an index
   Nanos deadline;
+  int epoll;         // the instance in which it waits, plus 1
+  uint64_t signals;  // World::signals when it began to wait there
   uint64_t futex;
   uint64_t futex_order;
   uint64_t clear_tid;  // the kernel clears this word when the thread ends

@@ -205,6 +205,7 @@ long Write(Call& call) {
     CountOutput(static_cast<uint64_t>(result));
   }
   Notice(kData);
+  if (fd <= 2) NoticeOn(kMostNodes, kData);  // who leads a cluster reads the daemons' logs
   return result;
 }
 

@@ -467,7 +467,9 @@ NetworkSocket* NetworkSocketOf(const Call& call) {
   }
 }
 
-long CallOnNetwork(Call& call, NetworkSocket& socket, CallFunction plain) {
+namespace {
+
+long Choose(Call& call, NetworkSocket& socket, CallFunction plain) {
   switch (call.number) {
     case SYS_close:
       return Close(call, socket, plain);
@@ -494,6 +496,15 @@ long CallOnNetwork(Call& call, NetworkSocket& socket, CallFunction plain) {
     default:
       return socket.type == SOCK_STREAM ? OnStream(call, socket, plain) : OnDatagrams(call, socket);
   }
+}
+
+}  // namespace
+
+long CallOnNetwork(Call& call, NetworkSocket& socket, CallFunction plain) {
+  Own().reaches_far = socket.type == SOCK_STREAM;
+  const long result = Choose(call, socket, plain);
+  Own().reaches_far = false;
+  return result;
 }
 
 long MakeNetworkSocket(const Call& call) {

@@ -171,9 +171,14 @@ long EpollWait(Call& call) {
   const bool exact = call.number == SYS_epoll_pwait2;
   if (exact && !IsTimeout(call.Pointer<timespec>(3))) return -EINVAL;
   const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
-  return LookUntil(WithMask(call, mask), epoll_awaits, deadline, [&](int really_ms) {
+  const auto look = [&](int really_ms) {
+    Me().epoll = call.Int(0) + 1;
+    Me().signals = TheWorld().signals;
     return Kernel(SYS_epoll_wait, call.Int(0), call.arguments[1], call.Int(2), really_ms);
-  });
+  };
+  const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look);
+  Me().epoll = 0;
+  return result;
 }
 
 long Nanosleep(Call& call) {
