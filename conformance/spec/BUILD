@@ -2,6 +2,7 @@ load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:precompiled.bzl", "cc_library", "cc_room", "cc_test")
 
 package(default_visibility = [
+    "//conformance/cluster:__subpackages__",
     "//conformance/fixed:__subpackages__",
     "//conformance/generate:__subpackages__",
     "//conformance/judge:__subpackages__",

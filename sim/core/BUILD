@@ -1,6 +1,7 @@
 load("//tools/bazel:precompiled.bzl", "cc_library", "cc_test")
 
 package(default_visibility = [
+    "//conformance/cluster:__subpackages__",
     "//conformance/fixed:__subpackages__",
     "//conformance/generate:__subpackages__",
     "//conformance/judge:__subpackages__",

@@ -20,6 +20,28 @@ cc_library(
     ],
 )
 
+# What the leader of a cluster is told, and what it records.
+cc_library(
+    name = "cluster_orders",
+    srcs = [
+        "cluster/events.cc",
+        "cluster/orders.cc",
+    ],
+    hdrs = [
+        "cluster/cluster_plan.h",
+        "cluster/events.h",
+        "cluster/orders.h",
+    ],
+    visibility = [
+        "//conformance/cluster:__pkg__",
+        "//tools:__subpackages__",
+    ],
+    deps = [
+        "//sim/core:text",
+        "//sim/core:time",
+    ],
+)
+
 # What each process of a world begins with. It has no C library, and stands where no program is.
 cc_binary(
     name = "starter",
@@ -100,13 +122,16 @@ cc_binary(
 cc_binary(
     name = "first_process",
     srcs = [
-        "cluster/cluster.cc",
-        "cluster/cluster.h",
         "cluster/corosync_library.h",
-        "cluster/group_watch.cc",
-        "cluster/group_watch.h",
-        "cluster/quorum_watch.cc",
-        "cluster/quorum_watch.h",
+        "cluster/leader.cc",
+        "cluster/leader.h",
+        "cluster/links.cc",
+        "cluster/links.h",
+        "cluster/nodes.cc",
+        "cluster/nodes.h",
+        "cluster/recorder.h",
+        "cluster/watch.cc",
+        "cluster/watch.h",
         "corosync_client.cc",
         "corosync_client.h",
         "corosync_service.cc",
@@ -118,9 +143,11 @@ cc_binary(
     ],
     linkopts = ["-ldl"],
     deps = [
+        ":cluster_orders",
         ":world",
         "//sim/client:worker_protocol",
         "//sim/core:time",
+        "//sim/core:value",
         "//sim/plan",
         "//sim/plan:fault",
         "//sim/plan:operations",

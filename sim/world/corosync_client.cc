@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 
 #include <array>
+#include <cstdlib>
 #include <string_view>
 
 #include "sim/plan/operations.h"
@@ -49,24 +50,26 @@ bool CorosyncClient::IsQuorate() {
   return result == CS_OK && quorate != 0;
 }
 
-int CorosyncClient::CountMembers() {
-  int count = 0;
+std::vector<uint32_t> CorosyncClient::Members() {
+  static constexpr std::string_view kMembers = "runtime.members.";
+  std::vector<uint32_t> ids;
   const cs_error_t result = Request([&] {
     cmap_iter_handle_t iterator = 0;
-    count = 0;
-    const cs_error_t begun = iter_init_(handle_, "runtime.members.", &iterator);
+    ids.clear();
+    const cs_error_t begun = iter_init_(handle_, kMembers.data(), &iterator);
     std::array<char, CMAP_KEYNAME_MAXLEN + 1> key = {};
     while (begun == CS_OK && iter_next_(handle_, iterator, key.data(), nullptr, nullptr) == CS_OK) {
       if (!std::string_view(key.data()).ends_with(".status")) continue;
       std::array<char, 64> status = {};
       size_t size = status.size();
       static_cast<void>(get_(handle_, key.data(), status.data(), &size, nullptr));
-      if (std::string_view(status.data()) == "joined") ++count;
+      if (std::string_view(status.data()) != "joined") continue;
+      ids.push_back(static_cast<uint32_t>(std::strtoul(key.data() + kMembers.size(), nullptr, 10)));
     }
     if (begun == CS_OK) iter_finalize_(handle_, iterator);
     return begun;
   });
-  return result == CS_OK ? count : 0;
+  return result == CS_OK ? ids : std::vector<uint32_t>();
 }
 
 void CorosyncClient::Disconnect() {

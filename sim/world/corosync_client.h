@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <string>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "sim/plan/plan.h"
 
@@ -21,8 +22,8 @@ class CorosyncClient {
   [[nodiscard]] tl::expected<void, std::string> Load();
   // Whether the daemon takes clients and has quorum.
   [[nodiscard]] bool IsQuorate();
-  // How many nodes are members.
-  [[nodiscard]] int CountMembers();
+  // The ids of the nodes that `runtime.members` calls joined.
+  [[nodiscard]] std::vector<uint32_t> Members();
   // get, set, delete, inc or dec. Connects again if the daemon was gone.
   [[nodiscard]] std::string CarryOut(const Step& step);
   // Uses another daemon from now on.

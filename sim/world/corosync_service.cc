@@ -40,6 +40,14 @@ std::string EndOf(int status) {
                              : "exit status " + std::to_string(WEXITSTATUS(status));
 }
 
+pid_t Start(World& world, int node) {
+  const pid_t pid = fork();
+  if (pid != 0) return pid;
+  MoveTo(world, node);
+  BecomeDaemon(world.corosync.data(), world.libraries.data(),
+               open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644));
+}
+
 // The daemon's own words.
 void ShowLog(World& world, int node) {
   MoveTo(world, node);
@@ -57,7 +65,7 @@ int LookForEnds(World& world, std::vector<pid_t>& daemons) {
     for (size_t i = 0; i < daemons.size(); ++i) {
       if (daemons[i] != pid) continue;
       daemons[i] = -1;
-      TellEnd(world, static_cast<int>(i), status);
+      Say(NameOf(world, i) + " ended with " + EndOf(status));
       return static_cast<int>(i);
     }
   }
@@ -72,7 +80,7 @@ bool IsReady(World& world, CorosyncClient& client) {
   for (int node = 0; node < world.nodes; ++node) {
     if (world.node[static_cast<size_t>(node)].later) continue;
     MoveTo(world, node);
-    const bool ready = client.IsQuorate() && client.CountMembers() >= wanted;
+    const bool ready = client.IsQuorate() && std::ssize(client.Members()) >= wanted;
     client.Disconnect();
     if (!ready) return false;
   }
@@ -98,7 +106,7 @@ bool AwaitReady(World& world, std::vector<pid_t>& daemons, CorosyncClient& clien
 // On the program's node.
 void Act(World& world, ServiceAction action, pid_t& daemon) {
   if (action == ServiceAction::kStart) {
-    if (daemon < 0) daemon = StartDaemon(world, 0);
+    if (daemon < 0) daemon = Start(world, 0);
     return;
   }
   if (daemon < 0) return;
@@ -130,29 +138,19 @@ void MoveTo(World& world, int node) {
   }
 }
 
-pid_t StartDaemon(World& world, int node) {
-  const pid_t pid = fork();
-  if (pid != 0) return pid;
-  MoveTo(world, node);
+void BecomeDaemon(const char* program, const char* libraries, int log) {
   setsid();
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
-  const int log = open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644);
   dup2(log, STDOUT_FILENO);
   dup2(log, STDERR_FILENO);
   close_range(3, ~0U, 0);
-  const char* const program = world.corosync.data();
-  execl(program, "corosync", "-f", "-c", "/etc/corosync/corosync.conf", nullptr);
+  const std::string variable = std::string("LD_LIBRARY_PATH=") + libraries;
+  const std::array<const char*, 3> variables = {
+      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", variable.c_str(),
+      nullptr};
+  execle(program, "corosync", "-f", "-c", "/etc/corosync/corosync.conf", nullptr, variables.data());
   std::fprintf(stderr, "%s: %s\n", program, std::strerror(errno));
   _exit(127);
-}
-
-void TellEnd(World& world, int node, int status) {
-  if (world.node[static_cast<size_t>(node)].goes) return;
-  constexpr std::array<int, 6> kCrashes = {SIGSEGV, SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
-  const bool crashed = WIFSIGNALED(status) && std::find(kCrashes.begin(), kCrashes.end(),
-                                                        WTERMSIG(status)) != kCrashes.end();
-  if (crashed) ++world.findings;
-  Say(NameOf(world, static_cast<size_t>(node)) + " ended with " + EndOf(status));
 }
 
 int ServeCorosync(World& world, const Plan& plan, int ready) {
@@ -165,11 +163,10 @@ int ServeCorosync(World& world, const Plan& plan, int ready) {
   std::vector<pid_t> daemons;
   daemons.reserve(static_cast<size_t>(world.nodes));
   for (int node = 0; node < world.nodes; ++node) {
-    daemons.push_back(world.node[static_cast<size_t>(node)].later ? -1 : StartDaemon(world, node));
+    daemons.push_back(world.node[static_cast<size_t>(node)].later ? -1 : Start(world, node));
   }
   if (!AwaitReady(world, daemons, client)) return 1;
   SetFirstKeys(client, plan);
-  world.formed = Now();
   if (write(ready, &kServiceReady, 1) != 1) return 1;
   close(ready);
   const Nanos begin = Now();

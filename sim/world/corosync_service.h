@@ -18,10 +18,8 @@ inline constexpr char kServiceReady = '!';
 
 // The calling process goes on on this node: names of files and sockets are the node's.
 void MoveTo(World& world, int node);
-// Starts the daemon of a node, and returns its process.
-pid_t StartDaemon(World& world, int node);
-// Says that the daemon of a node has ended, unless it was meant to. A crash is a finding.
-void TellEnd(World& world, int node, int status);
+// The calling process becomes the daemon of its node, which writes to the descriptor `log`.
+[[noreturn]] void BecomeDaemon(const char* program, const char* libraries, int log);
 
 // Returns the exit status if the daemons do not get ready. It has then said why.
 [[nodiscard]] int ServeCorosync(World& world, const Plan& plan, int ready);

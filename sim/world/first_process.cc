@@ -24,7 +24,7 @@
 
 #include "sim/plan/plan_codec.h"
 #include "sim/server/leader.h"
-#include "sim/world/cluster/cluster.h"
+#include "sim/world/cluster/leader.h"
 #include "sim/world/corosync_service.h"
 #include "sim/world/service_trace.h"
 #include "sim/world/world.h"
@@ -152,8 +152,8 @@ int Run(char** words) {
   return 0;
 }
 
-int Cluster(std::span<char*> steps) {
-  const std::vector<std::string> texts(steps.begin(), steps.end());
+int Cluster(std::span<char*> words) {
+  const std::vector<std::string> texts(words.begin(), words.end());
   return LeadCluster(TheWorld(), texts);
 }
 

@@ -162,10 +162,33 @@ NetworkSocket* FindReceiver(int node, const DatagramHead& head) {
   return best;
 }
 
-int WaitingFor(const Place& to) {
+bool IsFor(const Datagram& datagram, int node, const Place& to) {
+  return datagram.used && datagram.node == node && datagram.head.to.port == to.port &&
+         datagram.head.to.ip == to.ip;
+}
+
+// For room in the receiver's queue.
+int WaitingFor(int node, const Place& to) {
   return static_cast<int>(std::ranges::count_if(Datagrams(), [&](const Datagram& datagram) {
-    return datagram.used && datagram.head.to.ip == to.ip && datagram.head.to.port == to.port;
+    return datagram.blocked && IsFor(datagram, node, to);
   }));
+}
+
+char* BytesOf(const Datagram& datagram) {
+  World& world = TheWorld();
+  return world.datagram_bytes[static_cast<size_t>(&datagram - world.datagrams.data())].data();
+}
+
+size_t SizeOf(const iovec* parts, size_t count) {
+  size_t size = 0;
+  for (size_t i = 0; i < count; ++i) size += parts[i].iov_len;
+  return size;
+}
+
+void Gather(const iovec* parts, size_t count, char* to) {
+  for (size_t i = 0; i < count; to += parts[i++].iov_len) {
+    std::memcpy(to, parts[i].iov_base, parts[i].iov_len);
+  }
 }
 
 void Keep(int node, const DatagramHead& head, const iovec* parts, size_t count, Nanos due,
@@ -174,41 +197,62 @@ void Keep(int node, const DatagramHead& head, const iovec* parts, size_t count, 
   const auto free = std::find_if(world.datagrams.begin(), world.datagrams.end(),
                                  [](const Datagram& datagram) { return !datagram.used; });
   if (free == world.datagrams.end()) return;  // lost, as on a network that is full
-  free->used = true;
-  free->blocked = blocked;
-  free->node = node;
-  free->due = due;
-  free->order = ++world.order;
-  free->head = head;
-  free->size = 0;
-  for (size_t i = 0; i < count; ++i) {
-    std::memcpy(free->bytes.data() + free->size, parts[i].iov_base, parts[i].iov_len);
-    free->size += static_cast<uint32_t>(parts[i].iov_len);
-  }
+  *free = {true, blocked,       node, static_cast<uint32_t>(SizeOf(parts, count)),
+           due,  ++world.order, head};
+  Gather(parts, count, BytesOf(*free));
   world.datagram_top =
       std::max(world.datagram_top, static_cast<int>(free - world.datagrams.begin()) + 1);
 }
 
+// `to` has this address.
+Link& LinkOf(int from, int to, const Ip& ip) {
+  World& world = TheWorld();
+  const auto& ips = world.node[static_cast<size_t>(to)].ips;
+  const auto address = static_cast<size_t>(std::find(ips.begin(), ips.end(), ip) - ips.begin());
+  return world.links[static_cast<size_t>(from)][static_cast<size_t>(to)][address];
+}
+
 void SendToNode(int from, int to, const DatagramHead& head, const iovec* parts, size_t count) {
   constexpr uint32_t kMillion = 1'000'000;
-  const World& world = TheWorld();
-  const bool cut = (world.node[static_cast<size_t>(from)].cut >> to & 1) != 0;
-  if (cut || (world.loss > 0 && Draw() % kMillion < world.loss)) return;
-  const auto more = static_cast<uint64_t>(world.jitter) + 1;
-  const auto delay = world.latency + static_cast<Nanos>(world.jitter > 0 ? Draw() % more : 0);
-  Keep(from, head, parts, count, world.now + delay, false);
+  constexpr Nanos kLongestQueue = 200 * kMillisecond;  // of a link with a rate
+  World& world = TheWorld();
+  Link& link = LinkOf(from, to, head.to.ip);
+  const size_t packet = SizeOf(parts, count) + (IsIpv4(head.to.ip) ? 28 : 48);
+  if (IsCut(from, head.to.ip) || (link.mtu != 0 && packet > link.mtu)) return;
+  if (link.loss > 0 && Draw() % kMillion < link.loss) return;
+  Nanos sent = world.now;
+  if (link.rate != 0) {
+    if (link.busy_until > world.now + kLongestQueue) return;
+    sent = std::max(sent, link.busy_until) + static_cast<Nanos>(packet) * 8 * kSecond / link.rate;
+    link.busy_until = sent;
+  }
+  const auto more = static_cast<uint64_t>(link.jitter) + 1;
+  const auto delay = link.latency + static_cast<Nanos>(link.jitter > 0 ? Draw() % more : 0);
+  ++world.carried;
+  Keep(to, head, parts, count, sent + delay, false);
 }
 
 // Returns whether the datagram is done with.
 bool Bring(const Datagram& datagram) {
   for (;;) {
-    const int node = NodeOf(datagram.head.to.ip, datagram.node);
-    NetworkSocket* const socket = FindReceiver(node, datagram.head);
+    NetworkSocket* const socket = FindReceiver(datagram.node, datagram.head);
     if (socket == nullptr) return true;
-    const iovec part = {const_cast<char*>(datagram.bytes.data()), datagram.size};
+    const iovec part = {BytesOf(datagram), datagram.size};
     const Taken taken = HandOver(*socket, datagram.head, &part, 1);
     if (taken != Taken::kGone) return taken == Taken::kYes;
     if (!ForgetIfClosed(*socket)) return true;
+  }
+}
+
+// The receiver of this datagram has no room: all that are due for it wait. Too many are lost.
+void Block(const Datagram& first) {
+  int waiting = WaitingFor(first.node, first.head.to);
+  const Datagram like = first;
+  for (Datagram& datagram : Datagrams()) {
+    if (datagram.blocked || datagram.due > TheWorld().now) continue;
+    if (!IsFor(datagram, like.node, like.head.to)) continue;
+    datagram.blocked = true;
+    datagram.used = ++waiting <= kMostWaiting;
   }
 }
 
@@ -363,7 +407,10 @@ bool ForgetIfClosed(NetworkSocket& socket) {
 
 long BindTo(NetworkSocket& socket, const Place& place) {
   World& world = TheWorld();
-  if (!IsAny(place.ip) && NodeOf(place.ip, socket.node) != socket.node) return -EADDRNOTAVAIL;
+  const bool down = world.node[static_cast<size_t>(socket.node)].down && !IsLoopback(place.ip);
+  if (!IsAny(place.ip) && (down || NodeOf(place.ip, socket.node) != socket.node)) {
+    return -EADDRNOTAVAIL;
+  }
   const Place before = socket.local;
   socket.local = place;
   socket.bound = true;
@@ -398,7 +445,7 @@ long Transmit(int node, const DatagramHead& head, const iovec* parts, size_t cou
     SendToNode(node, to, head, parts, count);
     return 0;
   }
-  if (const int waiting = WaitingFor(head.to); waiting > 0) {
+  if (const int waiting = WaitingFor(node, head.to); waiting > 0) {
     if (waiting < kMostWaiting) Keep(node, head, parts, count, TheWorld().now, true);
     return 0;
   }
@@ -415,6 +462,69 @@ long Transmit(int node, const DatagramHead& head, const iovec* parts, size_t cou
 void Answer(const NetworkSocket& socket, const DatagramHead& head, const void* bytes, size_t size) {
   const iovec part = {const_cast<void*>(bytes), size};
   static_cast<void>(HandOver(socket, head, &part, 1));
+}
+
+bool IsCut(int node, const Ip& to) {
+  const World& world = TheWorld();
+  const int other = NodeOf(to, node);
+  if (other < 0 || other == node) return false;
+  return world.node[static_cast<size_t>(node)].down ||
+         world.node[static_cast<size_t>(other)].down || LinkOf(node, other, to).cut;
+}
+
+bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t count,
+               long& result) {
+  World& world = TheWorld();
+  if (!socket.connected || (world.holds == 0 && !IsCut(socket.node, socket.peer.ip))) return false;
+  auto* held = std::ranges::find_if(
+      world.held, [&](const HeldBytes& one) { return one.pid != 0 && one.file == FileOf(socket); });
+  if (held == world.held.end()) {
+    if (!IsCut(socket.node, socket.peer.ip)) return false;
+    held = std::ranges::find_if(world.held, [&](const HeldBytes& one) {
+      return one.pid == 0 || std::ranges::none_of(world.threads, [&](const Thread& thread) {
+               return thread.state != State::kFree && thread.pid == one.pid;
+             });
+    });
+    if (held != world.held.end()) {
+      // A descriptor of its own, where programs have none: they may close theirs.
+      constexpr int kHigh = 768;
+      world.holds += held->pid == 0 ? 1 : 0;
+      held->pid = Me().pid;
+      held->fd = static_cast<int>(Kernel(SYS_fcntl, fd, F_DUPFD_CLOEXEC, kHigh));
+      held->file = FileOf(socket);
+      held->size = 0;
+    }
+  }
+  const size_t size = SizeOf(parts, count);
+  result = -ETIMEDOUT;  // TCP gives up in the end, too
+  if (held == world.held.end() || held->size + size > held->bytes.size()) return true;
+  Gather(parts, count, held->bytes.data() + held->size);
+  held->size += static_cast<uint32_t>(size);
+  result = static_cast<long>(size);
+  return true;
+}
+
+void SendHeldBytes() {
+  World& world = TheWorld();
+  for (HeldBytes& held : world.held) {
+    if (held.pid != Me().pid) continue;
+    const NetworkSocket* const socket = FindSocket(held.fd);
+    if (socket != nullptr && FileOf(*socket) == held.file) {
+      if (IsCut(socket->node, socket->peer.ip)) continue;
+      const long sent = Kernel(SYS_sendto, held.fd, held.bytes.data(), held.size,
+                               MSG_DONTWAIT | MSG_NOSIGNAL, nullptr, 0);
+      if (sent == -EAGAIN) continue;
+      NoticeOn(NodeOf(socket->peer.ip, socket->node), kData);
+      if (sent > 0 && sent < held.size) {
+        held.size -= static_cast<uint32_t>(sent);
+        std::memmove(held.bytes.data(), held.bytes.data() + sent, held.size);
+        continue;
+      }
+      Kernel(SYS_close, held.fd);
+    }
+    held.pid = 0;
+    --world.holds;
+  }
 }
 
 Nanos NextDatagram() {
@@ -439,7 +549,7 @@ void BringDatagrams() {
     if (Bring(*first)) {
       first->used = false;
     } else {
-      first->blocked = true;
+      Block(*first);
     }
   }
   while (world.datagram_top > 0 &&
@@ -448,9 +558,11 @@ void BringDatagrams() {
   }
 }
 
-void NoticeRoomForDatagrams() {
+void NoticeRoomForDatagrams(int node) {
   if (Datagrams().empty()) return;
-  for (Datagram& datagram : Datagrams()) datagram.blocked = false;
+  for (Datagram& datagram : Datagrams()) {
+    if (datagram.node == node) datagram.blocked = false;
+  }
   BringDatagrams();
 }
 

@@ -51,11 +51,12 @@ template <typename Visit>
 void ForEachAddress(int node, Visit visit) {
   visit(InterfaceAddress{kLoopback, Ipv4(127, 0, 0, 1), 8});
   const Node& own = TheWorld().node[static_cast<size_t>(node)];
-  for (size_t i = 0; i < static_cast<size_t>(own.addresses); ++i) {
+  const size_t addresses = own.down ? 0 : static_cast<size_t>(own.addresses);
+  for (size_t i = 0; i < addresses; ++i) {
     if (IsIpv4(own.ips[i])) visit(InterfaceAddress{kOwnInterface, own.ips[i], 24});
   }
   visit(InterfaceAddress{kLoopback, kLoopbackIpv6, 128});
-  for (size_t i = 0; i < static_cast<size_t>(own.addresses); ++i) {
+  for (size_t i = 0; i < addresses; ++i) {
     if (!IsIpv4(own.ips[i])) visit(InterfaceAddress{kOwnInterface, own.ips[i], 64});
   }
 }
@@ -90,10 +91,19 @@ long Transmit(int node, const DatagramHead& head, const iovec* parts, size_t cou
 // Puts a datagram into the socket's own queue.
 void Answer(const NetworkSocket& socket, const DatagramHead& head, const void* bytes, size_t size);
 
+// Whether nothing that `node` sends gets to this address.
+[[nodiscard]] bool IsCut(int node, const Ip& to);
+// Keeps what is sent on a connection while its link is cut. Returns whether it did, or would have
+// to: `result` is then that of the call.
+[[nodiscard]] bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t count,
+                             long& result);
+// Sends what was kept for this process, where the link works again.
+void SendHeldBytes();
+
 // Brings datagrams that are due, and those for which there is room again.
 void BringDatagrams();
 [[nodiscard]] Nanos NextDatagram();
-// Somebody has read from a socket.
-void NoticeRoomForDatagrams();
+// Somebody has read from a socket of this node.
+void NoticeRoomForDatagrams(int node);
 
 }  // namespace cmapsim::inline world

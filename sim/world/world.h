@@ -36,7 +36,7 @@ inline constexpr int kPreloadFd = 197;  // the library that counts calls
 // The type of an entry of a program's auxiliary vector (getauxval(3)): 1 if its calls are counted.
 inline constexpr uint64_t kIsCounted = 0x636d6170;
 
-// As its first word, it makes the first process lead a cluster (cluster.h).
+// As its first word, it makes the first process lead a cluster (cluster/leader.h).
 inline constexpr char kClusterLeader[] = "cmapsim-cluster";
 
 inline constexpr Nanos kNever = INT64_MAX;
@@ -54,7 +54,7 @@ inline constexpr int kBufferedRecords = 1 << 14;
 inline constexpr int kMostNodes = 16;
 inline constexpr int kMostAddresses = 8;
 inline constexpr int kMostNetworkSockets = 4096;
-inline constexpr int kMostDatagrams = 512;
+inline constexpr int kMostDatagrams = 8192;
 inline constexpr size_t kMostBytes = 65536;  // in a datagram
 
 // kLends: the kernel holds the thread until a child that borrows its memory has its own.
@@ -70,6 +70,7 @@ enum Awaited : uint32_t {
   kFutex = 8,
   kSignal = 16,   // nothing but a signal, or the deadline
   kOutside = 32,  // data from outside the world
+  kBusy = 64,     // it has not asked to wait: it has had the turn for too long
   kAnything = ~0U,
 };
 
@@ -91,6 +92,7 @@ struct Thread {
   int call;    // the system call that it is in
   int lender;  // whose memory a child borrows: an index
   Nanos deadline;
+  Nanos waited;      // when it last waited for something
   int epoll;         // the instance in which it waits, plus 1
   uint64_t signals;  // World::signals when it began to wait there
   uint64_t futex;
@@ -172,15 +174,30 @@ struct Node {
   std::array<Ip, kMostAddresses> ips;
   std::array<std::array<char, 64>, kMostAddresses> names;  // empty: the node's
   uint32_t id;                                             // as corosync knows it
-  uint32_t cut;                                            // nodes that get nothing from it: bits
   Nanos frozen_until;
-  bool later;  // its corosync does not start with the world
-  // For who leads a cluster (cluster.h): what its corosync says.
-  bool quorate;
-  uint32_t members;  // bits
-  uint32_t group;    // nodes with a process in the group that all watches join: bits
-  bool watched;
-  bool goes;  // its corosync is meant to end
+  Nanos clock_ahead;  // CLOCK_REALTIME
+  bool down;          // eth0 is down, and has no addresses
+  bool later;         // its corosync does not start with the world
+};
+
+// The way from a node to one address of another node.
+struct Link {
+  bool cut;
+  Nanos latency;
+  Nanos jitter;   // is drawn for each datagram, and added
+  uint32_t loss;  // datagrams of a million
+  uint32_t mtu;   // larger packets are lost; 0: none is
+  int64_t rate;   // bits a second; 0: no bound
+  Nanos busy_until;
+};
+
+// What a process has sent on a TCP connection whose link is cut.
+struct HeldBytes {
+  int pid;  // 0: free
+  int fd;
+  uint64_t file;
+  uint32_t size;
+  std::array<char, kMostBytes> bytes;
 };
 
 struct SocketOption {
@@ -221,12 +238,11 @@ struct DatagramHead {
 struct Datagram {
   bool used;
   bool blocked;  // its receiver's queue is full
-  int node;      // the sender's
+  int node;      // the receiver's
   uint32_t size;
   Nanos due;
   uint64_t order;
   DatagramHead head;
-  std::array<char, kMostBytes> bytes;
 };
 
 struct World {
@@ -298,10 +314,13 @@ struct World {
   Nanos latency;                          // of datagrams between nodes
   Nanos jitter;                           // is drawn, and added
   uint32_t loss;                          // datagrams of a million
-  // For who leads a cluster (cluster.h).
-  Nanos formed;    // when all nodes were members
-  bool may_split;  // two_node: each half is quorate
-  int findings;
+  // By sender, receiver, and the index of the receiver's address.
+  std::array<std::array<std::array<Link, kMostAddresses>, kMostNodes>, kMostNodes> links;
+  uint64_t carried;  // datagrams between nodes
+  int holds;         // how many of `held` are used
+  std::array<HeldBytes, 64> held;
+  bool is_cluster;  // it has a leader (cluster/leader.h)
+  uint32_t turns;   // calls of a million after which a thread gives the turn away
   int network_top;  // sockets from here on were never used
   uint32_t network_ids;
   uint16_t last_port;
@@ -309,6 +328,7 @@ struct World {
   std::array<NetworkSocket, kMostNetworkSockets> network;
   int datagram_top;
   std::array<Datagram, kMostDatagrams> datagrams;
+  std::array<std::array<char, kMostBytes>, kMostDatagrams> datagram_bytes;
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
   int timer_top;                    // timers from here on were never used
   std::array<Timer, kMostTimers> timers;

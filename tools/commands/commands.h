@@ -6,6 +6,8 @@
 #pragma once
 
 #include <functional>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -33,6 +35,10 @@ struct Command {
 [[nodiscard]] Command AddShrink(CommandLine& line);
 [[nodiscard]] Command AddFuzz(CommandLine& line, const std::string& findings_folder);
 [[nodiscard]] Command AddServe(CommandLine& line);
+// With --cluster, check, fuzz, sweep and shrink have other options. `words`: those behind the
+// program's name. Nothing: they name none of these.
+[[nodiscard]] std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> words,
+                                                    const std::string& findings_folder);
 
 // Reads the results of an earlier check. The error names the file.
 [[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadResultFile(const std::string& path);

@@ -11,6 +11,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <span>
 #include <utility>
 
 #include "sim/world/calls/descriptors.h"
@@ -101,7 +102,8 @@ long Bind(const Call& call, NetworkSocket& socket) {
 long Route(const NetworkSocket& socket, Place& to) {
   if (to.ip == kAnyIpv4) to.ip = Ipv4(127, 0, 0, 1);
   if (to.ip == kAnyIpv6) to.ip.back() = 1;
-  return NodeOf(to.ip, socket.node) < 0 ? -ENETUNREACH : 0;
+  const bool down = TheWorld().node[static_cast<size_t>(socket.node)].down && !IsLoopback(to.ip);
+  return down || NodeOf(to.ip, socket.node) < 0 ? -ENETUNREACH : 0;
 }
 
 void BecomeConnected(NetworkSocket& socket, const Place& to) {
@@ -116,8 +118,7 @@ long ConnectStream(const Call& call, NetworkSocket& socket, const Place& to) {
   const long flags = Kernel(SYS_fcntl, fd, F_GETFL);
   const Nanos deadline = TheWorld().now + kConnectTime;
   const int node = NodeOf(to.ip, socket.node);
-  const uint32_t cut = TheWorld().node[static_cast<size_t>(socket.node)].cut;
-  if ((cut >> node & 1) != 0) return -EHOSTUNREACH;
+  if (IsCut(socket.node, to.ip) || IsCut(node, SourceFor(to.ip, socket.node))) return -EHOSTUNREACH;
   const NetworkSocket before = socket;
   // The listener asks for these as soon as it accepts.
   BecomeConnected(socket, to);
@@ -224,11 +225,13 @@ uint64_t SizeOfParts(const iovec* parts, size_t count) {
   return size;
 }
 
-uint64_t SizeOfSend(const Call& call) {
-  if (call.number == SYS_writev) return SizeOfParts(call.Pointer<iovec>(1), call.arguments[2]);
-  if (call.number != SYS_sendmsg) return call.arguments[2];
+// `single` gets the bytes of a call that has no list of parts.
+std::span<const iovec> PartsOfSend(const Call& call, iovec& single) {
+  if (call.number == SYS_writev) return {call.Pointer<iovec>(1), call.arguments[2]};
+  single = {call.Pointer<void>(1), call.arguments[2]};
+  if (call.number != SYS_sendmsg) return {&single, 1};
   const auto& message = *call.Pointer<msghdr>(1);
-  return SizeOfParts(message.msg_iov, message.msg_iovlen);
+  return {message.msg_iov, message.msg_iovlen};
 }
 
 // TCP does not know that its peer has closed before it has sent something.
@@ -242,7 +245,15 @@ bool HearsLater(int fd, NetworkSocket& socket) {
 // Streams have no addresses in their messages.
 long OnStream(Call& call, NetworkSocket& socket, CallFunction plain) {
   const bool sends = IsSend(call.number);
-  if (sends && HearsLater(call.Int(0), socket)) return static_cast<long>(SizeOfSend(call));
+  if (sends) {
+    iovec single = {};
+    const std::span<const iovec> parts = PartsOfSend(call, single);
+    long result = 0;
+    if (HoldBytes(call.Int(0), socket, parts.data(), parts.size(), result)) return result;
+    if (HearsLater(call.Int(0), socket)) {
+      return static_cast<long>(SizeOfParts(parts.data(), parts.size()));
+    }
+  }
   msghdr message = {};
   auto* const given = call.Pointer<msghdr>(1);
   const bool has_header = call.number == SYS_sendmsg || call.number == SYS_recvmsg;
@@ -330,7 +341,7 @@ long Receive(const Call& call, NetworkSocket& socket, msghdr& message, int flags
     return Take(call.Int(0), socket, flags & (MSG_PEEK | MSG_TRUNC), message, head);
   });
   if (result < 0) return result;
-  if ((flags & MSG_PEEK) == 0) NoticeRoomForDatagrams();
+  if ((flags & MSG_PEEK) == 0) NoticeRoomForDatagrams(socket.node);
   WritePlace(socket, head.from, message.msg_name, &message.msg_namelen);
   if (message.msg_name == nullptr) message.msg_namelen = 0;
   message.msg_controllen = 0;

@@ -14,8 +14,8 @@
 
 namespace cmapsim::inline world {
 
-// Between two tries to reach the daemon.
-inline constexpr Nanos kReconnect = 10 * kMillisecond;
+// Between two tries of what the daemon does not take at present.
+inline constexpr Nanos kReconnect = 20 * kMillisecond;
 
 class CorosyncLibrary {
  public:

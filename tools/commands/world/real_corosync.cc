@@ -10,6 +10,7 @@
 #include <fstream>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "sim/core/text.h"
 #include "sim/plan/operations.h"
@@ -101,6 +102,10 @@ std::vector<Node> NodesOf(std::string_view configuration) {
   }
   if (nodes.empty()) AddAddress(nodes.emplace_back(), "10.0.0.1", 0, 1);
   for (size_t i = 0; i < nodes.size(); ++i) {
+    // Without an id, corosync takes the IPv4 address.
+    for (size_t part = 12, given = nodes[i].id; part < sizeof(Ip) && given == 0; ++part) {
+      nodes[i].id = nodes[i].id << 8 | nodes[i].ips[0][part];
+    }
     if (nodes[i].name[0] != '\0') continue;
     const std::string_view first = nodes[i].names[0].data();
     Put(first.empty() ? "node" + std::to_string(i + 1) : std::string(first), nodes[i].name);
@@ -118,15 +123,26 @@ ErrorOr<void> Write(const std::string& path, std::string_view text) {
 
 }  // namespace
 
-std::string ConfigurationOf(const std::vector<std::string>& nodes) {
+std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings) {
   std::string text =
       "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: knet\n"
       "  crypto_cipher: none\n  crypto_hash: none\n}\nnodelist {\n";
   for (size_t i = 0; i < nodes.size(); ++i) {
-    text += "  node {\n    name: " + nodes[i] + "\n    nodeid: " + std::to_string(i + 1) +
-            "\n    ring0_addr: 10.0.0." + std::to_string(i + 1) + "\n  }\n";
+    const std::string number = std::to_string(i + 1);
+    text += "  node {\n    name: " + nodes[i] + "\n    nodeid: " + number + "\n";
+    for (int ring = 0; ring < rings; ++ring) {
+      text += "    ring" + std::to_string(ring) + "_addr: 10.0." + std::to_string(ring) + "." +
+              number + "\n";
+    }
+    text += "  }\n";
   }
   return text + "}\nquorum {\n  provider: corosync_votequorum\n}\n";
+}
+
+std::vector<std::string> NamesInNodelist(std::string_view configuration) {
+  std::vector<std::string> names;
+  for (const Node& node : NodesOf(configuration)) names.emplace_back(node.name.data());
+  return names;
 }
 
 ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
@@ -152,7 +168,7 @@ ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
   } else if (access(options.build.c_str(), X_OK) != 0) {
     return SystemError("--corosync=" + options.build);
   }
-  corosync.configuration_ = options.text.empty() ? ConfigurationOf({"node1"}) : options.text;
+  corosync.configuration_ = ConfigurationOf({"node1"});
   if (!options.configuration.empty()) {
     auto text = ReadFile(options.configuration);
     if (!text) return Error("--config=" + options.configuration + ": " + text.error());
@@ -168,12 +184,25 @@ ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
                  std::to_string(kMostNodes));
   }
   corosync.configuration_ += OwnSections();
-  corosync.own_ = options.own;
   corosync.own_.resize(corosync.nodes_.size());
-  for (size_t i = 0; i < corosync.nodes_.size(); ++i) {
-    corosync.nodes_[i].later = corosync.own_[i].later;
-  }
   return corosync;
+}
+
+RealCorosync RealCorosync::ForLeader(const std::string& configuration, std::vector<std::string> own,
+                                     const std::vector<std::string>& hosts) const {
+  RealCorosync led = *this;
+  led.configuration_ = configuration + OwnSections();
+  led.nodes_ = NodesOf(configuration);
+  for (const std::string& host : hosts) {
+    constexpr size_t kFirstHost = 200;  // of its address
+    Node& node = led.nodes_.emplace_back();
+    Put(host, node.name);
+    AddAddress(node, host, 0, kFirstHost + led.nodes_.size());
+  }
+  led.nodes_.resize(own.size());
+  for (Node& node : led.nodes_) node.later = true;
+  led.own_ = std::move(own);
+  return led;
 }
 
 ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) const {
@@ -184,13 +213,11 @@ ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) con
   constexpr size_t kKeySize = 256;  // as one of corosync-keygen
   std::string key;
   while (key.size() < kKeySize) key += "cmapsim!";
-  // The half of a cluster with two nodes is quorate by design.
-  world.may_split = configuration_.find("two_node: 1") != configuration_.npos;
   for (size_t i = 0; i < nodes_.size(); ++i) {
     const std::string etc = folder + "/" + std::to_string(i) + "/etc/corosync/";
     std::error_code error;
     std::filesystem::create_directories(etc, error);
-    if (auto written = Write(etc + "corosync.conf", configuration_ + own_[i].sections); !written)
+    if (auto written = Write(etc + "corosync.conf", configuration_ + own_[i]); !written)
       return written;
     if (auto written = Write(etc + "authkey", key); !written) return written;
   }

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/core/error_or.h"
@@ -20,27 +21,25 @@ namespace cmapsim::inline tools {
 // What --corosync alone means.
 inline constexpr char kMachinesCorosync[] = "machine";
 
-// What one node has for itself.
-struct OwnSettings {
-  std::string sections = {};  // of its corosync.conf
-  bool later = false;         // its daemon does not start with the others
-};
-
 struct RealCorosyncOptions {
-  std::string build;                  // a program, a folder, or kMachinesCorosync
-  std::string configuration;          // a file; empty: a cluster of one node
-  std::string text = {};              // a configuration, in place of a file
-  std::vector<OwnSettings> own = {};  // of the first nodes
+  std::string build;          // a program, a folder, or kMachinesCorosync
+  std::string configuration;  // a file; empty: a cluster of one node
 };
 
 // The corosync.conf of a cluster of these nodes.
-[[nodiscard]] std::string ConfigurationOf(const std::vector<std::string>& nodes);
+[[nodiscard]] std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings = 1);
+[[nodiscard]] std::vector<std::string> NamesInNodelist(std::string_view configuration);
 
 class RealCorosync {
  public:
   // `folder` is the world's in /dev/shm.
   [[nodiscard]] ErrorOr<void> PutInto(World& world, const std::string& folder) const;
-  [[nodiscard]] const std::vector<Node>& nodes() const { return nodes_; }
+  // The same build for the leader of a cluster, who starts the daemons. `own`: sections for each
+  // node alone. `hosts`: more nodes, which are not in the nodelist.
+  [[nodiscard]] RealCorosync ForLeader(const std::string& configuration,
+                                       std::vector<std::string> own,
+                                       const std::vector<std::string>& hosts) const;
+  [[nodiscard]] const std::string& daemon() const { return daemon_; }
   // The folder of its own libraries. Empty: the machine's.
   [[nodiscard]] const std::string& libraries() const { return libraries_; }
 
@@ -51,7 +50,7 @@ class RealCorosync {
   std::string libraries_;
   std::string configuration_;
   std::vector<Node> nodes_;
-  std::vector<OwnSettings> own_;  // one for each node
+  std::vector<std::string> own_;  // one for each node
 };
 
 // Fails if there is no such build, or if the configuration cannot be read.

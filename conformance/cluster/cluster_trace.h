@@ -1,0 +1,54 @@
+// The events of one run of a cluster, with what the judge has found among them.
+//
+//   ClusterTrace trace = ReadEvents(text_of_the_world);
+//   Judge(plan, rules, trace);
+//   FormatStory(trace, false, &Fitted);             // for people
+//   ParseClusterTrace(FormatClusterTrace(trace));   // for `report`
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/world/cluster/cluster_plan.h"
+#include "sim/world/cluster/events.h"
+
+namespace cmapsim::inline cluster {
+
+struct ClusterFinding {
+  std::string id;  // clauses.h
+  std::string text;
+  Nanos at = 0;
+  NodeSet nodes = 0;
+};
+
+struct ClusterTrace {
+  std::vector<std::string> names;
+  std::vector<ClusterEvent> events;  // by time
+
+  // nullptr: there is none.
+  [[nodiscard]] const ClusterEvent* First(Happening kind) const;
+  // The instant at which the plan's time begins.
+  [[nodiscard]] Nanos formed() const;
+  [[nodiscard]] std::vector<ClusterFinding> findings() const;
+  [[nodiscard]] std::string NameOf(int node) const;
+  [[nodiscard]] std::string NamesOf(NodeSet nodes) const;  // "alpha beta"
+};
+
+// From the trace of the world. The steps get their words and nodes.
+[[nodiscard]] ClusterTrace ReadEvents(const ClusterPlan& plan, std::string_view text);
+
+// Has no lines of the daemons' logs, and at most ten messages a second for each node.
+[[nodiscard]] std::string FormatClusterTrace(const ClusterTrace& trace);
+// Nothing: the text is something else.
+[[nodiscard]] std::optional<ClusterTrace> ParseClusterTrace(std::string_view text);
+
+// A line for each step, change of quorum, line of a command and finding. `verbose`: the daemons'
+// logs and the changes of the group, too. `fit` wraps a line; what others have printed stays whole.
+[[nodiscard]] std::string FormatStory(const ClusterTrace& trace, bool verbose,
+                                      std::string (*fit)(const std::string&));
+// "12.750905"
+[[nodiscard]] std::string FormatSeconds(Nanos duration);
+
+}  // namespace cmapsim::inline cluster

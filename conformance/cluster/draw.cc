@@ -1,0 +1,401 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <initializer_list>
+#include <string>
+#include <utility>
+
+#include "conformance/cluster/variations.h"
+#include "sim/core/random.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+enum class Episode : uint8_t {
+  kPartition,
+  kMovingPartition,
+  kOddLinks,
+  kBadLinks,
+  kStandstill,
+  kRestart,
+  kOldConfiguration,
+  kInterfaceDown,
+  kReload,
+  kSmallThings,
+};
+
+// Defects hide where one trouble meets the change of membership that another has caused, and where
+// messages are under way. So most episodes have a second blow, at a phase of that change.
+//
+// Each draw is a statement of its own: C++ leaves the order of arguments open.
+class Drawer {
+ public:
+  Drawer(uint64_t seed, const DrawOptions& options) : random_(seed), options_(options) {}
+
+  ClusterPlan Draw() {
+    if (options_.base) {
+      plan_ = *options_.base;
+      timing_ = options_.timing;
+      wait_ = kSecond;
+      plan_.until = 0;
+      given_ = plan_.steps.size();
+    } else {
+      DrawCluster();
+    }
+    plan_.seed = 1 + random_.Below(1'000'000);
+    all_ = plan_.members();
+    // Without any, daemons can get into cycles that no real network would keep up.
+    if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
+    for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) Play(DrawEpisode());
+    if (Chance(85)) Add({.verb = Verb::kHeal});
+    if (dead_ != 0 && Chance(50)) Start(dead_);
+    return std::move(plan_);
+  }
+
+ private:
+  // Many short runs find more than few long ones.
+  [[nodiscard]] bool IsLong() const {
+    return (plan_.steps.size() - given_) * plan_.nodes.size() > 40;
+  }
+  bool Chance(uint64_t percent) { return random_.Below(100) < percent; }
+  template <typename T>
+  T Pick(std::initializer_list<T> choices) {
+    return choices.begin()[random_.Below(choices.size())];
+  }
+  // In whole steps of `unit`, so that plans are easy to read.
+  Nanos Between(Nanos least, Nanos most, Nanos unit = kMillisecond) {
+    const auto steps = static_cast<uint64_t>((most - least) / unit) + 1;
+    return (least / unit + static_cast<Nanos>(random_.Below(steps))) * unit;
+  }
+  NodeSet Some(NodeSet among, int count) {
+    NodeSet chosen = 0;
+    for (; count > 0 && among != 0; --count) {
+      NodeSet rest = among;
+      for (auto skip = random_.Below(static_cast<uint64_t>(std::popcount(among))); skip > 0;
+           --skip) {
+        rest &= rest - 1;
+      }
+      chosen |= Only(std::countr_zero(rest));
+      among &= ~chosen;
+    }
+    return chosen;
+  }
+  NodeSet One() { return Some(all_, 1); }
+  // At least one node, and not all of several.
+  NodeSet Part() {
+    const auto most = static_cast<uint64_t>(std::max(std::popcount(all_) - 1, 1));
+    return Some(all_, Chance(40) ? 1 : 1 + static_cast<int>(random_.Below(most)));
+  }
+
+  std::string DrawQuorum(int nodes) {
+    if (nodes == 2 && Chance(50)) return "  two_node: 1\n";
+    if (Chance(nodes > 3 ? 35 : 70)) return {};
+    const bool breaks_ties = Chance(55);
+    const bool stands = Chance(35);
+    std::string text;
+    if (breaks_ties) {
+      text += "  auto_tie_breaker: 1\n";
+      const std::string which = Pick({"", "", "highest", "2 1", "1 2 3"});
+      if (!which.empty()) text += "  auto_tie_breaker_node: " + which + "\n";
+    }
+    if (stands) text += "  last_man_standing: 1\n  last_man_standing_window: 2000\n";
+    // votequorum(5) demands it with these.
+    if (stands || (breaks_ties && nodes % 2 == 1) || Chance(breaks_ties ? 20 : 70)) {
+      text += "  wait_for_all: 1\n";
+    }
+    if (Chance(10)) text += "  allow_downscale: 1\n";
+    return text;
+  }
+
+  void DrawCluster() {
+    const int nodes = Pick({2, 2, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 6});
+    for (int i = 1; i <= nodes; ++i) {
+      plan_.nodes.push_back({"node" + std::to_string(i)});
+      if (options_.has_other && Chance(40)) plan_.nodes.back().build = 1;
+    }
+    // It costs a third of knet, and most of corosync is the same with both.
+    udpu_ = Chance(70) && options_.has_udpu;
+    std::string totem = "  config_version: 2\n";
+    if (udpu_) totem += "  transport: udpu\n";
+    // Both make a run much cheaper. 1000 was the default before corosync 3.1.
+    if (Chance(85)) totem += "  token: 1000\n  token_coefficient: 100\n";
+    if (Chance(60)) totem += "  seqno_unchanged_const: 5\n";
+    if (Chance(10) && !udpu_) plan_.rings = 2;
+    if (Chance(15)) totem += "  fail_recv_const: 50\n";
+    if (Chance(10)) totem += fmt::format("  window_size: {}\n", Pick({20, 300}));
+    if (Chance(10)) totem += fmt::format("  max_messages: {}\n", Pick({2, 25}));
+    plan_.corosync = "totem {\n" + totem + "}\n";
+    const std::string quorum = DrawQuorum(nodes);
+    has_options_ = !quorum.empty();
+    if (has_options_) plan_.corosync += "quorum {\n" + quorum + "}\n";
+    plan_.latency = Pick({200, 500, 1000, 2000, 5000, 20'000}) * kMicrosecond;
+    if (Chance(15)) plan_.talk = Talk::kMuch;
+    if (Chance(10)) plan_.turns = 20'000;
+    timing_ = RulesOf(plan_, plan_.corosync).timing;
+    wait_ = Between(0, 2 * kSecond);
+  }
+
+  Episode DrawEpisode() {
+    using enum Episode;
+    if (has_options_ && Chance(50)) return kMovingPartition;
+    return Pick({kPartition, kPartition, kPartition, kMovingPartition, kOddLinks, kOddLinks,
+                 kBadLinks, kBadLinks, kStandstill, kStandstill, kStandstill, kRestart, kRestart,
+                 kRestart, kOldConfiguration, kOldConfiguration, kInterfaceDown, kReload,
+                 kSmallThings});
+  }
+
+  void Add(ClusterStep step) {
+    if (plan_.talk == Talk::kNone && (step.verb == Verb::kSay || step.verb == Verb::kRejoin))
+      return;
+    // As the reader of plans has it.
+    if (step.verb <= Verb::kRate && step.nodes == plan_.all() && step.others == 0) step.nodes = 0;
+    step.wait = std::exchange(wait_, 0);
+    step.when = std::exchange(when_, Phase::kNone);
+    step.at = std::exchange(at_, 0);
+    plan_.steps.push_back(std::move(step));
+  }
+  void Wait(Nanos duration) { wait_ += duration; }
+  // The time that the token needs for a turn.
+  Nanos Turn() { return (plan_.latency + plan_.jitter) * std::popcount(all_); }
+  void WaitBriefly() { Wait(Between(0, 2 * Turn(), 10 * kMicrosecond)); }
+  // Until all have noticed what happened.
+  void WaitLong() { Wait(Between(timing_.detect * 5 / 4, timing_.detect * 3 / 2)); }
+  // Often just as long as a timeout.
+  Nanos Lasting() {
+    const Nanos near = Pick({timing_.token, timing_.detect, timing_.detect * 3 / 2});
+    if (Chance(25)) return Between(kMillisecond, 2 * timing_.detect);
+    return Between(near - timing_.token / 8, near + timing_.token / 4);
+  }
+
+  void MaybeSay() {
+    if (!Chance(35)) return;
+    if (Chance(4)) {  // more than the daemon's queue holds
+      Add({.verb = Verb::kSay, .nodes = One(), .value = 250, .size = 20'000});
+      return WaitBriefly();
+    }
+    const int64_t size = Pick({0, 0, 0, 100, 20'000, 20'000, 200'000, 1'200'000});
+    const int64_t count = size > 100'000 ? 1 : size > 1000 ? Pick({3, 12}) : Pick({10, 60, 200});
+    const NodeSet nodes = size > 200'000 || Chance(50) ? One() : all_;
+    Add({.verb = Verb::kSay, .nodes = nodes, .value = count, .size = size});
+    WaitBriefly();
+  }
+
+  void Start(NodeSet nodes) {
+    ClusterStep step = {.verb = Verb::kStart, .nodes = nodes};
+    if ((nodes & outdated_) != 0) step.text = "totem {\nconfig_version: 2\n}\n";
+    if (options_.has_other) step.build = Pick({0, 1});
+    Add(std::move(step));
+    dead_ &= ~nodes;
+    outdated_ &= ~nodes;
+  }
+  void End(Verb verb, NodeSet nodes) {
+    Add({.verb = verb, .nodes = nodes});
+    dead_ |= nodes;
+  }
+  void Hold(NodeSet nodes, Nanos duration) {
+    Add({.verb = Pick({Verb::kFreeze, Verb::kFreeze, Verb::kPause}),
+         .nodes = nodes,
+         .value = duration});
+  }
+
+  // The last step changes the membership: something else may strike in the midst of it. Returns
+  // whether it does.
+  bool MaybeStrike(NodeSet near, uint64_t percent) {
+    using enum Phase;
+    if (!Chance(percent)) return false;
+    when_ = Pick({kGather, kCommit, kRecovery, kRecovery, kMembership, kMembership, kSync, kCmap,
+                  kCmap, kCmap, kCpg, kCpg, kQuorum, kVotequorum});
+    const NodeSet victim = Chance(60) ? Some(near, 1) : Part();
+    if (Chance(50)) at_ = victim;
+    wait_ = 0;
+    if (Chance(70)) WaitBriefly();
+    const int64_t blow = Pick({0, 0, 0, 1, 1, 1, 2, 2, 3, 4, 5});
+    if (blow == 0) Add({.verb = Verb::kCut, .nodes = victim});
+    if (blow == 1) Hold(victim, Lasting());
+    if (blow == 2) End(Verb::kKill, victim);
+    if (blow == 3) End(Verb::kStop, victim);
+    if (blow == 4) Add({.verb = Verb::kRejoin, .nodes = victim});
+    if (blow == 5) Add({.verb = Verb::kHeal});
+    Wait(Lasting());
+    if (blow != 0 || Chance(30)) return true;
+    Add({.verb = Verb::kHeal});
+    if (!MaybeStrike(victim, 25)) Wait(Lasting());
+    return true;
+  }
+
+  void Heal(NodeSet near) {
+    Add({.verb = Verb::kHeal});
+    if (!MaybeStrike(near, 65)) Wait(Lasting());
+  }
+
+  void Partition() {
+    const NodeSet part = Part();
+    Add({.verb = Verb::kCut, .nodes = part});
+    if (!MaybeStrike(all_, 25)) Wait(Lasting());
+    if (Chance(20)) Add({.verb = Verb::kRejoin, .nodes = One()});
+    Heal(part);
+  }
+
+  void MovePartition() {
+    for (int64_t left = Pick({2, 3, 3, 4}); left > 0; --left) {
+      const NodeSet part = Chance(50) ? Some(all_, std::max(std::popcount(all_) / 2, 1)) : Part();
+      Add({.verb = Verb::kCut, .nodes = part});
+      if (std::popcount(all_ & ~part) > 1 && Chance(25)) {
+        const NodeSet third = Some(all_ & ~part, 1);
+        Add({.verb = Verb::kCut, .nodes = third, .others = all_ & ~third});
+      }
+      WaitLong();
+      if (Chance(40)) Wait(3 * kSecond);  // for last_man_standing
+      if (Chance(12)) Restart();
+    }
+  }
+
+  void CutOddly() {
+    const NodeSet one = One();
+    const NodeSet others = Chance(50) ? Some(all_ & ~one, 1) : all_ & ~one;
+    const bool inwards = Chance(50);
+    if (others == 0) return;
+    Add({.verb = Verb::kCut,
+         .nodes = inwards ? one : others,
+         .others = inwards ? others : one,
+         .one_way = Chance(60),
+         .ring = plan_.rings > 1 ? Pick({-1, 0, 1}) : -1});
+    Wait(Lasting());
+    if (Chance(40)) WaitLong();
+    Heal(one);
+  }
+
+  void SpoilLinks() {
+    const NodeSet nodes = Chance(60) ? One() : 0;
+    ClusterStep step = {.verb = Pick({Verb::kLoss, Verb::kLoss, Verb::kLatency, Verb::kJitter,
+                                      Verb::kMtu, Verb::kRate, Verb::kRate}),
+                        .nodes = nodes};
+    if (step.verb == Verb::kLoss) step.value = Pick({2, 10, 25, 50}) * 10'000;
+    if (step.verb == Verb::kMtu) step.value = Pick({576, 1200, 1400});
+    if (step.verb == Verb::kRate) step.value = Pick({200, 1000, 5000}) * 1000;
+    if (step.value == 0) step.value = Pick({60, 200, 700, 2000}) * kMillisecond;
+    Add(std::move(step));
+    MaybeSay();
+    Wait(Between(0, timing_.token));
+    if (Chance(60)) Play(Pick({Episode::kRestart, Episode::kStandstill}));
+    Wait(Lasting());
+    Heal(all_);
+  }
+
+  void StandStill() {
+    const NodeSet nodes = Chance(10) ? all_ : Part();
+    const Nanos duration = Lasting();
+    Hold(nodes, duration);
+    if (Chance(30)) {
+      const NodeSet more = Part();
+      const Nanos later = Between(0, duration);
+      Wait(later);
+      Hold(more, Lasting());
+      Wait(duration - later);
+    } else {
+      Wait(duration);
+    }
+    Mark(nodes);
+    if (!MaybeStrike(all_, 60)) Wait(Lasting());
+  }
+
+  // A step waits for its phase first, and then for its time. So a wait before a phase needs a step
+  // of its own.
+  void Mark(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .value = 3}); }
+
+  void Restart() {
+    const NodeSet nodes = Part();
+    End(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
+    if (!MaybeStrike(all_, 20)) Wait(Chance(40) ? Between(0, kSecond) : Lasting());
+    // Cut off, it has a process in the group before it meets the others.
+    const bool alone = Chance(35);
+    if (alone) Add({.verb = Verb::kCut, .nodes = nodes});
+    Start(nodes);
+    Wait(alone ? Lasting() : 0);
+    if (alone) return Heal(nodes);
+    if (!MaybeStrike(nodes, 50)) Wait(Lasting());
+  }
+
+  void StartOutdated() {
+    if (options_.base) return Restart();
+    const NodeSet node = One();
+    End(Pick({Verb::kKill, Verb::kStop}), node);
+    WaitLong();
+    outdated_ |= node;
+    // It ends by itself as soon as it notices, and systemd starts it again.
+    for (int64_t left = Pick({1, 2, 3}); left > 0; --left) {
+      Add({.verb = Verb::kCut, .nodes = node});
+      Add({.verb = Verb::kStart, .nodes = node, .text = "totem {\nconfig_version: 1\n}\n"});
+      Wait(Between(timing_.token / 4, timing_.token));
+      Add({.verb = Verb::kHeal});
+      WaitLong();
+    }
+  }
+
+  void Reload() {
+    Add({.verb = Verb::kReload,
+         .text = fmt::format("totem {{\n{}\n}}\n",
+                             Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
+                                   "token_retransmits_before_loss_const: 10"}))});
+    if (Chance(50)) return Play(Pick({Episode::kPartition, Episode::kRestart}));
+    Wait(Lasting());
+  }
+
+  void Play(Episode episode) {
+    MaybeSay();
+    switch (episode) {
+      case Episode::kPartition:
+        return Partition();
+      case Episode::kMovingPartition:
+        return MovePartition();
+      case Episode::kOddLinks:
+        return CutOddly();
+      case Episode::kBadLinks:
+        return SpoilLinks();
+      case Episode::kStandstill:
+        return StandStill();
+      case Episode::kRestart:
+        return Restart();
+      case Episode::kOldConfiguration:
+        return StartOutdated();
+      case Episode::kInterfaceDown:
+        Add({.verb = Verb::kDown, .nodes = One()});
+        Wait(Lasting());
+        if (Chance(50)) Heal(all_);
+        return;
+      case Episode::kReload:
+        return Reload();
+      case Episode::kSmallThings:
+        Add({.verb = Verb::kClock,
+             .nodes = Part(),
+             .value = Pick({-3600, -10, 10, 86400}) * kSecond});
+        Add({.verb = Verb::kRejoin, .nodes = Part()});
+        return WaitBriefly();
+    }
+  }
+
+  Random random_;
+  const DrawOptions& options_;
+  ClusterPlan plan_;
+  Timing timing_;
+  size_t given_ = 0;  // steps of the user's
+  NodeSet all_ = 0;
+  NodeSet dead_ = 0;
+  NodeSet outdated_ = 0;
+  bool udpu_ = false;
+  bool has_options_ = false;
+  // The moment of the next step.
+  Nanos wait_ = 0;
+  Phase when_ = Phase::kNone;
+  NodeSet at_ = 0;
+};
+
+}  // namespace
+
+ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options) {
+  return Drawer(seed, options).Draw();
+}
+
+}  // namespace cmapsim::inline cluster

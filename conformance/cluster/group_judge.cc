@@ -1,0 +1,277 @@
+#include "conformance/cluster/group_judge.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <deque>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace cmapsim::inline cluster {
+namespace {
+
+using Process = int64_t;
+using Message = std::pair<Process, int64_t>;  // sender and number
+using Ring = std::pair<int64_t, int64_t>;
+
+// What a process hears from one synchronisation of the group to the next.
+struct Stretch {
+  Ring ring;
+  const ClusterEvent* begin;
+  std::set<Message> got = {};
+  std::set<Process> left = {};
+};
+
+// One process of the group, from its start to its end.
+struct Hearer {
+  Process self = 0;
+  std::set<Process> view = {};
+  // The last message of each member, and when somebody first got it. 0: it has just joined.
+  std::map<Process, std::pair<int64_t, Nanos>> last = {};
+  std::map<Process, int64_t> highest = {};
+  std::vector<const ClusterEvent*> got = {};
+  std::vector<Stretch> stretches = {};
+  NodeSet members = 0;    // as quorum tells it
+  int64_t last_said = 0;  // at the last look
+};
+
+Message MessageIn(const ClusterEvent& event) { return {event.number(0), event.number(1)}; }
+
+class GroupJudge {
+ public:
+  GroupJudge(const ClusterTrace& trace, Verdicts& verdicts) : trace_(trace), verdicts_(verdicts) {
+    constexpr std::string_view kFormed = "A new membership (";
+    for (const ClusterEvent& event : trace.events) {
+      if (event.kind == Happening::kGot) delivered_.emplace(MessageIn(event), event.at);
+      const size_t at =
+          event.kind == Happening::kLog ? event.text.find(kFormed) : std::string::npos;
+      if (at == std::string::npos) continue;
+      rings_[event.node].emplace(event.text.substr(at, event.text.find(')', at) - at), event.at);
+    }
+  }
+
+  void Run() {
+    for (const ClusterEvent& event : trace_.events) Hear(event);
+    for (size_t i = 0; i < hearers_.size(); ++i) {
+      for (size_t j = i + 1; j < hearers_.size(); ++j) {
+        CompareOrders(hearers_[i], hearers_[j]);
+        // A gap makes them differ, too.
+        if (!verdicts_.HasClause("group.gap")) CompareStretches(hearers_[i], hearers_[j]);
+      }
+    }
+  }
+
+ private:
+  [[nodiscard]] std::string NameOf(Process process) const {
+    return trace_.NameOf(NodeOfProcess(process));
+  }
+  void Find(const ClusterEvent& at, const std::string& id, const std::string& text, Process other) {
+    verdicts_.Find(at, id, text, Only(NodeOfProcess(other)));
+  }
+
+  void Hear(const ClusterEvent& event) {
+    if (event.kind == Happening::kWatch) {
+      living_[event.node] = &hearers_.emplace_back(Hearer{event.number(0)});
+    }
+    if (event.kind == Happening::kBlind) living_.erase(event.node);
+    if (event.kind == Happening::kCalm) JudgeEnd(event);
+    if (event.kind == Happening::kLook) {
+      for (const auto& [node, hearer] : living_) hearer->last_said = 0;
+    }
+    const auto found = living_.find(event.node);
+    if (found == living_.end()) return;
+    Hearer& hearer = *found->second;
+    const Process sender = event.number(0);
+    switch (event.kind) {
+      case Happening::kQuorum:
+        hearer.members = static_cast<NodeSet>(event.number(1));
+        return;
+      case Happening::kLast:
+        hearer.last_said = event.number(0);
+        return;
+      case Happening::kRing:
+        return OnRing(hearer, event);
+      case Happening::kJoins:
+        hearer.last[sender] = {0, event.at};
+        return;
+      case Happening::kView:
+        hearer.view = {event.numbers.begin(), event.numbers.end()};
+        return;
+      case Happening::kLeft:
+        return OnLeave(hearer, event);
+      case Happening::kGot:
+        return OnMessage(hearer, event);
+      case Happening::kBroken:
+        hearer.last.erase(sender);
+        return Find(event, "group.whole", "gets a damaged message of " + NameOf(sender), sender);
+      default:
+        return;
+    }
+  }
+
+  void OnRing(Hearer& hearer, const ClusterEvent& event) {
+    // A process hears of rings before it has joined.
+    if (!hearer.view.contains(hearer.self)) return;
+    hearer.stretches.push_back({{event.number(0), event.number(1)}, &event});
+    LookForGhosts(event, hearer, static_cast<NodeSet>(event.number(2)));
+  }
+
+  void LookForGhosts(const ClusterEvent& at, const Hearer& hearer, NodeSet members) {
+    for (const Process process : hearer.view) {
+      if (Has(members, NodeOfProcess(process))) continue;
+      Find(at, "group.ghost/of-no-member",
+           "has a process of " + NameOf(process) + " in the group, which is no member", process);
+    }
+  }
+
+  void OnLeave(Hearer& hearer, const ClusterEvent& event) {
+    const Process gone = event.number(0);
+    hearer.last.erase(gone);
+    if (!hearer.stretches.empty()) hearer.stretches.back().left.insert(gone);
+    if (hearer.view.erase(gone) != 0) return;
+    Find(event, "group.leave",
+         "hears that a process of " + NameOf(gone) + " leaves, which is not in the group", gone);
+  }
+
+  // Whether one of the two nodes was in a membership without the other.
+  bool WereApart(int one, int other, Nanos from, Nanos to) {
+    const auto alone = [&](int node, int without) {
+      return std::ranges::any_of(rings_[node], [&](const auto& ring) {
+        return ring.second > from && ring.second <= to && !rings_[without].contains(ring.first);
+      });
+    };
+    return alone(one, other) || alone(other, one);
+  }
+
+  // Different defects lose messages in different ways. `node` misses the message.
+  std::string HowLost(Message message, int node, int with, Nanos from, Nanos to) {
+    if (!delivered_.contains(message)) return "nobody-got-it";
+    if (WereApart(node, with, from, to)) return "were-apart";
+    for (const ClusterEvent& event : trace_.events) {
+      if (event.node != node || event.at < from || event.at > to) continue;
+      if (event.text.find("fragmented continuation") != std::string::npos) return "fragments";
+      if (event.text.find("Unknown node") != std::string::npos) return "unknown-sender";
+    }
+    return "together";
+  }
+
+  void OnMessage(Hearer& hearer, const ClusterEvent& event) {
+    const auto [sender, number] = MessageIn(event);
+    int64_t& highest = hearer.highest[sender];
+    if (number <= highest) {
+      return Find(
+          event, "group.once",
+          fmt::format("gets message {} of {} after message {}", number, NameOf(sender), highest),
+          sender);
+    }
+    highest = number;
+    hearer.got.push_back(&event);
+    if (!hearer.stretches.empty()) hearer.stretches.back().got.insert({sender, number});
+    if (!hearer.view.contains(sender)) return;
+    const auto last = hearer.last.find(sender);
+    if (last != hearer.last.end() && number != last->second.first + 1) {
+      const int64_t missing = last->second.first + 1;
+      Find(
+          event,
+          "group.gap/" + HowLost({sender, missing}, event.node, NodeOfProcess(sender),
+                                 last->second.second, event.at),
+          fmt::format("misses {} of {}, and did not hear that it left",
+                      missing == number - 1 ? fmt::format("message {}", missing)
+                                            : fmt::format("messages {} to {}", missing, number - 1),
+                      NameOf(sender)),
+          sender);
+    }
+    hearer.last[sender] = {number, delivered_.at({sender, number})};
+  }
+
+  void CompareOrders(const Hearer& one, const Hearer& other) {
+    std::map<Message, size_t> places;
+    for (const ClusterEvent* const event : one.got)
+      places.emplace(MessageIn(*event), places.size());
+    size_t reached = 0;
+    for (const ClusterEvent* const event : other.got) {
+      const auto place = places.find(MessageIn(*event));
+      if (place == places.end()) continue;
+      if (place->second < std::exchange(reached, place->second)) {
+        return Find(*event, "group.order",
+                    "gets messages in another order than " + NameOf(one.self), one.self);
+      }
+    }
+  }
+
+  void CompareStretches(const Hearer& one, const Hearer& other) {
+    for (size_t i = 0; i + 1 < one.stretches.size(); ++i) {
+      for (size_t j = 0; j + 1 < other.stretches.size(); ++j) {
+        const Stretch& mine = one.stretches[i];
+        const Stretch& theirs = other.stretches[j];
+        const bool same_way = mine.ring == theirs.ring &&
+                              one.stretches[i + 1].ring == other.stretches[j + 1].ring &&
+                              !mine.left.contains(other.self) && !theirs.left.contains(one.self);
+        if (!same_way || mine.got == theirs.got) continue;
+        std::vector<Message> odd;
+        std::ranges::set_symmetric_difference(mine.got, theirs.got, std::back_inserter(odd));
+        const ClusterEvent& end = *one.stretches[i + 1].begin;
+        const bool got = mine.got.contains(odd[0]);
+        const Process with = got ? one.self : other.self;
+        const Process without = got ? other.self : one.self;
+        Find(end,
+             "group.same/" + HowLost(odd[0], NodeOfProcess(without), NodeOfProcess(with),
+                                     std::min(mine.begin->at, theirs.begin->at), end.at),
+             fmt::format("went through the same memberships as {}, but only {} got message {} of "
+                         "{} in between",
+                         NameOf(other.self), NameOf(with), odd[0].second, NameOf(odd[0].first)),
+             other.self);
+      }
+    }
+  }
+
+  void JudgeEnd(const ClusterEvent& calm) {
+    for (const auto& [node, hearer] : living_) {
+      const ClusterEvent at = {calm.at, node};
+      LookForGhosts(at, *hearer, hearer->members);
+      for (const Process process : hearer->view) {
+        const int home = NodeOfProcess(process);
+        if (Has(hearer->members, home) &&
+            (!living_.contains(home) || living_[home]->self != process)) {
+          Find(at, "group.ghost/ended",
+               "has a process of " + NameOf(process) + " in the group that has ended", process);
+        }
+      }
+      for (const auto& [home, other] : living_) {
+        if (Has(hearer->members, home)) JudgeMember(at, *hearer, *other);
+      }
+    }
+  }
+
+  void JudgeMember(const ClusterEvent& at, Hearer& hearer, const Hearer& other) {
+    const std::string name = NameOf(other.self);
+    if (!hearer.view.contains(other.self)) {
+      Find(at, "group.absent", "lacks the process of the member " + name + " in the group",
+           other.self);
+    } else if (other.last_said == 0 && other.view.contains(other.self)) {
+      Find(at, "group.flow/refused", "the daemon of " + name + " takes no more messages",
+           other.self);
+    } else if (hearer.highest[other.self] < other.last_said) {
+      Find(at, "group.flow/lost", "never gets the last message of " + name, other.self);
+    }
+  }
+
+  const ClusterTrace& trace_;
+  Verdicts& verdicts_;
+  std::map<Message, Nanos> delivered_;                 // when somebody first got it
+  std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
+  std::deque<Hearer> hearers_;
+  std::map<int, Hearer*> living_;
+};
+
+}  // namespace
+
+void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts) {
+  GroupJudge(trace, verdicts).Run();
+}
+
+}  // namespace cmapsim::inline cluster

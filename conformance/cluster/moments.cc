@@ -1,0 +1,56 @@
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "conformance/cluster/variations.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+// Each once, without its moment.
+std::vector<ClusterStep> TroublesOf(const ClusterPlan& plan) {
+  std::vector<ClusterStep> troubles;
+  for (ClusterStep step : plan.steps) {
+    if (step.verb == Verb::kRun) continue;
+    step.after = step.wait = 0;
+    step.when = Phase::kNone;
+    step.at = 0;
+    step.nth = 1;
+    if (std::ranges::find(troubles, step) == troubles.end()) troubles.push_back(step);
+  }
+  return troubles;
+}
+
+}  // namespace
+
+std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace& baseline) {
+  // What commands must print holds for the plan's own course only.
+  ClusterPlan calm = plan;
+  for (ClusterStep& step : calm.steps) {
+    step.prints.clear();
+    step.status = -1;
+  }
+  const std::vector<ClusterStep> troubles = TroublesOf(plan);
+  std::vector<ClusterPlan> plans;
+  int64_t last_step = -1;
+  std::map<std::pair<int, Phase>, int> seen;  // since that step
+  for (const ClusterEvent& event : baseline.events) {
+    if (event.kind == Happening::kStep) {
+      last_step = event.number(0);
+      seen.clear();
+    }
+    if (event.kind != Happening::kPhase || last_step < 0) continue;
+    const auto phase = static_cast<Phase>(event.number(0));
+    const int nth = ++seen[{event.node, phase}];
+    for (ClusterStep trouble : troubles) {
+      trouble.when = phase;
+      trouble.at = Only(event.node);
+      trouble.nth = nth;
+      std::vector<ClusterStep>& steps = plans.emplace_back(calm).steps;
+      steps.insert(steps.begin() + last_step + 1, std::move(trouble));
+    }
+  }
+  return plans;
+}
+
+}  // namespace cmapsim::inline cluster

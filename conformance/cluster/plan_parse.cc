@@ -1,0 +1,435 @@
+#include <algorithm>
+#include <filesystem>
+#include <span>
+#include <utility>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/plan_text.h"
+#include "sim/core/match/glob.h"
+#include "sim/core/text.h"
+#include "sim/core/value.h"
+#include "sim/core/words.h"
+#include "sim/core/yaml_tree.h"
+#include "sim/plan/yaml/plan_nodes.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+constexpr size_t kDeepest = 8;
+// Longer texts do not fit into a command line.
+constexpr size_t kLongestText = 65536;
+constexpr size_t kMostSteps = 2000;
+constexpr Nanos kLongestTime = 3650 * kDay;
+
+// A map whose fields are asked for by name.
+class Map {
+ public:
+  Map(const YamlNode& node, std::span<const std::string_view> names, std::string_view what)
+      : names_(names), fields_(node, names, what) {}
+
+  const YamlNode* operator[](std::string_view name) const { return fields_.Value(IndexOf(name)); }
+  [[nodiscard]] const YamlNode& Name(std::string_view name) const {
+    return *fields_.Name(IndexOf(name));
+  }
+  [[nodiscard]] const YamlNode& Needed(std::string_view name) const {
+    return fields_.Needed(IndexOf(name));
+  }
+
+ private:
+  [[nodiscard]] size_t IndexOf(std::string_view name) const {
+    return static_cast<size_t>(std::ranges::find(names_, name) - names_.begin());
+  }
+
+  std::span<const std::string_view> names_;
+  Fields fields_;
+};
+
+int ReadChoice(const YamlNode& node, std::string_view what,
+               std::span<const std::string_view> words) {
+  const std::string_view word = ReadScalar(node, "one of " + JoinWords(words));
+  const auto found = std::ranges::find(words, word);
+  if (found == words.end()) FailUnknown(node, what, word, words);
+  return static_cast<int>(found - words.begin());
+}
+
+int ReadBuild(const YamlNode& node) {
+  static constexpr std::string_view kBuilds[] = {"first", "other"};
+  return ReadChoice(node, "build", kBuilds);
+}
+
+std::string ReadText(const YamlNode& node, std::string_view what) {
+  const std::string_view text = ReadScalar(node, what);
+  if (text.empty() || text.size() > kLongestText || text.find('\0') != text.npos) {
+    FailExpected(node, std::string(what) + " of 1 to 65536 bytes, none of them zero");
+  }
+  return std::string(text);
+}
+
+// One text, or a list of them.
+std::vector<std::string> ReadTexts(const YamlNode* node, std::string_view what) {
+  if (node == nullptr) return {};
+  if (node->kind != YamlNode::Kind::kList) return {ReadText(*node, what)};
+  std::vector<std::string> texts;
+  for (const YamlNode& child : node->children) texts.push_back(ReadText(child, what));
+  return texts;
+}
+
+// corosync reads one item a line, and so would refuse `totem { token: 1 }` with a riddle.
+std::string ReadSections(const YamlNode& node) {
+  constexpr std::string_view kForm = R"(sections of corosync.conf, as "totem {\ntoken: 5000\n}")";
+  std::string text = ReadText(node, kForm);
+  int depth = 0;
+  for (std::string_view rest = text; !rest.empty() && depth >= 0;) {
+    std::string_view line = TakeTo(rest, "\n");
+    line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
+    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+    if (line.empty() || line.starts_with('#')) continue;
+    if (line.ends_with('{') && line.find('{') == line.size() - 1) {
+      ++depth;
+    } else if (line == "}") {
+      --depth;
+    } else if (line.find_first_of("{}") != line.npos || line.find(':') == line.npos) {
+      Fail(node, "has the line " + Quoted(line) +
+                     "; expected `section {`, `key: value` or `}`, each on a line of its own");
+    }
+  }
+  if (depth != 0) Fail(node, "has braces that do not match; expected a `}` for each `{`");
+  if (!text.ends_with('\n')) text += '\n';
+  return text;
+}
+
+Nanos ReadTime(const YamlNode& node) {
+  const Nanos duration = ReadDuration(node);
+  if (duration > kLongestTime) FailExpected(node, "at most 3650d");
+  return duration;
+}
+
+// "0.5%" as 5000 of a million.
+int64_t ReadShare(const YamlNode& node) {
+  constexpr std::string_view kForm = "a share from 0% to 100%, such as 0.5%";
+  constexpr size_t kDigits = 4;
+  std::string_view text = ReadScalar(node, kForm);
+  if (text == "0") return 0;
+  if (!text.ends_with('%')) FailExpected(node, kForm);
+  text.remove_suffix(1);
+  const std::string whole(TakeTo(text, "."));
+  if (whole.empty() || text.size() > kDigits) FailExpected(node, kForm);
+  const auto share =
+      ParseNumber<uint32_t>(whole + std::string(text) + std::string(kDigits - text.size(), '0'));
+  if (!share || *share > 1'000'000) FailExpected(node, kForm);
+  return *share;
+}
+
+int64_t ReadRate(const YamlNode& node) {
+  constexpr std::string_view kForm = "bits a second, such as 500kbit or 10Mbit";
+  constexpr std::pair<std::string_view, int64_t> kUnits[] = {
+      {"kbit", 1'000}, {"Mbit", 1'000'000}, {"mbit", 1'000'000}, {"Gbit", 1'000'000'000}};
+  const std::string_view text = ReadScalar(node, kForm);
+  for (const auto& [unit, bits] : kUnits) {
+    if (!text.ends_with(unit)) continue;
+    const auto number = ParseNumber<uint32_t>(text.substr(0, text.size() - unit.size()));
+    if (number && *number > 0) return *number * bits;
+  }
+  FailExpected(node, kForm);
+}
+
+Nanos ReadJump(const YamlNode& node) {
+  YamlNode plain = node;
+  const bool back = node.text.starts_with('-');
+  if (back || node.text.starts_with('+')) plain.text.erase(0, 1);
+  return back ? -ReadTime(plain) : ReadTime(plain);
+}
+
+class ClusterReader {
+ public:
+  ClusterReader(const std::string& file, const NamesIn& names_in)
+      : file_(file), names_in_(names_in) {}
+
+  ClusterPlan Read(const YamlNode& root) {
+    static constexpr std::string_view kNames[] = {
+        "cmapsim", "nodes", "configuration", "hosts", "corosync", "rings", "latency",
+        "jitter",  "loss",  "turns",         "seed",  "talk",     "keys",  "programs",
+        "oracles", "once",  "allow",         "steps", "until"};
+    const Map map(root, kNames, "a cluster's plan");
+    static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
+    if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
+      Fail(root, "expected either `nodes` or `configuration`");
+    }
+    if (const YamlNode* node = map["nodes"]) ReadNodes(*node);
+    if (const YamlNode* node = map["configuration"]) ReadConfiguration(*node);
+    if (const YamlNode* node = map["hosts"]) {
+      for (const YamlNode& child : ReadList(*node, "a list of names")) ReadNode(child, false);
+    }
+    if (const YamlNode* node = map["corosync"]) plan_.corosync = ReadSections(*node);
+    if (const YamlNode* node = map["rings"]) {
+      if (map["nodes"] == nullptr) Fail(*node, "the rings are those of `configuration`");
+      plan_.rings = ReadNumber<int>(*node, 1, kMostRings);
+    }
+    if (const YamlNode* node = map["latency"]) plan_.latency = ReadTime(*node);
+    if (const YamlNode* node = map["jitter"]) plan_.jitter = ReadTime(*node);
+    if (const YamlNode* node = map["loss"]) plan_.loss = ReadShare(*node);
+    if (const YamlNode* node = map["turns"]) plan_.turns = ReadShare(*node);
+    if (const YamlNode* node = map["seed"]) plan_.seed = ReadNumber<uint64_t>(*node);
+    if (const YamlNode* node = map["talk"]) {
+      plan_.talk = static_cast<Talk>(ReadChoice(*node, "amount", kTalkNames));
+    }
+    if (const YamlNode* node = map["keys"]) ReadKeys(*node);
+    plan_.programs = ReadTexts(map["programs"], "a command");
+    plan_.oracles = ReadTexts(map["oracles"], "a command");
+    ReadOnce(map["once"]);
+    ReadAllowed(map["allow"]);
+    if (const YamlNode* node = map["steps"]; node != nullptr && !IsNull(*node)) {
+      for (const YamlNode& step : ReadList(*node, "a list of steps")) ReadStep(step);
+    }
+    if (const YamlNode* node = map["until"]) plan_.until = ReadInstant(*node);
+    return std::move(plan_);
+  }
+
+ private:
+  static constexpr int kMostRings = 8;
+
+  void Add(const YamlNode& place, PlannedNode node) {
+    constexpr std::string_view kLetters =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    const std::string& name = node.name;
+    if (name.size() > 63 || name.find_first_not_of(kLetters) != name.npos || name == "all") {
+      Fail(place, Quoted(name) +
+                      " cannot name a node; expected at most 63 letters, digits, dots and dashes, "
+                      "and not \"all\"");
+    }
+    if (std::ranges::find(plan_.nodes, name, &PlannedNode::name) != plan_.nodes.end()) {
+      Fail(place, "there is already a node " + Quoted(name));
+    }
+    if (plan_.size() == kMostPlannedNodes) Fail(place, "one node too many; expected at most 16");
+    plan_.nodes.push_back(std::move(node));
+  }
+
+  void ReadNode(const YamlNode& node, bool member) {
+    if (node.kind != YamlNode::Kind::kMap) {
+      return Add(node, {.name = ReadText(node, "a name"), .member = member});
+    }
+    static constexpr std::string_view kNames[] = {"name", "programs", "later", "corosync", "build"};
+    const Map map(node, std::span(kNames).first(member ? 5 : 3), member ? "a node" : "a host");
+    PlannedNode planned = {.name = ReadText(map.Needed("name"), "a name"), .member = member};
+    planned.programs = ReadTexts(map["programs"], "a command");
+    if (const YamlNode* later = map["later"]) planned.later = ReadBool(*later);
+    if (member && map["corosync"] != nullptr) planned.corosync = ReadSections(*map["corosync"]);
+    if (member && map["build"] != nullptr) planned.build = ReadBuild(*map["build"]);
+    Add(map.Needed("name"), std::move(planned));
+  }
+
+  void ReadNodes(const YamlNode& node) {
+    if (node.kind == YamlNode::Kind::kScalar) {
+      const int count = ReadNumber<int>(node, 1, kMostPlannedNodes);
+      for (int i = 1; i <= count; ++i) Add(node, {"node" + std::to_string(i)});
+      return;
+    }
+    for (const YamlNode& child : ReadList(node, "a number, or a list of names")) {
+      ReadNode(child, true);
+    }
+    if (std::ranges::all_of(plan_.nodes, &PlannedNode::later)) {
+      Fail(node, "no node starts at once; expected one without `later`");
+    }
+  }
+
+  void ReadConfiguration(const YamlNode& node) {
+    const std::string name = ReadText(node, "the path of a corosync.conf");
+    const auto path = std::filesystem::path(file_).parent_path() / name;
+    plan_.configuration = std::filesystem::absolute(path).lexically_normal();
+    const auto names = names_in_(plan_.configuration);
+    if (!names) Fail(node, path.string() + ": " + names.error());
+    for (const std::string& one : *names) Add(node, {one});
+  }
+
+  void ReadKeys(const YamlNode& node) {
+    static constexpr std::string_view kNames[] = {"key", "value"};
+    for (const YamlNode& child : ReadList(node, "a list of first keys")) {
+      const Map map(child, kNames, "a first key");
+      constexpr std::string_view kForm = "a value with its type, such as uint32:7";
+      const std::string value = ReadText(map.Needed("value"), kForm);
+      if (!ParseValue(value)) FailExpected(map.Needed("value"), kForm);
+      plan_.keys.push_back({ReadKey(map.Needed("key")), value});
+    }
+  }
+
+  void ReadOnce(const YamlNode* node) {
+    plan_.once = ReadTexts(node, "a path");
+    for (const std::string& path : plan_.once) {
+      if (path.starts_with("/run/") && path.size() > 5 && path[5] != '/') continue;
+      Fail(*node, Quoted(path) + " is not a node's own; expected a file below /run");
+    }
+  }
+
+  void ReadAllowed(const YamlNode* node) {
+    plan_.allow = ReadTexts(node, "a clause");
+    for (const std::string& pattern : plan_.allow) {
+      if (auto known = CheckClauseGlob(pattern); !known) Fail(*node, known.error());
+    }
+  }
+
+  Nanos ReadInstant(const YamlNode& node) {
+    const Nanos instant = ReadTime(node);
+    if (instant < last_) {
+      Fail(node, "is before the last step; expected the time since the cluster formed, " +
+                     FormatDuration(last_) + " or later");
+    }
+    return last_ = instant;
+  }
+
+  // One name, a list of them, or `all`. `among`: those that the field can name.
+  [[nodiscard]] NodeSet ReadSet(const YamlNode& node, NodeSet among) const {
+    if (node.kind == YamlNode::Kind::kList) {
+      if (node.children.empty()) Fail(node, "names no node; expected at least one");
+      NodeSet set = 0;
+      for (const YamlNode& child : node.children) set |= ReadSet(child, among);
+      return set;
+    }
+    const std::string_view word = ReadScalar(node, "a node's name, a list of names, or all");
+    if (word == "all") return among;
+    std::vector<std::string_view> names;
+    for (const PlannedNode& planned : plan_.nodes) names.push_back(planned.name);
+    const int index = ReadChoice(node, "node", names);
+    if (!Has(among, index)) Fail(node, Quoted(word) + " has no corosync; expected a node with one");
+    return Only(index);
+  }
+
+  // The fields that a step can have beside its verb and its moment.
+  static std::string_view FieldsOf(Verb verb) {
+    if (verb <= Verb::kHeal) return " from and ring ";
+    if (verb <= Verb::kRate) return " on from and ring ";
+    if (verb == Verb::kStart) return " corosync build ";
+    if (verb == Verb::kFreeze || verb == Verb::kPause) return " for ";
+    if (verb == Verb::kClock) return " by ";
+    if (verb == Verb::kReload) return " on ";
+    if (verb == Verb::kSay) return " on size ";
+    return verb == Verb::kRun ? " on prints status " : "";
+  }
+
+  static Verb ReadVerb(const YamlNode& node, const Map& map,
+                       std::span<const std::string_view> details) {
+    std::vector<std::string_view> verbs;
+    for (const std::string_view verb : kVerbNames) {
+      if (map[verb] != nullptr) verbs.push_back(verb);
+    }
+    if (verbs.empty()) Fail(node, "does nothing; expected one of " + JoinWords(kVerbNames));
+    if (verbs.size() > 1) Fail(node, "has " + JoinWords(verbs) + "; expected a step for each");
+    const auto verb =
+        static_cast<Verb>(std::ranges::find(kVerbNames, verbs[0]) - kVerbNames.data());
+    for (const std::string_view field : details) {
+      const std::string word = " " + std::string(field) + " ";
+      if (map[field] == nullptr || FieldsOf(verb).find(word) != std::string_view::npos) continue;
+      Fail(map.Name(field), "`" + std::string(verbs[0]) + "` has no field `" + std::string(field) +
+                                "`; see docs/cluster.md");
+    }
+    return verb;
+  }
+
+  void ReadMoment(const Map& map, ClusterStep& step) {
+    if (const YamlNode* after = map["after"]) step.after = ReadInstant(*after);
+    if (const YamlNode* when = map["when"]) {
+      step.when = static_cast<Phase>(ReadChoice(*when, "phase", kPhaseNames));
+    }
+    for (const std::string_view field : {"at", "nth"}) {
+      if (map[field] == nullptr || step.when != Phase::kNone) continue;
+      Fail(map.Name(field), "`" + std::string(field) + "` belongs to `when`; a time is `after`");
+    }
+    if (const YamlNode* at = map["at"]) step.at = ReadSet(*at, plan_.members());
+    if (const YamlNode* nth = map["nth"]) step.nth = ReadNumber<int>(*nth, 1);
+    if (const YamlNode* wait = map["wait"]) step.wait = ReadTime(*wait);
+    last_ = std::min(last_ + step.wait, kLongestTime);
+  }
+
+  void ReadAction(const YamlNode& value, const Map& map, ClusterStep& step) const {
+    const Verb verb = step.verb;
+    const bool of_daemon = verb == Verb::kStop || verb == Verb::kPause || verb == Verb::kReload ||
+                           verb == Verb::kRejoin || verb == Verb::kSay;
+    const NodeSet among = of_daemon ? plan_.members() : plan_.all();
+    if (FieldsOf(verb).find(" on ") == std::string_view::npos) step.nodes = ReadSet(value, among);
+    if (const YamlNode* on = map["on"]) step.nodes = ReadSet(*on, among);
+    if (verb == Verb::kLatency || verb == Verb::kJitter) step.value = ReadTime(value);
+    if (verb == Verb::kLoss) step.value = ReadShare(value);
+    if (verb == Verb::kMtu) step.value = ReadNumber<int>(value, 68, 65535);
+    if (verb == Verb::kRate) step.value = ReadRate(value);
+    if (verb == Verb::kFreeze || verb == Verb::kPause) step.value = ReadTime(map.Needed("for"));
+    if (verb == Verb::kClock) step.value = ReadJump(map.Needed("by"));
+    if (verb == Verb::kReload) step.text = ReadSections(value);
+    if (verb == Verb::kSay) step.value = ReadNumber<int>(value, 1, 100'000);
+    if (verb == Verb::kRun) step.text = ReadText(value, "a command");
+    if (verb == Verb::kRun && step.nodes == 0) step.nodes = Only(0);
+    if ((verb == Verb::kSay || verb == Verb::kRejoin) && plan_.talk == Talk::kNone) {
+      Fail(value, "nobody is in the group; expected no `talk: none`");
+    }
+    if (const YamlNode* size = map["size"]) step.size = ReadNumber<int>(*size, 12, 8 << 20);
+    if (const YamlNode* sections = map["corosync"]) step.text = ReadSections(*sections);
+    if (const YamlNode* build = map["build"]) step.build = ReadBuild(*build);
+    if (const YamlNode* prints = map["prints"]) step.prints = ReadText(*prints, "a text");
+    if (const YamlNode* status = map["status"]) step.status = ReadNumber<int>(*status, 0, 255);
+  }
+
+  void ReadEnds(const YamlNode& value, const Map& map, ClusterStep& step) const {
+    if (map["from"] != nullptr && map["and"] != nullptr) {
+      Fail(map.Name("and"), "expected `from` for one direction, or `and` for both");
+    }
+    step.one_way = map["from"] != nullptr;
+    if (const YamlNode* others = map[step.one_way ? "from" : "and"]) {
+      if (step.nodes == 0) Fail(*others, "is one end of the links; expected the other one in `on`");
+      step.others = ReadSet(*others, plan_.all());
+    }
+    if (const YamlNode* ring = map["ring"]) {
+      step.ring =
+          ReadNumber<int>(*ring, 0, (plan_.configuration.empty() ? plan_.rings : kMostRings) - 1);
+    }
+    if (step.nodes != plan_.all() || step.others != 0) return;
+    if (step.verb == Verb::kCut && step.ring < 0 && value.text != "all") {
+      Fail(value, "leaves no node on the other side; expected fewer nodes, or all for every link");
+    }
+    step.nodes = 0;
+  }
+
+  void ReadStep(const YamlNode& node) {
+    static constexpr std::string_view kMoment[] = {"after", "when", "at", "nth", "wait"};
+    static constexpr std::string_view kDetails[] = {
+        "on", "from", "and", "ring", "for", "by", "size", "corosync", "build", "prints", "status"};
+    std::vector<std::string_view> names(kVerbNames.begin(), kVerbNames.end());
+    names.insert(names.end(), std::begin(kMoment), std::end(kMoment));
+    names.insert(names.end(), std::begin(kDetails), std::end(kDetails));
+    if (plan_.steps.size() == kMostSteps) Fail(node, "one step too many; expected at most 2000");
+    const Map map(node, names, "a step");
+    ClusterStep step = {.verb = ReadVerb(node, map, kDetails)};
+    const YamlNode& value = *map[kVerbNames[static_cast<size_t>(step.verb)]];
+    ReadMoment(map, step);
+    ReadAction(value, map, step);
+    if (step.verb <= Verb::kRate) ReadEnds(value, map, step);
+    plan_.steps.push_back(std::move(step));
+  }
+
+  const std::string& file_;
+  const NamesIn& names_in_;
+  ClusterPlan plan_;
+  Nanos last_ = 0;  // no later step can come before this
+};
+
+}  // namespace
+
+ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& file,
+                                      const NamesIn& names_in) {
+  try {
+    const auto root = ReadYaml(text, file, kDeepest);
+    if (!root) return Error(root.error());
+    return ClusterReader(file, names_in).Read(*root);
+  } catch (const Mistake& mistake) {
+    return Error(AtPlace(file, mistake.line, mistake.column, mistake.message));
+  }
+}
+
+bool IsClusterPlan(std::string_view text) {
+  const auto root = ReadYaml(text, "", kDeepest);
+  if (!root || root->kind != YamlNode::Kind::kMap) return false;
+  for (size_t i = 0; i < root->children.size(); i += 2) {
+    const std::string& name = root->children[i].text;
+    if (name == "nodes" || name == "configuration") return true;
+  }
+  return false;
+}
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,31 @@
+// A cluster's plan as text (docs/cluster.md).
+//
+//   auto plan = ParseClusterPlan(text, "a.yaml", names_in);   // the error names line and column
+//   ParseClusterPlan(FormatClusterPlan(*plan), ...) == plan
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/world/cluster/cluster_plan.h"
+
+namespace cmapsim::inline cluster {
+
+inline constexpr int kMostPlannedNodes = 16;
+
+// Gives the names of the nodes in the corosync.conf at a path.
+using NamesIn = std::function<ErrorOr<std::vector<std::string>>(const std::string& path)>;
+
+[[nodiscard]] ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& file,
+                                                    const NamesIn& names_in);
+// Whether the text is meant as one, however wrong it may be.
+[[nodiscard]] bool IsClusterPlan(std::string_view text);
+
+[[nodiscard]] std::string FormatClusterPlan(const ClusterPlan& plan);
+// What a step does, without its moment: "freeze: [alpha, beta], for: 9s".
+[[nodiscard]] std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step);
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,110 @@
+#include "conformance/cluster/settings.h"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "sim/core/text.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+// All values that a key ever has: "totem.token".
+using AllValues = std::multimap<std::string, std::string>;
+
+std::string Bare(std::string_view text) {
+  text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
+  return std::string(text.substr(std::min(text.find_first_not_of(" \t"), text.size())));
+}
+
+void AddValues(std::string_view text, AllValues& values) {
+  std::vector<std::string> path = {""};
+  while (!text.empty()) {
+    const std::string line = Bare(TakeTo(text, "\n"));
+    if (line.starts_with('#')) continue;
+    if (line.ends_with('{')) {
+      path.push_back(path.back() + Bare(line.substr(0, line.size() - 1)) + ".");
+    } else if (line == "}" && path.size() > 1) {
+      path.pop_back();
+    } else if (const size_t colon = line.find(':'); colon != line.npos) {
+      values.emplace(path.back() + Bare(line.substr(0, colon)), Bare(line.substr(colon + 1)));
+    }
+  }
+}
+
+int64_t Greatest(const AllValues& values, const std::string& key, int64_t least) {
+  for (auto [at, end] = values.equal_range(key); at != end; ++at) {
+    least = std::max<int64_t>(least, ParseNumber<int32_t>(at->second).value_or(0));
+  }
+  return least;
+}
+
+// As corosync.conf(5) says. `first`: what all nodes begin with.
+Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
+  const auto longest = [&](const std::string& key, int64_t usual) {
+    return Greatest(values, key, Greatest(first, key, 0) > 0 ? 0 : usual);
+  };
+  const int64_t token = longest("totem.token", 3000) +
+                        std::max(nodes - 2, 0) * longest("totem.token_coefficient", 650);
+  const Nanos detect = (token + Greatest(values, "totem.consensus", token * 6 / 5)) * kMillisecond;
+  return {token * kMillisecond, detect, std::max(8 * detect, 60 * kSecond)};
+}
+
+bool ChangesVotes(std::string_view command) {
+  constexpr std::string_view kSigns[] = {"quorumtool -e", "quorumtool -v", "_votes", "two_node",
+                                         "cancel_wait_for_all"};
+  return std::ranges::any_of(kSigns, [&](auto sign) { return command.find(sign) != command.npos; });
+}
+
+}  // namespace
+
+ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
+  AllValues values;
+  AllValues uneven;  // those that only some nodes have
+  bool by_hand = false;
+  AddValues(configuration, values);
+  const AllValues first = values;
+  for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
+  for (const ClusterStep& step : plan.steps) {
+    if (step.verb == Verb::kRun) {
+      by_hand = by_hand || ChangesVotes(step.text);
+    } else {
+      AddValues(step.text, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
+    }
+  }
+  values.insert(uneven.begin(), uneven.end());
+  const int nodes = std::popcount(plan.members());
+  ClusterRules rules = {.timing = TimingOf(first, values, nodes)};
+  const auto has = [&](std::string_view option) {
+    return Greatest(values, "quorum." + std::string(option), 0) > 0;
+  };
+  const auto breaker = values.find("quorum.auto_tie_breaker_node");
+  const bool by_list = breaker != values.end() && !breaker->second.ends_with("est");
+  if (has("auto_tie_breaker")) rules.options = by_list ? "tie-list" : "tie-breaker";
+  if (has("last_man_standing")) rules.options += rules.options.empty() ? "last-man" : "-last-man";
+  for (const auto& [key, value] : uneven) {
+    by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");
+    const bool harmless = key == "totem.config_version" || key.starts_with("logging.") ||
+                          key.starts_with("system.") || key.starts_with("quorum.");
+    rules.must_merge = rules.must_merge && harmless;
+  }
+  const bool weighs = values.contains("nodelist.node.quorum_votes") || has("votes");
+  const bool expects =
+      has("expected_votes") && (weighs || values.count("quorum.expected_votes") > 1 ||
+                                Greatest(values, "quorum.expected_votes", 0) != nodes);
+  const bool device = values.contains("quorum.device.model");
+  if (has("two_node") && nodes == 2) rules.may_split = "two_node leaves the choice to fencing";
+  if (has("last_man_standing") && !has("wait_for_all")) {
+    rules.may_split = "votequorum(5) demands wait_for_all beside last_man_standing";
+  }
+  if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
+  rules.one_verdict = !device && !by_hand;
+  rules.whole_quorate = !device && !by_hand && !expects;
+  rules.by_majority = rules.whole_quorate && !weighs && rules.options.empty() && !has("two_node") &&
+                      !has("wait_for_all") && !has("allow_downscale");
+  return rules;
+}
+
+}  // namespace cmapsim::inline cluster

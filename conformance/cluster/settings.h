@@ -1,0 +1,29 @@
+// What a cluster's corosync.conf means for the time that things take, and for what is promised.
+//
+//   const ClusterRules rules = RulesOf(plan, text_of_corosync_conf);
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/world/cluster/cluster_plan.h"
+#include "sim/world/cluster/orders.h"
+
+namespace cmapsim::inline cluster {
+
+struct ClusterRules {
+  Timing timing;
+  // Why two parts can be quorate by design. Empty: they cannot.
+  std::string may_split = {};
+  // The options that let half of the nodes or fewer be quorate, for ids: "tie-breaker-last-man".
+  std::string options = {};
+  bool by_majority = true;    // a part is quorate if, and only if, it has most of the nodes
+  bool whole_quorate = true;  // all nodes together are quorate
+  bool one_verdict = true;    // all members of a part are quorate, or none is
+  bool must_merge = true;     // no setting keeps two nodes apart
+};
+
+// `configuration`: what all nodes begin with, the plan's `corosync` included.
+[[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
+
+}  // namespace cmapsim::inline cluster

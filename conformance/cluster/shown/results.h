@@ -1,0 +1,40 @@
+// What a search of clusters has found: as text, and as the JSON that `compare` and `report` read.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace cmapsim::inline cluster {
+
+// All runs with one id.
+struct ClusterCause {
+  std::string id;
+  std::string text;  // of the plan below
+  int64_t runs = 0;
+  std::string plan = {};  // its text
+  std::string trace = {};
+  std::string path = {};    // of the plan
+  std::string replay = {};  // a command
+};
+
+struct ClusterResults {
+  std::string daemon;
+  std::string version;
+  std::string sha256;
+  std::string cmapsim;  // its version
+  std::string command;  // repeats the search
+  uint64_t seed = 1;
+  std::vector<std::string> clauses = {};  // that count
+  int64_t runs = 0;
+  std::map<std::string, int64_t> failing = {};  // runs, by clause
+  std::vector<ClusterCause> causes = {};        // by id
+  std::string trouble = {};                     // why it is not complete
+  int status = 0;
+};
+
+[[nodiscard]] std::string FormatClusterResults(const ClusterResults& results);
+[[nodiscard]] std::string FormatClusterJson(const ClusterResults& results);
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,34 @@
+// Plans for searches: drawn ones, those that strike at each moment, and smaller ones.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/settings.h"
+
+namespace cmapsim::inline cluster {
+
+struct DrawOptions {
+  bool has_udpu = true;    // the builds have that transport
+  bool has_other = false;  // there is a second build
+  // The user's plan, after whose steps the drawn ones come. Nothing: the cluster is drawn, too.
+  std::optional<ClusterPlan> base = {};
+  Timing timing = {};  // of `base`
+};
+
+// The same seed and options give the same plan.
+[[nodiscard]] ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options);
+
+// The plan with the trouble of one of its steps once more: for each trouble, and for each phase
+// that a node has entered in `baseline`, the plan's own run.
+[[nodiscard]] std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan,
+                                                  const ClusterTrace& baseline);
+
+// Takes steps, settings and nodes away while `shows` holds. Asks it at most `runs` times.
+[[nodiscard]] ClusterPlan ShrinkClusterPlan(ClusterPlan plan, int runs,
+                                            const std::function<bool(const ClusterPlan&)>& shows);
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,128 @@
+// Plans as text, and those that searches make.
+#include "conformance/cluster/variations.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+#include <string>
+
+#include "conformance/cluster/checked.h"
+#include "conformance/cluster/plan_text.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+ClusterPlan Parsed(const std::string& text) {
+  const auto plan = ParseClusterPlan(text, "a.yaml", {});
+  EXPECT_TRUE(plan) << plan.error() << "\n" << text;
+  return plan.value_or(ClusterPlan());
+}
+
+TEST(ClusterPlans, ReadBackAsTheyAreWritten) {
+  const ClusterPlan odd = Parsed(R"(
+cmapsim: 1
+nodes: [Alpha, {name: "null", later: true, build: other, programs: "a: 'b', #c"}]
+hosts: [{name: h, programs: [x, "y\n\"z\"\\ \t ä"]}]
+corosync: "  totem {\n\ttoken: 9\n}"
+loss: 0.25%
+keys: [{key: "a b", value: "uint8:7"}]
+oracles: "true"
+once: /run/a
+allow: group.gap/*
+steps:
+  - {after: 1s, when: cpg, at: Alpha, nth: 2, wait: 1us, rate: 2Mbit, on: Alpha, from: h}
+  - {clock: all, by: -1h}
+  - {run: "~", prints: "null", status: 3}
+until: 9s)");
+  EXPECT_EQ(odd.loss, 2500);
+  EXPECT_EQ(Parsed(FormatClusterPlan(odd)), odd);
+  for (const EmbeddedText& text : kCheckedClusters) {
+    const ClusterPlan plan = Parsed(std::string(text.text));
+    EXPECT_EQ(Parsed(FormatClusterPlan(plan)), plan) << text.name;
+  }
+}
+
+TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
+  const std::pair<std::string, std::string> mistakes[] = {
+      {"steps: [{kill: gama}]", R"(3:16: unknown node "gama"; did you mean "gamma"?)"},
+      {"steps: [{after: 5s, heal: all}, {after: 3s, heal: all}]", "3:41: is before the last step"},
+      {"steps: [{wait: 5s, heal: all}]\nuntil: 3s", "4:8: is before the last step"},
+      {"steps: [{kill: beta, for: 1s}]", "3:22: `kill` has no field `for`"},
+      {"steps: [{at: 5s, kill: beta}]", "3:10: `at` belongs to `when`; a time is `after`"},
+      {"steps: [{kill: beta, stop: beta}]", "3:9: has kill, stop; expected a step for each"},
+      {"steps: [{cut: [beta, gamma]}]", "3:15: leaves no node on the other side"},
+      {"steps: [{when: recover, cut: beta}]", R"(did you mean "recovery"?)"},
+      {"loss: 0.5", "a share from 0% to 100%"},
+      {"corosync: 'totem { token: 1 }'", "each on a line of its own"},
+      {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
+      {"once: /tmp/a", "expected a file below /run"},
+      {"hosts: [h]\nsteps: [{stop: h}]", R"(4:16: "h" has no corosync)"},
+      {"hosts: [beta]", R"(3:9: there is already a node "beta")"}};
+  for (const auto& [text, message] : mistakes) {
+    const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: [beta, gamma]\n" + text, "a.yaml", {});
+    ASSERT_FALSE(plan) << text;
+    EXPECT_NE(plan.error().find(message), std::string::npos) << plan.error();
+  }
+}
+
+// A finding is repeated from its text: that must be the plan that ran.
+TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
+  std::set<Verb> verbs;
+  for (uint64_t seed = 0; seed < 400; ++seed) {
+    const ClusterPlan plan = DrawClusterPlan(seed, {.has_other = seed % 2 == 0});
+    ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
+    const ClusterRules rules = RulesOf(plan, plan.corosync);
+    EXPECT_TRUE(rules.must_merge);
+    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2) << plan.corosync;
+    for (const ClusterStep& step : plan.steps) verbs.insert(step.verb);
+  }
+  EXPECT_EQ(verbs.size(), kVerbNames.size() - 1);  // all but `run`
+}
+
+TEST(DrawnClusters, KeepTheUsersClusterAndSteps) {
+  for (const std::string nodes : {"1", "3\nhosts: [h]\ntalk: none"}) {
+    const ClusterPlan base =
+        Parsed("cmapsim: 1\nnodes: " + nodes + "\nsteps: [{after: 9s, run: x}]");
+    for (uint64_t seed = 0; seed < 100; ++seed) {
+      const ClusterPlan plan =
+          DrawClusterPlan(seed, {.base = base, .timing = RulesOf(base, "").timing});
+      EXPECT_EQ(plan.nodes, base.nodes);
+      EXPECT_EQ(plan.steps.at(0), base.steps[0]);
+      ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
+    }
+  }
+}
+
+TEST(SweptClusters, HaveEachTroubleAtEachPhase) {
+  const ClusterPlan plan =
+      Parsed("cmapsim: 1\nnodes: [a, b]\nsteps: [{cut: a}, {after: 9s, heal: all}]");
+  const auto plans = SweptPlans(
+      plan, ReadEvents(plan, "1 0 phase 0\n2 -1 step 0\n3 -1 step 1\n4 1 phase 6\n5 1 phase 6\n"));
+  ASSERT_EQ(plans.size(), 4U);
+  EXPECT_TRUE(FormatClusterPlan(plans[2]).ends_with(
+      "heal: all}\n  - {when: cpg, at: b, nth: 2, cut: a}\n"));
+}
+
+TEST(SmallerClusters, KeepOnlyWhatShowsTheFinding) {
+  const ClusterPlan plan = Parsed(R"(
+cmapsim: 1
+nodes: 5
+corosync: "totem {\ntoken: 9\n}\nquorum {\nwait_for_all: 1\n}"
+jitter: 1ms
+talk: much
+steps: [{wait: 1s, cut: node1}, {wait: 2100ms, kill: [node1, node2]}, {heal: all}, {stop: node5}])");
+  const ClusterPlan small = ShrinkClusterPlan(plan, 100, [](const ClusterPlan& one) {
+    const auto kills = [](const auto& step) {
+      return step.verb == Verb::kKill && Has(step.nodes, 1);
+    };
+    return one.corosync.find("wait_for_all") != std::string::npos &&
+           std::ranges::any_of(one.steps, kills);
+  });
+  EXPECT_EQ(FormatClusterPlan(small),
+            "cmapsim: 1\nnodes: [node1, node2]\ncorosync: |\n  quorum {\n  wait_for_all: 1\n  }\n"
+            "steps:\n  - {wait: 3s, kill: node2}\n");
+}
+
+}  // namespace
+}  // namespace cmapsim::inline cluster

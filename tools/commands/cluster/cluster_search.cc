@@ -1,0 +1,320 @@
+#include "tools/commands/cluster/cluster_search.h"
+
+#include <algorithm>
+#include <cctype>
+#include <chrono>
+#include <cstdio>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/shown/results.h"
+#include "conformance/cluster/variations.h"
+#include "conformance/report/progress.h"
+#include "conformance/report/results/compare.h"
+#include "conformance/report/terminal/wrap.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/core/text.h"
+#include "sim/plan/yaml/duration_problem.h"
+#include "tools/commands/cluster/in_processes.h"
+#include "tools/commands/commands.h"
+#include "tools/commands/exit_status.h"
+#include "tools/commands/interrupt.h"
+#include "tools/commands/output.h"
+#include "tools/commands/runfiles.h"
+#include "tools/commands/version.h"
+
+namespace cmapsim::inline tools {
+namespace {
+
+// A trace, or why there is none.
+std::string ResultOfRun(const ClusterPlan& plan, const Builds& builds) {
+  const auto trace = RunCluster(plan, builds);
+  return trace ? FormatClusterTrace(*trace) : trace.error();
+}
+
+std::string FileNameOf(std::string id) {
+  for (char& c : id) {
+    if (std::isalnum(static_cast<unsigned char>(c)) == 0 && c != '_' && c != '.') c = '-';
+  }
+  return id;
+}
+
+class Searcher {
+ public:
+  Searcher(const ClusterSearchOptions& options, const Builds& builds, const ClusterSearch& search)
+      : options_(options), builds_(builds), search_(search) {}
+
+  ErrorOr<int> Run() {
+    if (auto ready = Prepare(); !ready) return Error(ready.error());
+    TakeInterrupt();
+    if (auto done = RunAll(); !done) results_.trouble = done.error();
+    if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
+    if (Interrupted()) results_.trouble = "interrupted";
+    for (auto& [id, found] : found_) {
+      if (auto written = Write(found.cause); !written) return Error(written.error());
+      results_.causes.push_back(found.cause);
+    }
+    return Tell();
+  }
+
+ private:
+  struct Found {
+    ClusterCause cause;
+    ClusterPlan plan;  // the smallest that has shown it
+  };
+
+  ErrorOr<void> Prepare() {
+    if (!options_.shard.empty()) {
+      std::string_view text = options_.shard;
+      shard_ = ParseNumber<int64_t>(TakeTo(text, "/")).value_or(0) - 1;
+      shards_ = ParseNumber<int64_t>(text).value_or(0);
+      if (shard_ < 0 || shard_ >= shards_) {
+        return Error("--shard=" + options_.shard + ": is no part of a whole; expected such as 2/4");
+      }
+    }
+    if (!options_.duration.empty()) {
+      const auto duration = ParseDuration(options_.duration);
+      if (!duration)
+        return Error("--for=" + options_.duration + ": " + DurationProblem(options_.duration));
+      deadline_ = std::chrono::steady_clock::now() + std::chrono::nanoseconds(*duration);
+    }
+    if (!options_.baseline.empty()) {
+      auto read = ReadResultFile(options_.baseline);
+      if (!read) return Error("--baseline: " + read.error());
+      baseline_ = std::move(*read);
+    }
+    if (std::error_code error; std::filesystem::is_regular_file(options_.folder, error)) {
+      return Error(options_.folder + ": is a file; expected a folder for the findings");
+    }
+    return CheckOutput("--output", options_.output, {options_.baseline});
+  }
+
+  [[nodiscard]] ClusterPlan PlanOf(int64_t index) const {
+    return search_.plan_of(index * shards_ + shard_);
+  }
+
+  ErrorOr<void> RunAll() {
+    const int64_t count = (search_.runs - shard_ + shards_ - 1) / shards_;
+    const bool endless = !options_.duration.empty() && !search_.runs_option.empty();
+    progress_.Begin("clusters");
+    auto done = InProcesses(
+        count, options_.jobs, [&](int64_t i) { return ResultOfRun(PlanOf(i), builds_); },
+        [&](int64_t i, const std::string& result) {
+          const bool goes_on = Take(i, result);
+          last_ = i * shards_ + shard_;
+          progress_.Update(i + 1, endless ? i + 1 : count);
+          if (std::chrono::steady_clock::now() < deadline_) return goes_on && !Interrupted();
+          if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
+          return false;
+        });
+    progress_.End();
+    return done;
+  }
+
+  // Returns whether the search goes on.
+  bool Take(int64_t index, const std::string& result) {
+    const auto trace = ParseClusterTrace(result);
+    if (!trace) {
+      progress_.Say(Fitted("run " + std::to_string(index + 1) + ": " + result));
+      results_.trouble = std::to_string(++unjudged_) + " more could not be judged";
+      // A build or a plan that never works.
+      constexpr int64_t kEnough = 3;
+      return results_.runs > 0 || unjudged_ < kEnough;
+    }
+    ++results_.runs;
+    std::set<std::string_view> clauses;
+    const std::vector<ClusterFinding> findings = Counting(options_.verdict, *trace);
+    for (const ClusterFinding& finding : findings) {
+      if (clauses.insert(ClauseOfId(finding.id)).second) {
+        ++results_.failing[std::string(ClauseOfId(finding.id))];
+      }
+      Found& found = found_[finding.id];
+      const ClusterPlan plan = PlanOf(index);
+      const auto size = [](const ClusterPlan& one) { return one.steps.size() * one.nodes.size(); };
+      if (++found.cause.runs == 1) {
+        progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id);
+      } else if (size(plan) >= size(found.plan)) {
+        continue;
+      }
+      found = {{finding.id, {}, found.cause.runs, FormatClusterPlan(plan), result}, plan};
+    }
+    return options_.verdict.bisect.empty() || found_.empty();
+  }
+
+  ErrorOr<void> ShrinkAll() {
+    if (Interrupted() || !options_.verdict.bisect.empty() || options_.shrink_runs == 0) return {};
+    std::vector<Found*> all;
+    for (auto& [id, found] : found_) all.push_back(&found);
+    progress_.Begin("shrinking");
+    const auto shrink = [&](int64_t i) {
+      const Found& found = *all[static_cast<size_t>(i)];
+      const ClusterPlan plan = ShrinkFor(found.cause.id, found.plan, builds_, options_.shrink_runs);
+      return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan, builds_);
+    };
+    auto done = InProcesses(std::ssize(all), options_.jobs, shrink,
+                            [&](int64_t i, const std::string& both) {
+                              ClusterCause& cause = all[static_cast<size_t>(i)]->cause;
+                              cause.plan = both.substr(0, both.find('\0'));
+                              cause.trace = both.substr(cause.plan.size() + 1);
+                              progress_.Update(i + 1, std::ssize(all));
+                              return !Interrupted();
+                            });
+    progress_.End();
+    return done;
+  }
+
+  ErrorOr<void> Write(ClusterCause& cause) {
+    const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
+    for (const ClusterEvent& event : trace.events) {
+      if (event.kind != Happening::kFinding || !event.text.starts_with(cause.id + " ")) continue;
+      cause.text = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
+                   event.text.substr(cause.id.size() + 1);
+    }
+    if (cause.text.empty()) {
+      cause.text = "it did not show again; do the plan's commands depend on the machine?";
+      results_.trouble = cause.id + " is flaky";
+    }
+    const std::string folder = options_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
+                               std::to_string(search_.seed);
+    std::error_code error;
+    std::filesystem::create_directories(folder, error);
+    if (error) return Error(folder + ": " + error.message());
+    const std::string name = folder + "/" + FileNameOf(cause.id);
+    cause.path = name + ".yaml";
+    cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
+    std::string head = cause.id + ": " + cause.text + "\nreplay: " + cause.replay;
+    std::string comment;
+    for (std::string_view rest = head; !rest.empty();) {
+      comment.append("# ").append(TakeTo(rest, "\r\n")).append("\n");
+    }
+    if (auto written = WriteOutput(name + ".trace", cause.trace); !written) return written;
+    return WriteOutput(cause.path, comment + cause.plan);
+  }
+
+  void Describe() {
+    const RealCorosync& first = builds_.first;
+    results_.daemon = first.daemon();
+    results_.version = CorosyncVersion(first.daemon(), first.libraries());
+    results_.sha256 = builds_.sha256;
+    results_.cmapsim = kVersion;
+    results_.seed = search_.seed;
+    results_.command = OwnCommand() + " " + search_.words + builds_.words;
+    if (!search_.runs_option.empty()) {
+      results_.command += " " + search_.runs_option + "=" + std::to_string(last_ + 1);
+    }
+    if (!options_.shard.empty()) results_.command += " --shard=" + options_.shard;
+    const std::string& glob = options_.verdict.clause;
+    if (glob != "*") results_.command += " --clause=" + ShellWord(glob);
+    for (const std::string_view clause : kClusterClauses) {
+      if (MatchesId(std::string(ClauseOfId(glob)), clause)) results_.clauses.emplace_back(clause);
+    }
+    results_.status = !found_.empty() ? kFinding : results_.trouble.empty() ? kConforms : kTrouble;
+    if (Interrupted()) results_.status = kInterruptedStatus;
+  }
+
+  ErrorOr<int> Tell() {
+    Describe();
+    const std::string json = FormatClusterJson(results_);
+    const std::string text =
+        options_.format == "json" ? json : Fitted(FormatClusterResults(results_));
+    if (auto written = WriteOutput(options_.output, text); !written) return Error(written.error());
+    if (options_.baseline.empty() || Interrupted()) return results_.status;
+    const auto now = ReadResults(json, "this check");
+    if (!now) return Error(now.error());
+    const Comparison comparison = Compare(baseline_, *now);
+    std::fputs(Fitted("\ncompared with the baseline\n" + FormatComparison(comparison)).c_str(),
+               stderr);
+    if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;
+    return comparison.trouble.empty() ? kConforms : kTrouble;
+  }
+
+  const ClusterSearchOptions& options_;
+  const Builds& builds_;
+  const ClusterSearch& search_;
+  int64_t shard_ = 0;
+  int64_t shards_ = 1;
+  std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::time_point::max();
+  std::vector<RecordedTarget> baseline_;
+  Progress progress_{stderr};
+  std::map<std::string, Found> found_;
+  int64_t unjudged_ = 0;
+  int64_t last_ = 0;  // the number of the last run among those of all shards
+  ClusterResults results_;
+};
+
+}  // namespace
+
+void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
+  line.AddOption("--clause", options.clause, "Only findings whose id matches count (default: *)")
+      .TypeName("GLOB");
+  line.AddFlag("--bisect", options.bisect, "broken",
+               "For `git bisect run`: stop at the first finding, and end with 125 in place of 2; "
+               "--bisect=mended swaps 0 and 1, to find a correction");
+}
+
+ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options) {
+  if (!options.bisect.empty() && options.bisect != "broken" && options.bisect != "mended") {
+    return Error("--bisect=" + options.bisect + ": expected --bisect, or --bisect=mended");
+  }
+  if (auto known = CheckClauseGlob(options.clause); !known) {
+    return Error("--clause=" + options.clause + ": " + known.error());
+  }
+  return {};
+}
+
+std::vector<ClusterFinding> Counting(const VerdictOptions& options, const ClusterTrace& trace) {
+  std::vector<ClusterFinding> findings = trace.findings();
+  std::erase_if(findings, [&](const auto& one) { return !MatchesId(options.clause, one.id); });
+  return findings;
+}
+
+int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status) {
+  const int plain = status ? *status : Trouble(status.error());
+  if (options.bisect.empty() || plain == kInterruptedStatus) return plain;
+  if (plain == kTrouble) return kSkipCommit;
+  return (plain == kFinding) == (options.bisect == "mended") ? kConforms : kFinding;
+}
+
+void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options) {
+  AddBuildOptions(line, options.builds);
+  AddVerdictOptions(line, options.verdict);
+  line.AddOption("--jobs", options.jobs, "Runs at a time (default: 2)")
+      .InRange(int64_t{1}, int64_t{256})
+      .TypeName("N");
+  line.AddOption("--for", options.duration, "How long to search, in real time, before shrinking")
+      .TypeName("DURATION");
+  line.AddOption("--shard", options.shard, "Only this part of the runs, such as 2/4")
+      .TypeName("N/M");
+  line.AddOption("--shrink-runs", options.shrink_runs, "Runs to shrink each finding (default: 40)")
+      .InRange(int64_t{0}, int64_t{100'000})
+      .TypeName("N");
+  line.AddOption("--format", options.format, "Format of the results (default: text)")
+      .OneOf({"text", "json"})
+      .TypeName("text|json");
+}
+
+ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& builds,
+                            const ClusterSearch& search) {
+  return Searcher(options, builds, search).Run();
+}
+
+ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Builds& builds,
+                      int runs) {
+  return ShrinkClusterPlan(plan, runs, [&](const ClusterPlan& smaller) {
+    if (Interrupted()) return false;
+    const auto trace = RunCluster(smaller, builds);
+    return trace && std::ranges::count(trace->findings(), id, &ClusterFinding::id) > 0;
+  });
+}
+
+std::string Fitted(const std::string& text) {
+  std::string fitted = WrapLines(text, OutputWidth() == 0 ? 80 : OutputWidth());
+  if (!text.ends_with('\n') && !fitted.empty()) fitted.pop_back();
+  return fitted;
+}
+
+}  // namespace cmapsim::tools

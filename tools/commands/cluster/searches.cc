@@ -1,0 +1,209 @@
+// cmapsim fuzz, sweep, shrink and check, each with --cluster.
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/cluster/checked.h"
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/variations.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/core/random.h"
+#include "tools/commands/cluster/cluster_search.h"
+#include "tools/commands/commands.h"
+#include "tools/commands/exit_status.h"
+#include "tools/commands/output.h"
+
+namespace cmapsim::inline tools {
+namespace {
+
+constexpr int64_t kMostRuns = 1'000'000'000;
+constexpr int64_t kCheckedRuns = 500;
+
+struct SearchLine {
+  ClusterSearchOptions common;
+  std::string plan;
+  std::optional<uint64_t> seed;
+  int64_t runs = 0;  // 0: not given
+  bool cluster = false;
+};
+
+// Neighbouring seeds share no plan.
+ClusterPlan NthDrawn(uint64_t seed, int64_t run, const DrawOptions& options) {
+  return DrawClusterPlan(Random(Random(seed).Next() + static_cast<uint64_t>(run)).Next(), options);
+}
+
+ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
+  const uint64_t seed = line.seed.value_or(1);
+  DrawOptions draw = {.has_udpu = builds.has_udpu, .has_other = builds.has_other};
+  std::string words = "fuzz --cluster --seed=" + std::to_string(seed);
+  if (!line.plan.empty()) {
+    const auto plan = ReadClusterPlan(line.plan);
+    if (!plan) return Error(plan.error());
+    const auto rules = RulesOfPlan(*plan, builds);
+    if (!rules) return Error(rules.error());
+    draw.base = *plan;
+    draw.timing = rules->timing;
+    words += " " + AbsoluteWord(line.plan);
+  }
+  if (line.runs == 0 && line.common.duration.empty()) line.common.duration = "1m";
+  return SearchClusters(line.common, builds,
+                        {.words = words,
+                         .runs_option = "--runs",
+                         .seed = seed,
+                         .runs = line.runs == 0 ? kMostRuns : line.runs,
+                         .plan_of = [&](int64_t run) { return NthDrawn(seed, run, draw); }});
+}
+
+ErrorOr<int> SweepCluster(SearchLine& line, const Builds& builds) {
+  const auto plan = ReadClusterPlan(line.plan);
+  if (!plan) return Error(plan.error());
+  const auto baseline = RunCluster(*plan, builds);
+  if (!baseline) return Error(baseline.error());
+  std::vector<ClusterPlan> plans = SweptPlans(*plan, *baseline);
+  if (plans.empty()) {
+    return Error(line.plan + ": the membership never changes; expected a step such as cut or kill");
+  }
+  plans.insert(plans.begin(), *plan);
+  return SearchClusters(line.common, builds,
+                        {.words = "sweep --cluster " + AbsoluteWord(line.plan),
+                         .seed = plan->seed,
+                         .runs = std::ssize(plans),
+                         .plan_of = [&](int64_t run) { return plans[static_cast<size_t>(run)]; }});
+}
+
+ErrorOr<int> CheckClusters(SearchLine& line, const Builds& builds) {
+  const uint64_t seed = line.seed.value_or(1);
+  const DrawOptions draw = {.has_udpu = builds.has_udpu, .has_other = builds.has_other};
+  std::vector<ClusterPlan> fixed;
+  for (const EmbeddedText& text : kCheckedClusters) {
+    fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
+    if (!builds.has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
+  }
+  const auto plan_of = [&](int64_t run) {
+    return run < std::ssize(fixed) ? fixed[static_cast<size_t>(run)]
+                                   : NthDrawn(seed, run - std::ssize(fixed), draw);
+  };
+  const int64_t usual = line.common.duration.empty() ? kCheckedRuns : kMostRuns;
+  return SearchClusters(line.common, builds,
+                        {.words = "check --cluster --seed=" + std::to_string(seed),
+                         .runs_option = "--cases",
+                         .seed = seed,
+                         .runs = line.runs == 0 ? usual : line.runs,
+                         .plan_of = plan_of});
+}
+
+ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {
+  const auto plan = ReadClusterPlan(line.plan);
+  if (!plan) return Error(plan.error());
+  if (auto ready = CheckOutput("--output", line.common.output, {line.plan}); !ready) {
+    return Error(ready.error());
+  }
+  const auto trace = RunCluster(*plan, builds);
+  if (!trace) return Error(trace.error());
+  const std::vector<ClusterFinding> findings = Counting(line.common.verdict, *trace);
+  if (findings.empty()) return Error(line.plan + ": shows no finding; there is nothing to shrink");
+  const std::string& id = findings.front().id;
+  const ClusterPlan small = ShrinkFor(id, *plan, builds, static_cast<int>(line.runs));
+  const auto written = WriteOutput(line.common.output, "# " + id + "\n" + FormatClusterPlan(small));
+  if (!written) return Error(written.error());
+  return kConforms;
+}
+
+void AddRuns(CommandLine& command, const std::string& name, SearchLine& line,
+             const std::string& help) {
+  command.AddOption(name, line.runs, help).InRange(int64_t{1}, kMostRuns).TypeName("N");
+}
+
+void AddSeed(CommandLine& command, SearchLine& line) {
+  command.AddOption("--seed", line.seed, "What the plans are drawn from (default: 1)")
+      .TypeName("N");
+}
+
+void AddFolder(CommandLine& command, const std::string& name, SearchLine& line) {
+  command.AddOption(name, line.common.folder, "Folder for the findings (default: cmapsim-findings)")
+      .TypeName("DIR");
+}
+
+void AddClusterFuzz(CommandLine& command, SearchLine& line) {
+  command.AddOption("plan", line.plan, "Your cluster (default: clusters are drawn, too)")
+      .TypeName("PLAN");
+  AddRuns(command, "--runs", line, "How many runs (default: as many as --for allows, which is 1m)");
+  AddSeed(command, line);
+  AddFolder(command, "--output", line);
+  AddClusterSearchOptions(command, line.common);
+}
+
+void AddClusterSweep(CommandLine& command, SearchLine& line) {
+  command.AddOption("plan", line.plan, "The cluster and its steps").Required().TypeName("PLAN");
+  AddFolder(command, "--output", line);
+  AddClusterSearchOptions(command, line.common);
+}
+
+void AddClusterCheck(CommandLine& command, SearchLine& line) {
+  AddRuns(command, "--cases", line, "How many runs, the fixed plans included (default: 500)");
+  AddSeed(command, line);
+  AddFolder(command, "--findings", line);
+  command.AddOption("--output", line.common.output, "Write the results to PATH").TypeName("PATH");
+  command
+      .AddOption("--baseline", line.common.baseline,
+                 "Earlier results (--format=json); only what is newly failing gives status 1")
+      .TypeName("OLD.json");
+  AddClusterSearchOptions(command, line.common);
+}
+
+void AddClusterShrink(CommandLine& command, SearchLine& line) {
+  line.runs = 200;
+  command.AddOption("plan", line.plan, "A plan that shows a finding").Required().TypeName("PLAN");
+  AddRuns(command, "--runs", line, "At most so many runs (default: 200)");
+  command
+      .AddOption("--clause", line.common.verdict.clause, "The finding to keep (default: the first)")
+      .TypeName("GLOB");
+  command.AddOption("--output", line.common.output, "Write the plan to PATH").TypeName("PATH");
+  AddBuildOptions(command, line.common.builds);
+}
+
+struct ClusterCommand {
+  std::string_view name;
+  const char* description;
+  void (*add)(CommandLine&, SearchLine&);
+  ErrorOr<int> (*run)(SearchLine&, const Builds&);
+};
+constexpr ClusterCommand kClusterCommands[] = {
+    {"fuzz", "Search for troubles that break a cluster", &AddClusterFuzz, &FuzzClusters},
+    {"sweep", "Strike each trouble of a cluster's plan at each phase of each change of membership",
+     &AddClusterSweep, &SweepCluster},
+    {"check", "Check a build of corosync with fixed and drawn clusters", &AddClusterCheck,
+     &CheckClusters},
+    {"shrink", "Make a cluster's plan that shows a finding smaller, and print it",
+     &AddClusterShrink, &ShrinkCluster}};
+
+}  // namespace
+
+std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> words,
+                                      const std::string& findings_folder) {
+  const auto end = std::ranges::find(words, std::string_view("--"));
+  if (std::find(words.begin(), end, std::string_view("--cluster")) == end) return std::nullopt;
+  const auto* const found =
+      std::ranges::find(kClusterCommands, std::string_view(words[0]), &ClusterCommand::name);
+  if (found == std::end(kClusterCommands)) return std::nullopt;
+  auto options = std::make_shared<SearchLine>();
+  options->common.folder = findings_folder;
+  CommandLine& command = line.AddSubcommand(words[0], found->description);
+  command.AddFlag("--cluster", options->cluster, "The command is about clusters (docs/cluster.md)");
+  found->add(command, *options);
+  const auto run = [options, found]() -> ErrorOr<int> {
+    if (auto right = CheckVerdictOptions(options->common.verdict); !right)
+      return Error(right.error());
+    const auto builds = FindBuilds(options->common.builds);
+    if (!builds) return Error(builds.error());
+    return found->run(*options, *builds);
+  };
+  return Command{&command, [options, run] { return StatusFor(options->common.verdict, run()); }};
+}
+
+}  // namespace cmapsim::tools
