@@ -43,7 +43,8 @@ bool IsOfProcessor(int clock) {
 Nanos StartOf(int clock) {
   const World& world = TheWorld();
   if (IsOfProcessor(clock)) return world.of_program.worked - WorkedBefore() - world.now;
-  return IsRealTime(clock) ? kEpoch + world.jumped : Me().of_program ? kUptime : 0;
+  if (!IsRealTime(clock)) return Me().of_program ? kUptime : 0;
+  return kEpoch + world.jumped + world.node[static_cast<size_t>(Me().node)].clock_ahead;
 }
 
 Timer* Find(int id, bool descriptor) {

@@ -136,6 +136,8 @@ const char* FileName(const char* name, Path& room) {
   Resolve(name, resolved);
   const std::string_view path = resolved.view();
   if (path == "/proc/self/exe") return FileName(OwnProgram().c_str(), room);
+  // pacemaker looks for fence agents only there, and nothing of the machine's may change.
+  if (path == "/usr/sbin/fence_nothing" && TheWorld().is_cluster) return "/bin/true";
   if (path == "/etc/ld.so.preload" && Preloaded().size() > 0) return kPreloadList.data();
   for (const std::string_view hidden : kHidden) {
     if (path.starts_with(hidden)) return "/proc/none";

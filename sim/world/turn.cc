@@ -234,6 +234,7 @@ int NewThread() {
     std::destroy_at(&thread);
     std::construct_at(&thread);
     thread.deadline = kNever;
+    thread.waited = world.now;
     world.top = std::max(world.top, i + 1);
     return i;
   }
@@ -276,7 +277,8 @@ void AwaitTurn() {
 
 void Wait(uint32_t awaits, Nanos deadline) {
   Thread& me = Me();
-  if (awaits != kNothing) TheWorld().no_wait = 0;
+  const bool asked = awaits != kNothing && (awaits & kBusy) == 0;
+  if (asked) TheWorld().no_wait = 0;
   const uint64_t moves = TheWorld().moves;
   me.awaits = awaits;
   me.deadline = deadline;
@@ -290,6 +292,7 @@ void Wait(uint32_t awaits, Nanos deadline) {
     AwaitTurn();
   }
   if (awaits != kNothing && moves != TheWorld().moves) me.work = {};
+  if (asked) me.waited = TheWorld().now;
   me.epoll = 0;  // a handler of a signal may wait for something else
   FireDescriptorTimers();
 }

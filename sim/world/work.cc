@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/world/clock.h"
 #include "sim/world/closing.h"
 #include "sim/world/turn.h"
 
@@ -18,6 +19,10 @@ constexpr Nanos kMostOwed = 10 * kMillisecond;
 constexpr uint64_t kBurst = 200;
 constexpr Nanos kBurstTime = 200 * kMicrosecond;
 constexpr Nanos kReading = 100;
+// corosync polls a ready socket for as long as it synchronises, which can be many seconds. In a
+// cluster such a thread stands still for longer and longer, until its node gets data.
+constexpr Nanos kSpinning = 2 * kMillisecond;
+constexpr Nanos kLongestRest = 20 * kMillisecond;
 
 bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
 
@@ -43,9 +48,13 @@ void CountBurst() {
   if (world.call_limit != 0 && ++world.no_wait > world.call_limit) {
     EndWorld(WorldEnd::kCalls, Own().index);
   }
-  if (!HasCorosync() || ++world.burst < kBurst || Me().borrows) return;
+  if (!HasCorosync() || Me().borrows) return;
+  if (world.turns != 0 && Draw() % 1'000'000 < world.turns) Wait(kNothing, world.now);
+  if (++world.burst < kBurst) return;
   world.burst = 0;
-  Wait(kNothing, world.now + kBurstTime);
+  const Nanos busy = world.now - Me().waited;
+  if (!world.is_cluster || busy < kSpinning) return Wait(kNothing, world.now + kBurstTime);
+  Wait(kBusy | kData, world.now + std::min(busy / 8, kLongestRest));
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
+#include "sim/world/network.h"
 #include "sim/world/turn.h"
 #include "sim/world/work.h"
 
@@ -112,6 +113,7 @@ long CarryOut(Call& call) {
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<Path, 2> rooms;
+  if (world.holds > 0) SendHeldBytes();
   long result = TranslateNames(call, row.paths, rooms);
   if (result == 0) {
     NetworkSocket* const socket = NetworkSocketOf(call);
