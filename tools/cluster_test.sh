@@ -1,40 +1,60 @@
 #!/usr/bin/env bash
-# Tests `cmapsim cluster`: real daemons on several nodes, with trouble between them.
+# Tests `cmapsim cluster` and its searches: real daemons on several nodes, in trouble.
+# conformance/cluster tests the reader of plans and the judge without daemons.
 set -uo pipefail
 
 # shellcheck source=tools/run_testing.sh
 source tools/run_testing.sh
 
-# cluster STATUS PLAN OPTION...: as `run`, with the plan's text.
-cluster() {
+call() {
   local status=0 wanted=$1
-  printf '%s\n' "$2" >"$work/plan.yaml"
-  last="cmapsim cluster, with: $2"
-  "$cmapsim" cluster "$work/plan.yaml" "${@:3}" >"$work/out" 2>"$work/err" </dev/null || status=$?
+  last="cmapsim ${*:2}"
+  "$cmapsim" "${@:2}" >"$work/out" 2>"$work/err" </dev/null || status=$?
   out=$(<"$work/out")
   err=$(<"$work/err")
   count=$((count + 1))
   ((status == wanted)) || fail "$last" "status $status, expected $wanted" "$err" "$out"
 }
 
-# --- a partition, a death and a frozen node: each time the same
+# cluster STATUS PLAN OPTION...: with the plan's text behind its first line.
+cluster() {
+  printf 'cmapsim: 1\n%s\n' "$2" >"$work/plan.yaml"
+  call "$1" cluster "$work/plan.yaml" "${@:3}"
+}
 
-plan='cmapsim: 1
-nodes: [alpha, beta, gamma]
+in_order() {
+  local rest=$out line
+  for line in "$@"; do
+    [[ $rest == *"$line"* ]] || fail "$last" "expected next: $line" "$out"
+    rest=${rest#*"$line"}
+  done
+}
+
+quick='corosync: "totem {\ntransport: udpu\ntoken: 1000\ntoken_coefficient: 0\n}"'
+
+# --- trouble of nodes, over knet: each time the same
+
+plan='nodes: [alpha, beta, gamma]
+corosync: "totem {\ntoken: 1000\ntoken_coefficient: 0\n}"
 jitter: 1ms
+turns: 1%
+keys: [{key: app.size, value: "uint32:7"}]
+programs: echo up
+oracles: corosync-cmapctl -g totem.max_messages | grep "= 9"
 steps:
   - {after: 1s, cut: gamma}
-  - {after: 12s, run: corosync-quorumtool -s | grep Quorate, on: gamma}
+  - {after: 5s, run: corosync-cmapctl -g app.size, on: gamma, prints: = 7}
   - {heal: all}
-  - {after: 16s, freeze: alpha, for: 9s}
-  - {after: 28s, kill: beta}
-until: 37s'
+  - {when: cpg, at: alpha, freeze: alpha, for: 3s}
+  - {wait: 5s, kill: beta}
+  - {clock: gamma, by: -2d}
+  - {run: date -u +%F, on: gamma, prints: 2027-01-13}
+  - {reload: "totem {\nmax_messages: 9\n}"}
+  - {wait: 3s, start: beta}'
 cluster 0 "$plan" --world-log="$work/idle"
+in_order 'gamma not quorate: gamma' 'freeze: alpha' 'gamma quorate: beta gamma' \
+  'gamma quorate: alpha gamma' 'beta | up' 'beta quorate: alpha beta gamma' 'max_messages (u32) = 9'
 first=$out
-for line in 'gamma not quorate: gamma' 'alpha quorate: alpha beta' 'gamma | Quorate:          No' \
-  'beta quorate: alpha beta gamma' 'gamma quorate: beta gamma' 'gamma quorate: alpha gamma'; do
-  [[ $out$'\n' == *" $line"$'\n'* ]] || fail "$last" "expected the line: $line" "$out"
-done
 while :; do :; done &
 busy=$!
 cluster 0 "$plan" --world-log="$work/busy"
@@ -43,55 +63,111 @@ kill "$busy"
 cmp -s "$work/idle" "$work/busy" ||
   fail "$last" 'its calls differ' "$(diff "$work/idle" "$work/busy" | head -n 6)"
 
+# --- trouble of links: each one parts the nodes
+
+for trouble in 'cut: a, from: b' 'loss: 100%' 'latency: 5s, on: a' 'mtu: 68' 'rate: 1kbit' 'down: b' \
+  'pause: b, for: 4s'; do
+  cluster 0 "nodes: [a, b]
+$quick
+talk: none
+steps: [{$trouble}, {after: 4s, heal: all}]"
+  in_order 'a not quorate: a' 'heal: all' 'a quorate: a b'
+done
+
+# TCP delivers when the link is back.
+cluster 0 "nodes: [a]
+hosts: [h]
+$quick
+steps:
+  - on: h
+    prints: late at 3
+    run: >-
+      perl -MIO::Socket::INET -e '\$b = time; \$c = IO::Socket::INET->new(Listen => 1,
+      LocalPort => 7)->accept; print <\$c>, \" at \", time - \$b'
+  - {after: 100ms, run: 'bash -c \"exec 3<>/dev/tcp/h/7; sleep 1; printf late >&3; sleep 2; :\"'}
+  - {after: 500ms, cut: h}
+  - {after: 2s, heal: all}"
+
 # --- what is found
 
-cluster 0 "$(<fixtures/clusters/two-nodes.yaml)"
-[[ $out == *'two parts are quorate: '* ]] || fail "$last" 'expected two quorate parts' "$out"
-cluster 1 'cmapsim: 1
-nodes: 2
-steps: [{after: 1s, run: pkill -SEGV -x corosync, on: node2}]
-until: 10s'
-says 'corosync on node2 ended with Segmentation fault'
-
-# A link that fails in one direction only: nobody gets what gamma sends.
-cluster 0 'cmapsim: 1
-nodes: [alpha, beta, gamma]
+cluster 1 "nodes: 2
+$quick
+once: /run/r
+oracles: 'false'
 steps:
-  - {after: 1s, cut: [alpha, beta], from: gamma}
-  - {after: 14s, heal: all}
-  - {latency: 20ms}
-until: 20s'
-[[ $out == *'* cut alpha beta from gamma'*' gamma not quorate: gamma'*'* latency 20ms'*' gamma quorate: alpha beta gamma'* ]] ||
-  fail "$last" 'expected gamma to leave and to come back' "$out"
+  - {run: touch /run/r, on: all}
+  - {run: echo '<b>', prints: other}
+  - {after: 1s, run: pkill -SEGV -x corosync, on: node2}" --trace="$work/run.trace"
+in_order '! command.expected/step' '! resource.once' 'node2 ! daemon.crash/SIGSEGV' \
+  'node1 ! command.expected/oracle'
+call 0 report "$work/run.trace"
+in_order 'corosync crashes with SIGSEGV' 'class="quorate"' 'class="alone"' 'echo &#39;&#60;b&#62;'
+call 0 cluster "$work/plan.yaml" --clause='quorum.*'
+call 0 cluster "$work/plan.yaml" --bisect=mended
+call 125 cluster "$work/plan.yaml" --bisect --corosync="$work"
+call 0 shrink --cluster "$work/plan.yaml" --clause=resource.once --runs=3
+[[ $out == *'touch /run/r'* && $out != *pkill* ]] || fail "$last" 'expected fewer steps' "$out"
 
-# Which delays show it is drawn, and each run has others.
+# --- searches
+
+# Its own run passes. One in which b dies again and stays dead does not.
+printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'oracles: corosync-quorumtool -s' \
+  'steps: [{kill: b}, {start: b}]' >"$work/swept.yaml"
+call 1 sweep --cluster "$work/swept.yaml" --shard=2/12 --shrink-runs=2 --output="$work/it's found"
+replay=$(sed -n 's/^  replay: cmapsim //p' "$work/out")
+eval "call 1 $replay"
+prints '! command.expected/oracle'
+call 2 sweep "$work/swept.yaml"
+says "is a cluster's plan; expected"
+
+fuzz=(fuzz --cluster "$work/swept.yaml" --runs=5 --shrink-runs=0 --output="$work/found" --format=json)
+call 1 "${fuzz[@]}" --jobs=1
+first=$out
+cp "$work/out" "$work/new.json"
+call 1 "${fuzz[@]}" --jobs=3
+[[ $out == "$first" ]] || fail "$last" 'differs from the search with one job'
+call 0 check --cluster --cases=1 --clause='command.*' --format=json --output="$work/old.json"
+call 1 compare "$work/old.json" "$work/new.json"
+in_order 'newly failing' 'command.expected'
+call 0 report "$work/new.json"
+in_order 'command.expected/oracle' '<svg'
+
+# --- the defects of docs/findings.md
+
 if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
-  cluster 1 "$(<fixtures/clusters/older-configuration.yaml)" --runs=100
-  says 'repeats it'
-  [[ $out == *'still has a process of a node in a group that is no member: gamma'* ]] ||
-    fail "$last" 'expected the process of a node that has left' "$out"
-  seed=${err#*--seed=}
-  first=$out
-  cluster 1 "$(<fixtures/clusters/older-configuration.yaml)" --seed="${seed%% *}"
-  [[ $out == "$first" ]] || fail "$last" 'the seed does not repeat it' "$out"
-  cluster 1 "$(<fixtures/clusters/interrupted-synchronisation.yaml)" --runs=100
-  [[ $out == *' of gamma after message '*', and did not hear that it left'* ]] ||
-    fail "$last" 'expected missing messages' "$out"
+  for plan in fixtures/clusters/findings/*.yaml; do
+    call 1 cluster "$plan"
+    prints "! $(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan"):"
+  done
+else
+  echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
 fi
 
-# --- wrong plans
+# --- examples that need more than corosync
 
-cluster 2 'cmapsim: 1
-nodes: 3
+for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_resource:pacemaker; do
+  programs=${example%:*}
+  if [[ $example == pacemaker* ]] && ! setpriv --reuid=hacluster true 2>/dev/null; then
+    echo 'SKIPPED pacemaker.yaml: needs pacemaker, and the right to become its user'
+  elif command -v "${programs%+*}" >/dev/null && command -v "${programs#*+}" >/dev/null; then
+    call 0 cluster "fixtures/clusters/${example#*:}.yaml"
+  else
+    echo "SKIPPED ${example#*:}.yaml: needs ${programs/+/ and }"
+  fi
+done
+
+# --- clusters that never form
+
+cluster 2 "nodes: [a, {name: b, later: true}]
+$quick"
+says 'waited for all nodes'
+says 'a is not quorate with a'
+cluster 2 'nodes: 2
+corosync: "totem {\ntransport: pigeon\n}"'
+says 'corosync on node1 ended before the cluster formed'
+cluster 2 'nodes: 3
 steps: [{kill: node4}]'
-says 'plan.yaml:3:16: unknown node "node4"; did you mean "node'
-cluster 2 'cmapsim: 1
-nodes: [alpha, beta, alpha]'
-says 'plan.yaml:2:22: there is already a node "alpha"'
-cluster 2 'cmapsim: 1
-nodes: 3
-steps: [{after: 5s, kill: node1}, {after: 3s, heal: all}]'
-says 'plan.yaml:3:43: is before the last step'
+says 'plan.yaml:3:16: unknown node "node4"'
 
 echo "$count runs, $failures failures"
 ((failures == 0))

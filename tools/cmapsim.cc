@@ -123,8 +123,9 @@ int Main(int argc, char** argv) {
   const bool named =
       std::any_of(std::begin(all), std::end(all), [&](const auto& c) { return c.first == word; });
   std::vector<Command> commands;
+  const auto of_clusters = AddForClusters(line, {argv + 1, argv + std::max(argc, 1)}, findings);
   for (const auto& [name, add] : all) {
-    if (!named || name == word) commands.push_back(add());
+    if (!named || name == word) commands.push_back(of_clusters ? *of_clusters : add());
   }
   std::string overview;
   if (!named) commands.push_back(AddHelp(line, commands, overview));

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "conformance/cluster/plan_text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/read_file.h"
 
@@ -42,7 +43,9 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
 ErrorOr<Plan> ReadPlan(const std::string& path) {
   const auto text = ReadFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
-  return ParsePlan(*text, path);
+  auto plan = ParsePlan(*text, path);
+  if (plan || !IsClusterPlan(*text)) return plan;
+  return Error(path + ": is a cluster's plan; expected `cmapsim cluster`, or --cluster");
 }
 
 ErrorOr<Plan> ReadProgramPlan(const std::string& path) {

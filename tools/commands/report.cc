@@ -8,6 +8,7 @@
 #include "conformance/report/results/checklist.h"
 #include "conformance/report/results/chrome_trace.h"
 #include "conformance/report/results/report_data.h"
+#include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
@@ -46,6 +47,13 @@ int Run(const ReportOptions& options) {
   }
   if (options.format == "html" && options.output.empty() && OutputWidth() > 0) {
     return Trouble("the page is for a browser: write it to a file, with --output=report.html");
+  }
+  if (const auto page = PageOfClusters(options.results)) {
+    if (options.format != "html")
+      return Trouble("clusters have only a page; expected --format=html");
+    const auto written =
+        page->and_then([&](auto& text) { return WriteOutput(options.output, text); });
+    return written ? kConforms : Trouble(written.error());
   }
   std::vector<ResultFile> files;
   for (const std::string& path : options.results) {
