@@ -21,6 +21,10 @@ Plans and traces of failures are in the test's undeclared outputs
 (bazel-testlogs/.../test.outputs/outputs.zip).
 """
 
+load("//conformance/cluster:defs.bzl", _cmap_cluster_test = "cmap_cluster_test")
+
+cmap_cluster_test = _cmap_cluster_test
+
 def _quoted(text):
     return "'" + text.replace("'", "'\\''") + "'"
 
