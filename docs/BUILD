@@ -91,6 +91,7 @@ sh_test(
     data = glob(["schemas/*.json"]) + [
         "schemas_test.py",
         ":write_schemas",
+        "//fixtures/clusters",
         "//fixtures/drivers:sources",
         "//fixtures/expectations:corosync.yaml",
         "//fixtures/plans",

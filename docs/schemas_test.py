@@ -77,6 +77,23 @@ def check_wrong(schema, documents):
         expect(not schema.is_valid(yaml.safe_load(text)), f"accepted: {name}: {text}")
 
 
+def check_clusters():
+    class Loader(yaml.SafeLoader):
+        """For YAML 1.1 the field `on` is a truth value."""
+
+        yaml_implicit_resolvers = {
+            first: rules for first, rules in yaml.SafeLoader.yaml_implicit_resolvers.items() if first != "o"
+        }
+
+    schema = validator("cluster")
+    files = sorted(pathlib.Path("fixtures/clusters").glob("**/*.yaml"))
+    expect(len(files) >= 8, f"only {len(files)} plans of clusters are there")
+    for file in files:
+        accept(schema, yaml.load(file.read_text(), Loader), file)
+    steps = ("{kil: a}", "{freeze: a}", "{kill: a, stop: a}", "{when: soon, cut: a}", "{loss: 5}")
+    check_wrong(schema, {step: "{cmapsim: 1, nodes: [a, b], steps: [" + step + "]}" for step in steps})
+
+
 def check_results():
     output = pathlib.Path(os.environ["TEST_TMPDIR"]) / "result.json"
     command = ["tools/cmapsim", "check", "--service=sim", "--cases=50", "--format=json"]
@@ -123,6 +140,7 @@ check_wrong(plans, WRONG_PLANS)
 expectations = validator("expectations")
 check_files(expectations, "expectations/corosync.yaml", 1)
 check_wrong(expectations, WRONG_EXPECTATIONS)
+check_clusters()
 check_results()
 check_program_results()
 check_driver()
