@@ -311,9 +311,6 @@ struct World {
   std::array<uint64_t, kRememberedSockets> socket_files;  // inodes of sockets that were bound here
   int nodes;
   std::array<Node, kMostNodes + 1> node;  // the last is nobody's: who leads a cluster is there
-  Nanos latency;                          // of datagrams between nodes
-  Nanos jitter;                           // is drawn, and added
-  uint32_t loss;                          // datagrams of a million
   // By sender, receiver, and the index of the receiver's address.
   std::array<std::array<std::array<Link, kMostAddresses>, kMostNodes>, kMostNodes> links;
   uint64_t carried;  // datagrams between nodes

@@ -49,9 +49,6 @@ void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
   world.until = start.bounds.until_ns;
   world.call_limit = start.bounds.call_limit;
   world.processor_limit = start.bounds.cpu_limit_ns;
-  world.latency = start.links.latency;
-  world.jitter = start.links.jitter;
-  world.loss = start.links.loss;
   world.random = start.plan.seed;
   world.output_limit = start.bounds.output_limit;
   world.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as the kernel stamps files

@@ -21,13 +21,6 @@
 
 namespace cmapsim::inline tools {
 
-// What lies between the nodes of a world.
-struct Links {
-  Nanos latency = 0;
-  Nanos jitter = 0;   // is drawn for each datagram, and added
-  uint32_t loss = 0;  // datagrams of a million
-};
-
 struct WorldStart {
   Plan plan;
   std::string program;                 // a path
@@ -35,7 +28,6 @@ struct WorldStart {
   std::vector<std::string> variables;  // the whole environment
   RunBounds bounds;
   bool logs = false;
-  Links links = {};
   const RealCorosync* corosync = nullptr;  // null: the simulated service
   bool is_client = true;                   // its calls of the C library are counted, if they can be
   bool traces = false;                     // the trace has the program's calls
