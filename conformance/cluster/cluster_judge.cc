@@ -213,7 +213,10 @@ class NodesJudge {
           return verdicts_.Find(at, "daemon.hang/at-stop", late + "has not ended after SIGTERM");
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
-          return verdicts_.Find(at, "members.return/forming", late + "still forms memberships");
+          const bool alone = (node.reach & running) == Only(i);
+          return verdicts_.Find(at,
+                                alone ? "members.return/forming-alone" : "members.return/forming",
+                                late + "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
           return verdicts_.Find(at, "members.return/synchronising", late + "still synchronises");

@@ -81,6 +81,8 @@ TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
   EXPECT_EQ(Found(kLook + "90 0 got 2000003 1;90 0 cmap 3;" + kCalm), Ids{"members.cmap"});
   EXPECT_EQ(Found(kLook + "90 0 got 2000003 1;" + kCalm), Ids{"daemon.hang/no-answer"});
   EXPECT_EQ(Found(kLook + "90 0 cmap 7;" + kCalm), Ids{"group.flow/lost"});
+  const std::string joins = "90 0 view 1 1000002 2000003;90 0 cmap 7;";
+  EXPECT_EQ(Found("89 0 view;" + kLook + joins + kCalm), Ids{});
   EXPECT_EQ(Found(kLook + kAnswer + "90 1 quorum 0 7;" + kCalm), Ids{"quorum.agreed"});
   EXPECT_EQ(Found(kLook + kAnswer + "90 0 quorum 0 7;90 1 quorum 0 7;90 2 quorum 0 7;" + kCalm),
             Ids{"quorum.majority"});
@@ -91,6 +93,7 @@ TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
 
 TEST(ClusterJudge, SaysWhyAClusterHasNotComeBack) {
   EXPECT_EQ(Found("89 1 phase 0;90 -1 restless"), Ids{"members.return/forming"});
+  EXPECT_EQ(Found("9 1 reach 2;9 1 phase 0;90 -1 restless"), Ids{"members.return/forming-alone"});
   EXPECT_EQ(Found("9 1 phase 5;90 -1 restless"), Ids{"members.return/synchronising"});
   EXPECT_EQ(Found("9 1 quorum 0 2;90 -1 restless"), Ids{"members.return/apart"});
   EXPECT_EQ(Found("9 1 kill;90 -1 restless"), Ids{"members.return/stale"});

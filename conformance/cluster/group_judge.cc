@@ -37,6 +37,7 @@ struct Hearer {
   std::vector<Stretch> stretches = {};
   NodeSet members = 0;    // as quorum tells it
   int64_t last_said = 0;  // at the last look
+  bool listened = false;  // it was in the group then
 };
 
 Message MessageIn(const ClusterEvent& event) { return {event.number(0), event.number(1)}; }
@@ -80,7 +81,10 @@ class GroupJudge {
     if (event.kind == Happening::kBlind) living_.erase(event.node);
     if (event.kind == Happening::kCalm) JudgeEnd(event);
     if (event.kind == Happening::kLook) {
-      for (const auto& [node, hearer] : living_) hearer->last_said = 0;
+      for (const auto& [node, hearer] : living_) {
+        hearer->last_said = 0;
+        hearer->listened = hearer->view.contains(hearer->self);
+      }
     }
     const auto found = living_.find(event.node);
     if (found == living_.end()) return;
@@ -255,7 +259,7 @@ class GroupJudge {
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
       Find(at, "group.flow/refused", "the daemon of " + name + " takes no more messages",
            other.self);
-    } else if (hearer.highest[other.self] < other.last_said) {
+    } else if (hearer.listened && hearer.highest[other.self] < other.last_said) {
       Find(at, "group.flow/lost", "never gets the last message of " + name, other.self);
     }
   }

@@ -189,20 +189,35 @@ class Leader {
     return seat.answered == seat.look && (plan_.talk == Talk::kNone || seat.heard == seat.members);
   }
 
+  // Waits for as long as the group gets messages, and then as long as patience lasts.
+  void AwaitGroup(const std::function<bool()>& comes_true) {
+    const auto count = [&] {
+      int64_t got = 0;
+      for (const ClusterNode& node : nodes_) got += node.seat().got;
+      return got;
+    };
+    for (int64_t before = -1; std::exchange(before, count()) != count();) {
+      if (Await(comes_true, world_.now + timing_.patience)) return;
+    }
+  }
+
   // Gives the cluster time to come back, and asks each node what it sees.
   bool ComesBack() {
     const Nanos begin = world_.now;
-    for (int look = 1;; ++look) {
-      const bool calm = Await([&] { return IsCalm(begin); }, begin + timing_.patience);
+    for (int look = 1; Await([&] { return IsCalm(begin); }, begin + timing_.patience); ++look) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
+      // A process that is still joining would miss the last words of the others.
+      const auto has_joined = [&](int i) { return Has(At(i).seat().group, i); };
+      Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
+            world_.now + timing_.patience);
       Note(kNoNode, Happening::kLook);
       for (ClusterNode& node : nodes_) node.Look(look);
-      if (!calm) return false;
-      Await([&] { return has_changed() || ForAllRunning([&](int i) { return HasAnswered(i); }); },
-            world_.now + timing_.patience);
+      AwaitGroup(
+          [&] { return has_changed() || ForAllRunning([&](int i) { return HasAnswered(i); }); });
       if (!has_changed()) return true;
     }
+    return false;
   }
 
   void End() {

@@ -129,6 +129,7 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
       MessageOf(head, pid) != std::string_view(static_cast<char*>(bytes), size)) {
     return Note(own.node, Happening::kBroken, {sender});
   }
+  ++own.seat->got;
   Note(own.node, Happening::kGot, {sender, head.number});
   if (head.look != 0 && head.look == own.seat->look) own.seat->heard |= Only(NodeOfId(node));
 }

@@ -18,6 +18,7 @@ struct Seat {
   NodeSet members;
   bool quorate;
   NodeSet group;  // nodes with a process in it
+  int64_t got;    // messages
   int answered;   // the last look at which it has asked CMAP
   NodeSet heard;  // nodes whose message for this look has come
   // What the leader wants. It then sends kWake.
