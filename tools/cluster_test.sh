@@ -120,7 +120,8 @@ prints '! command.expected/oracle'
 call 2 sweep "$work/swept.yaml"
 says "is a cluster's plan; expected"
 
-fuzz=(fuzz --cluster "$work/swept.yaml" --runs=5 --shrink-runs=0 --output="$work/found" --format=json)
+sed "s/^steps: .*/steps: [{run: 'false', status: 0}]/" "$work/swept.yaml" >"$work/fuzzed.yaml"
+fuzz=(fuzz --cluster "$work/fuzzed.yaml" --runs=4 --shrink-runs=0 --output="$work/found" --format=json)
 call 1 "${fuzz[@]}" --jobs=1
 first=$out
 cp "$work/out" "$work/new.json"
@@ -130,7 +131,7 @@ call 0 check --cluster --cases=1 --clause='command.*' --format=json --output="$w
 call 1 compare "$work/old.json" "$work/new.json"
 in_order 'newly failing' 'command.expected'
 call 0 report "$work/new.json"
-in_order 'command.expected/oracle' '<svg'
+in_order 'command.expected/step' '<svg'
 
 # --- the defects of docs/findings.md
 

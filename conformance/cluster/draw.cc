@@ -18,6 +18,7 @@ enum class Episode : uint8_t {
   kMovingPartition,
   kOddLinks,
   kBadLinks,
+  kRecovery,
   kStandstill,
   kRestart,
   kOldConfiguration,
@@ -140,9 +141,10 @@ class Drawer {
   Episode DrawEpisode() {
     using enum Episode;
     if (has_options_ && Chance(50)) return kMovingPartition;
-    return Pick({kPartition, kPartition, kPartition, kMovingPartition, kOddLinks, kOddLinks,
-                 kBadLinks, kBadLinks, kStandstill, kStandstill, kStandstill, kRestart, kRestart,
-                 kRestart, kOldConfiguration, kOldConfiguration, kInterfaceDown, kReload,
+    return Pick({kPartition,  kPartition,        kPartition,        kMovingPartition, kOddLinks,
+                 kOddLinks,   kBadLinks,         kBadLinks,         kRecovery,        kRecovery,
+                 kStandstill, kStandstill,       kStandstill,       kRestart,         kRestart,
+                 kRestart,    kOldConfiguration, kOldConfiguration, kInterfaceDown,   kReload,
                  kSmallThings});
   }
 
@@ -284,6 +286,23 @@ class Drawer {
     Heal(all_);
   }
 
+  // A node takes messages with it that nobody has got. The next membership has to recover those
+  // that others have sent behind them.
+  void LoseAndEnd() {
+    const NodeSet victim = One();
+    Add({.verb = Verb::kSay, .nodes = all_, .value = 8, .size = Pick({0, 20'000, 20'000})});
+    Wait(Between(0, Turn(), 10 * kMicrosecond));
+    Add({.verb = Verb::kLoss, .nodes = victim, .value = Pick({25, 25, 50}) * 10'000});
+    Wait(Between(Turn(), 4 * Turn(), 10 * kMicrosecond));
+    if (Chance(50)) {
+      End(Verb::kKill, victim);
+    } else {
+      Add({.verb = Verb::kCut, .nodes = victim});
+    }
+    WaitLong();
+    Heal(victim);
+  }
+
   void StandStill() {
     const NodeSet nodes = Chance(10) ? all_ : Part();
     const Nanos duration = Lasting();
@@ -354,6 +373,8 @@ class Drawer {
         return CutOddly();
       case Episode::kBadLinks:
         return SpoilLinks();
+      case Episode::kRecovery:
+        return LoseAndEnd();
       case Episode::kStandstill:
         return StandStill();
       case Episode::kRestart:
