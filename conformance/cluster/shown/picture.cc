@@ -263,7 +263,7 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
       page += fmt::format(R"(<p class="{}">{} s: {} {}{}</p>)"
                           "\n",
                           found ? "finding" : "muted", FormatSeconds(event.at - run.trace.formed()),
-                          event.node == kNoNode ? "" : Html(run.trace.NameOf(event.node)),
+                          event.node == kNoNode ? "" : Html(run.trace.NameOf(event.node)) + ":",
                           Html(event.text.substr(end)),
                           found ? " (" + Html(event.text.substr(0, end)) + ")" : "");
     }

@@ -44,9 +44,10 @@ std::optional<ErrorOr<std::string>> PageOfClusters(const std::vector<std::string
   std::vector<ShownRun> runs;
   for (const std::string& path : paths) {
     if (AddShown(path, remarks, runs)) continue;
-    if (&path == &paths.front()) return std::nullopt;
-    return Error(path + ": is not about clusters, as " + paths.front() +
-                 " is; expected what `cluster --trace` or `check --cluster --format=json` writes");
+    if (&path == &paths.front() && !path.ends_with(".trace")) return std::nullopt;
+    return Error(path +
+                 ": is not about clusters, or is damaged; expected what `cluster --trace` or "
+                 "`check --cluster --format=json` writes");
   }
   return FormatClusterPage(remarks, runs);
 }
