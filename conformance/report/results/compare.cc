@@ -271,7 +271,8 @@ void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, 
     differ = true;
     note(file.role + ": " + Named(*old) + ", now " + Named(file));
   }
-  if (!differ) note("libcmap: " + Named(FilesOf(after).front()) + ", the same in both");
+  const std::string tested = after.name == "cluster" ? "corosync: " : "libcmap: ";
+  if (!differ) note(tested + Named(FilesOf(after).front()) + ", the same in both");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {
     note(fmt::format("{}: {}, now {}", after.name, Cases(before.cases), after.cases));
