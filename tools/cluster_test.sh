@@ -114,8 +114,8 @@ call 0 shrink --cluster "$work/plan.yaml" --clause=resource.once --runs=3
 printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'oracles: corosync-quorumtool -s' \
   'steps: [{kill: b}, {start: b}]' >"$work/swept.yaml"
 call 1 sweep --cluster "$work/swept.yaml" --shard=2/12 --shrink-runs=2 --output="$work/it's found"
-replay=$(sed -n 's/^  replay: cmapsim //p' "$work/out")
-eval "call 1 $replay"
+replay=${out#*replay: cmapsim }
+eval "call 1 ${replay%%$'\n\n'*}"
 prints '! command.expected/oracle'
 call 2 sweep "$work/swept.yaml"
 says "is a cluster's plan; expected"
