@@ -241,7 +241,7 @@ std::string InPlainWords(const std::string& message) {
   constexpr std::string_view kIndented =
       "this line does not fit those before it; expected fields of one map, and dashes of one list, "
       "in one column";
-  static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
+  static const std::pair<std::string_view, std::string_view> kWords[] = {
       {YAML::ErrorMsg::MAP_VALUE,
        "a colon where no field can begin; expected one field a line, in the column of the others, "
        "and quotes around a text with \": \""},
