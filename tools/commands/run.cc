@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/report/terminal/wrap.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
@@ -137,7 +138,7 @@ void AddStrikesLeft(const wire::MapLinkMemory& link, const Plan& plan, ProgramRu
 
 void PrintKeys(const ProgramRun& run) {
   if (!run.keys) {
-    std::fprintf(stderr, "cmapsim: the keys are not known: the program was ended from outside\n");
+    Inform("cmapsim: the keys are not known: the program was ended from outside");
     return;
   }
   Plan plan;
@@ -157,19 +158,18 @@ int Finish(const RunOptions& options, const Plan& plan, const ProgramRun& run,
   }
   if (options.dump_keys) PrintKeys(run);
   const std::string why = ExplainEnding(run, bounds, !options.plan.empty());
-  std::fprintf(
-      stderr, "cmapsim: %s after %s of virtual time, %llu %s calls%s%s\n", run.ending.c_str(),
-      RoundedDuration(run.end_ns).c_str(), static_cast<unsigned long long>(run.calls),
-      run.counts_system_calls ? "system" : "interposed", why.empty() ? "" : "; ", why.c_str());
+  Inform("cmapsim: " + run.ending + " after " + RoundedDuration(run.end_ns) + " of virtual time, " +
+         std::to_string(run.calls) + (run.counts_system_calls ? " system" : " interposed") +
+         " calls" + (why.empty() ? "" : "; " + why));
   for (const std::string& frame : DescribeFrames(run.frames)) {
-    std::fprintf(stderr, "cmapsim:   in %s\n", frame.c_str());
+    Inform("cmapsim:   in " + frame);
   }
   for (const std::string& sentence : run.told) {
-    std::fprintf(stderr, "cmapsim: %s\n", sentence.c_str());
+    Inform("cmapsim: " + sentence);
   }
   const std::vector<std::string> notes = NotesOf(options, plan, run);
   for (const std::string& note : notes) {
-    std::fprintf(stderr, "cmapsim: note: %s\n", note.c_str());
+    Inform("cmapsim: note: " + note);
   }
   if (options.strict && !notes.empty()) {
     return Trouble("--strict: the notes above make the status 2");

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "conformance/programs/program_sweep.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
@@ -69,8 +70,8 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& folder, Transport tran
       trials.push_back(TrialIn(*plan));
       continue;
     }
-    std::fprintf(stderr, "cmapsim: --again: %s is left out: expected a --plan with transport: %s\n",
-                 id.c_str(), std::string(TransportName(plan->transport)).c_str());
+    Inform("cmapsim: --again: " + id + " is left out: expected a --plan with transport: " +
+           std::string(TransportName(plan->transport)));
   }
   if (!trials.empty()) return trials;
   return Error("--again=" + folder + ": there is no finding to run again");
@@ -133,7 +134,7 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   screen.End();
   if (!report && !search->programs.empty()) {
     for (const std::string& sentence : search->programs.front()->Close()) {
-      std::fprintf(stderr, "cmapsim: %s\n", sentence.c_str());
+      Inform("cmapsim: " + sentence);
     }
   }
   if (!report) return Error(search->command.Text() + ": " + report.error());

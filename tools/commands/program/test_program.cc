@@ -9,6 +9,7 @@
 #include <cstring>
 #include <map>
 
+#include "conformance/report/terminal/wrap.h"
 #include "tools/commands/program/program_kind.h"
 
 namespace cmapsim::inline tools {
@@ -75,7 +76,7 @@ ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
   }
   // Prints these only if a call was refused, because tests may start programs.
   for (const std::string& sentence : end.refused > 0 ? end.told : std::vector<std::string>()) {
-    std::fprintf(stderr, "cmapsim: %s\n", sentence.c_str());
+    Inform("cmapsim: " + sentence);
   }
   constexpr int kSignalled = 128;
   return WIFSIGNALED(end.status) ? kSignalled + WTERMSIG(end.status) : WEXITSTATUS(end.status);
