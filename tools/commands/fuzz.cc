@@ -18,6 +18,7 @@
 #include "sim/core/sha256.h"
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
+#include "sim/core/words.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
@@ -78,8 +79,8 @@ class CorpusFolder {
       std::string head = text.substr(0, text.find_first_of("\r\n"));
       head.erase(head.find_last_not_of(" \t") + 1);
       if (head.starts_with(kFormats) && head.substr(kFormats.size()) != kFormat) {
-        return Error("--corpus: " + file + ": is of another format: \"" + head +
-                     "\"; expected format 1: take a newer cmapsim, or another folder");
+        return Error("--corpus: " + file + ": is of another format: " + Quoted(head) +
+                     "; expected format 1: take a newer cmapsim, or another folder");
       }
       const auto plan = ReadProgramPlan(file);
       if (!plan) return Error("--corpus: " + plan.error());

@@ -56,7 +56,7 @@ std::string OutputToShow(const ProgramCause& cause) {
   };
   const std::string text = differ(cause.baseline.output, cause.run.output) +
                            differ(cause.baseline.errors, cause.run.errors);
-  if (text.empty()) return text;
+  if (text.empty()) return {};
   return "--- without the fault\n+++ with it\n" + text.substr(0, kMost) +
          (text.size() > kMost ? " ...\n" : "");
 }

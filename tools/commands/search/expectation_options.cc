@@ -110,7 +110,8 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
   for (const List& list : kLists) {
     for (const std::string& text : options.*list.texts) {
       const std::string problem = list.problem(text);
-      if (!problem.empty()) return Error(std::string(list.option) + "=" + text + ": " + problem);
+      if (problem.empty()) continue;
+      return Error(std::string(list.option).append("=").append(text).append(": ").append(problem));
     }
   }
   if (auto read = ReadFileOf(options, given.known); !read) return Error(read.error());
