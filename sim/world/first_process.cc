@@ -25,8 +25,8 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/server/leader.h"
 #include "sim/world/cluster/leader.h"
-#include "sim/world/corosync_service.h"
-#include "sim/world/service_trace.h"
+#include "sim/world/service/corosync_service.h"
+#include "sim/world/service/service_trace.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {

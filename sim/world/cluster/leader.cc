@@ -17,7 +17,7 @@
 #include "sim/world/cluster/nodes.h"
 #include "sim/world/cluster/orders.h"
 #include "sim/world/cluster/recorder.h"
-#include "sim/world/corosync_service.h"
+#include "sim/world/service/corosync_service.h"
 
 namespace cmapsim::inline world {
 namespace {

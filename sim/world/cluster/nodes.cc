@@ -15,9 +15,9 @@
 #include "sim/core/value.h"
 #include "sim/world/cluster/corosync_library.h"
 #include "sim/world/cluster/recorder.h"
-#include "sim/world/corosync_client.h"
-#include "sim/world/corosync_service.h"
-#include "sim/world/virtual_time.h"
+#include "sim/world/service/corosync_client.h"
+#include "sim/world/service/corosync_service.h"
+#include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
 namespace {

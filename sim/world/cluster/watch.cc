@@ -16,8 +16,8 @@
 
 #include "sim/world/cluster/corosync_library.h"
 #include "sim/world/cluster/recorder.h"
-#include "sim/world/corosync_client.h"
-#include "sim/world/virtual_time.h"
+#include "sim/world/service/corosync_client.h"
+#include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/world/corosync_service.h"
+#include "sim/world/service/corosync_service.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -16,9 +16,9 @@
 #include <vector>
 
 #include "sim/plan/operations.h"
-#include "sim/world/corosync_client.h"
-#include "sim/world/service_trace.h"
-#include "sim/world/virtual_time.h"
+#include "sim/world/service/corosync_client.h"
+#include "sim/world/service/service_trace.h"
+#include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/world/corosync_client.h"
+#include "sim/world/service/corosync_client.h"
 
 #include <dlfcn.h>
 
@@ -8,7 +8,7 @@
 
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"
-#include "sim/world/virtual_time.h"
+#include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
 namespace {

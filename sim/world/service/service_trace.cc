@@ -1,4 +1,4 @@
-#include "sim/world/service_trace.h"
+#include "sim/world/service/service_trace.h"
 
 #include <fcntl.h>
 #include <signal.h>
