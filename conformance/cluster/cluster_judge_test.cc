@@ -131,7 +131,9 @@ TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
 
 TEST(ClusterJudge, FollowsWhoIsInTheGroup) {
   EXPECT_EQ(Found("1 0 left 2000003;1 0 view 1 1000002;1 0 ring 1 8 3"), Ids{});
-  EXPECT_EQ(Found("1 0 ring 1 8 3"), Ids{"group.ghost/of-no-member"});
+  const std::string ring = "1 0 ring 1 26 3;1 0 log : A new membership (1.1a) was formed";
+  EXPECT_EQ(Found("1 0 phase 5;1 0 phase 0;" + ring), Ids{"group.ghost/of-no-member"});
+  EXPECT_EQ(Found("1 0 phase 3;1 0 phase 0;" + ring), Ids{"group.ghost/late-list"});
   EXPECT_EQ(Found("1 0 left 2000003;2 0 left 2000003"), Ids{"group.leave"});
 }
 

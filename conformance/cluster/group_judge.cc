@@ -11,8 +11,12 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/text.h"
+
 namespace cmapsim::inline cluster {
 namespace {
+
+constexpr std::string_view kNewRing = "A new membership (";
 
 using Process = int64_t;
 using Message = std::pair<Process, int64_t>;  // sender and number
@@ -45,13 +49,19 @@ Message MessageIn(const ClusterEvent& event) { return {event.number(0), event.nu
 class GroupJudge {
  public:
   GroupJudge(const ClusterTrace& trace, Verdicts& verdicts) : trace_(trace), verdicts_(verdicts) {
-    constexpr std::string_view kFormed = "A new membership (";
+    std::map<int, Phase> synchronised;  // how far each daemon has come in its last membership
     for (const ClusterEvent& event : trace.events) {
       if (event.kind == Happening::kGot) delivered_.emplace(MessageIn(event), event.at);
+      const auto phase = static_cast<Phase>(event.number(0));
+      if (event.kind == Happening::kPhase && phase >= Phase::kMembership)
+        synchronised[event.node] = phase;
       const size_t at =
-          event.kind == Happening::kLog ? event.text.find(kFormed) : std::string::npos;
+          event.kind == Happening::kLog ? event.text.find(kNewRing) : std::string::npos;
       if (at == std::string::npos) continue;
-      rings_[event.node].emplace(event.text.substr(at, event.text.find(')', at) - at), event.at);
+      std::string_view rest = std::string_view(event.text).substr(at + kNewRing.size());
+      const std::string ring(TakeTo(rest, ")"));
+      rings_[event.node].emplace(ring, event.at);
+      if (synchronised[event.node] == Phase::kCmap) after_abort_.emplace(event.node, ring);
     }
   }
 
@@ -125,9 +135,13 @@ class GroupJudge {
   }
 
   void LookForGhosts(const ClusterEvent& at, const Hearer& hearer, NodeSet members) {
+    const Ring ring = hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring;
+    // Two defects leave such a process. Only one needs an interrupted synchronisation of cpg.
+    const bool aborted =
+        after_abort_.contains({at.node, fmt::format("{:x}.{:x}", ring.first, ring.second)});
     for (const Process process : hearer.view) {
       if (Has(members, NodeOfProcess(process))) continue;
-      Find(at, "group.ghost/of-no-member",
+      Find(at, aborted ? "group.ghost/of-no-member" : "group.ghost/late-list",
            "has a process of " + NameOf(process) + " in the group, which is no member", process);
     }
   }
@@ -268,6 +282,7 @@ class GroupJudge {
   Verdicts& verdicts_;
   std::map<Message, Nanos> delivered_;                 // when somebody first got it
   std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
+  std::set<std::pair<int, std::string>> after_abort_;  // rings that ended one in cpg's part
   std::deque<Hearer> hearers_;
   std::map<int, Hearer*> living_;
 };
