@@ -74,6 +74,10 @@ Server::Server(ServerOptions options)
   });
   cmap::StartAfter(service_, options_.reloads);
   if (options_.plan != nullptr) cmap::SetFirstStatistics(service_, *options_.plan);
+  // In a world the plan's peer is there before the program, as on the virtual host.
+  if (options_.surroundings != nullptr) {
+    service_.Connect(kLeader, options_.transport, cmap::kVirtualPeer);
+  }
 }
 
 Server::~Server() {
