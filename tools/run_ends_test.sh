@@ -191,7 +191,7 @@ says '--until: "2x" is not a duration'
 run 2 --until=0 -- true
 says '--until: 0 is no bound'
 run 2 --cpu-limit=2 -- true
-says '--cpu-limit: "2" is not a duration'
+says '--cpu-limit: "2" has no unit'
 run 2 --real-limit=soon -- true
 says '--real-limit: "soon" is not a duration'
 run 2 --output-limit=1TB -- true

@@ -1,7 +1,7 @@
 // Tests every fault of the table on the system's libcmap. Compares the traces of the plans in
 // fixtures/plans/faults with those recorded beside them, in traces/NAME.TRANSPORT.
 //
-// The faults of the service also strike the service of a world (`cmapsim run --world`), and its
+// The faults of the service also strike the service of a world (`cmapsim run`), and its
 // client must come to the same.
 //
 // A plan that names no transport runs on both. To record the traces again after an intended change:
@@ -123,7 +123,7 @@ std::string RunInWorld(const std::string& name, Transport transport) {
   const std::string plan = testing::TempDir() + "/service.yaml";
   const std::string said = testing::TempDir() + "/said";
   std::ofstream(plan) << FormatPlan(OfService(ReadPlan(PlanPath(name)), transport));
-  FILE* const pipe = popen(("tools/cmapsim run --world --until=61m --plan=" + plan +
+  FILE* const pipe = popen(("tools/cmapsim run --until=61m --plan=" + plan +
                             " -- fixtures/programs/plan_client " + PlanPath(name) + " 2>" + said)
                                .c_str(),
                            "r");
@@ -136,17 +136,21 @@ std::string RunInWorld(const std::string& name, Transport transport) {
 
 // What a client sees: the lines of a trace without strikes and steps of others, with whole seconds.
 // Of the ending, which the command says in a world, only the kind.
+// With --until, a stall and a deadlock end alike.
 std::string SeenByClient(std::string_view trace) {
   std::string seen;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    if (line.text.starts_with("cmapsim: until")) return seen + "= stall";
+    if (line.text.starts_with("cmapsim: until")) return seen + "= waits";
     if (line.text.starts_with("cmapsim: ")) {
       std::string_view said = line.text.substr(line.text.find(' ') + 1);
       return seen + "= " + std::string(TakeWord(said));
     }
     if (line.mark == '*' || line.mark == '@') continue;
-    if (line.mark == '=') return seen + "= " + std::string(line.Word(0));
+    if (line.mark == '=') {
+      const bool waits = line.Word(0) == "stall" || line.Word(0) == "deadlock";
+      return seen + "= " + std::string(waits ? "waits" : line.Word(0));
+    }
     seen += std::to_string(std::stoll(std::string(line.time)) / kSecond) +
             std::string(line.text.substr(line.time.size())) + "\n";
   }
