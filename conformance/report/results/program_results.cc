@@ -70,7 +70,7 @@ Json JsonOf(const ToldCause& told, const ProgramCommand& command) {
   object["plan"] = FormatPlan(told.cause.plan);
   object["again"] = command.cmapsim + " run --plan=" +
                     (told.folder.empty() ? "plan.yaml" : AbsoluteWord(told.folder + "/plan.yaml")) +
-                    " -- " + command.TextAnywhere();
+                    command.run_words + " -- " + command.TextAnywhere();
   object["output"] = OutputToShow(told.cause);
   object["trace"] = LinesToShow(told.cause.run.trace);
   return object;
