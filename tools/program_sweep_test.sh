@@ -106,7 +106,8 @@ for jobs in 1 3; do
     fail "fuzz --jobs=$jobs" "$(<"$work/fuzz-$jobs")"
 done
 diff -r "$work/corpus-1" "$work/corpus-3" || fail "fuzz" "the corpus depends on the jobs"
-"$cmapsim" fuzz --runs=1 --output="$work/fuzz" --corpus="$work/corpus-1" \
+cases=("$work"/corpus-1/*.yaml)
+"$cmapsim" fuzz --runs=${#cases[@]} --output="$work/fuzz" --corpus="$work/corpus-1" \
   -- $clients/list_is_complete_wrong >"$work/again" 2>&1
 grep -q 'finding: wrong answer' "$work/again" || fail "fuzz --corpus" "$(<"$work/again")"
 

@@ -168,8 +168,6 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
         ShellWord(std::filesystem::absolute(options.corpus).lexically_normal().string());
   }
   TakeInterrupt();
-  // --runs=1 repeats a whole corpus.
-  if (fuzz.runs > 0) fuzz.runs = std::max(fuzz.runs, static_cast<int64_t>(fuzz.corpus.size()));
   const bool endless = fuzz.runs == 0 && search->for_ns == 0;
   Watch watch(corpus, screen, fuzz.runs, endless ? kDefault : search->for_ns);
   auto report = SearchProgram(*search, [&](const std::vector<ProgramRunner*>& runners) {
@@ -181,7 +179,7 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   const size_t of_corpus = std::min(static_cast<size_t>(state.runs), fuzz.corpus.size());
   if (of_corpus < corpus.size()) {
     Inform("cmapsim: --corpus: only " + std::to_string(of_corpus) + " of its " +
-           std::to_string(corpus.size()) + " cases ran; give more time with --for");
+           std::to_string(corpus.size()) + " cases ran; give more with --runs or --for");
   }
   std::string trouble = report->trouble.empty() ? "" : "it ended early: " + report->trouble;
   if (trouble.empty() && !corpus.trouble().empty()) trouble = "--corpus: " + corpus.trouble();
