@@ -73,10 +73,12 @@ TEST(JudgeCaseFile, WantsCases) {
 
 TEST(JudgeCaseFile, KnowsItsFields) {
   EXPECT_EQ(ErrorOf(kCase), "no error");
-  EXPECT_EQ(ErrorOf(kCase + "  depart: x\n"), "a.yaml:5:3: unknown field \"depart\"");
+  EXPECT_EQ(ErrorOf(kCase + "  depart: x\n"),
+            "a.yaml:5:3: unknown field \"depart\"; did you mean \"departs\"?");
   EXPECT_EQ(ErrorOf(kCase + "  trace: c\n"),
             "a.yaml:5:3: the field \"trace\" stands here twice; expected it once");
-  EXPECT_EQ(ErrorOf(kCase, "part: {}\n"), "a.yaml:1:1: unknown field \"part\"");
+  EXPECT_EQ(ErrorOf(kCase, "part: {}\n"),
+            "a.yaml:1:1: unknown field \"part\"; did you mean \"parts\"?");
   EXPECT_EQ(ErrorOf(kCase + "  live: yes\n"), "a.yaml:5:9: expected true or false");
   EXPECT_EQ(ErrorOf("- name: x\n  trace: b\n"), "a.yaml:2:3: a case has \"steps\"");
   EXPECT_EQ(ErrorOf("- name: x\n  steps: b\n"), "a.yaml:2:3: a case has a \"trace\"");
@@ -86,7 +88,8 @@ TEST(JudgeCaseFile, KnowsItsFields) {
 TEST(JudgeCaseFile, NamesEachCaseOnce) {
   EXPECT_EQ(ErrorOf(kCase + kCase),
             "a.yaml:5:9: another case of this file has this name, or one that reads the same");
-  EXPECT_EQ(ErrorOf("- steps: a\n  trace: b\n"), "a.yaml:2:3: \"name\" is missing");
+  EXPECT_EQ(ErrorOf("- steps: a\n  trace: b\n"),
+            "a.yaml:2:3: \"name\" is missing; expected it in this map");
 }
 
 TEST(JudgeCaseFile, WantsEachPartOnceAndUsed) {
