@@ -53,6 +53,7 @@ done
 # shellcheck disable=SC2016 # the inner shell expands it
 serve_root='
 mount -t tmpfs none /dev/shm
+rm -f "$1/said"
 setpriv --reuid=1234 --regid=5678 --clear-groups "$1/cmapsim" serve --transport="$2" --control="$1/c" 2>"$1/said" &
 until grep -qs serving "$1/said"; do sleep 0.05; kill -0 $! || exit; done
 corosync-cmapctl -g totem.version
