@@ -175,7 +175,7 @@ TEST(ManualPageErrorsTest, OnlyTagsOfErrorsCount) {
   EXPECT_EQ(page.tagged, (std::set<std::string>{"EAGAIN", "EIO", "EWOULDBLOCK"}));
   EXPECT_TRUE(page.named.contains("EINTR"));
   EXPECT_TRUE(page.named.contains("ENOSYS"));
-  EXPECT_FALSE(ParsePage(".SH ERRORS\n.B SO_ERROR EPOLL_CTL_ADD O_EXCL Eagain\n").tagged.size());
+  EXPECT_TRUE(ParsePage(".SH ERRORS\n.B SO_ERROR EPOLL_CTL_ADD O_EXCL Eagain\n").tagged.empty());
 }
 
 }  // namespace
