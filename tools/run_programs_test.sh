@@ -118,6 +118,12 @@ else
   skipped+=('Go (no objcopy)')
 fi
 
+# Python leaves no cache, which the next run would read.
+echo 'print("imported")' >"$work/module.py"
+run 0 --env=PYTHONPATH="$work" -- /usr/bin/python3 -c 'import module'
+prints_just 'imported'
+[[ ! -e $work/__pycache__ ]] || fail "$last" 'leaves a cache'
+
 for each in "${skipped[@]}"; do echo "skipped: $each"; done
 echo "$count runs, $failures failures, ${#skipped[@]} skipped"
 exit $((failures > 0))

@@ -34,6 +34,8 @@ std::vector<std::string> ProgramEnvironment(const std::string& preload,
                                             std::vector<std::string> own) {
   std::map<std::string, std::string> variables = {
       {"LC_ALL", "C"}, {"TZ", "UTC"}, {"LD_BIND_NOW", "1"}, {kPreload, ""}};
+  // Python's caches would make a second run differ from the first, and they have virtual times.
+  variables["PYTHONDONTWRITEBYTECODE"] = "1";
   // A program needs these to find other programs and the user's files. The sanitizers' variables
   // change only their reports, not the program's behaviour.
   for (const char* name : {"PATH", "HOME", "LD_LIBRARY_PATH", "ASAN_OPTIONS", "LSAN_OPTIONS",
