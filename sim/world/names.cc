@@ -35,8 +35,8 @@ constexpr std::array<std::string_view, 4> kStateFolders = {
 // Beside a real corosync also this one.
 constexpr std::string_view kConfiguration = "/etc/corosync";
 // The machine's hardware: it would restart the machine, or show its network.
-constexpr std::array<std::string_view, 4> kHidden = {"/dev/watchdog", "/proc/net", "/proc/self/net",
-                                                     "/sys/class/net"};
+constexpr std::array<std::string_view, 5> kHidden = {
+    "/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"};
 
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
 std::string_view OwnFolder() { return TheWorld().folder.data(); }
