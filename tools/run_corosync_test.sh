@@ -44,9 +44,45 @@ sleep 10; corosync-cmapctl -g test.b; sleep 20; corosync-quorumtool -s | grep Qu
 prints_just 'test.a (u8) = 1
 test.b (u8) = 2
 Quorate:          Yes'
-echo 'faults: [{fault: service.reply.delay, nth: 1, delay: 2s}]' >>"$work/plan.yaml"
+printf 'cmapsim: 1\nsteps: [{op: member, node: 7, status: left}]\n' >"$work/plan.yaml"
 run 2 --corosync --plan="$work/plan.yaml" -- true
-says 'service.reply.delay strikes the simulated service'
+says 'step 0 (member): there is no node 7'
+
+# --- faults of the service strike as in the simulated one
+
+printf 'cmapsim: 1\n%s\n' 'keys: [{key: test.a, value: "uint8:0"}]
+faults:
+  - {fault: service.event.drop, nth: 1}
+  - {fault: service.event.duplicate, nth: 2}
+  - {fault: service.event.delay, nth: 3, delay: 500ms}
+  - {fault: service.reply.error, nth: 6, error: CS_ERR_NO_MEMORY}
+  - {fault: service.process.pause, nth: 9, delay: 200ms}
+  - {fault: service.connection.close, nth: 12}
+  - {fault: service.accept.refuse, nth: 7, errno: EACCES}
+  - {fault: service.process.restart, nth: 16, delay: 100ms}' >"$work/plan.yaml"
+script='sleep 7 | corosync-cmapctl -t test.a & sleep 1
+for value in 1 2 3 4 5 6 7 8; do corosync-cmapctl -s test.a u8 $value; sleep 1; done
+corosync-cmapctl -g test.a; wait'
+for service in --world --corosync; do
+  "$cmapsim" run "$service" --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$script" 2>&1 |
+    grep -v '^cmapsim: ' >"$work/seen$service"
+  grep -E '^[0-9]+ (\*|\| service) ' "$work/trace" | cut -d ' ' -f 2- |
+    sed 's/connection=[0-9]* //' >>"$work/seen$service"
+  count=$((count + 1))
+done
+[[ $(grep -c '^\* ' "$work/seen--corosync") == 8 ]] || fail 'not all faults struck' "$(<"$work/seen--corosync")"
+diff "$work/seen--world" "$work/seen--corosync" >"$work/err" || fail 'the services differ' "$(<"$work/err")"
+
+# And at the other services. What needs the ring is refused during a synchronisation.
+printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, nth: 5, error: CS_ERR_TRY_AGAIN}]\n' \
+  >"$work/plan.yaml"
+run 1 --corosync --plan="$work/plan.yaml" -- corosync-quorumtool -s
+says 'Unable to get cluster quorate status: CS_ERR_TRY_AGAIN'
+printf 'cmapsim: 1\nsteps: [{op: sync, duration: 2s}]\n' >"$work/plan.yaml"
+run 0 --corosync --plan="$work/plan.yaml" --dump-keys -- sh -c \
+  '! corosync-cfgtool -R && sleep 2 && corosync-cfgtool -R'
+says 'CS_ERR_TRY_AGAIN'
+grep -q 'key: totem.cluster_name, value: string:"cmapsim"' "$work/out" || fail 'no keys' "$(<"$work/out")"
 
 # Faults of the host strike the program, and with `process` the daemon.
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/plan.yaml"
@@ -74,6 +110,12 @@ run 2 --corosync --config="$work/wrong.conf" -- true
 says 'Value of key "totem.token" is expected to be integer'
 run 2 --corosync=/bin/false -- true
 says 'corosync on node1 ended with exit status 1'
+run 2 --corosync -- sh -c 'kill -SEGV "$(cat /run/corosync.pid)"; sleep 1'
+says 'corosync on node1 ended with Segmentation fault'
+printf '#!/bin/sh\nwhile :; do :; done\n' >"$work/spins"
+chmod +x "$work/spins"
+run 2 --corosync="$work/spins" --cpu-limit=1s -- true
+says 'corosync never got ready'
 run 2 --corosync=/nonexistent -- true
 says '--corosync=/nonexistent: No such file or directory'
 run 2 --corosync --virtual-host -- true

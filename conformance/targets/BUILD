@@ -607,6 +607,7 @@ cc_binary(
         "daemon/service_shim.h",
         "daemon/service_shim_calls.cc",
         "daemon/service_shim_memory.cc",
+        "daemon/world_shim.cc",
     ],
     linkopts = [
         "-Wl,--as-needed",
@@ -620,9 +621,14 @@ cc_binary(
         "//sim/host:injector",
         "//sim/plan",
         "//sim/plan:fault",
+        "//sim/plan:plan_codec",
         "//sim/server:endpoint",
+        "//sim/server:faults",
+        "//sim/trace",
         "//sim/wire:framing",
         "//sim/wire:message_faults",
+        "//sim/wire:messages",
+        "//sim/world:service_trace",
         "@system//:dl",
     ],
 )

@@ -23,6 +23,23 @@ cc_library(
     ],
 )
 
+cc_library(
+    name = "faults",
+    srcs = ["server_faults.cc"],
+    hdrs = [
+        "server_faults.h",
+        "surroundings.h",
+    ],
+    deps = [
+        ":endpoint",
+        "//sim/core:random",
+        "//sim/core:time",
+        "//sim/plan",
+        "//sim/plan:fault",
+        "//sim/wire:messages",
+    ],
+)
+
 cc_test(
     name = "endpoint_test",
     size = "small",
@@ -61,17 +78,13 @@ cc_library(
         "server.cc",
         "server_commands.cc",
         "server_connect.cc",
-        "server_faults.cc",
         "server_sending.cc",
     ],
-    hdrs = [
-        "server.h",
-        "server_faults.h",
-        "surroundings.h",
-    ],
+    hdrs = ["server.h"],
     deps = [
         ":channel",
         ":endpoint",
+        ":faults",
         "//sim/cmap",
         "//sim/cmap:cluster",
         "//sim/cmap:peer_step",

@@ -42,7 +42,7 @@ int Break(const StrikeFn& strike, uint64_t seed, const MessageKinds& kinds, int6
   if (const Fault* f = strike(kinds.size, occurrence)) {
     Store<int32_t>(bytes.data(), kSizeOffset, static_cast<int32_t>(f->size));
   }
-  if (length_offset) {
+  if (length_offset && *length_offset + sizeof(uint64_t) <= bytes.size()) {
     if (const Fault* f = strike(kinds.length, occurrence)) {
       Store<uint64_t>(bytes.data(), *length_offset, static_cast<uint64_t>(f->size));
     }

@@ -20,6 +20,30 @@ cc_library(
     ],
 )
 
+# What the service of a world leaves in it.
+cc_library(
+    name = "service_trace",
+    srcs = ["service/service_trace.cc"],
+    hdrs = [
+        "service/corosync_state.h",
+        "service/service_trace.h",
+    ],
+    visibility = [
+        "//conformance/targets:__pkg__",
+        "//tools:__subpackages__",
+    ],
+    deps = [
+        ":world",
+        "//sim/client:worker_protocol",
+        "//sim/core:time",
+        "//sim/plan",
+        "//sim/plan:fault",
+        "//sim/plan:plan_codec",
+        "//sim/server:faults",
+        "//sim/trace",
+    ],
+)
+
 # What the leader of a cluster is told, and what it records.
 cc_library(
     name = "cluster_orders",
@@ -135,17 +159,19 @@ cc_binary(
         "first_process.cc",
         "service/corosync_client.cc",
         "service/corosync_client.h",
+        "service/corosync_leader.cc",
+        "service/corosync_leader.h",
         "service/corosync_service.cc",
         "service/corosync_service.h",
-        "service/service_trace.cc",
-        "service/service_trace.h",
         "service/virtual_time.h",
     ],
     linkopts = ["-ldl"],
     deps = [
         ":cluster_orders",
+        ":service_trace",
         ":world",
         "//sim/client:worker_protocol",
+        "//sim/core:scheduler",
         "//sim/core:time",
         "//sim/core:value",
         "//sim/plan",

@@ -39,18 +39,6 @@ void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c
 
 using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
 
-// The keys that the service has at the end, for the command.
-void StoreKeys(std::optional<std::vector<FirstKey>> keys) {
-  Plan plan;
-  plan.keys = std::move(keys);
-  std::string bytes;
-  EncodePlan(plan, bytes);
-  World& world = TheWorld();
-  if (bytes.size() > kPlanRoom - world.plan_size) return;
-  world.keys_size =
-      bytes.copy(reinterpret_cast<char*>(&world) + kPlanAt + world.plan_size, bytes.size());
-}
-
 [[noreturn]] void Serve(const Plan& plan, int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
@@ -72,15 +60,16 @@ void StoreKeys(std::optional<std::vector<FirstKey>> keys) {
 }
 
 // A program of its own, because it loads the libraries that belong to the daemon.
-[[noreturn]] void ExecuteCorosync(int ready) {
+[[noreturn]] void ExecuteCorosync(int ready, int input) {
   setsid();
   fcntl(ready, F_SETFD, 0);
+  fcntl(input, F_SETFD, 0);
   const std::string libraries = std::string("LD_LIBRARY_PATH=") + TheWorld().libraries.data();
   const std::array<const char*, 3> variables = {
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", libraries.c_str(),
       nullptr};
-  execle("/proc/self/exe", kCorosync.data(), std::to_string(ready).c_str(), nullptr,
-         variables.data());
+  execle("/proc/self/exe", kCorosync.data(), std::to_string(ready).c_str(),
+         std::to_string(input).c_str(), nullptr, variables.data());
   _exit(1);
 }
 
@@ -90,7 +79,7 @@ pid_t StartService(const Plan& plan, const Pipe& input) {
   if (pipe2(ready.data(), O_CLOEXEC) != 0) return -1;
   const pid_t service = fork();
   if (service == 0) {
-    if (TheWorld().corosync[0] != '\0') ExecuteCorosync(ready[1]);
+    if (TheWorld().corosync[0] != '\0') ExecuteCorosync(ready[1], input[1]);
     close(input[0]);
     Serve(plan, ready[1], input[1]);
   }
@@ -130,11 +119,7 @@ int Run(char** words) {
   const pid_t service = StartService(*plan, input);
   world.no_service = service < 0;
   if (service < 0) return 1;
-  if (world.corosync[0] != '\0') {  // the real corosync serves: the input stays open and empty
-    world.program_start = world.now;
-  } else {
-    close(input[1]);
-  }
+  close(input[1]);
   const pid_t program = fork();
   if (program == 0) Become(words, input);
   close(input[0]);
@@ -157,11 +142,6 @@ int Cluster(std::span<char*> words) {
   return LeadCluster(TheWorld(), texts);
 }
 
-int Corosync(const char* ready) {
-  const auto plan = ReadPlan();
-  return plan ? ServeCorosync(TheWorld(), *plan, std::atoi(ready)) : 1;
-}
-
 }  // namespace
 }  // namespace cmapsim::world
 
@@ -169,6 +149,8 @@ int main(int argc, char** argv) {
   if (argc > 1 && argv[0] == std::string_view(cmapsim::kClusterLeader)) {
     return cmapsim::world::Cluster({argv + 1, static_cast<size_t>(argc) - 1});
   }
-  if (argc == 2 && argv[0] == cmapsim::world::kCorosync) return cmapsim::world::Corosync(argv[1]);
+  if (argc == 3 && argv[0] == cmapsim::world::kCorosync) {
+    return cmapsim::ServeCorosync(cmapsim::TheWorld(), std::atoi(argv[1]), std::atoi(argv[2]));
+  }
   return argc < 3 ? 1 : cmapsim::world::Run(argv + 1);
 }

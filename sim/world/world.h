@@ -333,6 +333,7 @@ struct World {
   uint64_t recorded;
   std::array<LogRecord, kBufferedRecords> records;
   ProgramState of_program;
+  std::array<uint64_t, 1 << 14> of_corosync;  // service/corosync_state.h
 };
 
 // What stands behind the World in the same memory: the trace, as in client::SharedState, and the

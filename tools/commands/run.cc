@@ -243,6 +243,9 @@ int RunWorld(const RunOptions& options, const Plan& plan, const RunBounds& bound
   }
   ended->run.told.insert(ended->run.told.end(), world->told.begin(), world->told.end());
   const int status = Finish(options, plan, ended->run, bounds);
+  if (("\n" + ended->notes).find("\ncorosync-failed ") != std::string::npos) {
+    return Trouble("corosync itself failed during the run, as said above");
+  }
   const std::string differs = options.same_as.empty() ? "" : FirstDifference(*earlier, ended->log);
   return differs.empty() ? status : Trouble("--same-as=" + options.same_as + ": " + differs);
 }

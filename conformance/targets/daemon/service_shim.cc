@@ -46,7 +46,8 @@ ServiceOrders* MapServiceOrders() {
 }
 
 ServiceShim& TheShim() {
-  static auto* const shim = new ServiceShim;
+  static auto* const of_world = NewWorldShim();
+  static auto* const shim = of_world != nullptr ? of_world : new ServiceShim;
   return *shim;
 }
 
@@ -123,7 +124,7 @@ int32_t ServiceShim::Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid) {
   if (Judged(c)) {
     // Libqb accepts one connection at a time, so this delay holds up all clients.
     if (const auto delay_ns = endpoint_.Accept(IdOf(c))) {
-      orders_->next_due_ns = Now() + *delay_ns;
+      if (orders_ != nullptr) orders_->next_due_ns = Now() + *delay_ns;
       SleepReally(*delay_ns);
       NoteNextDue();
     }
@@ -174,10 +175,14 @@ bool ServiceShim::Raise(int signal, std::optional<Nanos> undone_after_ns) {
   return true;
 }
 
-// Libqb still uses the connection when Process returns.
 void ServiceShim::Close(server::Endpoint::ClientId client) {
-  closing_.insert(ConnectionOf(client));
   orders_->closed = true;
+  CloseLater(client);
+}
+
+// Libqb still uses the connection when Process returns.
+void ServiceShim::CloseLater(server::Endpoint::ClientId client) {
+  closing_.insert(ConnectionOf(client));
   Qb().job_add.call(loop_, QB_LOOP_HIGH, ConnectionOf(client), [](void* to) {
     auto* const c = static_cast<qb_ipcs_connection_t*>(to);
     if (TheShim().closing_.contains(c)) Qb().disconnect.call(c);

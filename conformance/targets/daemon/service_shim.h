@@ -34,34 +34,41 @@ namespace cmapsim::inline targets {
 [[nodiscard]] ServiceOrders* MapServiceOrders();
 
 // The daemon calls libqb on one thread.
-class ServiceShim : private server::Endpoint::Below {
+class ServiceShim : protected server::Endpoint::Below {
  public:
-  ServiceShim()
+  // `counts`: for a shim without orders.
+  explicit ServiceShim(server::Endpoint::Counts* counts = nullptr)
       : orders_(MapServiceOrders()),
         lines_(kLinesSize),
-        writer_(&state_, lines_.data(), kLinesSize) {}
+        writer_(&state_, lines_.data(), kLinesSize),
+        counts_(counts != nullptr ? *counts : no_counts_) {}
 
+  // Whether faults strike at this service of the daemon.
+  virtual bool Serves(const char* service, int32_t /*id*/) {
+    return std::string_view(service) == "cmap";
+  }
   // Returns handlers that call ours first and then the service's.
   qb_ipcs_service_handlers* Wrap(const qb_ipcs_service_handlers& handlers);
   void SetLoop(qb_loop_t* loop) { loop_ = loop; }
-  [[nodiscard]] bool Judged(qb_ipcs_connection_t* c);
+  [[nodiscard]] virtual bool Judged(qb_ipcs_connection_t* c);
 
-  int32_t Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid);
-  int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size);
-  int32_t Closed(qb_ipcs_connection_t* c);
-  ssize_t Reply(qb_ipcs_connection_t* c, std::string bytes);
-  ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes);
+  virtual int32_t Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid);
+  virtual int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size);
+  virtual int32_t Closed(qb_ipcs_connection_t* c);
+  virtual ssize_t Reply(qb_ipcs_connection_t* c, std::string bytes);
+  virtual ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes);
   // Libqb commits a chunk to a ring, and then wakes the reader by sem_post.
   int32_t Commit(qb_ringbuffer_t* ring, size_t size);
   void BeforePost(const sem_t* semaphore);
 
- private:
+ protected:
   static constexpr size_t kLinesSize = size_t{64} << 10;
 
   void Begin(uint32_t round);
-  const Fault* Strike(FaultKind kind, int64_t occurrence);
+  virtual const Fault* Strike(FaultKind kind, int64_t occurrence);
   void PublishLines();
   void NoteNextDue();
+  void CloseLater(server::Endpoint::ClientId client);
   void Wake(server::Endpoint::ClientId client);
 
   // A client of the endpoint is a connection's address.
@@ -89,7 +96,8 @@ class ServiceShim : private server::Endpoint::Below {
     return Strike(kind, occurrence);
   };
   server::Endpoint::Counts no_counts_;  // without orders
-  server::Endpoint endpoint_{*this, strike_, orders_ != nullptr ? orders_->counts : no_counts_};
+  server::Endpoint::Counts& counts_;
+  server::Endpoint endpoint_{*this, strike_, orders_ != nullptr ? orders_->counts : counts_};
   std::set<qb_ipcs_connection_t*> closing_;
 
   bool writing_ = false;           // to the client under test
@@ -97,6 +105,8 @@ class ServiceShim : private server::Endpoint::Below {
   size_t spoilt_begin_ = 0;        // of that chunk
 };
 
+// For the daemon that serves the program of a world (world_shim.cc). Null in any other.
+[[nodiscard]] ServiceShim* NewWorldShim();
 // The one shim of the daemon's process.
 ServiceShim& TheShim();
 

@@ -1,5 +1,4 @@
 // Functions that replace those of libqb, for the daemon and for libqb's own calls of them.
-#include <cstring>
 #include <string>
 
 #include "conformance/targets/daemon/libqb_calls.h"
@@ -18,7 +17,7 @@ qb_loop_t* qb_loop_create() {
 
 qb_ipcs_service_t* qb_ipcs_create(const char* name, int32_t service_id, enum qb_ipc_type type,
                                   struct qb_ipcs_service_handlers* handlers) {
-  if (strcmp(name, "cmap") == 0) handlers = TheShim().Wrap(*handlers);
+  if (TheShim().Serves(name, service_id)) handlers = TheShim().Wrap(*handlers);
   return Qb().create.call(name, service_id, type, handlers);
 }
 

@@ -98,11 +98,25 @@ cs_error_t CorosyncClient::Request(Operation operation) {
   return result;
 }
 
+void CorosyncClient::AwaitDaemon() {
+  constexpr int kTries = 3000;
+  for (int i = 0; i < kTries && !connected_; ++i) {
+    connected_ = initialize_(&handle_) == CS_OK;
+    if (!connected_) Sleep(10 * kMillisecond);
+  }
+}
+
 std::string CorosyncClient::CarryOut(const Step& step) {
+  if (step.op == Op::kFinalize) {
+    Disconnect();
+    return CsErrorName(CS_OK);
+  }
   const char* const key = step.key ? step.key->c_str() : nullptr;
   return CsErrorName(Request([&] {
     size_t size = 0;
     switch (step.op) {
+      case Op::kInitialize:
+        return CS_OK;
       case Op::kGet:
         return get_(handle_, key, nullptr, &size, nullptr);
       case Op::kDelete:

@@ -24,8 +24,10 @@ class CorosyncClient {
   [[nodiscard]] bool IsQuorate();
   // The ids of the nodes that `runtime.members` calls joined.
   [[nodiscard]] std::vector<uint32_t> Members();
-  // get, set, delete, inc or dec. Connects again if the daemon was gone.
+  // get, set, delete, inc, dec, initialize or finalize. Connects again if the daemon was gone.
   [[nodiscard]] std::string CarryOut(const Step& step);
+  // Waits for some seconds until a daemon that has just been started takes clients.
+  void AwaitDaemon();
   // Uses another daemon from now on.
   void Disconnect();
 

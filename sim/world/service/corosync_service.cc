@@ -13,11 +13,13 @@
 #include <cstring>
 #include <fstream>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "sim/plan/operations.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/world/service/corosync_client.h"
-#include "sim/world/service/service_trace.h"
+#include "sim/world/service/corosync_leader.h"
+#include "sim/world/service/corosync_state.h"
 #include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
@@ -40,36 +42,27 @@ std::string EndOf(int status) {
                              : "exit status " + std::to_string(WEXITSTATUS(status));
 }
 
-pid_t Start(World& world, int node) {
-  const pid_t pid = fork();
-  if (pid != 0) return pid;
-  MoveTo(world, node);
-  BecomeDaemon(world.corosync.data(), world.libraries.data(),
-               open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644));
-}
-
 // The daemon's own words.
-void ShowLog(World& world, int node) {
-  MoveTo(world, node);
+void ShowLog(int node) {
+  const int before = std::exchange(RunningThread().node, node);
   std::ifstream file(kLog);
+  RunningThread().node = before;
   std::vector<std::string> lines;
   for (std::string line; std::getline(file, line);) lines.push_back(std::move(line));
   const size_t first = lines.size() > kMostLines ? lines.size() - kMostLines : 0;
   for (size_t i = first; i < lines.size(); ++i) std::fprintf(stderr, "  %s\n", lines[i].c_str());
 }
 
-// Returns the first node whose daemon has ended, or -1.
-int LookForEnds(World& world, std::vector<pid_t>& daemons) {
+// Tells of the first daemon that has ended.
+bool OneHasEnded(World& world, const std::vector<pid_t>& daemons) {
   int status = 0;
   for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-    for (size_t i = 0; i < daemons.size(); ++i) {
-      if (daemons[i] != pid) continue;
-      daemons[i] = -1;
-      Say(NameOf(world, i) + " ended with " + EndOf(status));
-      return static_cast<int>(i);
-    }
+    const auto daemon = std::find(daemons.begin(), daemons.end(), pid);
+    if (daemon == daemons.end()) continue;
+    TellEnd(world, static_cast<int>(daemon - daemons.begin()), status, true);
+    return true;
   }
-  return -1;
+  return false;
 }
 
 bool IsReady(World& world, CorosyncClient& client) {
@@ -88,46 +81,28 @@ bool IsReady(World& world, CorosyncClient& client) {
   return true;
 }
 
-bool AwaitReady(World& world, std::vector<pid_t>& daemons, CorosyncClient& client) {
-  const Nanos deadline = Now() + kPatience;
-  for (; Now() < deadline; Sleep(kPause)) {
-    if (const int node = LookForEnds(world, daemons); node >= 0) {
-      ShowLog(world, node);
-      return false;
-    }
-    if (IsReady(world, client)) return true;
-  }
+// Runs as a handler, since a daemon may take a request and never answer. The process is waiting.
+void GiveUp(int /*signal*/) {
   Say("corosync is not quorate after " + std::to_string(kPatience / kSecond) +
       " s of virtual time; its last lines:");
-  ShowLog(world, 0);
-  return false;
+  ShowLog(0);
+  _exit(1);
 }
 
-// On the program's node.
-void Act(World& world, ServiceAction action, pid_t& daemon) {
-  if (action == ServiceAction::kStart) {
-    if (daemon < 0) daemon = Start(world, 0);
-    return;
+bool AwaitReady(World& world, const std::vector<pid_t>& daemons, CorosyncClient& client) {
+  signal(SIGALRM, &GiveUp);
+  alarm(kPatience / kSecond);
+  for (; !IsReady(world, client); Sleep(kPause)) {
+    if (OneHasEnded(world, daemons)) return false;
   }
-  if (daemon < 0) return;
-  if (action == ServiceAction::kStop) kill(daemon, SIGSTOP);
-  if (action == ServiceAction::kContinue) kill(daemon, SIGCONT);
-  if (action != ServiceAction::kKill) return;
-  kill(daemon, SIGKILL);
-  waitpid(daemon, nullptr, 0);
-  daemon = -1;
+  alarm(0);
+  signal(SIGALRM, SIG_DFL);
+  return true;
 }
 
-void SetFirstKeys(CorosyncClient& client, const Plan& plan) {
-  if (!plan.keys) return;
-  for (const FirstKey& first : *plan.keys) {
-    Step step;
-    step.op = Op::kSet;
-    step.key = first.key;
-    step.value = first.value;
-    const std::string result = client.CarryOut(step);
-    if (result != "CS_OK") Say("first key " + first.key + ": " + result);
-  }
+bool NeedsShim(const Plan& plan) {
+  return std::ranges::any_of(plan.faults, [](auto& one) { return !RowOf(one.kind).OfHost(); }) ||
+         std::ranges::any_of(plan.steps, [](auto& one) { return one.op == Op::kSync; });
 }
 
 }  // namespace
@@ -138,22 +113,45 @@ void MoveTo(World& world, int node) {
   }
 }
 
-void BecomeDaemon(const char* program, const char* libraries, int log) {
+void BecomeDaemon(const char* program, const char* libraries, int log, const char* shim) {
   setsid();
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   dup2(log, STDOUT_FILENO);
   dup2(log, STDERR_FILENO);
   close_range(3, ~0U, 0);
   const std::string variable = std::string("LD_LIBRARY_PATH=") + libraries;
-  const std::array<const char*, 3> variables = {
-      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", variable.c_str(),
-      nullptr};
+  std::vector<const char*> variables = {
+      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", variable.c_str()};
+  const std::string preload = std::string("LD_PRELOAD=") + (shim != nullptr ? shim : "");
+  const std::string serves = std::string(kServesWorld) + "=1";
+  if (shim != nullptr) {
+    // A build with AddressSanitizer wants its library to be the first.
+    variables.insert(variables.end(), {preload.c_str(), serves.c_str(),
+                                       "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"});
+  }
+  variables.push_back(nullptr);
   execle(program, "corosync", "-f", "-c", "/etc/corosync/corosync.conf", nullptr, variables.data());
   std::fprintf(stderr, "%s: %s\n", program, std::strerror(errno));
   _exit(127);
 }
 
-int ServeCorosync(World& world, const Plan& plan, int ready) {
+pid_t StartDaemon(World& world, int node) {
+  const pid_t pid = fork();
+  if (pid != 0) return pid;
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  MoveTo(world, node);
+  BecomeDaemon(world.corosync.data(), world.libraries.data(),
+               open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644), CorosyncStateOf(world).shim.data());
+}
+
+void TellEnd(World& world, int node, int status, bool with_log) {
+  Say(NameOf(world, static_cast<size_t>(node)) + " ended with " + EndOf(status));
+  if (with_log) ShowLog(node);
+}
+
+int ServeCorosync(World& world, int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-corosync");
   CorosyncClient client;
   if (auto loaded = client.Load(); !loaded) {
@@ -163,33 +161,23 @@ int ServeCorosync(World& world, const Plan& plan, int ready) {
   std::vector<pid_t> daemons;
   daemons.reserve(static_cast<size_t>(world.nodes));
   for (int node = 0; node < world.nodes; ++node) {
-    daemons.push_back(world.node[static_cast<size_t>(node)].later ? -1 : Start(world, node));
+    daemons.push_back(world.node[static_cast<size_t>(node)].later ? -1 : StartDaemon(world, node));
   }
   if (!AwaitReady(world, daemons, client)) return 1;
-  SetFirstKeys(client, plan);
+  // Until here no fault and no step has mattered, and no client is connected.
+  const auto plan = DecodePlan({reinterpret_cast<const char*>(&world) + kPlanAt, world.plan_size});
+  if (!plan) return 1;
+  if (NeedsShim(*plan) && !CorosyncStateOf(world).attached) {
+    Say(std::string(world.corosync.data()) +
+        ": faults of the service cannot strike it; expected a daemon that loads libqb.so");
+    return 1;
+  }
+  CorosyncLeader leader(world, *plan, std::move(daemons), client, input);
+  leader.Begin();
   if (write(ready, &kServiceReady, 1) != 1) return 1;
   close(ready);
-  const Nanos begin = Now();
-  ServiceTrace trace(plan, -1);
-  std::vector<const Step*> steps;
-  for (const Step& step : plan.steps) steps.push_back(&step);
-  std::stable_sort(steps.begin(), steps.end(), [](const Step* a, const Step* b) {
-    return a->after_ns.value_or(0) < b->after_ns.value_or(0);
-  });
-  for (const Step* const step : steps) {
-    Sleep(begin + step->after_ns.value_or(0) - Now());
-    if (step->op == Op::kService) {
-      trace.OnStep(*step, "CS_OK");
-      Act(world, step->action, daemons.front());
-    } else {
-      trace.OnStep(*step, client.CarryOut(*step));
-    }
-  }
-  for (;;) {
-    siginfo_t ended = {};
-    if (waitid(P_ALL, 0, &ended, WEXITED | WNOWAIT) != 0 && errno != EINTR) pause();
-    static_cast<void>(LookForEnds(world, daemons));
-  }
+  leader.Run();
+  _exit(0);  // the peers' thread may wait
 }
 
 }  // namespace cmapsim::inline world

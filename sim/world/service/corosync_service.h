@@ -1,15 +1,13 @@
-// The real corosync as the service of a world: a daemon on each node, and one client that carries
-// out the plan.
+// The real corosync as the service of a world: a daemon on each node, and their leader.
 //
-//   return ServeCorosync(*world, plan, ready);    // in a process of its own
+//   return ServeCorosync(*world, ready, input);    // in a process of its own
 //
-// It writes kServiceReady to `ready` when all nodes are members and quorate, and the client has set
-// the plan's first keys. Then it takes the steps of others until it is killed.
+// It reads the plan only when all nodes are members and quorate. It writes kServiceReady to `ready`
+// when the plan's first keys are set. Then it leads (corosync_leader.h) until SIGTERM.
 #pragma once
 
 #include <sys/types.h>
 
-#include "sim/plan/plan.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {
@@ -19,9 +17,15 @@ inline constexpr char kServiceReady = '!';
 // The calling process goes on on this node: names of files and sockets are the node's.
 void MoveTo(World& world, int node);
 // The calling process becomes the daemon of its node, which writes to the descriptor `log`.
-[[noreturn]] void BecomeDaemon(const char* program, const char* libraries, int log);
+// `shim`: the library that serves the world's program in it, or null.
+[[noreturn]] void BecomeDaemon(const char* program, const char* libraries, int log,
+                               const char* shim = nullptr);
+[[nodiscard]] pid_t StartDaemon(World& world, int node);
+// Says that the daemon of a node has ended with this status of wait(2), and perhaps its last words.
+void TellEnd(World& world, int node, int status, bool with_log);
 
-// Returns the exit status if the daemons do not get ready. It has then said why.
-[[nodiscard]] int ServeCorosync(World& world, const Plan& plan, int ready);
+// Returns the exit status if the daemons do not get ready. It has then said why. `input` is as for
+// ServiceTrace.
+[[nodiscard]] int ServeCorosync(World& world, int ready, int input);
 
 }  // namespace cmapsim::inline world

@@ -7,8 +7,10 @@
 #include <algorithm>
 #include <cstdio>
 #include <string>
+#include <utility>
 
 #include "sim/plan/fault.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
 #include "sim/world/world.h"
 
@@ -29,7 +31,8 @@ ServiceTrace::ServiceTrace(const Plan& plan, int input)
 
 TraceWriter& ServiceTrace::Line(char mark) {
   trace_.Follow();
-  return trace_.Begin(TheWorld().now - TheWorld().program_start, mark);
+  return trace_.Begin(TheWorld().program == 0 ? 0 : TheWorld().now - TheWorld().program_start,
+                      mark);
 }
 
 void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
@@ -63,6 +66,21 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
   line.Field("nth", nth).End();
 }
 
+void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool needs_ring,
+                             int64_t nth) {
+  TheWorld().of_program.last_event = TheWorld().now;
+  if (!TheWorld().traces) return;
+  TraceWriter& line = Line('|').Word("service").Field("connection", connection);
+  line.Field("request", request);
+  if (needs_ring) line.Field("needs", "ring");
+  line.Field("nth", nth).End();
+}
+
+TraceWriter* ServiceTrace::OfCorosync(std::string_view word) {
+  if (!TheWorld().traces || TheWorld().closed_at != 0) return nullptr;
+  return &Line('|').Word("corosync").Word(word);
+}
+
 void ServiceTrace::OnStep(const Step& step, std::string_view result) {
   TheWorld().of_program.last_event = TheWorld().now;
   Line('@').Int(step.id).Word(OpName(step.op)).Word(result).End();
@@ -82,6 +100,17 @@ void ServiceTrace::Reach(const Step& step) {
   if (--inputs_left_ > 0 || input_ < 0) return;
   close(input_);
   input_ = -1;
+}
+
+void StoreKeys(std::optional<std::vector<FirstKey>> keys) {
+  Plan plan;
+  plan.keys = std::move(keys);
+  std::string bytes;
+  EncodePlan(plan, bytes);
+  World& world = TheWorld();
+  if (bytes.size() > kPlanRoom - world.plan_size) return;
+  world.keys_size =
+      bytes.copy(reinterpret_cast<char*>(&world) + kPlanAt + world.plan_size, bytes.size());
 }
 
 }  // namespace cmapsim::world

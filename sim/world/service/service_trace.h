@@ -6,7 +6,9 @@
 //   server::Leader leader({.plan = plan, .surroundings = &trace});
 #pragma once
 
+#include <optional>
 #include <string_view>
+#include <vector>
 
 #include "sim/client/trace_writer.h"
 #include "sim/plan/plan.h"
@@ -27,6 +29,11 @@ class ServiceTrace : public server::Surroundings {
   void OnStep(const Step& step, std::string_view result) override;
   void Reach(const Step& step) override;
 
+  // A request to another service of the real corosync, such as "cpg_join".
+  void OnRequest(int64_t connection, std::string_view request, bool needs_ring, int64_t nth);
+  // Begins the line "| corosync WORD". Null: the trace has no host level, or the program is over.
+  [[nodiscard]] TraceWriter* OfCorosync(std::string_view word);
+
  private:
   [[nodiscard]] TraceWriter& Line(char mark);
 
@@ -35,5 +42,8 @@ class ServiceTrace : public server::Surroundings {
   int input_;
   int64_t inputs_left_ = 0;  // steps
 };
+
+// The keys that the service has at the end, for the command.
+void StoreKeys(std::optional<std::vector<FirstKey>> keys);
 
 }  // namespace cmapsim::world

@@ -12,14 +12,18 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/operations.h"
+#include "sim/world/service/corosync_state.h"
 #include "tools/commands/read_file.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/target/build_tree.h"
 
 namespace cmapsim::inline tools {
 namespace {
+
+constexpr std::string_view kShim = "conformance/targets/service_shim.so";
 
 // Later sections of corosync.conf change what earlier ones say.
 std::string OwnSections() {
@@ -123,6 +127,15 @@ ErrorOr<void> Write(const std::string& path, std::string_view text) {
 
 }  // namespace
 
+std::string RealCorosyncOptions::Words() const {
+  const auto word = [](const std::string& path) {
+    return ShellWord(std::filesystem::absolute(path).lexically_normal().string());
+  };
+  if (build.empty()) return {};
+  return " --corosync" + (build == kMachinesCorosync ? "" : "=" + word(build)) +
+         (configuration.empty() ? "" : " --config=" + word(configuration));
+}
+
 std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings) {
   std::string text =
       "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: knet\n"
@@ -168,6 +181,9 @@ ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
   } else if (access(options.build.c_str(), X_OK) != 0) {
     return SystemError("--corosync=" + options.build);
   }
+  const auto shim = FindPreload(kShim);
+  if (!shim) return Error(shim.error());
+  corosync.shim_ = *shim;
   corosync.configuration_ = ConfigurationOf({"node1"});
   if (!options.configuration.empty()) {
     auto text = ReadFile(options.configuration);
@@ -208,6 +224,7 @@ RealCorosync RealCorosync::ForLeader(const std::string& configuration, std::vect
 ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) const {
   Put(daemon_, world.corosync);
   Put(libraries_, world.libraries);
+  Put(shim_, CorosyncStateOf(world).shim);
   world.nodes = static_cast<int>(nodes_.size());
   std::copy(nodes_.begin(), nodes_.end(), world.node.begin());
   constexpr size_t kKeySize = 256;  // as one of corosync-keygen
@@ -224,21 +241,29 @@ ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) con
   return {};
 }
 
-ErrorOr<void> CheckForCorosync(const Plan& plan, const std::string& file) {
-  for (const Fault& fault : plan.faults) {
-    if (RowOf(fault.kind).OfHost()) continue;
-    return Error(file + ": " + FaultName(fault) +
-                 " strikes the simulated service; leave out --corosync or the fault");
-  }
+ErrorOr<void> RealCorosync::TakePlan(const Plan& plan, const std::string& file) {
+  using enum Op;
+  constexpr std::array kCan = {kGet,      kSet,     kDelete, kInc,   kDec,  kInitialize,
+                               kFinalize, kService, kSignal, kInput, kSync, kMember};
   for (const Step& step : plan.steps) {
-    const bool can = step.op == Op::kService || step.op == Op::kGet || step.op == Op::kSet ||
-                     step.op == Op::kDelete || step.op == Op::kInc || step.op == Op::kDec;
-    if (can && step.map == kIcmap) continue;
-    return Error(
-        file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
-        ") is none that a client of corosync can take; expected get, set, delete, inc, dec "
-        "or service");
+    const std::string name =
+        file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) + ")";
+    if (std::ranges::count(kCan, step.op) == 0 || step.map != kIcmap) {
+      return Error(name +
+                   " needs the simulated service; beside --corosync expected get, set, delete, "
+                   "inc, dec, initialize, finalize, service, signal, input, sync or member");
+    }
+    if (step.op == kMember && std::ranges::count(nodes_, step.node, &Node::id) == 0) {
+      return Error(name + ": there is no node " + std::to_string(step.node) +
+                   "; expected the nodeid of one in --config");
+    }
   }
+  if (plan.faults.size() > server::kMostFaults) {
+    return Error(file + ": too many faults; expected at most " +
+                 std::to_string(server::kMostFaults));
+  }
+  if (plan.transport == Transport::kSocket)
+    configuration_ += "system {\n  qb_ipc_type: socket\n}\n";
   return {};
 }
 

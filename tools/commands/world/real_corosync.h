@@ -24,6 +24,9 @@ inline constexpr char kMachinesCorosync[] = "machine";
 struct RealCorosyncOptions {
   std::string build;          // a program, a folder, or kMachinesCorosync
   std::string configuration;  // a file; empty: a cluster of one node
+
+  // As options of a printed command, each after a blank, for any folder.
+  [[nodiscard]] std::string Words() const;
 };
 
 // The corosync.conf of a cluster of these nodes.
@@ -39,6 +42,9 @@ class RealCorosync {
   [[nodiscard]] RealCorosync ForLeader(const std::string& configuration,
                                        std::vector<std::string> own,
                                        const std::vector<std::string>& hosts) const;
+  // Why it cannot carry out this plan. `file` is the plan's, for the message. From now on its
+  // clients have the plan's transport.
+  [[nodiscard]] ErrorOr<void> TakePlan(const Plan& plan, const std::string& file);
   [[nodiscard]] const std::string& daemon() const { return daemon_; }
   // The folder of its own libraries. Empty: the machine's.
   [[nodiscard]] const std::string& libraries() const { return libraries_; }
@@ -48,6 +54,7 @@ class RealCorosync {
 
   std::string daemon_;
   std::string libraries_;
+  std::string shim_;
   std::string configuration_;
   std::vector<Node> nodes_;
   std::vector<std::string> own_;  // one for each node
@@ -55,8 +62,5 @@ class RealCorosync {
 
 // Fails if there is no such build, or if the configuration cannot be read.
 [[nodiscard]] ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options);
-
-// Why the real corosync cannot carry out this plan. `file` is the plan's, for the message.
-[[nodiscard]] ErrorOr<void> CheckForCorosync(const Plan& plan, const std::string& file);
 
 }  // namespace cmapsim::tools

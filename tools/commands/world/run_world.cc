@@ -39,9 +39,9 @@ void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
 ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan) {
   PreparedWorld prepared;
   if (!options.corosync.build.empty()) {
-    if (auto fits = CheckForCorosync(plan, options.plan_file); !fits) return Error(fits.error());
     auto found = FindRealCorosync(options.corosync);
     if (!found) return Error(found.error());
+    if (auto fits = found->TakePlan(plan, options.plan_file); !fits) return Error(fits.error());
     prepared.corosync = std::make_shared<RealCorosync>(std::move(*found));
   } else if (!options.corosync.configuration.empty()) {
     return Error("--config: is for the real corosync; expected --corosync as well");

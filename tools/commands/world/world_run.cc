@@ -119,6 +119,9 @@ std::string WhyNotBegun(const World& world, const WorldStart& start) {
   if (world.exec_error != 0) {
     return "cannot start " + start.program + ": " + WhyNotExecuted(world.exec_error);
   }
+  if (start.corosync != nullptr && start.is_client && world.program == 0 && !world.no_service) {
+    return "corosync never got ready: it computes or makes calls without end";
+  }
   if (!world.no_service) return {};
   return start.corosync == nullptr
              ? "the service did not start, and so the program did not"
