@@ -165,6 +165,7 @@ class Maker {
   ErrorOr<Baseline> Make(const Plan& plan) {
     Baseline baseline;
     baseline.ignored = options_.ignored;
+    baseline.real_corosync = options_.real_corosync;
     baseline.plan = plan;
     GiveHorizon(baseline.plan);
     if (!RunAfresh(baseline.plan, baseline.run)) return Error(error_);

@@ -27,6 +27,7 @@ namespace cmapsim::inline programs {
 struct BaselineOptions {
   IgnoredLines ignored;
   ProgramExpectations expected;  // of this run and of all others
+  bool real_corosync = false;    // serves the runs, with the transport of the plan
 };
 
 struct Baseline {
@@ -47,7 +48,8 @@ struct Baseline {
   Nanos change_ns = -1;             // when the last change comes; -1: none does
   Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
   bool waits = false;               // not even the signal ends it
-  std::vector<std::string> told;    // notes for the user
+  bool real_corosync = false;
+  std::vector<std::string> told;  // notes for the user
 };
 
 // The error says why nothing can be compared with such a run.

@@ -475,6 +475,10 @@ std::string_view FindingKindSentence(FindingKind kind) {
 
 std::optional<ProgramFinding> JudgeProgram(const Baseline& baseline, const Trial& trial,
                                            const ProgramOutcome& run) {
+  if (!run.corosync_failed.empty()) {
+    return ProgramFinding{
+        FindingKind::kCrash, "corosync itself ends with " + run.corosync_failed, {}, "corosync"};
+  }
   if (std::string report = SanitizerReport(run.errors); !report.empty()) {
     return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, {}, report};
   }

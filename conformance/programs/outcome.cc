@@ -38,6 +38,10 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
       outcome.keys.append(line).append("\n");
     } else if (word == "blocks") {
       outcome.blocks = ParseNumber<int64_t>(line).value_or(0);
+    } else if (word == "refused") {
+      if (outcome.refused.empty()) outcome.refused = line;
+    } else if (word == "corosync-failed") {
+      outcome.corosync_failed = line;
     } else if (word == "struck") {
       outcome.struck.emplace_back(line);
     } else if (word == "crashed" || word == "ended") {

@@ -45,6 +45,8 @@ struct ProgramOutcome {
   std::string keys;                 // the service's map at the end: a line "KEY VALUE" for each
   std::vector<WrittenFile> wrote;   // files that the program created or rewrote
   std::string files;                // their content at the end: "NAME: LINE" for each line
+  std::string refused;              // the first service of corosync that is not simulated
+  std::string corosync_failed;      // how the real corosync has ended by itself: "SIGSEGV"
   std::string crashed;              // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.

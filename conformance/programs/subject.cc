@@ -1,5 +1,6 @@
 #include "conformance/programs/subject.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "conformance/programs/judges/expected.h"
@@ -16,11 +17,17 @@ std::string LastLine(std::string_view text) {
   return lines.empty() ? std::string() : ": " + lines.back();
 }
 
-bool CallsLibcmap(std::string_view trace) {
+bool AsksService(std::string_view trace) {
   while (!trace.empty()) {
-    if (TakeLine(trace).mark == '>') return true;
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>' || (line.mark == '|' && line.Word(0) == "service")) return true;
   }
   return false;
+}
+
+std::string Refused(const ProgramOutcome& run) {
+  return "it was refused corosync's " + run.refused +
+         ": only cmap is simulated; --corosync gives it all services";
 }
 
 bool AsksForTerminal(const ProgramOutcome& run) {
@@ -37,8 +44,13 @@ bool EndsItself(const ProgramOutcome& run) {
 }
 
 std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
+  if (!run.corosync_failed.empty()) {
+    return "corosync itself fails without any fault:\n" +
+           run.errors.substr(std::min(run.errors.find("cmapsim: corosync on "), run.errors.size()));
+  }
   if (IsExpectedExit(exits, run.ending)) return {};
   const std::string fails = "it fails without any fault: " + run.ending + LastLine(run.errors);
+  if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
   if (ParseEnding(run.ending) == EndingKind::kExit) {
     if (AsksForTerminal(run)) {
       return fails +
@@ -58,7 +70,8 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
 }
 
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
-  if (CallsLibcmap(run.trace)) return {};
+  if (!run.refused.empty()) return {Refused(run)};
+  if (AsksService(run.trace)) return {};
   return {
       "it never calls libcmap, so that only faults of the machine strike it: give it the arguments "
       "with which it does, and keep a daemon in the foreground"};

@@ -129,6 +129,8 @@ std::string_view OptionOfPrograms(const ProgramSweepLine& given) {
       {"--again", !given.again.empty()},
       {"--baseline", !line.known.empty()},
       {"--unfair", line.unfair},
+      {"--corosync", !line.corosync.build.empty()},
+      {"--config", !line.corosync.configuration.empty()},
       {"--check", !expected.check.empty()},
       {"--ignore", !expected.ignored.empty()},
       {"--expect-output", !expected.output.empty()},

@@ -2,14 +2,17 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "sim/trace/line.h"
 
 namespace cmapsim::inline programs {
 namespace {
 
-constexpr std::array<std::string_view, 3> kClientLibraries = {"libcmap.so", "libqb.so",
-                                                              "libcorosync_common.so"};
+constexpr std::array<std::string_view, 7> kClientLibraries = {
+    "libqb.so",  "libcorosync_common.so", "libcmap.so",      "libcfg.so",
+    "libcpg.so", "libquorum.so",          "libvotequorum.so"};
+constexpr size_t kFirstOfService = 2;
 constexpr std::array<std::string_view, 8> kSystemLibraries = {
     "libc.so",     "libpthread.so", "ld-linux",   "libstdc++.so",
     "libgcc_s.so", "linux-vdso",    "libasan.so", "libubsan.so"};
@@ -54,7 +57,8 @@ CallSite SiteOf(std::string_view stack) {
     }
     // The outermost function counts, because functions of libcmap call each other.
     const size_t colon = frame.find(':');
-    if (frame.starts_with(kClientLibraries[0]) && colon != frame.npos) {
+    if (IsOneOf(frame, std::span(kClientLibraries).subspan(kFirstOfService)) &&
+        colon != frame.npos) {
       site.function = frame.substr(colon + 1);
       if (site.inner.empty()) site.inner = site.function;
     }

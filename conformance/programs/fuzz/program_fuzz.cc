@@ -45,6 +45,7 @@ class Fuzzer {
 
   ErrorOr<ProgramFuzzReport> Run() {
     for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
+      if (TransportFor(transport) != transport) continue;
       if (auto made = MakeGround(transport); !made) return Error(made.error());
     }
     report_.baseline = grounds_.at(given_.transport).baseline;
@@ -61,6 +62,11 @@ class Fuzzer {
   }
 
  private:
+  // A real corosync has only one.
+  [[nodiscard]] Transport TransportFor(Transport wanted) const {
+    return options_.baseline.real_corosync ? given_.transport : wanted;
+  }
+
   ErrorOr<void> MakeGround(Transport transport) {
     Plan plan = given_;
     plan.transport = transport;
@@ -85,12 +91,13 @@ class Fuzzer {
     for (auto i = static_cast<size_t>(report_.state.runs);
          i < options_.corpus.size() && std::cmp_less(round.size(), std::min<int64_t>(kRound, left));
          ++i) {
-      round.push_back(options_.corpus[i]);
+      round.push_back({options_.corpus[i].trial, TransportFor(options_.corpus[i].transport)});
     }
     if (!round.empty()) return round;
     for (int64_t i = 0; i < std::min<int64_t>(kRound, left); ++i) {
       if (corpus_.empty() || random_.Below(kFreshOneIn) == 0) {
-        const Transport transport = random_.Below(4) == 0 ? Transport::kSocket : Transport::kShm;
+        const Transport transport =
+            TransportFor(random_.Below(4) == 0 ? Transport::kSocket : Transport::kShm);
         round.push_back({grounds_.at(transport).drawer.Fresh(random_), transport});
         continue;
       }

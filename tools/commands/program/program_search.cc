@@ -70,8 +70,9 @@ ErrorOr<ProgramOptions> OptionsOf(const std::vector<std::string>& words) {
 bool NeedsWorld(const ProgramSearch& search) {
   const ProgramLine& options = search.options;
   const auto names_process = [](const Fault& fault) { return fault.process[0] != '\0'; };
-  return options.world || IsShell(search.path) || !CheckProgramFile(search.path) ||
-         !KindOf(search.path).refusal.empty() ||
+  const bool names_corosync = !(options.corosync.build + options.corosync.configuration).empty();
+  return options.world || names_corosync || IsShell(search.path) ||
+         !CheckProgramFile(search.path) || !KindOf(search.path).refusal.empty() ||
          std::ranges::any_of(search.plan.faults, names_process);
 }
 
@@ -168,6 +169,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                "Of a program: also faults that no correct kernel and service show");
   line.AddFlag("--world", options.world,
                "Of a program: run it in worlds, as one with children, which takes longer");
+  AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", options.known,
                  "Of a program: an earlier folder of findings; only new ones are findings")
@@ -210,7 +212,8 @@ ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
   search.programs.clear();
   const auto bounds = BoundsOf(options);
   if (!bounds) return Error(bounds.error());
-  const auto prepared = PrepareWorld({options.plan, {}, options.program}, search.plan);
+  const auto prepared =
+      PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
   if (!prepared) return Error(prepared.error());
   for (int job = 0; job < search.jobs; ++job) {
     auto worlds = Worlds::Make(search.jobs > 1 ? job : -1);
@@ -221,13 +224,14 @@ ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
   if (options.snapshot != ProgramLine().snapshot) {
     Say(search, "--snapshot is left out: each run in a world starts the program anew");
   }
-  search.command.run_words = "";
-  search.command.search_words = options.world ? " --world" : "";
+  search.command.run_words = options.corosync.Words();
+  search.command.search_words = (options.world ? " --world" : "") + options.corosync.Words();
+  search.baseline.real_corosync = prepared->corosync != nullptr;
   return {};
 }
 
 ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const ProgramLine& options,
-                                            int jobs) {
+                                            int jobs, const PlanChange& change) {
   if (options.program.empty()) {
     return Error("a program is required: expected it behind --, with its arguments");
   }
@@ -269,6 +273,9 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
     auto plan = ReadProgramPlan(options.plan);
     if (!plan) return Error(plan.error());
     search.plan = std::move(*plan);
+  }
+  if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
+    return Error(changed.error());
   }
   if (NeedsWorld(search)) {
     if (auto moved = MoveIntoWorlds(search); !moved) return Error(moved.error());

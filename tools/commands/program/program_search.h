@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -39,6 +40,7 @@ struct ProgramLine {
   std::string format = "text";
   std::string junit;  // files
   std::string json;
+  RealCorosyncOptions corosync;
   bool unfair = false;
   bool world = false;
 };
@@ -63,8 +65,11 @@ struct ProgramSearch {
   [[nodiscard]] std::vector<ProgramRunner*> runners() const;
 };
 
+// `change` gets the plan before anything is made for it.
+using PlanChange = std::function<ErrorOr<void>(Plan& plan)>;
 [[nodiscard]] ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name,
-                                                          const ProgramLine& options, int jobs);
+                                                          const ProgramLine& options, int jobs,
+                                                          const PlanChange& change = {});
 
 // Moves the search from the virtual host into worlds.
 [[nodiscard]] ErrorOr<void> MoveIntoWorlds(ProgramSearch& search);

@@ -89,6 +89,17 @@ std::string WordsOf(const ProgramSweepLine& options) {
   return words;
 }
 
+ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
+  if (!options.transport.empty()) {
+    plan.transport = options.transport == "socket" ? Transport::kSocket : Transport::kShm;
+  }
+  if (!IsFinding(options.again) || !options.program.plan.empty()) return {};
+  auto earlier = ReadBaselinePlan(options.again);
+  if (!earlier) return Error("--again: " + earlier.error());
+  plan = std::move(*earlier);
+  return {};
+}
+
 ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string& folder) {
   const auto shard = ParseShard(options.shard);
   if (!shard) {
@@ -96,17 +107,10 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   }
   auto faults = Glob::Parse(options.faults);
   if (!faults) return Error("--faults=" + options.faults + ": " + faults.error());
-  auto search = PrepareProgramSearch("sweep", options.program, jobs);
+  auto search = PrepareProgramSearch("sweep", options.program, jobs,
+                                     [&](Plan& plan) { return ChangePlan(options, plan); });
   if (!search) return Error(search.error());
-  if (!options.transport.empty()) {
-    search->plan.transport = options.transport == "socket" ? Transport::kSocket : Transport::kShm;
-  }
   search->words = WordsOf(options);
-  if (IsFinding(options.again) && options.program.plan.empty()) {
-    auto plan = ReadBaselinePlan(options.again);
-    if (!plan) return Error("--again: " + plan.error());
-    search->plan = std::move(*plan);
-  }
   ProgramSweepOptions sweep;
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;
