@@ -6,7 +6,7 @@ package(default_visibility = ["//visibility:public"])
 
 exports_files(["cmapsim.pc.in"])
 
-# Tests of clients of CMAP, on a virtual host: docs/client_tests.md.
+# Tests of clients of CMAP, each in a world: docs/client_tests.md.
 alias(
     name = "testing",
     actual = ":cmapsim_test",
@@ -26,7 +26,7 @@ cc_library(
     ],
 )
 
-# Sanitizers have a malloc of their own, which must come before the virtual host's.
+# Sanitizers have a malloc of their own, which must come before cmapsim's.
 cc_test(
     name = "service_test",
     size = "small",

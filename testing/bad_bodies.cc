@@ -43,6 +43,14 @@ CMAPSIM_TEST(Bad, LeavesAChild) {
     _exit(0);
   }
 }
+CMAPSIM_TEST(Bad, LeavesADaemon) { EXPECT_EQ(std::system("sleep 10 &"), 0); }
+CMAPSIM_TEST(Bad, WaitsForAScript) { EXPECT_EQ(std::system("kill -STOP $$"), 0); }
+CMAPSIM_TEST(Bad, WaitsForAStoppedService) {
+  cmapsim::UsePlan("cmapsim: 1\nhorizon: 1h\n");
+  const cmap_handle_t handle = Connect();
+  cmapsim::Stop();
+  cmap_set_uint8(handle, "test.a", 1);
+}
 CMAPSIM_TEST(Bad, ReplacesItself) { execl("/bin/true", "true", nullptr); }
 CMAPSIM_TEST(Bad, WaitsForEver) {
   cmap_handle_t handle = Connect();
@@ -75,6 +83,11 @@ CMAPSIM_TEST(Bad, SetsKeysOfADeadService) {
 }
 CMAPSIM_TEST(Bad, SetsATextWithoutAType) { cmapsim::Set("test.a", "node1"); }
 TEST(Bad, SetsWithoutABody) { cmapsim::Set("test.a", uint32_t{1}); }
+CMAPSIM_TEST(Bad, HasAPlanAndAThread) {
+  cmapsim::UsePlan("cmapsim: 1\nadded_keys: [{key: test.a, value: uint8:1}]\n");
+  cmapsim::After(std::chrono::hours(1), [] {});
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint8:1");
+}
 CMAPSIM_TEST(Bad, ComesAfterAllOthers) { cmap_finalize(Connect()); }
 
 }  // namespace

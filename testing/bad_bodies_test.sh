@@ -43,6 +43,9 @@ says Throws 'FAILED ' 'the body threw an exception: thrown'
 says Forks 'FAILED ' 'did not wait for its end'
 says ForksAndWaits 'FAILED ' 'a process that the body forked came back'
 says LeavesAChild 'FAILED ' 'did not wait for its end'
+says LeavesADaemon 'FAILED ' 'did not wait for its end'
+says WaitsForAScript 'FAILED ' '= deadlock SIGSTOP'
+says WaitsForAStoppedService 'FAILED ' 'waits again and again' '= stall sem_timedwait'
 says ReplacesItself 'FAILED ' 'exit 0'
 says WaitsForEver 'FAILED ' 'waits for what never comes' 'dispatch handle=h1 mode=ONE' '= deadlock poll'
 says CallsForEver 'FAILED ' '= livelock calls'
@@ -63,7 +66,7 @@ ends_with() { # STATUS TEST
   local status=$?
   ((status == $1)) || fail "$2 in one process: exit status $status, expected $1"
 }
-ends_with 0 ComesAfterAllOthers
+ends_with 0 HasAPlanAndAThread:Bad.ComesAfterAllOthers
 ends_with 1 Expects
 says Expects 'FAILED ' first second
 ends_with 133 WaitsForEver # SIGTRAP

@@ -1,5 +1,5 @@
 /* The library that test programs are linked with: it starts them again under `cmapsim run`, and
- * passes each call on to the virtual host that is preloaded there (host_table.h).
+ * passes each call on to the host that is preloaded there (host_table.h).
  *
  * It is in C and needs nothing but the C library, so that any project can link it. */
 #define _GNU_SOURCE

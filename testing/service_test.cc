@@ -1,9 +1,13 @@
 // Tests what a body can do with the service, faults and time, through a client of libcmap.
 #include <corosync/cmap.h>
+#include <pthread.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmapsim/gtest.hpp>
+#include <csignal>
 #include <cstdint>
+#include <cstdio>
 #include <string>
 #include <thread>
 
@@ -116,6 +120,83 @@ CMAPSIM_TEST_F(Cmap, MeetsTheFaultThatTheTestInjects) {
   cmap_handle_t second = 0;
   EXPECT_NE(cmap_initialize(&second), CS_OK);
   EXPECT_NE(cmapsim::Trace().find("host.socket.errno nth="), std::string::npos);
+}
+
+CMAPSIM_TEST_F(Cmap, HasKeysThatTheTestCanReadWhileItStandsStill) {
+  cmapsim::Set("test.a", uint32_t{7});
+  cmapsim::Stop();
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint32:7");
+  cmapsim::Continue();
+  cmapsim::Set("test.a", uint32_t{8});
+  cmapsim::Inject("service.process.kill");
+  EXPECT_NE(cmap_set_uint32(handle_, "test.a", 9), CS_OK);
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint32:8");
+  EXPECT_EQ(cmapsim::Get("test.b"), "");
+}
+
+// The output of a script.
+std::string Shell(const std::string& script) {
+  std::FILE* const pipe = popen(("PATH=$PATH:/usr/sbin; " + script).c_str(), "r");
+  std::string output;
+  for (int c = 0; (c = std::fgetc(pipe)) != EOF;) output += static_cast<char>(c);
+  pclose(pipe);
+  return output;
+}
+
+CMAPSIM_TEST_F(Cmap, HearsOfAScriptThatHasSlept) {
+  int changes = 0;
+  Track("test.a", changes);
+  std::thread script([] { Shell("sleep 3600; corosync-cmapctl -s test.a u32 7"); });
+  EXPECT_EQ(cmap_dispatch(handle_, CS_DISPATCH_ONE), CS_OK);
+  script.join();
+  EXPECT_EQ(changes, 1);
+  EXPECT_EQ(cmapsim::Now() / 1s, 3600);
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint32:7");
+}
+
+CMAPSIM_TEST(Children, MeetTheFaultsThatNameThem) {
+  const std::string get = "corosync-cmapctl -g totem.version >/dev/null 2>&1; printf $?; ";
+  EXPECT_EQ(Shell(get), "0");
+  cmapsim::Inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 2);
+  EXPECT_EQ(Shell(get + get + get), "010");
+  // The service does not care who asks.
+  cmapsim::Inject("service.accept.refuse, errno: EACCES");
+  EXPECT_EQ(Shell(get + get), "10");
+}
+
+CMAPSIM_TEST(Children, MeetAFaultThatCameAfterTheirStart) {
+  cmapsim::After(
+      1s, [] { cmapsim::Inject("host.socket.errno, errno: EMFILE, process: service_test"); });
+  const pid_t child = fork();
+  if (child == 0) {
+    cmapsim::Set("test.a", uint32_t{7});
+    sleep(2);
+    cmap_handle_t handle = 0;
+    _exit(cmap_initialize(&handle) == CS_OK ? 1 : 0);
+  }
+  int status = -1;
+  EXPECT_EQ(waitpid(child, &status, 0), child);
+  EXPECT_EQ(status, 0);
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint32:7");
+}
+
+CMAPSIM_TEST(Threads, ReachTheBodyBySignals) {
+  std::signal(SIGUSR1, [](int /*signal*/) {});
+  cmapsim::After(1min, [body = pthread_self()] { EXPECT_EQ(pthread_kill(body, SIGUSR1), 0); });
+  EXPECT_EQ(pause(), -1);
+  EXPECT_EQ(cmapsim::Now() / 1s, 60);
+}
+
+TEST(Traces, AreTheSameInEachRun) {
+  const auto body = [] { Shell("corosync-cmapctl -s test.a str $$ & date; wait"); };
+  const cmapsim::Result first = cmapsim::Run("first", body);
+  EXPECT_NE(first.trace.find("request=set key=test.a"), std::string::npos) << first.trace;
+  EXPECT_EQ(first.trace, cmapsim::Run("second", body).trace);
+}
+
+CMAPSIM_TEST(Time, GoesBeyondTheHorizonIfTheTestAsks) {
+  cmapsim::Advance(1000 * 24h);
+  EXPECT_EQ(cmapsim::Now() / 24h, 1000);
 }
 
 CMAPSIM_TEST(Time, PassesAtOnce) {

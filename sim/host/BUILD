@@ -103,6 +103,7 @@ cc_library(
         "//sim/plan:fault",
         "//sim/plan:host_calls",
         "//sim/world",
+        "//sim/world:record",
     ],
 )
 
@@ -280,17 +281,52 @@ cc_library(
     hdrs = ["process/count_threads.h"],
 )
 
-# What a preloaded virtual host tells of its process: calls of libcmap, and crashes.
+# Counts the calls of a process in a world.
 cc_library(
-    name = "process_record",
+    name = "world_program",
     srcs = [
+        "process/call_stack.cc",
         "process/crash_record.cc",
-        "process/program_calls.cc",
+        "process/program_end.cc",
+        "process/world_program.cc",
     ],
     hdrs = [
+        "process/call_stack.h",
         "process/crash_record.h",
-        "process/program_calls.h",
+        "process/program_end.h",
+        "process/world_program.h",
     ],
+    deps = [
+        ":injector",
+        ":real_calls",
+        ":virtual_host",
+        "//sim/client:worker_protocol",
+        "//sim/world",
+        "//sim/world:record",
+        "@system//:dl",
+    ],
+    alwayslink = 1,
+)
+
+cc_library(
+    name = "guest_client",
+    srcs = ["guest/guest_client.cc"],
+    hdrs = ["guest/guest_client.h"],
+    deps = [
+        ":injector",
+        ":real_calls",
+        "//sim/core:time",
+        "//sim/plan:fault",
+        "//sim/world",
+        "//sim/world:guest_world",
+    ],
+)
+
+# Writes a process's calls of libcmap to its trace.
+cc_library(
+    name = "process_record",
+    srcs = ["process/program_calls.cc"],
+    hdrs = ["process/program_calls.h"],
     deps = [
         ":injector",
         ":real_calls",
@@ -310,15 +346,9 @@ cc_library(
 cc_binary(
     name = "libcmapsim_preload.so",
     srcs = [
-        "process/call_stack.cc",
-        "process/call_stack.h",
-        "process/crash_record.cc",
-        "process/crash_record.h",
         "process/preload.cc",
         "process/program_calls.cc",
         "process/program_calls.h",
-        "process/program_end.cc",
-        "process/program_end.h",
         "process/program_kernel_calls.cc",
         "process/program_symbols.cc",
         "process/run_notes.cc",
@@ -326,8 +356,6 @@ cc_binary(
         "process/run_server.cc",
         "process/told_calls.cc",
         "process/told_calls.inc",
-        "process/world_program.cc",
-        "process/world_program.h",
         "snapshot/edges.cc",
         "snapshot/edges.h",
         "snapshot/entry_hook.cc",
@@ -365,6 +393,7 @@ cc_binary(
         ":real_calls",
         ":run_server_protocol",
         ":virtual_host",
+        ":world_program",
         "//sim/client:worker_protocol",
         "//sim/cmap:store",
         "//sim/core:value",

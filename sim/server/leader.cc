@@ -80,6 +80,7 @@ Leader::Leader(LeaderOptions options)
                 .plan = &options_.plan,
                 .link = options_.link,
                 .serves_all = options_.serves_all,
+                .has_guest = options_.has_guest,
                 .surroundings = options_.surroundings}),
       others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {
@@ -173,6 +174,7 @@ bool Leader::Run(std::optional<Nanos> begin) {
     const Nanos now_ns = RealNow();
     while (const auto due = scheduler_.PopDue(now_ns)) {
       if (due->kind == kStep) CarryOut(steps[static_cast<size_t>(due->a)], -1);
+      if (due->kind == kOrdered) CarryOut(ordered_[static_cast<size_t>(due->a)], -1);
       if (due->kind == kStart) Act(ServiceAction::kStart);
       if (due->kind == kContinue) Act(ServiceAction::kContinue);
     }
@@ -221,7 +223,8 @@ void Leader::ReadAnswers() {
 // Steps keep their order. But a service that is stopped does not answer.
 void Leader::AwaitAnswers() {
   pollfd polled = {service_.fd(), POLLIN, 0};
-  while (!asked_.empty() && poll(&polled, 1, 1) > 0 && (polled.revents & POLLHUP) == 0) {
+  while (!asked_.empty() && !service_.stopped() && poll(&polled, 1, 1) > 0 &&
+         (polled.revents & POLLHUP) == 0) {
     ReadAnswers();
   }
 }
@@ -248,6 +251,11 @@ void Leader::AnswerForTheDead() {
 }
 
 void Leader::Act(ServiceAction action) {
+  const bool ends = action == ServiceAction::kKill || action == ServiceAction::kStop;
+  if (ends && options_.has_guest && service_.alive() && !service_.stopped()) {
+    Ask("L", {});
+    AwaitAnswers();
+  }
   switch (action) {
     case ServiceAction::kKill:
       service_.Kill();
@@ -280,6 +288,17 @@ void Leader::CarryOut(const Step& step, int user) {
   Plan plan;
   plan.steps.push_back(step);
   Ask(PlanCommand(plan, step.id), {.user = user, .step = user < 0 ? &step : nullptr});
+}
+
+void Leader::Order(const Step& step, int user) {
+  if (step.after_ns) {
+    scheduler_.At(RealNow() + *step.after_ns, kOrdered, std::ssize(ordered_) - 1);
+    return TellUser(user, "CS_OK");
+  }
+  const bool asks = step.op != Op::kService && step.op != Op::kSignal && step.op != Op::kInput;
+  if (asks && service_.alive() && !service_.stopped()) return CarryOut(step, user);
+  if (step.op != Op::kGet || step.by != Actor::kClient) CarryOut(step, -1);
+  TellUser(user, !asks ? "CS_OK" : service_.alive() ? "stopped" : "dead");
 }
 
 void Leader::Ask(const std::string& command, const Question& question) {
@@ -339,7 +358,7 @@ void Leader::ReadUser(int fd) {
   if (size < 0 && (errno == EAGAIN || errno == EINTR)) return;
   User& user = users_[fd];
   if (size > 0) user.lines.append(bytes.data(), static_cast<size_t>(size));
-  if (size > 0 && user.lines.size() <= kMaxPlanTextSize) return;
+  if (size > 0 && (user.lines.size() <= kMaxPlanTextSize || options_.has_guest)) return;
   // The last line may lack its end.
   if (size == 0 && !user.lines.empty() && !user.lines.ends_with('\n')) {
     return user.lines.push_back('\n');
@@ -359,6 +378,13 @@ void Leader::ReadLinesOf(int fd) {
     const auto user = users_.find(fd);
     if (user == users_.end() || user->second.waits) return;
     std::string& lines = user->second.lines;
+    if (options_.has_guest && lines.starts_with('\0')) {
+      lines.erase(0, 1);
+      const auto order = TakeFrame(lines);
+      if (!order) return void(lines.insert(0, 1, '\0'));
+      ObeyOrder(fd, *order);
+      continue;
+    }
     const size_t end = lines.find('\n');
     if (end == lines.npos) return;
     const std::string line = lines.substr(0, end);
@@ -374,13 +400,34 @@ void Leader::Obey(int user, const std::string& line) {
   const auto plan = ParseLine(line);
   if (!plan) return TellUser(user, "error: " + plan.error());
   if (!plan->steps.empty()) return CarryOut(plan->steps.front(), user);
-  if (service_.faults().size() + plan->faults.size() > kMostFaults) {
+  Arm(user, *plan);
+}
+
+void Leader::ObeyOrder(int user, std::string_view order) {
+  int64_t number = 0;
+  auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
+  if (!plan) return TellUser(user, "error: the order cannot be decoded");
+  if (!plan->faults.empty()) return Arm(user, *plan);
+  if (plan->steps.empty()) {
+    const LastingState& state = service_.state();
+    return TellUser(user,
+                    "CS_OK " + std::to_string(state.clients) + " " + std::to_string(state.damaged));
+  }
+  std::memcpy(&number, order.data(), sizeof number);
+  Step& step = ordered_.emplace_back(std::move(plan->steps.front()));
+  step.id = static_cast<int32_t>(number);
+  Order(step, user);
+}
+
+void Leader::Arm(int user, const Plan& plan) {
+  if (service_.faults().size() + plan.faults.size() > kMostFaults) {
     return TellUser(user,
                     "error: too many faults; expected at most " + std::to_string(kMostFaults));
   }
-  for (const Fault& fault : plan->faults) service_.Arm(fault);
-  if (!service_.alive()) return TellUser(user, "CS_OK");
-  Ask(PlanCommand(*plan), {.user = user});
+  for (const Fault& fault : plan.faults) service_.Arm(fault);
+  const bool waits = !options_.has_guest || !service_.stopped();
+  if (service_.alive()) Ask(PlanCommand(plan), {.user = waits ? user : -1});
+  if (!service_.alive() || !waits) TellUser(user, "CS_OK");
 }
 
 std::optional<std::vector<FirstKey>> Leader::Keys() {

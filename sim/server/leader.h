@@ -17,6 +17,12 @@
 //
 // A stopped service does not answer. Then the next lines of the same connection wait, but other
 // connections do not.
+//
+// The guest of a world (sim/world/guest/guest.h) sends *orders* instead: a zero, and then in one
+// frame (server.h) the number of a step, 8 bytes, and EncodePlan of that step or of a fault. Such a
+// step is one of the plan, and its `after` counts from now. An order never waits: the answer is
+// "dead" or "stopped" if the service cannot give one. That of an empty plan is CS_OK with the
+// numbers `clients` and `damaged` of LastingState.
 #pragma once
 
 #include <sys/types.h>
@@ -52,6 +58,7 @@ struct LeaderOptions {
   // stopped and brought back together with the program's. Null if there is no such program.
   wire::MapLinkMemory* link = nullptr;
   bool serves_all = false;  // any user may connect
+  bool has_guest = false;   // it takes orders, and the surroundings get the service's last keys
   // Gets the results of the plan's steps and the strikes of its faults, in place of `say`.
   Surroundings* surroundings = nullptr;
 };
@@ -71,7 +78,7 @@ class Leader {
   [[nodiscard]] std::optional<std::vector<FirstKey>> Keys();
 
  private:
-  enum Due : uint32_t { kStep, kStart, kContinue };
+  enum Due : uint32_t { kStep, kOrdered, kStart, kContinue };
   struct User {
     std::string lines;  // not yet looked at
     bool waits = false;
@@ -86,6 +93,7 @@ class Leader {
   [[nodiscard]] tl::expected<void, std::string> Listen();
   void Say(const std::string& line) const;
   void CarryOut(const Step& step, int user);
+  void Order(const Step& step, int user);
   void Act(ServiceAction action);
   void Ask(const std::string& command, const Question& question);
   void Tell(const Question& question, std::string_view answer);
@@ -100,6 +108,8 @@ class Leader {
   void ReadLines();
   void ReadLinesOf(int fd);
   void Obey(int user, const std::string& line);
+  void ObeyOrder(int user, std::string_view order);
+  void Arm(int user, const Plan& plan);
   void SayWhatIsLeft();
 
   LeaderOptions options_;
@@ -111,6 +121,7 @@ class Leader {
   int listener_ = -1;
   std::map<int, User> users_;  // by descriptor
   std::deque<Question> asked_;
+  std::deque<Step> ordered_;  // questions have pointers to them
   bool failed_ = false;
   size_t planned_faults_;
 };

@@ -55,6 +55,7 @@ struct ServerOptions {
   // such program.
   wire::MapLinkMemory* link = nullptr;
   bool serves_all = false;  // any user may connect, as under `run`
+  bool has_guest = false;   // as in LeaderOptions
   Surroundings* surroundings = nullptr;
 };
 
@@ -85,6 +86,7 @@ class Server : private Endpoint::Below {
     // The members below are used once the client is connected.
     std::unique_ptr<Channel> channel;
     std::string folder;
+    uintmax_t folder_size = 0;  // beside a guest: of its files, as they were made
     uint32_t max_message = 0;
     size_t unsent_wakeups = 0;  // events whose byte found no room in the stream
   };
@@ -139,6 +141,7 @@ class Server : private Endpoint::Below {
   void ReadCommands();
   [[nodiscard]] std::string Obey(std::string_view command);
   void Tell(const Step& step, cmap::CsError result);
+  [[nodiscard]] std::vector<FirstKey> Keys() const;
 
   ServerOptions options_;
   LastingState own_state_;
@@ -177,6 +180,7 @@ class Server : private Endpoint::Below {
 // The leader and its server exchange messages of this form: a length of 4 bytes, then the bytes.
 //   'P' + the first step's number, 8 bytes + EncodePlan: carry out its steps and arm its faults
 //   'D': return all keys
+//   'L': give all keys to the surroundings
 // The answer is a cs_error_t of 4 bytes, then EncodePlan of the keys that were asked for.
 [[nodiscard]] std::string Framed(std::string_view bytes);
 // Takes the first whole message off `buffer`.

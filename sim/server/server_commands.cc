@@ -69,15 +69,20 @@ void Server::Tell(const Step& step, cmap::CsError result) {
   options_.surroundings->OnStep(step, CsErrorName(static_cast<int32_t>(result)));
 }
 
+std::vector<FirstKey> Server::Keys() const {
+  std::vector<FirstKey> keys;
+  service_.ForEachKey(kIcmap, [&keys](std::string_view key, const cmap::ValueView& value) {
+    keys.push_back(AsFirstKey(key, value));
+  });
+  return keys;
+}
+
 std::string Server::Obey(std::string_view command) {
   cmap::CsError result = cmap::CsError::kOk;
   Plan told;
   told.keys.emplace();
-  if (command.starts_with('D')) {
-    service_.ForEachKey(kIcmap, [&told](std::string_view key, const cmap::ValueView& value) {
-      told.keys->push_back(AsFirstKey(key, value));
-    });
-  }
+  if (command.starts_with('D')) told.keys = Keys();
+  if (command.starts_with('L')) options_.surroundings->OnLastKeys(Keys());
   int64_t first = 0;
   std::optional<Plan> plan;
   if (command.starts_with('P') && command.size() > sizeof first) {

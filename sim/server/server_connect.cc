@@ -11,6 +11,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -32,6 +33,17 @@ std::string NameOfProcess(pid_t pid) {
   std::string name;
   std::getline(file, name);
   return name;
+}
+
+// In pages.
+uintmax_t SizeOfFolder(const std::string& path) {
+  constexpr uintmax_t kPage = 4096;
+  uintmax_t size = 0;
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(path, error)) {
+    if (entry.is_regular_file(error)) size += (entry.file_size(error) + kPage - 1) / kPage;
+  }
+  return size;
 }
 
 void RemoveFolder(const std::string& path) {
@@ -80,6 +92,7 @@ void Server::Accept() {
     while (!setting_up_.empty() && !clients_.contains(setting_up_.front())) setting_up_.pop_front();
     setting_up_.push_back(client->id);
     clients_.emplace(client->id, std::move(client));
+    state_.clients = std::ssize(clients_);
   }
 }
 
@@ -151,6 +164,7 @@ int Server::Connect(Client& client, std::string& response) {
   if (chmod(client.folder.c_str(), 0770) != 0) return errno;
   GiveTo(client.owner, AT_FDCWD, client.folder.c_str());
   client.channel = std::move(*channel);
+  if (options_.has_guest) client.folder_size = SizeOfFolder(client.folder);
   if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
   client.received = {};
   const int requests = client.channel->request_fd();
@@ -168,6 +182,8 @@ int Server::Connect(Client& client, std::string& response) {
 
 void Server::Disconnect(Client& client) {
   const std::unique_ptr<Client> gone = std::move(clients_.extract(client.id).mapped());
+  state_.clients = std::ssize(clients_);
+  if (gone->folder_size != 0 && SizeOfFolder(gone->folder) < gone->folder_size) ++state_.damaged;
   full_.erase(gone->id);
   unsynced_.erase(gone->id);
   endpoint_.Forget(gone->id);

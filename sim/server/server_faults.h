@@ -30,6 +30,8 @@ struct LastingState {
   // When to restart or continue a process that a fault has killed or stopped; 0: never.
   Nanos restart_after_ns = 0;
   Nanos continue_after_ns = 0;
+  int64_t clients = 0;  // of the process that runs
+  int64_t damaged = 0;  // beside a guest: connections whose client removed or cut a file of theirs
   std::array<int64_t, kMostFaults> strikes{};  // by fault
   std::array<int64_t, kMostFaults> draws{};    // by fault, of those with `one_in`
 };

@@ -106,6 +106,8 @@ void ServiceProcess::Forget() {
   close(link_);
   link_ = -1;
   pid_ = -1;
+  stopped_ = false;
+  state_->clients = 0;
   received_.clear();
 }
 
@@ -119,10 +121,12 @@ void ServiceProcess::Kill() {
 
 void ServiceProcess::Stop() {
   if (alive()) kill(pid_, SIGSTOP);
+  stopped_ = alive();
 }
 
 void ServiceProcess::Continue() {
   if (alive()) kill(pid_, SIGCONT);
+  stopped_ = false;
 }
 
 void ServiceProcess::End() {
@@ -160,7 +164,8 @@ std::optional<std::string> ServiceProcess::Answer() {
 ServiceProcess::Change ServiceProcess::Look() {
   int status = 0;
   if (!alive() || waitpid(pid_, &status, WNOHANG | WUNTRACED) != pid_) return Change::kNone;
-  if (WIFSTOPPED(status)) return Change::kStopped;
+  stopped_ = WIFSTOPPED(status);
+  if (stopped_) return Change::kStopped;
   killed_.push_back(pid_);
   Forget();
   return WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL ? Change::kKilled : Change::kFailed;

@@ -37,6 +37,7 @@ class ServiceProcess {
   void End();
 
   [[nodiscard]] bool alive() const { return pid_ > 0; }
+  [[nodiscard]] bool stopped() const { return stopped_; }
   [[nodiscard]] LastingState& state() const { return *state_; }
   // Arms a fault for processes that start later. A running one must get a command.
   void Arm(const Fault& fault);
@@ -60,6 +61,7 @@ class ServiceProcess {
   ServerOptions options_;
   LastingState* state_;
   pid_t pid_ = -1;
+  bool stopped_ = false;
   int link_ = -1;
   std::string received_;
   std::vector<pid_t> killed_;  // their files in /dev/shm still exist

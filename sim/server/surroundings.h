@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "sim/plan/plan.h"
 #include "sim/wire/messages.h"
@@ -28,6 +29,8 @@ class Surroundings {
   virtual void OnRefused(std::string_view service) = 0;
   virtual void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) = 0;
   virtual void OnStep(const Step& step, std::string_view result) = 0;
+  // Beside a guest: the service is about to be stopped or killed.
+  virtual void OnLastKeys(std::vector<FirstKey> keys) = 0;
   // Carries out a signal or an input.
   virtual void Reach(const Step& step) = 0;
 };

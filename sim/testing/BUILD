@@ -25,36 +25,22 @@ cc_library(
     deps = [":headers"],
 )
 
-cc_library(
-    name = "test_result",
-    srcs = [
-        "crash_places.cc",
-        "forked_body.cc",
-        "reports.cc",
-        "test_result.cc",
-    ],
-    hdrs = [
-        "crash_places.h",
-        "forked_body.h",
-        "reports.h",
-        "test_result.h",
-    ],
-    deps = [
-        ":headers",
-        "//sim/client:worker_protocol",
-        "//sim/host:real_calls",
-        "//sim/trace",
-    ],
-)
-
-# The virtual host in test programs, which `cmapsim run` preloads: see host_table.cc.
+# Gives each test of a test program a world. `cmapsim run` preloads it: see host_table.cc.
 cc_binary(
     name = "libcmapsim_tests.so",
     srcs = [
-        "body_host.cc",
-        "body_host.h",
+        "body.cc",
+        "body.h",
+        "crash_places.cc",
+        "crash_places.h",
+        "forked_body.cc",
+        "forked_body.h",
         "host_table.cc",
         "longjmp.cc",
+        "reports.cc",
+        "reports.h",
+        "test_result.cc",
+        "test_result.h",
     ],
     # As in //sim/host: with -c opt the headers make longjmp a call of __longjmp_chk.
     copts = ["-U_FORTIFY_SOURCE"],
@@ -67,19 +53,19 @@ cc_binary(
     deps = [
         ":headers",
         ":host_table",
-        ":test_result",
-        "//sim/client:client_task",
         "//sim/client:worker_protocol",
-        "//sim/cmap:store",
         "//sim/core:time",
         "//sim/core:value",
+        "//sim/host:guest_client",
         "//sim/host:injector",
         "//sim/host:process_record",
         "//sim/host:real_calls",
-        "//sim/host:virtual_host",
+        "//sim/host:world_program",
         "//sim/plan",
         "//sim/plan:plan_yaml",
         "//sim/trace",
+        "//sim/world:guest_world",
+        "//sim/world:record",
         "@system//:dl",
     ],
 )

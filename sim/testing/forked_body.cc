@@ -1,184 +1,172 @@
 #include "sim/testing/forked_body.h"
 
-#include <poll.h>
+#include <dlfcn.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <csetjmp>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <ctime>
+#include <fstream>
+#include <memory>
+#include <utility>
 
-#include "sim/host/calls/real_calls.h"
+#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/testing/body.h"
+#include "sim/testing/crash_places.h"
 #include "sim/trace/ending.h"
+#include "sim/world/guest/guest_world.h"
 
 namespace cmapsim::inline testing {
 namespace {
 
-constexpr int kSliceMs = 50;
-constexpr int64_t kHangCpuMs = 2'000;
-constexpr int64_t kHangSleepMs = 10'000;
 constexpr off_t kMostErrors = off_t{16} << 20;
 
-int64_t CpuTimeMs(pid_t pid) {
-  clockid_t clock = 0;
-  timespec now = {};
-  if (clock_getcpuclockid(pid, &clock) != 0 || Real().clock_gettime(clock, &now) != 0) return 0;
-  return now.tv_sec * 1000 + now.tv_nsec / 1'000'000;
+[[noreturn]] void Refuse(const std::string& why) {
+  std::fprintf(stderr, "cmapsim: a test cannot begin: %s\n", why.c_str());
+  _exit(2);
 }
 
-// Whether the first thread of the process sleeps.
-bool IsAsleep(pid_t pid) {
-  std::FILE* const file = std::fopen(("/proc/" + std::to_string(pid) + "/stat").c_str(), "re");
-  if (file == nullptr) return false;
-  char state = 0;  // after the program's name, which is in brackets
-  const bool read = std::fscanf(file, "%*d (%*[^)]) %c", &state) == 1;
-  std::fclose(file);
-  return read && state != 'R';
+std::string OwnFile() {
+  Dl_info own = {};
+  dladdr(reinterpret_cast<const void*>(&OwnFile), &own);
+  return own.dli_fname;
 }
 
-// Watches the bounds of a body's process.
-class BodyWatch {
- public:
-  BodyWatch(pid_t pid, const BodyMemory& memory) : pid_(pid), memory_(memory) {}
-
-  // Call this after each slice. Returns the ending if the body has exceeded a bound, else an empty
-  // text.
-  std::string Look() {
-    struct stat errors = {};
-    if (fstat(memory_.errors_fd(), &errors) == 0 && errors.st_size > kMostErrors) {
-      return "limit output";
-    }
-    const SharedState& shared = *memory_.shared();
-    const uint64_t calls = shared.calls.load(std::memory_order_relaxed);
-    if (calls != calls_ || shared.awaits_outside.load(std::memory_order_relaxed)) {
-      calls_ = calls;
-      cpu_ms_ = CpuTimeMs(pid_);
-      still_ms_ = 0;
-      return {};
-    }
-    if (IsAsleep(pid_)) still_ms_ += kSliceMs;
-    const bool hangs = CpuTimeMs(pid_) - cpu_ms_ >= kHangCpuMs || still_ms_ >= kHangSleepMs;
-    return hangs ? "hang" : "";
-  }
-
- private:
-  const pid_t pid_;
-  const BodyMemory& memory_;
-  uint64_t calls_ = 0;
-  int64_t cpu_ms_ = 0;
-  int64_t still_ms_ = 0;
-};
-
-// Waits for the end of the process and returns its wait status. If it exceeded a bound, `stopped`
-// is the ending.
-int Await(pid_t pid, const BodyMemory& memory, std::string& stopped) {
-  const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, pid, 0));
-  BodyWatch watch(pid, memory);
-  pollfd end = {pidfd, POLLIN, 0};
-  while (pidfd >= 0 && Real().poll(&end, 1, kSliceMs) <= 0) {
-    if (errno == EINTR && end.revents != 0) break;
-    if (stopped.empty()) stopped = watch.Look();
-    if (!stopped.empty()) Real().kill(pid, SIGKILL);
-  }
-  if (pidfd >= 0) Real().close(pidfd);
-  // Kill the processes that the body left in its process group. The pid cannot be reused before
-  // waitpid.
-  siginfo_t info = {};
-  while (Real().waitid(P_PID, static_cast<id_t>(pid), &info, WEXITED | WNOWAIT) != 0 &&
-         errno == EINTR) {
-  }
-  Real().kill(-pid, SIGKILL);
-  int status = 0;
-  while (Real().waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-  }
-  return status;
+std::unique_ptr<GuestWorld> BeginWorld(const Plan& plan, bool forks) {
+  // Programs wait longer than a plan's steps, and read clocks while they work.
+  auto world =
+      GuestWorld::Begin(plan, {.folder = SimFolderOf(OwnFile()),
+                               .preload = "host/libcmapsim_preload.so",
+                               .call_ns = plan.clock_reading_ns.value_or(1),
+                               .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : 30 * kDay,
+                               .call_limit = 4 * kMostIdleCalls,
+                               .idle_limit = kMostIdleCalls,
+                               .processor_limit_ns = forks ? 2 * kSecond : 0});
+  if (!world) Refuse(world.error());
+  return std::move(*world);
 }
 
-std::string EndingWords(int status, const std::string& stopped) {
-  if (!stopped.empty()) return stopped;
-  if (!WIFSIGNALED(status)) return "exit " + std::to_string(WEXITSTATUS(status));
-  const char* const name = sigabbrev_np(WTERMSIG(status));
-  return std::string("crash SIG") + (name != nullptr ? name : "?");
+// The programs that a body starts get their library from the world. LeakSanitizer would stop their
+// threads by ptrace, which a world refuses.
+void PrepareEnvironment() {
+  const char* const preload = std::getenv("LD_PRELOAD");
+  const std::string libraries = preload == nullptr ? "" : preload;
+  if (const size_t own = libraries.find(OwnFile()); own != libraries.npos) {
+    // What comes before is the library of the test program's sanitizer.
+    setenv("LD_PRELOAD", libraries.substr(own + OwnFile().size()).c_str(), 1);
+  }
+  const char* const leaks = std::getenv("LSAN_OPTIONS");
+  setenv("LSAN_OPTIONS",
+         ((leaks == nullptr ? "" : leaks + std::string(":")) + "detect_leaks=0").c_str(), 1);
+}
+
+off_t SizeOf(int fd) {
+  struct stat status = {};
+  return fstat(fd, &status) == 0 ? status.st_size : 0;
 }
 
 std::string ReadErrors(int fd) {
-  struct stat status = {};
-  if (fstat(fd, &status) != 0) return {};
-  std::string bytes(static_cast<size_t>(std::min(status.st_size, kMostErrors)), '\0');
+  std::string bytes(static_cast<size_t>(std::min(SizeOf(fd), kMostErrors)), '\0');
   const ssize_t size = pread(fd, bytes.data(), bytes.size(), 0);
   bytes.resize(size > 0 ? static_cast<size_t>(size) : 0);
   return bytes;
 }
 
-[[noreturn]] void Refuse(const char* what) {
-  std::fprintf(stderr, "cmapsim: a test cannot begin: %s: %s\n", what, std::strerror(errno));
-  Real()._exit(2);
-  __builtin_unreachable();
+// What the world could not do fails the one test.
+void Take(ErrorOr<GuestEnd> ended, Reports& reports, BodyEnd& end) {
+  if (!ended) {
+    reports.Add(CMAPSIM_FATAL, "", 0, ended.error());
+    ended = GuestEnd{"finished", EndingLine(0, "finished")};
+  }
+  end.ending = std::move(ended->ending);
+  end.trace = std::move(ended->trace);
+}
+
+BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
+  const int errors = memfd_create("cmapsim-errors", MFD_CLOEXEC);
+  if (errors < 0) Refuse(SystemError("no memory for its standard error").value());
+  const auto world = BeginWorld(plan.plan, /*forks=*/true);
+  std::fflush(nullptr);  // otherwise both processes would write the buffered text
+  const pid_t pid = fork();
+  if (pid < 0) Refuse(SystemError("fork").value());
+  if (pid == 0) {
+    dup2(errors, STDERR_FILENO);
+    close(errors);
+    // A framework's handlers would go on with the next test.
+    for (const int crash : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGSYS, SIGTRAP}) {
+      std::signal(crash, SIG_DFL);
+    }
+    PrepareEnvironment();
+    world->Join();
+    Body own(reports, plan, nullptr);
+    own.Run(body, context);
+    std::fflush(nullptr);
+    _exit(0);
+  }
+  BodyEnd end;
+  const auto look = [&] {
+    if (SizeOf(errors) > kMostErrors) world->End(WorldEnd::kOutput);
+  };
+  Take(world->Await(pid, look), reports, end);
+  end.errors = ReadErrors(errors);
+  close(errors);
+  end.places = CrashPlaces(world->shared());
+  return end;
+}
+
+void AdviseDebugger() {
+  static bool advised = false;
+  std::ifstream status("/proc/self/status");
+  for (std::string line; !advised && std::getline(status, line);) {
+    if (!line.starts_with("TracerPid:") || line.ends_with("\t0")) continue;
+    advised = true;
+    std::fputs(
+        "cmapsim: each system call of a test raises SIGSYS; in gdb, say: handle SIGSYS noprint\n",
+        stderr);
+  }
+}
+
+BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
+  AdviseDebugger();
+  PrepareEnvironment();
+  const auto world = BeginWorld(plan.plan, /*forks=*/false);
+  if (auto joined = world->JoinAsOwner(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());
+  std::jmp_buf again;
+  {
+    // The body has called nothing before, so only memory of its frames is lost.
+    Body own(reports, plan, [&again] { std::longjmp(again, 1); });
+    if (setjmp(again) == 0) own.Run(body, context);
+  }
+  BodyEnd end;
+  Take(world->Leave(), reports, end);
+  return end;
 }
 
 }  // namespace
 
-BodyMemory::BodyMemory()
-    : begin_(static_cast<char*>(Real().mmap(nullptr, kTraceFileSize + kReportsSize,
-                                            PROT_READ | PROT_WRITE,
-                                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0))),
-      errors_fd_(memfd_create("cmapsim-errors", MFD_CLOEXEC)) {
-  if (begin_ == MAP_FAILED || errors_fd_ < 0) Refuse("no memory for its trace");
-}
-
-void BodyMemory::Clear() {
-  SharedState& state = *shared();
-  state.trace_size = 0;
-  state.calls = 0;
-  state.now_ns = 0;
-  state.awaits_outside = false;
-  state.crash_size = 0;
-  reports().Clear();
-  if (ftruncate(errors_fd_, 0) != 0 || lseek(errors_fd_, 0, SEEK_SET) != 0) {
-    Refuse("its standard error cannot be emptied");
+BodyEnd RunBody(void (*body)(void* context), void* context) {
+  void* const memory = mmap(nullptr, kReportsSize, PROT_READ | PROT_WRITE,
+                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (memory == MAP_FAILED) Refuse(SystemError("no memory for its reports").value());
+  Reports reports(memory);
+  const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunHere;
+  BodyPlan plan;
+  BodyEnd end = run(reports, plan, body, context);
+  if (!reports.plan().empty()) {  // the body has checked it
+    plan = {std::string(reports.plan()), ParsePlan(reports.plan(), "plan").value_or(Plan())};
+    reports.Clear();
+    end = run(reports, plan, body, context);
   }
-}
-
-ForkedEnd RunForked(BodyMemory& memory, const std::function<void()>& body) {
-  memory.Clear();
-  std::fflush(nullptr);  // otherwise both processes would write the buffered text
-  const pid_t pid = Real().fork();
-  if (pid < 0) Refuse("fork");
-  if (pid == 0) {
-    setpgid(0, 0);
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    Real().dup2(memory.errors_fd(), STDERR_FILENO);
-    body();
-    std::fflush(nullptr);
-    Real()._exit(0);
-  }
-  setpgid(pid, pid);  // in both processes, because either may run first
-  std::string stopped;
-  const int status = Await(pid, memory, stopped);
-
-  ForkedEnd end;
-  end.errors = ReadErrors(memory.errors_fd());
-  end.allows_leaks = memory.reports().allows_leaks();
-  end.has_copy = memory.reports().has_copy();
-  const SharedState& state = *memory.shared();
-  const uint64_t size = std::min<uint64_t>(state.trace_size.load(), kTraceTextCapacity);
-  end.trace.assign(memory.text(), size);
-  const auto in_trace = EndingOf(end.trace);
-  if (in_trace && stopped.empty() && !WIFSIGNALED(status)) {
-    end.ending = in_trace->words;
-    return end;
-  }
-  end.ending = EndingWords(status, stopped);
-  end.trace.resize(WithoutEnding(end.trace).size());
-  end.trace += EndingLine(state.now_ns.load(), end.ending);
+  end.reports = reports.Read();
+  end.allows_leaks = reports.allows_leaks();
+  end.has_copy = reports.has_copy();
+  munmap(memory, kReportsSize);
   return end;
 }
 

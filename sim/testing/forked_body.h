@@ -1,49 +1,29 @@
-// Runs a test's body in a process of its own and returns how it ended.
+// Runs a test's body in a new world, in a process of its own, and returns how it ended.
 //
-//   BodyMemory memory;                                    // one for all tests of a program
-//   const ForkedEnd end = RunForked(memory, [&] { ... });  // in the new process
+//   const BodyEnd end = RunBody(function, context);
 //   end.ending == "deadlock poll"; end.errors;            // what it wrote on standard error
 //
-// The process has bounds, which end only bodies that hang: CPU time or sleep without an interposed
-// call, and output without end on standard error. Processes that the body leaves running are
-// killed.
+// The world has bounds, which end only bodies that hang. Processes that the body leaves running are
+// killed. With CMAPSIM_NO_FORK set, this process itself runs the body, so that a debugger sees it.
 #pragma once
 
-#include <cstdint>
-#include <functional>
 #include <string>
+#include <vector>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/testing/reports.h"
 
 namespace cmapsim::inline testing {
 
-// Shared with the processes of bodies: the trace, and what they report.
-class BodyMemory {
- public:
-  BodyMemory();
-  BodyMemory(const BodyMemory&) = delete;
-  BodyMemory& operator=(const BodyMemory&) = delete;
-
-  void Clear();
-  [[nodiscard]] SharedState* shared() const { return reinterpret_cast<SharedState*>(begin_); }
-  [[nodiscard]] char* text() const { return begin_ + kTraceTextOffset; }
-  [[nodiscard]] Reports reports() const { return Reports(begin_ + kTraceFileSize); }
-  [[nodiscard]] int errors_fd() const { return errors_fd_; }
-
- private:
-  char* begin_;
-  int errors_fd_;
-};
-
-struct ForkedEnd {
+struct BodyEnd {
   std::string ending;  // as in the last line of the trace
   std::string trace;   // with its ending
   std::string errors;
+  std::vector<Report> reports;
+  std::vector<std::string> places;  // where it crashed, the innermost function first
   bool allows_leaks = false;
   bool has_copy = false;  // Reports::NoteCopy
 };
 
-[[nodiscard]] ForkedEnd RunForked(BodyMemory& memory, const std::function<void()>& body);
+[[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);
 
 }  // namespace cmapsim::testing

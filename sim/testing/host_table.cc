@@ -1,8 +1,7 @@
 // The table that test programs find in the preloaded library: the functions of cmapsim/test.h.
 //
-// A test program itself runs on the real host. Each cmapsim_run forks; the new process puts its
-// body on a virtual host of its own (body_host.h). With CMAPSIM_NO_FORK set there is no second
-// process, so that a debugger sees the body.
+// A test program itself runs on the real host. Each cmapsim_run puts its body into a new world
+// (forked_body.h).
 #include "sim/testing/host_table.h"
 
 #include <fcntl.h>
@@ -13,25 +12,18 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <memory>
 #include <string>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/process/crash_record.h"
-#include "sim/testing/body_host.h"
-#include "sim/testing/crash_places.h"
+#include "sim/host/machine/caller.h"
+#include "sim/testing/body.h"
 #include "sim/testing/forked_body.h"
 #include "sim/testing/test_result.h"
-#include "sim/trace/ending.h"
 
 namespace cmapsim::inline testing {
 namespace {
 
-// Never destroyed: destructors of the test program may still use them.
-BodyMemory& Memory() {
-  static auto* const memory = new BodyMemory;
-  return *memory;
-}
+// Never destroyed: destructors of the test program may still use it.
 TestResult& Result() {
   static auto* const result = new TestResult;
   return *result;
@@ -51,45 +43,21 @@ void KeepTrace(std::string name, const std::string& trace) {
   }
 }
 
-ForkedEnd RunHere(BodyMemory& memory, void (*body)(void* context), void* context) {
-  static auto* const host =
-      new BodyHost(memory.shared(), memory.text(), memory.reports(), /*forked=*/false);
-  memory.Clear();
-  host->Run(body, context);
-  ForkedEnd end;
-  end.trace.assign(memory.text(), memory.shared()->trace_size);
-  if (const auto ending = EndingOf(end.trace)) end.ending = ending->words;
-  end.allows_leaks = memory.reports().allows_leaks();
-  return end;
-}
-
 const cmapsim_result* Run(const char* name, void (*body)(void* context), void* context) {
-  if (BodyHost::Current() != nullptr) {
-    BodyHost::Current()->Fail("", 0, "cmapsim_run: a body cannot run another test");
+  if (Body::Current() != nullptr) {
+    Body::Current()->Fail("", 0, "cmapsim_run: a body cannot run another test");
   }
-  BodyMemory& memory = Memory();
-  ForkedEnd end;
-  if (std::getenv("CMAPSIM_NO_FORK") != nullptr) {
-    end = RunHere(memory, body, context);
-  } else {
-    end = RunForked(memory, [&] {
-      RecordCrashes(*memory.shared());
-      // Never destroyed: it is needed until the process ends.
-      auto* const host =
-          new BodyHost(memory.shared(), memory.text(), memory.reports(), /*forked=*/true);
-      host->Run(body, context);
-    });
-  }
+  BodyEnd end = RunBody(body, context);
   KeepTrace(name, end.trace);
   const bool told = end.ending == "finished";  // else the failure contains the errors
   if (told && !end.errors.empty()) std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
-  Result().Fill(std::move(end), memory.reports().Read(), CrashPlaces(*memory.shared()));
+  Result().Fill(std::move(end));
   return &Result().view();
 }
 
 // The body from which the caller was called. Aborts if there is none.
-BodyHost& Body(const char* asker) {
-  BodyHost* const body = BodyHost::Current();
+Body& BodyFor(const char* asker) {
+  Body* const body = Body::Current();
   if (body != nullptr) return *body;
   std::fprintf(stderr, "cmapsim: %s: this works only in a test's body; call it from there\n",
                asker);
@@ -97,7 +65,7 @@ BodyHost& Body(const char* asker) {
 }
 
 void SetValue(const char* key, const char* value) {
-  BodyHost& body = Body("cmapsim_set");
+  Body& body = BodyFor("cmapsim_set");
   const Caller before = t_client;
   SetClient(Caller::kNone);
   const auto parsed = ParseValue(value);
@@ -112,11 +80,11 @@ void SetValue(const char* key, const char* value) {
 }
 
 void SetString(const char* key, const char* text) {
-  Body("cmapsim_set_string").Set("cmapsim_set_string", key, Value::String(text));
+  BodyFor("cmapsim_set_string").Set("cmapsim_set_string", key, Value::String(text));
 }
 
 void LoadPlan(const char* path) {
-  BodyHost& body = Body("cmapsim_load_plan");
+  Body& body = BodyFor("cmapsim_load_plan");
   const Caller before = t_client;
   SetClient(Caller::kNone);
   std::string text;
@@ -136,7 +104,7 @@ void LoadPlan(const char* path) {
 }
 
 [[noreturn]] void Fail(const char* file, int line, const char* message) {
-  Body("cmapsim_fail").Fail(file, line, message);
+  BodyFor("cmapsim_fail").Fail(file, line, message);
 }
 
 }  // namespace
@@ -148,27 +116,29 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .size = sizeof(cmapsim_host),
     .run = &Run,
     .fail = &Fail,
-    .report = [](cmapsim_kind kind, const char* file, int line,
-                 const char* message) { Body("cmapsim_report").Report(kind, file, line, message); },
+    .report =
+        [](cmapsim_kind kind, const char* file, int line, const char* message) {
+          BodyFor("cmapsim_report").Report(kind, file, line, message);
+        },
     .set = &SetValue,
     .set_string = &SetString,
-    .delete_key = [](const char* key) { Body("cmapsim_delete").Delete(key); },
-    .get = [](const char* key) { return Body("cmapsim_get").Get(key); },
-    .kill = [] { Body("cmapsim_kill").Act(ServiceAction::kKill); },
-    .start = [] { Body("cmapsim_start").Act(ServiceAction::kStart); },
-    .stop = [] { Body("cmapsim_stop").Act(ServiceAction::kStop); },
-    .continue_service = [] { Body("cmapsim_continue").Act(ServiceAction::kContinue); },
-    .inject = [](const char* fault, int64_t nth) { Body("cmapsim_inject").Inject(fault, nth); },
-    .now = [] { return Body("cmapsim_now").Now(); },
-    .advance = [](int64_t duration_ns) { Body("cmapsim_advance").Advance(duration_ns); },
+    .delete_key = [](const char* key) { BodyFor("cmapsim_delete").Delete(key); },
+    .get = [](const char* key) { return BodyFor("cmapsim_get").Get(key); },
+    .kill = [] { BodyFor("cmapsim_kill").Act(ServiceAction::kKill); },
+    .start = [] { BodyFor("cmapsim_start").Act(ServiceAction::kStart); },
+    .stop = [] { BodyFor("cmapsim_stop").Act(ServiceAction::kStop); },
+    .continue_service = [] { BodyFor("cmapsim_continue").Act(ServiceAction::kContinue); },
+    .inject = [](const char* fault, int64_t nth) { BodyFor("cmapsim_inject").Inject(fault, nth); },
+    .now = [] { return BodyFor("cmapsim_now").Now(); },
+    .advance = [](int64_t duration_ns) { BodyFor("cmapsim_advance").Advance(duration_ns); },
     .after = [](int64_t delay_ns, void (*function)(void* context),
-                void* context) { Body("cmapsim_after").After(delay_ns, function, context); },
+                void* context) { BodyFor("cmapsim_after").After(delay_ns, function, context); },
     .load_plan = &LoadPlan,
     .use_plan =
         [](const char* plan) {
-          Body("cmapsim_use_plan").UsePlan("cmapsim_use_plan", plan, "plan");
+          BodyFor("cmapsim_use_plan").UsePlan("cmapsim_use_plan", plan, "plan");
         },
-    .trace = [] { return Body("cmapsim_trace").TraceText(); },
-    .allow_leaks = [] { Body("cmapsim_allow_leaks").AllowLeaks(); },
-    .in_body = [] { return BodyHost::Current() != nullptr ? 1 : 0; },
+    .trace = [] { return BodyFor("cmapsim_trace").TraceText(); },
+    .allow_leaks = [] { BodyFor("cmapsim_allow_leaks").AllowLeaks(); },
+    .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
 };

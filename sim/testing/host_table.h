@@ -1,4 +1,4 @@
-/* What the virtual host of tests offers to the library that test programs are linked with.
+/* What the preloaded host of tests offers to the library that test programs are linked with.
  *
  *   const struct cmapsim_host *host = dlsym(RTLD_DEFAULT, CMAPSIM_HOST_SYMBOL);
  *

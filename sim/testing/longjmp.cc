@@ -8,8 +8,8 @@
 #include <csetjmp>
 #include <cstdint>
 
-#include "sim/host/machine/caller.h"
-#include "sim/testing/body_host.h"
+#include "sim/host/machine/world_client.h"
+#include "sim/testing/body.h"
 
 namespace cmapsim::inline testing {
 namespace {
@@ -23,8 +23,8 @@ uintptr_t StackOf(const __jmp_buf_tag* buffer) {
 }
 
 [[noreturn]] void Jump(const char* name, __jmp_buf_tag* buffer, int value) {
-  BodyHost* const body = BodyHost::Current();
-  if (InClient() && body != nullptr && body->Leaves(StackOf(buffer))) body->Jumped();
+  Body* const body = Body::Current();
+  if (InWorld() && body != nullptr && body->Leaves(StackOf(buffer))) body->Jumped();
   using Function = void (*)(__jmp_buf_tag*, int);
   reinterpret_cast<Function>(dlsym(RTLD_NEXT, name))(buffer, value);
   __builtin_unreachable();

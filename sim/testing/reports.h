@@ -8,6 +8,7 @@
 // later ones are lost.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -15,11 +16,14 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/testing/include/cmapsim/test.h"
 
 namespace cmapsim::inline testing {
 
-inline constexpr size_t kReportsSize = size_t{1} << 20;
+inline constexpr size_t kRecordsSize = size_t{1} << 20;
+// The text of a plan stands behind the records.
+inline constexpr size_t kReportsSize = kRecordsSize + kMaxPlanTextSize;
 
 struct Report {
   cmapsim_kind kind = CMAPSIM_FAILED;
@@ -36,6 +40,14 @@ class Reports {
     head_->size.store(0, std::memory_order_relaxed);
     head_->allows_leaks.store(false, std::memory_order_relaxed);
     head_->copy.store(false, std::memory_order_relaxed);
+    head_->plan_size = 0;
+  }
+  // The body wants to begin again, with the plan that has this text.
+  void AskForPlan(std::string_view text) {
+    head_->plan_size = text.copy(plan_begin(), kMaxPlanTextSize);
+  }
+  [[nodiscard]] std::string_view plan() const {
+    return {plan_begin(), std::min(head_->plan_size, kMaxPlanTextSize)};
   }
   // Whether the body may leave resources open.
   void AllowLeaks(bool allow) { head_->allows_leaks.store(allow, std::memory_order_relaxed); }
@@ -54,6 +66,7 @@ class Reports {
     std::atomic<uint32_t> size;  // bytes of complete records after the head
     std::atomic<bool> allows_leaks;
     std::atomic<bool> copy;
+    size_t plan_size;
   };
   struct Record {
     int32_t kind;
@@ -61,8 +74,9 @@ class Reports {
     uint32_t file_size;
     uint32_t message_size;
   };
-  static constexpr size_t kRoom = kReportsSize - sizeof(Head);
+  static constexpr size_t kRoom = kRecordsSize - sizeof(Head);
   [[nodiscard]] char* begin() const { return reinterpret_cast<char*>(head_ + 1); }
+  [[nodiscard]] char* plan_begin() const { return begin() + kRoom; }
 
   Head* head_;
 };

@@ -12,7 +12,7 @@ namespace {
 
 constexpr size_t kLines = 40;
 constexpr size_t kMostErrors = 4096;
-constexpr std::string_view kLongjmp = "longjmp";  // body_host.cc
+constexpr std::string_view kLongjmp = "longjmp";  // body.h
 
 // What an ending means for a body, which should return.
 std::string Explain(const TraceEnding& ending) {
@@ -22,11 +22,12 @@ std::string Explain(const TraceEnding& ending) {
     case EndingKind::kDeadlock:
       return "the body waits for what never comes";
     case EndingKind::kStall:
-      return "the body waits again and again, and nothing has happened for 30 days";
+      return "the body waits again and again, and nothing has happened for 30 days, or for the "
+             "horizon of its plan";
     case EndingKind::kLivelock:
       return "the body makes calls without end, and waits for nothing";
     case EndingKind::kHang:
-      return "the body computes or sleeps, and makes no call that the virtual host sees";
+      return "the body computes, and makes no system call";
     case EndingKind::kCrash:
       return "a signal ended the body";
     case EndingKind::kUntil:
@@ -73,7 +74,7 @@ void TestResult::AddFailure(std::string message) {
   reports_.push_back(std::move(report));
 }
 
-void TestResult::AddEnding(const std::vector<std::string>& places) {
+void TestResult::AddEnding() {
   const auto ending = EndingOf(end_.trace);
   if (!ending || ending->kind == EndingKind::kFinished) return;
   const bool skipped = !reports_.empty() && reports_.back().kind == CMAPSIM_SKIPPED;
@@ -81,7 +82,7 @@ void TestResult::AddEnding(const std::vector<std::string>& places) {
   std::string message(EndOf(end_.errors));
   if (!message.empty()) message += '\n';
   message += Explain(*ending) + ": " + std::string(ending->words);
-  for (const std::string& place : places) message += "\n  in " + place;
+  for (const std::string& place : end_.places) message += "\n  in " + place;
   AddFailure(std::move(message));
 }
 
@@ -101,13 +102,12 @@ void TestResult::AddLeaks() {
              "; finalize the connections and close the descriptors, or call cmapsim_allow_leaks");
 }
 
-void TestResult::Fill(ForkedEnd end, std::vector<Report> reports,
-                      const std::vector<std::string>& places) {
+void TestResult::Fill(BodyEnd end) {
   end_ = std::move(end);
-  reports_ = std::move(reports);
+  reports_ = std::move(end_.reports);
   failures_.clear();
   message_.clear();
-  AddEnding(places);
+  AddEnding();
   if (reports_.empty() && !end_.allows_leaks) AddLeaks();
   if (reports_.empty() && end_.has_copy) {
     AddFailure("a process that the body forked came back from the body; end it by _exit(2)");

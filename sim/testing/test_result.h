@@ -1,7 +1,7 @@
 // Makes a test's result from the body's ending, its reports and its trace.
 //
 //   TestResult result;
-//   result.Fill("Thermostat.Follows", end, memory.reports().Read(), places);
+//   result.Fill(RunBody(function, context));
 //   result.view().passed;          // as in cmapsim/test.h
 //
 // Each way in which a body can fail becomes a failure of its own, and the last one carries the end
@@ -20,17 +20,16 @@ namespace cmapsim::inline testing {
 
 class TestResult {
  public:
-  // `places`: where it crashed, the innermost function first.
-  void Fill(ForkedEnd end, std::vector<Report> reports, const std::vector<std::string>& places);
+  void Fill(BodyEnd end);
   // Valid until Fill is called again.
   [[nodiscard]] const cmapsim_result& view() const { return view_; }
 
  private:
-  void AddEnding(const std::vector<std::string>& places);
+  void AddEnding();
   void AddLeaks();
   void AddFailure(std::string message);
 
-  ForkedEnd end_;
+  BodyEnd end_;
   std::vector<Report> reports_;
   std::vector<cmapsim_failure> failures_;
   std::string message_;

@@ -2,13 +2,16 @@ load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:precompiled.bzl", "cc_library")
 
 package(default_visibility = [
+    "//sim/driver:__subpackages__",
     "//sim/host:__subpackages__",
+    "//sim/testing:__subpackages__",
     "//tools:__subpackages__",
 ])
 
 cc_library(
     name = "world",
     hdrs = [
+        "guest/guest.h",
         "program_state.h",
         "world.h",
     ],
@@ -33,6 +36,7 @@ cc_library(
         "//tools:__subpackages__",
     ],
     deps = [
+        ":record",
         ":world",
         "//sim/client:worker_protocol",
         "//sim/core:time",
@@ -40,6 +44,38 @@ cc_library(
         "//sim/plan:fault",
         "//sim/plan:plan_codec",
         "//sim/server:faults",
+        "//sim/trace",
+    ],
+)
+
+cc_library(
+    name = "record",
+    srcs = [
+        "calls/calls.inc",
+        "record.cc",
+    ],
+    hdrs = ["record.h"],
+    deps = [
+        ":world",
+        "//sim/core:error_or",
+        "//sim/plan",
+        "//sim/plan:fault",
+        "//sim/plan:host_calls",
+        "//sim/plan:plan_codec",
+    ],
+)
+
+# A new world for a process that runs already.
+cc_library(
+    name = "guest_world",
+    srcs = ["guest/guest_world.cc"],
+    hdrs = ["guest/guest_world.h"],
+    deps = [
+        ":record",
+        ":world",
+        "//sim/core:error_or",
+        "//sim/plan",
+        "//sim/plan:plan_codec",
         "//sim/trace",
     ],
 )
@@ -99,6 +135,8 @@ cc_binary(
         "closing.h",
         "files.cc",
         "files.h",
+        "guest/visit.cc",
+        "guest/visit.h",
         "kernel.cc",
         "kernel.h",
         "log.cc",

@@ -43,8 +43,15 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
   ServiceTrace trace(plan, input);
+  const bool has_guest = TheWorld().guest.exists();
   server::Leader leader(
-      {.plan = plan, .alone = true, .say = &Say, .serves_all = true, .surroundings = &trace});
+      {.plan = plan,
+       .control = std::string(kOrdersSocket, has_guest ? sizeof kOrdersSocket : 0),
+       .alone = true,
+       .say = &Say,
+       .serves_all = true,
+       .has_guest = has_guest,
+       .surroundings = &trace});
   const auto begun = leader.Begin();
   if (!begun) {
     Say(begun.error());
@@ -104,6 +111,19 @@ pid_t StartService(const Plan& plan, const Pipe& input) {
   _exit(127);
 }
 
+// Makes a thread for the guest, and returns its number.
+pid_t AdmitGuest() {
+  World& world = TheWorld();
+  Thread& thread = world.threads[static_cast<size_t>(world.top++)];
+  thread.deadline = kNever;
+  thread.waited = world.of_program.last_event = world.now;
+  thread.of_program = true;
+  thread.process = thread.number = ++world.last_number;
+  thread.state = State::kReady;
+  world.guest.thread = static_cast<uint32_t>(world.top);
+  return thread.number;
+}
+
 std::optional<Plan> ReadPlan() {
   return DecodePlan({reinterpret_cast<const char*>(kWorldAddress) + kPlanAt, TheWorld().plan_size});
 }
@@ -120,11 +140,12 @@ int Run(char** words) {
   world.no_service = service < 0;
   if (service < 0) return 1;
   close(input[1]);
-  const pid_t program = fork();
+  const pid_t program = world.guest.exists() ? AdmitGuest() : fork();
   if (program == 0) Become(words, input);
   close(input[0]);
   world.program = program;
-  for (pid_t ended = 0; ended != program && world.closing == WorldEnd::kNone;) {
+  for (pid_t ended = 0;
+       ended != program && world.closing == WorldEnd::kNone && !world.guest.ended;) {
     ended = waitpid(-1, &world.status, 0);
     if (ended < 0 && errno != EINTR) return 1;
   }

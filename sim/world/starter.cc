@@ -2,7 +2,7 @@
 //
 //   cmapsim-world FILE NAME ARGUMENT...   # FILE: as the kernel has it; ARGUMENT: argv[0] first
 //
-// with the World in the descriptor kMemoryFd.
+// with the World in the descriptor kMemoryFd. A guest (guest/guest.h) calls its entry instead.
 #include <fcntl.h>
 #include <linux/audit.h>
 #include <sched.h>
@@ -20,6 +20,7 @@
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/processes.h"
 #include "sim/world/clock.h"
+#include "sim/world/guest/visit.h"
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
@@ -33,6 +34,8 @@ asm(R"(
 .text
 .globl _start
 _start:
+  test %rdi, %rdi  # the kernel leaves it zero
+  jnz CmapsimVisit
   mov %rsp, %rdi
   and $-16, %rsp
   call CmapsimStart
@@ -155,6 +158,7 @@ void BeginWorld(int pid) {
   Kernel(SYS_getcpu, &number, nullptr, nullptr);
   std::array<uint64_t, 16> processors = {};
   processor = world.processor > 0 ? static_cast<uint64_t>(world.processor - 1) : number;
+  world.processor = static_cast<int>(processor) + 1;
   processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
   Kernel(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   Kernel(SYS_setsid);
@@ -188,8 +192,34 @@ int IndexOf(int pid) {
   return static_cast<int>(std::find_if(threads.begin(), threads.end(), is_it) - threads.begin());
 }
 
+void CatchAll() {
+  static_cast<void>(UseHandlerStack());
+  const KernelAction on_call = {reinterpret_cast<void*>(&OnCall),
+                                SA_SIGINFO | SA_ONSTACK | 0x04000000,
+                                reinterpret_cast<void*>(&CmapsimReturnFromSignal), ~SignalMask{0}};
+  Kernel(SYS_rt_sigaction, kCallSignal, &on_call, nullptr, kMaskSize);
+  CatchFaults();
+  Kernel(SYS_rt_sigprocmask, SIG_UNBLOCK, &kOwnSignals, nullptr, kMaskSize);
+  if (const long error = CatchCalls(); error != 0) {
+    EndWorld(WorldEnd::kRefused, static_cast<int>(-error));
+  }
+}
+
+extern "C" [[gnu::used]] long CmapsimVisit(Visit visit, const char* vdso) {
+  if (visit == Visit::kEnds) {
+    LeaveWorld(vdso);
+    return 0;
+  }
+  MapWorld();
+  if (const long error = BecomeGuest(vdso); error != 0) return error;
+  RememberProgram("/proc/self/exe");
+  CatchAll();
+  return 0;
+}
+
 extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   MapWorld();
+  if (TheWorld().top == 0 && TheWorld().guest.exists()) KeepWorld();
   const auto pid = static_cast<int>(Kernel(SYS_getpid));
   if (TheWorld().top == 0) BeginWorld(pid);
   BecomeThread(IndexOf(pid));
@@ -227,16 +257,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
                                              .auxiliary = reinterpret_cast<uint64_t*>(end + 1),
                                              .counted = counted});
 
-  static_cast<void>(UseHandlerStack());
-  const KernelAction on_call = {reinterpret_cast<void*>(&OnCall),
-                                SA_SIGINFO | SA_ONSTACK | 0x04000000,
-                                reinterpret_cast<void*>(&CmapsimReturnFromSignal), ~SignalMask{0}};
-  Kernel(SYS_rt_sigaction, kCallSignal, &on_call, nullptr, kMaskSize);
-  CatchFaults();
-  Kernel(SYS_rt_sigprocmask, SIG_UNBLOCK, &kOwnSignals, nullptr, kMaskSize);
-  if (const long error = CatchCalls(); error != 0) {
-    EndWorld(WorldEnd::kRefused, static_cast<int>(-error));
-  }
+  CatchAll();
   CmapsimEnter(program.entry, program.stack);
 }
 

@@ -114,6 +114,7 @@ void MoveTo(Nanos instant) {
 void MoveForCalls() {
   constexpr uint64_t kMostCalls = 10'000;
   World& world = TheWorld();
+  if (world.guest.exists()) return;  // its own calls cost time
   if (!world.has_program || world.program == 0 || world.calls - world.calls_at_move < kMostCalls) {
     return;
   }
@@ -128,11 +129,24 @@ void MoveForCalls() {
   }
 }
 
+// Beside a guest (guest/guest.h): a thread of the service that can run, or -1.
+int NextOfService() {
+  const auto threads = UsedThreads();
+  const auto found = std::ranges::find_if(
+      threads, [](const Thread& thread) { return !thread.of_program && CanRun(thread); });
+  return found == threads.end() ? -1 : static_cast<int>(found - threads.begin());
+}
+
 // The next thread that can run after `from`, in the order of their indices. Moves time if it must.
 int Next(int from) {
   World& world = TheWorld();
   if (IsClosing()) return NextToClose();
   MoveForCalls();
+  if (Guest& guest = world.guest; guest.exists()) {
+    if (Me().of_program) guest.ran_last = from;
+    if (const int next = NextOfService(); next >= 0) return next;
+    if (CanRun(world.threads[static_cast<size_t>(guest.ran_last)])) return guest.ran_last;
+  }
   for (;;) {
     for (int i = 1; i <= world.top; ++i) {
       const int next = (from + i) % world.top;
@@ -151,7 +165,8 @@ int Next(int from) {
     }
     const Nanos timer = std::min(NextTimer(), NextDatagram());
     // While the service starts, the first process has a bound of its own.
-    const Nanos until = world.program == 0 ? kNever : world.program_start + world.until;
+    const Nanos since = world.guest.exists() ? world.of_program.last_event : world.program_start;
+    const Nanos until = world.program == 0 ? kNever : since + std::min(world.until, kNever - since);
     if (timer == kNever && due == kNever) return NextByOutside(from);
     if (std::min(timer, due) > until) {
       MoveTo(until);
@@ -174,6 +189,10 @@ void GiveTurn(int to) {
   std::atomic<uint32_t>& go = world.threads[static_cast<size_t>(to)].go;
   go = 1;
   Kernel(SYS_futex, &go, FUTEX_WAKE, 1);
+  // A guest that has not come yet does not know its thread.
+  if (world.guest.thread != 0 && world.guest.pid == 0) {
+    Kernel(SYS_futex, &world.guest.thread, FUTEX_WAKE, 1);
+  }
 }
 
 // Somebody outside killed the process that has the turn: this thread takes it.
@@ -270,6 +289,7 @@ void AwaitTurn() {
     if (TakeFromTheDead()) break;
     if (watches) WatchProcessor();
   }
+  if (TheWorld().guest.leaves) Kernel(SYS_exit, 0);
   me.go = 0;
   me.state = State::kRuns;
   AwaitWhoLeft();
@@ -303,6 +323,15 @@ void SwitchTo(int index) {
   AwaitTurn();
 }
 
+void AwaitService() {
+  const Thread& me = Me();
+  if (!TheWorld().guest.exists() || me.borrows || me.keeps_turn || me.closes) return;
+  const int next = TheWorld().closing == WorldEnd::kNone ? NextOfService() : -1;
+  if (next < 0) return;
+  TheWorld().guest.ran_last = Own().index;
+  SwitchTo(next);
+}
+
 void ReturnMemory(Thread& borrower) {
   if (!std::exchange(borrower.borrows, false)) return;
   TheWorld().threads[static_cast<size_t>(borrower.lender)].state = State::kReady;
@@ -310,6 +339,8 @@ void ReturnMemory(Thread& borrower) {
 
 void Forget(int pid) {
   World& world = TheWorld();
+  // The first process is not the guest's parent.
+  if (pid == world.guest.pid) world.guest.ended = world.threads[0].closes = true;
   for (int i = 0; i < world.top; ++i) {
     Thread& thread = world.threads[static_cast<size_t>(i)];
     if (thread.state == State::kFree || thread.pid != pid) continue;

@@ -48,6 +48,8 @@ void BecomeThread(int index);
 void Wait(uint32_t awaits, Nanos deadline);
 // Gives the turn to the thread with this index. This one can go on whenever it gets it back.
 void SwitchTo(int index);
+// Beside a guest (guest/guest.h): returns when the service has nothing to do.
+void AwaitService();
 // The first instant at which another thread can run, or a timer is due.
 [[nodiscard]] Nanos NextDue();
 // Sleeps until another thread gives the turn to this one.

@@ -62,6 +62,7 @@ void CountBurst() {
 void CountSystemCall(bool in_turn) {
   Thread& me = Me();
   if (!me.of_program) return CountBurst();
+  if (!in_turn) AwaitService();
   // A call of the C library has been paid for.
   me.work.AddCall(me.libc_call == 0 ? TheWorld().of_program.call_cost : 0);
   if (me.work.of_turn >= kCallsOfATurn && !in_turn) EndTurn(kEndTurn);

@@ -24,6 +24,7 @@
 
 #include "sim/client/worker_protocol.h"
 #include "sim/core/time.h"
+#include "sim/world/guest/guest.h"
 #include "sim/world/program_state.h"
 
 namespace cmapsim::inline world {
@@ -332,6 +333,7 @@ struct World {
   std::array<Thread, kMostThreads> threads;
   uint64_t recorded;
   std::array<LogRecord, kBufferedRecords> records;
+  Guest guest;
   ProgramState of_program;
   std::array<uint64_t, 1 << 14> of_corosync;  // service/corosync_state.h
 };

@@ -192,10 +192,9 @@ std::string ForOneRunOnly(const RunOptions& options) {
 int RunOwnTests(const RunOptions& options, const std::string& program,
                 std::vector<std::string> variables) {
   if (const std::string option = ForOneRunOnly(options); !option.empty()) {
-    return Trouble(
-        option + ": " + program +
-        " has tests with a virtual host each, and this option is for a single run; leave it "
-        "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
+    return Trouble(option + ": " + program +
+                   " has tests with a world each, and this option is for a single run; leave it "
+                   "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   }
   const auto preload = FindPreload(kTestHost);
   if (!preload) return Trouble(preload.error());
@@ -281,9 +280,10 @@ int Run(const RunOptions& options) {
     return RunWorld(options, *plan, *bounds, std::move(*variables));
   }
   if (const std::string option = ForWorldsOnly(options); !option.empty()) {
-    return Trouble(option + ": needs a world, but " +
-                   (has_tests ? *file + " has tests with a virtual host each"
-                              : "--virtual-host runs the program without one") +
+    return Trouble(option +
+                   (has_tests
+                        ? ": is for a single run, but " + *file + " has tests with a world each"
+                        : ": needs a world, but --virtual-host runs the program without one") +
                    "; leave it out");
   }
   const auto preload = FindPreload();

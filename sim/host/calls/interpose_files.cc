@@ -137,6 +137,7 @@ void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t 
     result = real(0);
   } else if (t_client == Caller::kReal) {
     result = OnRealHost(LibcCall::mmap, real);
+    if (InWorld() && result != -1) NoteMapping(reinterpret_cast<void*>(result), size, true);
     if (InWorld()) TraceMapping(WorldLine(LibcCall::mmap), fd, size, result);
   } else {
     HostCall call(LibcCall::mmap);

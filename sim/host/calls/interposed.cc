@@ -35,7 +35,7 @@ constexpr LibcCall pthread_rwlock_clockwrlock = pthread_rwlock_wrlock;
 }  // namespace counted
 
 // Passes on the result of a real call. In a world, remembers two descriptors that it has opened,
-// and what an epoll waits for.
+// what an epoll waits for, and the end of a mapping.
 template <typename Result, typename... Given>
 Result Remember([[maybe_unused]] LibcCall call, Result result, [[maybe_unused]] Given... given) {
   if constexpr ((std::is_same_v<Given, int*> || ...)) {
@@ -45,6 +45,9 @@ Result Remember([[maybe_unused]] LibcCall call, Result result, [[maybe_unused]] 
   }
   if constexpr ((std::is_same_v<Given, struct epoll_event*> || ...)) {
     if (result == 0 && InWorld()) NoteWatched(given...);
+  }
+  if constexpr (std::is_same_v<std::tuple<Given...>, std::tuple<void*, size_t>>) {
+    if (call == LibcCall::munmap && result == 0 && InWorld()) NoteMapping(given..., false);
   }
   return result;
 }

@@ -1,11 +1,13 @@
 #include "sim/host/machine/world_client.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 #include <vector>
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/turns.h"
+#include "sim/world/record.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline host {
@@ -122,6 +124,13 @@ void Strike(Injector& injector, const CallCounts& counts, LibcCall call, Struck&
   if (struck.signal != 0) all.signal = struck.signal;
 }
 
+void FollowFaults(WorldClient& client) {
+  client.faults_size = TheWorld().faults_size;
+  client.plan.faults = FaultsOf(TheWorld()).faults;
+  client.of_first.BeginAddedFaults();
+  client.of_program.BeginAddedFaults();
+}
+
 struct ThreadStart {
   void* (*start)(void*);
   void* argument;
@@ -189,6 +198,7 @@ Struck CountInWorld(LibcCall call) {
     const CallCounts& counts = first ? state.counts : client.program.counts;
     line->Word("nth").Field(LibcCallName(call), counts[index]).End();
   }
+  if (client.faults_size != TheWorld().faults_size) FollowFaults(client);
   Struck struck;
   if (first) Strike(client.of_first, state.counts, call, struck);
   Strike(client.of_program, client.program.counts, call, struck);
@@ -216,6 +226,24 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
   if (line == nullptr) return;
   if (argument != nullptr) line->Int(*argument);
   line->Field("result", result).End();
+}
+
+void NoteMapping(const void* address, size_t size, bool is_there) {
+  if (!TheWorld().guest.exists()) return;
+  SetClient(Caller::kNone);
+  auto& mappings = g_world_client->mappings;
+  const auto begin = reinterpret_cast<uintptr_t>(address);
+  constexpr size_t kPage = 4096;
+  size = (size + kPage - 1) & ~(kPage - 1);
+  const auto is_inside = [&](const auto& one) {
+    return one.first <= begin && begin + size <= one.first + one.second;
+  };
+  const auto is_covered = [&](const auto& one) {
+    return begin <= one.first && one.first + one.second <= begin + size;
+  };
+  if (!is_there) std::erase_if(mappings, is_covered);
+  if (is_there && std::ranges::none_of(mappings, is_inside)) mappings[begin] = size;
+  SetClient(Caller::kReal);
 }
 
 void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event) {

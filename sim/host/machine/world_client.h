@@ -14,6 +14,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdint>
+#include <map>
 #include <type_traits>
 #include <utility>
 
@@ -31,9 +32,12 @@ struct WorldClient {
   NamedProgram& program;
   bool traces;                              // the host level
   bool lists_calls;                         // a line before each call has its number
+  Plan plan;                                // as FaultsOf gave it,
+  size_t faults_size;                       // when World had this size for it: a guest adds faults
   Injector of_first{trace};                 // faults without `process`
   Injector of_program{trace};               // faults that name this program
   std::array<bool, 1 << 16> counted_fds{};  // by descriptor: on the virtual host it is virtual
+  std::map<uintptr_t, size_t> mappings = {};  // of a guest: their sizes
   int32_t last_task = 0;
   int64_t calls = 0;     // of the first process
   uint64_t outputs = 0;  // cmapsim_outputs at the last call
@@ -84,6 +88,8 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result);
 void NoteRealCall(LibcCall call, const char* path, int64_t result);
 // The same for calls that store two descriptors in `fds`.
 void NotePair(const int* fds);
+// After mmap(2) and munmap(2).
+void NoteMapping(const void* address, size_t size, bool is_there);
 // After epoll_ctl(2).
 void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event);
 // What a fault makes of a wait in an epoll: all descriptors are ready for `revents`.

@@ -17,7 +17,7 @@
 #include "sim/host/process/call_stack.h"
 #include "sim/host/process/crash_record.h"
 #include "sim/host/process/program_end.h"
-#include "sim/plan/plan_codec.h"
+#include "sim/world/record.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline host {
@@ -85,23 +85,22 @@ bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 void CountCalls() {
   World& world = TheWorld();
   char* const begin = reinterpret_cast<char*>(kWorldAddress);
-  // Never destroyed: exit handlers and destructors are counted, too.
-  auto* const plan = new Plan;
-  if (auto decoded = DecodePlan({begin + kFaultsAt, world.faults_size}))
-    *plan = std::move(*decoded);
   auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
+  // Never destroyed: exit handlers and destructors are counted, too.
   WorldClient& client = *new WorldClient{
       .shared = *shared,
       .trace = TraceWriter(shared, begin + kTraceAt + kTraceTextOffset, kTraceTextCapacity),
       .program = OwnProgram(),
       .traces = world.traces,
-      .lists_calls = world.lists_calls};
+      .lists_calls = world.lists_calls,
+      .plan = FaultsOf(world),
+      .faults_size = world.faults_size};
   g_world_client = &client;
   // Each process draws other numbers for faults with a chance.
-  if (!IsFirstProcess()) plan->seed += static_cast<uint64_t>(client.program.processes);
+  if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
-  client.of_first.Begin(*plan);
-  client.of_program.Begin(*plan, client.program.name);
+  client.of_first.Begin(client.plan);
+  client.of_program.Begin(client.plan, client.program.name);
   for (Injector* const injector : {&client.of_first, &client.of_program}) {
     injector->OnStrike(&OnStrike);
   }
@@ -111,9 +110,10 @@ void CountCalls() {
     client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
     world.of_program.open_fds = shared->connections_left = 0;
     shared->phase = ProgramPhase::kRuns;
-    ScheduleTurns(*plan);
+    ScheduleTurns(client.plan);
   }
   AtTrueEnd([](int /*status*/) {
+    if (g_world_client == nullptr) return;  // a guest that has left its world
     NoteBlocks();
     if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });

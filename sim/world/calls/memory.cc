@@ -17,7 +17,7 @@ constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 // Ranges that sanitizers take for a program's own, below what the kernel uses.
 uint64_t next_mapping = 0x7e9000000000;
 constexpr uint64_t kHeap = 0x555700000000;
-uint64_t heap = kHeap;  // its end, as the program set it
+uint64_t heap = kHeap;  // its end, as the program set it; 0: the kernel has it
 
 uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
 
@@ -28,6 +28,8 @@ uint64_t TakeAddresses(uint64_t size) {
   next_mapping += Pages(size) + kPage;
   return address;
 }
+
+void LeaveHeapToKernel() { heap = 0; }
 
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
@@ -63,7 +65,11 @@ long LockAllMemory(Call& call) {
   return when == 0 || (when & ~(MCL_CURRENT | MCL_FUTURE)) != 0 ? -EINVAL : 0;
 }
 
+// Programs do without. But the C library of a guest has seen rseq(2) work, and aborts if it fails.
+long RegisterSequences(Call& /*call*/) { return heap == 0 ? 0 : -ENOSYS; }
+
 long SetHeapEnd(Call& call) {
+  if (heap == 0) return call.Pass();
   const uint64_t wanted = call.arguments[0];
   if (wanted < kHeap || wanted > kHeap + kMostHeap) return static_cast<long>(heap);
   const uint64_t old_end = Pages(heap);

@@ -31,7 +31,7 @@ void CountEmptyLook() {
   constexpr int kFree = 2;
   constexpr int kMostDoublings = 9;
   const int looks = ++Own().empty_looks;
-  if (looks <= kFree) return;
+  if (looks <= kFree || (TheWorld().guest.exists() && TheWorld().of_program.call_cost == 0)) return;
   Wait(kNothing, TheWorld().now + (kMicrosecond << std::min(looks - kFree, kMostDoublings)));
 }
 

@@ -346,11 +346,12 @@ long Execute(Call& call) {
     states[i] = thread.state;
     if (&thread != &me && thread.pid == me.pid) thread.state = State::kFree;
   }
+  const char* const starter = world.guest.exists() ? world.guest.starter.data() : "/proc/self/exe";
   const int tid = me.tid;
   me.tid = me.pid;
   const SignalMask all = ~SignalMask{0};
   Kernel(SYS_rt_sigprocmask, SIG_SETMASK, &call.blocked, nullptr, sizeof all);
-  const long error = Kernel(SYS_execve, "/proc/self/exe", words, call.arguments[2]);
+  const long error = Kernel(SYS_execve, starter, words, call.arguments[2]);
   Kernel(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, sizeof all);
   me.tid = tid;
   for (size_t i = 0; i < UsedThreads().size(); ++i) world.threads[i].state = states[i];

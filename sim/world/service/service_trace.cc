@@ -10,14 +10,19 @@
 #include <utility>
 
 #include "sim/plan/fault.h"
-#include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
+#include "sim/world/record.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {
 namespace {
 
 char* TraceMemory() { return reinterpret_cast<char*>(kWorldAddress + kTraceAt); }
+
+void NoteEvent() {
+  Nanos& last = TheWorld().of_program.last_event;
+  last = std::max(last, TheWorld().now);
+}
 
 }  // namespace
 
@@ -36,7 +41,9 @@ TraceWriter& ServiceTrace::Line(char mark) {
 }
 
 void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
-  const std::string name = FaultName(plan_.faults[fault]);
+  // A guest may have added it.
+  const std::string name = FaultName(
+      fault < plan_.faults.size() ? plan_.faults[fault] : FaultsOf(TheWorld()).faults.at(fault));
   Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
   TheWorld().of_program.NoteStrike();
 }
@@ -52,7 +59,7 @@ void ServiceTrace::OnRefused(std::string_view service) {
 }
 
 void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, int64_t nth) {
-  TheWorld().of_program.last_event = TheWorld().now;
+  NoteEvent();
   if (!TheWorld().traces) return;
   std::string key;
   std::string value;
@@ -68,7 +75,7 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
 
 void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool needs_ring,
                              int64_t nth) {
-  TheWorld().of_program.last_event = TheWorld().now;
+  NoteEvent();
   if (!TheWorld().traces) return;
   TraceWriter& line = Line('|').Word("service").Field("connection", connection);
   line.Field("request", request);
@@ -82,9 +89,11 @@ TraceWriter* ServiceTrace::OfCorosync(std::string_view word) {
 }
 
 void ServiceTrace::OnStep(const Step& step, std::string_view result) {
-  TheWorld().of_program.last_event = TheWorld().now;
+  NoteEvent();
   Line('@').Int(step.id).Word(OpName(step.op)).Word(result).End();
 }
+
+void ServiceTrace::OnLastKeys(std::vector<FirstKey> keys) { StoreKeys(std::move(keys)); }
 
 void ServiceTrace::Reach(const Step& step) {
   if (step.op == Op::kSignal) {
@@ -102,15 +111,6 @@ void ServiceTrace::Reach(const Step& step) {
   input_ = -1;
 }
 
-void StoreKeys(std::optional<std::vector<FirstKey>> keys) {
-  Plan plan;
-  plan.keys = std::move(keys);
-  std::string bytes;
-  EncodePlan(plan, bytes);
-  World& world = TheWorld();
-  if (bytes.size() > kPlanRoom - world.plan_size) return;
-  world.keys_size =
-      bytes.copy(reinterpret_cast<char*>(&world) + kPlanAt + world.plan_size, bytes.size());
-}
+void StoreKeys(std::optional<std::vector<FirstKey>> keys) { PutKeys(std::move(keys), TheWorld()); }
 
 }  // namespace cmapsim::world

@@ -30,6 +30,7 @@ TEST(ClusterNamesTest, NamesThatLibqbDerivesFromAService) {
   EXPECT_EQ(ServiceOfAbstractName(Padded("/dev/shm/qb-71-94-31-Ab12Cd/qb-cmap-request")), "cmap");
   EXPECT_EQ(ServiceOfAbstractName("/dev/shm/qb-71-94-31-Ab12Cd/qb-votequorum-event-tx"),
             "votequorum");
+  EXPECT_FALSE(ServiceOfAbstractName("a-AbCdEf/dev/shm/qb-102-103-7-Ab12Cd/qb-cmap-request"));
   EXPECT_EQ(ServiceOfAbstractName("cpg-71-94-31-response"), "cpg");
   EXPECT_EQ(ServiceOfSocketPath("/run/qb-71-94-31/qb-cfg-event"), "cfg");
 }

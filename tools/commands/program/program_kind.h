@@ -16,7 +16,7 @@ struct ProgramKind {
   // Why the virtual host cannot run the program, and what to do instead. Empty if no reason is
   // known.
   std::string refusal;
-  // The program consists of tests, and each has a virtual host of its own (cmapsim/test.h).
+  // The program consists of tests, and each has a world of its own (cmapsim/test.h).
   bool has_tests = false;
   bool seeks_leaks = false;  // it has LeakSanitizer
 };

@@ -1,4 +1,4 @@
-// Runs a test program for `cmapsim run`. Each of its tests has its own virtual host
+// Runs a test program for `cmapsim run`. Each of its tests has its own world
 // (cmapsim/test.h).
 //
 //   TestProgram tests{.preload = *FindPreload(kTestHost), .program = "./client_test"};

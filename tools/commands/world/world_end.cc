@@ -1,8 +1,5 @@
 #include "tools/commands/world/world_end.h"
 
-#include <string.h>
-#include <sys/wait.h>
-
 #include <algorithm>
 #include <cstdio>
 #include <string_view>
@@ -11,34 +8,12 @@
 #include "sim/core/text.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
+#include "sim/world/record.h"
 #include "tools/commands/world/call_names.h"
 
 namespace cmapsim::inline tools {
 namespace {
-
-const char* MemoryAt(const World& world, size_t offset) {
-  return reinterpret_cast<const char*>(&world) + offset;
-}
-
-const SharedState& SharedOf(const World& world) {
-  return *reinterpret_cast<const SharedState*>(MemoryAt(world, kTraceAt));
-}
-
-const Thread& At(const World& world, int index) {
-  return world.threads[static_cast<size_t>(std::clamp(index, 0, kMostThreads - 1))];
-}
-
-// What the program waits in.
-std::string WaitingCall(const World& world) {
-  const Thread& thread = At(world, world.detail);
-  if (world.stopping_signal != 0) return SignalName(world.stopping_signal);
-  if (thread.libc_call == 0) {
-    return NameOfCall(world.closing == WorldEnd::kNone ? thread.call : world.waiting_call);
-  }
-  return std::string(LibcCallName(static_cast<LibcCall>(thread.libc_call - 1)));
-}
 
 // Whether a thread waits for what others could do: an event, a signal, a request. One that waits
 // for a lock, or for another's end, does not.
@@ -57,95 +32,22 @@ bool IdlesUntilBound(const World& world, const RunBounds& bounds) {
          std::any_of(world.threads.begin(), world.threads.begin() + world.top, &IsIdle);
 }
 
-std::string UnknownCall(const World& world) {
-  const std::string program = At(world, world.turn).program.data();
-  if (world.detail < 0) {
-    return program +
-           ": makes a system call by the kernel's 32-bit entry, which a world does not "
-           "know; expected a 64-bit program";
-  }
-  return program + ": makes the system call " + NameOfCall(world.detail) +
-         ", which a world does not know; try --virtual-host";
-}
-
-ErrorOr<std::string> EndingOf(const World& world, const RunBounds& bounds) {
+ErrorOr<std::string> EndingWithin(const World& world, const RunBounds& bounds) {
   // The service has done nothing since the program's start.
   constexpr Nanos kStart = 10 * kMillisecond;
   const bool stalls = bounds.until_by != UntilBy::kUser && world.corosync[0] == '\0' &&
                       world.of_program.last_event - world.program_start < kStart;
   if (IdlesUntilBound(world, bounds)) return "until";
-  const WorldEnd end = world.end.load();
-  switch (end == WorldEnd::kNone ? world.closing : end) {
-    case WorldEnd::kDeadlock:
-      return "deadlock " + WaitingCall(world);
-    case WorldEnd::kUntil:
-      return stalls ? "stall " + WaitingCall(world) : "until";
-    case WorldEnd::kCalls:
-      return "livelock calls";
-    case WorldEnd::kProcessor:
-      return "limit cpu-time";
-    case WorldEnd::kProcesses:
-      return "limit processes";
-    case WorldEnd::kOutput:
-      return "limit output";
-    case WorldEnd::kTrace:
-      return "limit trace";
-    case WorldEnd::kUnknownCall:
-      return Error(UnknownCall(world));
-    case WorldEnd::kRefused:
-      return Error(std::string("the kernel refuses to catch system calls: ") +
-                   strerror(world.detail) +
-                   "; expected prctl's syscall user dispatch (Linux 5.11) or seccomp");
-    case WorldEnd::kNone:
-      break;
-  }
-  if (WIFSIGNALED(world.status)) return "crash " + SignalName(WTERMSIG(world.status));
-  return "exit " + std::to_string(WEXITSTATUS(world.status));
-}
-
-std::string Fields(const CallCounts& counts) {
-  std::string fields;
-  for (size_t i = 0; i < counts.size(); ++i) {
-    if (counts[i] == 0) continue;
-    fields.append(" ").append(LibcCallName(static_cast<LibcCall>(i)));
-    fields += "=" + std::to_string(counts[i]);
-  }
-  return fields;
-}
-
-std::string Fields(const PointCounts& points) {
-  std::string fields;
-  for (size_t i = 0; i < points.size(); ++i) {
-    if (points[i] == 0) continue;
-    fields.append(" ").append(RowOf(static_cast<FaultKind>(i)).name);
-    fields += "=" + std::to_string(points[i]);
-  }
-  return fields;
+  return EndingOf(world, world.status, stalls, &NameOfCall);
 }
 
 // The last lines of the host level (docs/traces.md).
 std::string SummaryOf(const World& world, const WorldStart& start, const ProgramRun& run) {
-  const ProgramState& state = world.of_program;
-  std::string text = FrameLines(run);
-  const auto add = [&](const std::string& line) {
-    text += std::to_string(run.end_ns) + " | " + line + "\n";
-  };
-  if (state.untraced > 0) add("untraced calls=" + std::to_string(state.untraced));
-  for (size_t i = 0; i < state.programs; ++i) {
-    const NamedProgram& program = state.named[i];
-    if (program.has_first && program.processes == 1) continue;
-    add(std::string("program ") + program.name.data() + (program.has_first ? " first" : " later") +
-        (program.is_client ? " client" : " other") + Fields(program.counts));
-  }
-  add("counts" + Fields(state.counts));
-  if (!start.plan.faults.empty()) {
-    add("reached" + Fields(state.points));
-    add("struck-at" + Fields(state.counts_at_strike) + Fields(state.points_at_strike));
-  }
+  std::string text = FrameLines(run) + CountLines(world, run.end_ns, !start.plan.faults.empty());
   if (!run.frames.empty()) return text;
-  add("left fds=" + std::to_string(state.open_fds) +
-      " connections=" + std::to_string(SharedOf(world).connections_left));
-  return text;
+  return text + std::to_string(run.end_ns) +
+         " | left fds=" + std::to_string(world.of_program.open_fds) +
+         " connections=" + std::to_string(SharedOf(world).connections_left) + "\n";
 }
 
 // Takes out of the notes what is for the user.
@@ -196,7 +98,7 @@ std::string LogOf(const World& world, const MemoryFile& file) {
 
 ErrorOr<WorldRun> ReadWorld(const World& world, const WorldStart& start,
                             const std::string& stopped) {
-  const auto ending = stopped.empty() ? EndingOf(world, start.bounds) : stopped;
+  const auto ending = stopped.empty() ? EndingWithin(world, start.bounds) : stopped;
   if (!ending) return Error(ending.error());
   const SharedState& shared = SharedOf(world);
   WorldRun ended;
@@ -209,16 +111,12 @@ ErrorOr<WorldRun> ReadWorld(const World& world, const WorldStart& start,
   if (IdlesUntilBound(world, start.bounds)) run.end_ns = start.bounds.until_ns;
   run.counts_system_calls = world.of_program.programs == 0;
   run.calls = run.counts_system_calls ? world.calls : shared.calls.load();
-  if (world.keys_size > 0) {
-    const auto dumped = DecodePlan({MemoryAt(world, kPlanAt + world.plan_size), world.keys_size});
-    if (dumped) run.keys = dumped->keys;
-  }
+  run.keys = KeysOf(world);
   run.in_exit = shared.phase == ProgramPhase::kExits;
   if (run.ending.starts_with("exit")) run.connections_left = shared.connections_left;
   run.frames = FramesIn(shared);
   ReadNotes(world, ended);
-  run.trace.assign(MemoryAt(world, kTraceAt + kTraceTextOffset),
-                   std::min<size_t>(shared.trace_size, kTraceTextCapacity));
+  run.trace = TraceOf(world);
   if (start.traces) run.trace += SummaryOf(world, start, run);
   run.trace += EndingLine(run.end_ns, run.ending);
   return ended;

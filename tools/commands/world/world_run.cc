@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "conformance/targets/memory_file.h"
-#include "sim/plan/plan_codec.h"
+#include "sim/world/record.h"
 #include "sim/world/world.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/world/world_end.h"
@@ -74,25 +74,6 @@ IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
   if (start.output >= 0) isolated.descriptors.emplace_back(start.output, STDOUT_FILENO);
   if (start.errors >= 0) isolated.descriptors.emplace_back(start.errors, STDERR_FILENO);
   return isolated;
-}
-
-// Each process of the program reads the faults, and only the service the rest.
-ErrorOr<void> PutPlan(const Plan& plan, char* memory) {
-  Plan of_host;
-  of_host.seed = plan.seed;
-  of_host.faults = plan.faults;
-  of_host.schedule = plan.schedule;
-  std::string whole;
-  std::string faults;
-  EncodePlan(plan, whole);
-  EncodePlan(of_host, faults);
-  if (whole.size() > kPlanRoom || faults.size() > kFaultsRoom) {
-    return Error("the plan is too large for a world");
-  }
-  World& world = *reinterpret_cast<World*>(memory);
-  world.plan_size = whole.copy(memory + kPlanAt, whole.size());
-  world.faults_size = faults.copy(memory + kFaultsAt, faults.size());
-  return {};
 }
 
 // Returns once the world has the library. Its descriptor is open even where nothing is counted, so
@@ -167,7 +148,7 @@ ErrorOr<WorldRun> Worlds::Run(const WorldStart& start) {
   if (start.corosync != nullptr) {
     if (auto put = start.corosync->PutInto(world, folder_->path()); !put) return Error(put.error());
   }
-  if (auto put = PutPlan(start.plan, mapped); !put) return Error(put.error());
+  if (auto put = PutPlan(start.plan, world); !put) return Error(put.error());
   IsolatedStart isolated = StartOf(start, starter_, first_);
   isolated.descriptors.emplace_back(memory.fd(), kMemoryFd);
   isolated.descriptors.emplace_back(log.fd(), kLogFd);

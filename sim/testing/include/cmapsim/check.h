@@ -1,4 +1,4 @@
-/* Check on the virtual host: cmapsim/test.h, and tests that have a simulated corosync.
+/* For Check: cmapsim/test.h, and tests that have a simulated corosync.
  *
  *   #include <cmapsim/check.h>
  *

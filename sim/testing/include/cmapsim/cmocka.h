@@ -1,4 +1,4 @@
-/* cmocka on the virtual host: cmapsim/test.h, and unit tests that have a simulated corosync.
+/* For cmocka: cmapsim/test.h, and unit tests that have a simulated corosync.
  *
  *   #include <cmapsim/cmocka.h>
  *

@@ -1,4 +1,4 @@
-// GoogleTest on the virtual host: cmapsim/test.hpp, and a TEST whose body has a simulated
+// For GoogleTest: cmapsim/test.hpp, and a TEST whose body has a simulated
 // corosync.
 //
 //   #include <cmapsim/gtest.hpp>
@@ -12,8 +12,8 @@
 // EXPECT_, ASSERT_, FAIL and GTEST_SKIP work as in a TEST. So do gtest_main, filters, shards and
 // XML.
 //
-// CMAPSIM_TEST_F(Fixture, Name) takes a class with SetUp and TearDown. Its object lives on the
-// virtual host, from its constructor to its destructor. A suite has tests of one of these macros
+// CMAPSIM_TEST_F(Fixture, Name) takes a class with SetUp and TearDown. Its object lives in the
+// test's world, from its constructor to its destructor. A suite has tests of one of these macros
 // only, as GoogleTest asks for one class in each suite.
 //
 // In a TEST_P, or to run code before and after the body, call cmapsim::RunTest([&] { ... }).
@@ -70,7 +70,7 @@ void RunFixture() {
 
 }  // namespace internal
 
-// Runs a body on the virtual host, as a part of the running GoogleTest test. Its failures are the
+// Runs a body in a world of its own, as a part of the running GoogleTest test. Its failures are the
 // test's, with their files and lines.
 inline void RunTest(const std::function<void()>& body) {
   const ::testing::TestInfo* const test = ::testing::UnitTest::GetInstance()->current_test_info();

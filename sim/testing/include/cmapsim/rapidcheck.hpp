@@ -1,4 +1,4 @@
-// Properties on the virtual host: RapidCheck draws what goes wrong, and when threads take turns.
+// Properties: RapidCheck draws what goes wrong, and when threads take turns.
 //
 //   #include <cmapsim/rapidcheck.hpp>
 //
@@ -14,7 +14,7 @@
 //   });
 //
 // RapidCheck makes a failing case smaller: fewer faults, and earlier ones. Each case is a process
-// of its own, and takes a few milliseconds.
+// of its own, and takes some 20 milliseconds.
 #pragma once
 
 #include <rapidcheck.h>
@@ -83,7 +83,7 @@ inline const std::vector<std::string>& FairFaults() {
   return faults;
 }
 
-// Runs a body on the virtual host, as a case of the property that calls this. RC_ASSERT, RC_PRE
+// Runs a body in a world of its own, as a case of the property that calls this. RC_ASSERT, RC_PRE
 // and CMAPSIM_CHECK work in it.
 inline void Property(const std::function<void()>& body) {
   using rc::detail::CaseResult;

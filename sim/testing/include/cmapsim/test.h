@@ -18,8 +18,9 @@
  * Link with -lcmapsim_test. GoogleTest has cmapsim/gtest.hpp, cmocka has cmapsim/cmocka.h, and
  * Check has cmapsim/check.h. docs/client_tests.md is the guide.
  *
- * Each body runs in a process of its own, forked from the test program, on cmapsim's virtual host:
- * the service is fresh, time is virtual, and nothing sleeps. What the body changes in memory is
+ * Each body runs in a process of its own, forked from the test program, in a world of its own:
+ * the service is fresh, time is virtual, and nothing sleeps. The body's threads, and the programs
+ * and scripts that it starts, are in that world too. What the body changes in memory is
  * not seen by other tests. A body that crashes, exits or never returns fails its test, and no
  * other.
  *
@@ -128,6 +129,10 @@ void cmapsim_continue(void); /* It goes on. */
  *   cmapsim_inject("service.process.kill", 2);
  *   cmapsim_inject("service.reply.error, error: CS_ERR_TRY_AGAIN", 1);
  *   cmapsim_inject("host.poll.errno, errno: EINTR", 0);
+ *
+ * Faults of the host strike the body's process. With `process` they strike all that run a program:
+ *
+ *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
  */
 void cmapsim_inject(const char* fault, int64_t nth);
 

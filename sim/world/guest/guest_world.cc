@@ -1,0 +1,353 @@
+#include "sim/world/guest/guest_world.h"
+
+#include <elf.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <utility>
+#include <vector>
+
+#include "sim/plan/plan_codec.h"
+#include "sim/trace/ending.h"
+#include "sim/world/record.h"
+
+namespace cmapsim::inline world {
+namespace {
+
+constexpr uint64_t kPage = 4096;
+
+uint64_t PageOf(uint64_t address) { return address & ~(kPage - 1); }
+
+bool MapSegment(int fd, const Elf64_Phdr& segment) {
+  auto* const begin = reinterpret_cast<char*>(PageOf(segment.p_vaddr));
+  const size_t before = segment.p_vaddr - PageOf(segment.p_vaddr);
+  const bool writes = (segment.p_flags & PF_W) != 0;
+  constexpr int kFlags = MAP_PRIVATE | MAP_FIXED_NOREPLACE;
+  if (!writes) {
+    return mmap(begin, before + segment.p_memsz, PROT_READ | PROT_EXEC, kFlags, fd,
+                static_cast<off_t>(segment.p_offset - before)) == begin;
+  }
+  return mmap(begin, before + segment.p_memsz, PROT_READ | PROT_WRITE, kFlags | MAP_ANONYMOUS, -1,
+              0) == begin &&
+         pread(fd, begin + before, segment.p_filesz, static_cast<off_t>(segment.p_offset)) ==
+             static_cast<ssize_t>(segment.p_filesz);
+}
+
+// Once for a process and its children.
+ErrorOr<VisitFunction> MapStarter(const std::string& path) {
+  static VisitFunction entry = nullptr;
+  if (entry != nullptr) return entry;
+  struct {
+    Elf64_Ehdr header;
+    std::array<Elf64_Phdr, 16> segments;
+  } file = {};
+  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  bool mapped = fd >= 0 && read(fd, &file, sizeof file) == sizeof file &&
+                file.header.e_phnum <= file.segments.size();
+  for (size_t i = 0; mapped && i < file.header.e_phnum; ++i) {
+    mapped = file.segments[i].p_type != PT_LOAD || MapSegment(fd, file.segments[i]);
+  }
+  const auto error = SystemError("cannot map " + path);
+  close(fd);
+  if (!mapped) return error;
+  return entry = reinterpret_cast<VisitFunction>(file.header.e_entry);
+}
+
+const char* Vdso() { return reinterpret_cast<const char*>(getauxval(AT_SYSINFO_EHDR)); }
+
+// Above the descriptors of a world, so that no dup2 overwrites one that is still needed.
+int High(int fd) {
+  if (fd < 0) return fd;
+  const int high = fcntl(fd, F_DUPFD_CLOEXEC, kMemoryFd + 1);
+  const int error = errno;
+  close(fd);
+  errno = error;
+  return high;
+}
+
+Nanos DelayOf(const Fault& fault) {
+  return fault.kind == FaultKind::kHostClockJump ? 0 : fault.delay_ns;
+}
+
+std::string Ask(const Plan& plan, int64_t step) {
+  std::string order(reinterpret_cast<const char*>(&step), sizeof step);
+  EncodePlan(plan, order);
+  const auto size = static_cast<uint32_t>(order.size());
+  order.insert(0, reinterpret_cast<const char*>(&size), sizeof size).insert(0, 1, '\0');
+  sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
+  std::memcpy(address.sun_path, kOrdersSocket, sizeof kOrdersSocket);
+  const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  bool works = connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+  for (std::string_view rest = order; works && !rest.empty();) {
+    const ssize_t n = send(fd, rest.data(), rest.size(), MSG_NOSIGNAL);
+    works = n > 0 || errno == EINTR;
+    rest.remove_prefix(static_cast<size_t>(std::max<ssize_t>(n, 0)));
+  }
+  std::string answer;
+  while (works && !answer.ends_with('\n')) {
+    std::array<char, 4096> bytes;
+    const ssize_t n = recv(fd, bytes.data(), bytes.size(), 0);
+    works = n > 0 || (n < 0 && errno == EINTR);
+    answer.append(bytes.data(), static_cast<size_t>(std::max<ssize_t>(n, 0)));
+  }
+  answer = works ? answer.substr(0, answer.size() - 1)
+                 : std::string("error: the service cannot be reached: ") + std::strerror(errno);
+  close(fd);
+  return answer;
+}
+
+}  // namespace
+
+std::string SimFolderOf(const std::string& file) {
+  std::error_code error;
+  return std::filesystem::canonical(std::filesystem::path(file).parent_path() / "..", error);
+}
+
+ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
+                                                       const GuestOptions& options) {
+  const std::string starter = options.folder + "/world/starter";
+  if (const auto mapped = MapStarter(starter); !mapped) return Error(mapped.error());
+  std::unique_ptr<GuestWorld> made(new GuestWorld);
+  const std::string preload = options.folder + "/" + options.preload;
+  made->preload_ = High(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
+  if (made->preload_ < 0) return SystemError("opening " + preload);
+  made->memory_ = High(memfd_create("cmapsim-world", MFD_CLOEXEC));
+  void* const memory =
+      ftruncate(made->memory_, kWorldSize) != 0
+          ? MAP_FAILED
+          : mmap(nullptr, kWorldSize, PROT_READ | PROT_WRITE, MAP_SHARED, made->memory_, 0);
+  if (memory == MAP_FAILED) return SystemError("no memory for a world");
+  // The new file is all zeros, as a World begins.
+  World& world = *(made->world_ = static_cast<World*>(memory));
+  if (auto put = PutPlan(plan, world); !put) return Error(put.error());
+  starter.copy(world.guest.starter.data(), world.guest.starter.size() - 1);
+  world.has_program = true;
+  world.traces = options.traces;
+  // Until a step or a delay of the plan is over, something is still to come.
+  Nanos planned_ns = 0;
+  for (const Step& step : plan.steps) planned_ns = std::max(planned_ns, step.after_ns.value_or(0));
+  for (const Fault& fault : plan.faults) planned_ns = std::max(planned_ns, DelayOf(fault));
+  world.until = std::min(options.horizon_ns, kNever - planned_ns) + planned_ns;
+  world.call_limit = options.call_limit;
+  world.idle_limit = options.idle_limit;
+  world.processor_limit = options.processor_limit_ns;
+  world.random = plan.seed;
+  timespec now = {};
+  clock_gettime(CLOCK_REALTIME_COARSE, &now);  // as the kernel stamps files
+  world.real_start = now.tv_sec * kSecond + now.tv_nsec;
+  world.of_program.call_cost = options.call_ns;
+  world.of_program.next_call = static_cast<int64_t>(plan.steps.size());
+
+  std::string folder = "/dev/shm/cmapsim-XXXXXX";
+  if (mkdtemp(folder.data()) == nullptr) return SystemError("making a folder in /dev/shm");
+  chmod(folder.c_str(), 01777);  // as /dev/shm
+  folder.copy(world.folder.data(), world.folder.size() - 1, folder.rfind('/'));
+  if (auto spawned = made->Spawn(options.folder + "/world/first_process"); !spawned) {
+    rmdir(folder.c_str());
+    return Error(spawned.error());
+  }
+  return made;
+}
+
+GuestWorld::~GuestWorld() {
+  if (keeper_ > 0) {
+    shutdown(link_, SHUT_WR);
+    static_cast<void>(AwaitKeeper(-1));
+  }
+  if (world_ != nullptr) munmap(world_, kWorldSize);
+  for (const int fd : {memory_, preload_, link_}) {
+    if (fd >= 0) close(fd);
+  }
+}
+
+ErrorOr<void> GuestWorld::Spawn(const std::string& first) {
+  std::array<int, 2> ends;
+  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    return SystemError("cannot make a socket pair");
+  }
+  link_ = High(ends[0]);
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_adddup2(&actions, ends[1], STDIN_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, preload_, kPreloadFd);
+  posix_spawn_file_actions_adddup2(&actions, preload_, kLogFd);  // it only keeps the number
+  posix_spawn_file_actions_adddup2(&actions, memory_, kMemoryFd);
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  sigset_t signals;
+  sigemptyset(&signals);
+  posix_spawnattr_setsigmask(&attributes, &signals);
+  sigfillset(&signals);
+  posix_spawnattr_setsigdefault(&attributes, &signals);
+  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  const std::array<const char*, 7> words = {"cmapsim-world", first.c_str(), first.c_str(),
+                                            "cmapsim-first", "guest",       "guest"};
+  const std::array<const char*, 3> variables = {"LC_ALL=C", "TZ=UTC"};
+  const char* const starter = world_->guest.starter.data();
+  const int error =
+      posix_spawn(&keeper_, starter, &actions, &attributes, const_cast<char**>(words.data()),
+                  const_cast<char**>(variables.data()));
+  posix_spawnattr_destroy(&attributes);
+  posix_spawn_file_actions_destroy(&actions);
+  close(ends[1]);
+  if (error == 0) return {};
+  keeper_ = -1;
+  return Error(std::string("cannot start ") + starter + ": " + std::strerror(error));
+}
+
+ErrorOr<void> GuestWorld::Visit() {
+  dup2(preload_, kPreloadFd);
+  dup2(preload_, kLogFd);
+  dup2(memory_, kMemoryFd);
+  close(std::exchange(preload_, -1));
+  close(std::exchange(memory_, -1));
+  const long result = (*MapStarter({}))(Visit::kBegins, Vdso());
+  if (result == 0) return {};
+  world_->detail = static_cast<int>(-result);
+  End(WorldEnd::kRefused);
+  return Error(Read(0).error());
+}
+
+void GuestWorld::Join() {
+  close(link_);
+  setpgid(0, 0);  // signals to its group reach nobody outside
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (!Visit()) _exit(1);
+}
+
+ErrorOr<void> GuestWorld::JoinAsOwner() {
+  constexpr int kDispatch = 59;  // PR_SET_SYSCALL_USER_DISPATCH: a filter could not be taken back
+  if (prctl(kDispatch, 0, 0, 0, 0) != 0) {
+    return Error("the kernel has no syscall user dispatch; expected Linux 5.11");
+  }
+  return Visit();
+}
+
+ErrorOr<GuestEnd> GuestWorld::Leave() {
+  world_->closed_at = world_->now;
+  (*MapStarter({}))(Visit::kEnds, Vdso());
+  auto end = Read(0);
+  for (const int fd : {kPreloadFd, kLogFd, kMemoryFd}) close(fd);
+  return end;
+}
+
+bool GuestWorld::AwaitKeeper(int timeout_ms) {
+  pollfd end = {link_, POLLIN, 0};
+  while (poll(&end, 1, timeout_ms) <= 0) {
+    if (timeout_ms >= 0) return false;
+  }
+  while (waitpid(keeper_, nullptr, 0) < 0 && errno == EINTR) {
+  }
+  keeper_ = -1;
+  return true;
+}
+
+ErrorOr<GuestEnd> GuestWorld::Await(pid_t guest, const std::function<void()>& look) {
+  constexpr int kSliceMs = 50;
+  bool never_came = false;
+  while (!AwaitKeeper(kSliceMs)) {
+    look();
+    siginfo_t ended = {};
+    waitid(P_PID, static_cast<id_t>(guest), &ended, WEXITED | WNOHANG | WNOWAIT);
+    never_came = ended.si_pid != 0 && world_->guest.pid == 0;
+    if (never_came) shutdown(link_, SHUT_WR);
+  }
+  kill(guest, SIGKILL);
+  int status = 0;
+  while (waitpid(guest, &status, 0) < 0 && errno == EINTR) {
+  }
+  if (never_came) world_->guest.ended = true;
+  return Read(status);
+}
+
+const SharedState& GuestWorld::shared() const { return SharedOf(*world_); }
+
+ErrorOr<GuestEnd> GuestWorld::Read(int status) const {
+  const World& world = *world_;
+  if (world.no_service) return Error("the service did not start");
+  const WorldEnd how = world.end == WorldEnd::kNone ? world.closing : world.end.load();
+  if (how == WorldEnd::kNone && !world.guest.ended && !world.guest.leaves) {
+    return Error("a process of the world was killed from outside");
+  }
+  auto ending = EndingOf(world, status, /*stalls=*/true);
+  if (!ending) return Error(ending.error());
+  const bool by_itself = how == WorldEnd::kNone && WIFEXITED(status);
+  if (by_itself && world.guest.ending[0] != '\0') ending = world.guest.ending.data();
+  if (how == WorldEnd::kProcessor) ending = "hang";
+  const bool orderly = world.closing != WorldEnd::kNone || world.end == WorldEnd::kNone;
+  const Nanos end_ns = (orderly ? world.closed_at : world.now) - world.program_start;
+  GuestEnd end = {.ending = *ending, .trace = std::string(TraceOf(world))};
+  if (world.traces && !end.ending.starts_with("crash")) {
+    const bool has_faults = !FaultsOf(world).faults.empty();
+    end.trace += CountLines(world, end_ns, has_faults);
+    if (world.guest.left[0] != '\0') {
+      end.trace += std::to_string(end_ns) + " | left " + world.guest.left.data() + "\n";
+    }
+  }
+  end.trace += EndingLine(end_ns, end.ending);
+  return end;
+}
+
+std::string Order(const Step& step) {
+  Plan plan;
+  plan.steps.push_back(step);
+  return Ask(plan, step.id);
+}
+
+ErrorOr<void> AddFault(const Fault& fault) {
+  Plan all = FaultsOf(TheWorld());
+  all.faults.push_back(fault);
+  if (auto put = PutFaults(all, TheWorld()); !put) return put;
+  ExpectWait(DelayOf(fault));
+  Plan one;
+  one.faults.push_back(fault);
+  const std::string answer = Ask(one, 0);
+  if (answer.starts_with("error: ")) return Error(answer.substr(answer.find(' ') + 1));
+  return {};
+}
+
+std::vector<FirstKey> LastKeys() { return KeysOf(TheWorld()).value_or(std::vector<FirstKey>()); }
+
+ServiceLeft LeftInService() {
+  ServiceLeft left;
+  std::sscanf(Ask({}, 0).c_str(), "CS_OK %ld %ld", &left.connections, &left.damaged);
+  std::error_code error;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator("/dev/shm", error)) {
+    if (!entry.is_directory(error)) {
+      ++left.files;
+    } else if (std::filesystem::is_empty(entry.path(), error)) {
+      ++left.empty_folders;
+    }
+  }
+  return left;
+}
+
+void ExpectWait(Nanos duration_ns) {
+  World& world = TheWorld();
+  const Nanos end_ns = world.now + std::min(duration_ns, kNever - world.now);
+  world.of_program.last_event = std::max(world.of_program.last_event, end_ns);
+}
+
+void NoteEnding(std::string_view ending) {
+  auto& text = TheWorld().guest.ending;
+  text[ending.copy(text.data(), text.size() - 1)] = '\0';
+}
+
+}  // namespace cmapsim::world
