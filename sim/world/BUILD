@@ -201,6 +201,8 @@ cc_binary(
         "service/corosync_leader.h",
         "service/corosync_service.cc",
         "service/corosync_service.h",
+        "service/program_processes.cc",
+        "service/program_processes.h",
         "service/virtual_time.h",
     ],
     linkopts = ["-ldl"],

@@ -26,6 +26,7 @@
 #include "sim/server/leader.h"
 #include "sim/world/cluster/leader.h"
 #include "sim/world/service/corosync_service.h"
+#include "sim/world/service/program_processes.h"
 #include "sim/world/service/service_trace.h"
 #include "sim/world/world.h"
 
@@ -149,6 +150,7 @@ int Run(char** words) {
     ended = waitpid(-1, &world.status, 0);
     if (ended < 0 && errno != EINTR) return 1;
   }
+  AwaitOthers();
   if (world.closing == WorldEnd::kNone) world.closed_at = world.now;
   if (!world.wants_keys) return 0;  // all other processes are killed
   for (Thread& thread : UsedThreads()) thread.stopped = thread.stopped || thread.of_program;

@@ -98,6 +98,8 @@ struct ProgramState {
   bool has_events;   // the service has sent one
   Nanos last_event;  // a request, or a step of others
   int crash;         // the signal that has ended a counted process first
+  int64_t signs;     // signals that its processes have sent to others
+  bool reboots;      // one of them has asked to restart the machine
   uint64_t changes;
   std::array<FileChange, 1024> changed;  // the last ones
   size_t written_files;

@@ -22,6 +22,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/server/server_faults.h"
 #include "sim/trace/line.h"
+#include "sim/trace/trace.h"
 #include "sim/wire/messages.h"
 #include "sim/wire/setup.h"
 #include "sim/world/service/corosync_state.h"
@@ -77,12 +78,15 @@ class WorldShim : public ServiceShim {
     if (!faults_) TakeFaults();
     clients_[c] = {Shared().lasting.counts.connections + 1, services_[service_of.call(c)],
                    TheWorld().now};
+    const bool is_first = thread->process == TheWorld().program;
     std::string program = thread->program.data();
     std::replace_if(program.begin(), program.end(), std::not_fn(&FitsProgramName), '_');
     const int32_t result = ServiceShim::Accept(c, uid, gid);
     if (TraceWriter* const line = trace_.OfCorosync(result == 0 ? "accepts" : "refuses")) {
       line->Field("connection", clients_[c].number).Field("of", clients_[c].service);
-      line->Field("from", program).End();
+      line->Field("from", program);
+      if (is_first) line->Field("first", 1);
+      line->End();
     }
     if (result != 0) clients_.erase(c);
     return result;
@@ -168,6 +172,20 @@ class WorldShim : public ServiceShim {
   const Fault* Strike(FaultKind kind, int64_t occurrence) override {
     trace_.OnPoint(kind, occurrence);
     return faults_->Strike(kind, occurrence);
+  }
+
+  // Errors that are no answer to the question get a line.
+  void SendReply(server::Endpoint::ClientId client, std::string_view bytes) override {
+    using enum cmap::CsError;
+    const auto to = clients_.find(reinterpret_cast<qb_ipcs_connection_t*>(client));
+    const bool has_head = bytes.size() >= kErrorAt + sizeof(int32_t) && to != clients_.end();
+    const auto error = has_head ? wire::Load<cmap::CsError>(bytes.data(), kErrorAt) : kOk;
+    const bool is_answer = error == kOk || error == kNotExist || error == kNoSections;
+    if (TraceWriter* const line = is_answer ? nullptr : trace_.OfCorosync("answers")) {
+      line->Field("connection", to->second.number);
+      line->Field("error", CsErrorName(static_cast<int32_t>(error))).End();
+    }
+    ServiceShim::SendReply(client, bytes);
   }
 
   void Close(server::Endpoint::ClientId client) override { CloseLater(client); }

@@ -277,6 +277,10 @@ long SendToAll(int signal, Reaches reaches) {
 
 long TranslatedNumber(long pid) { return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid; }
 
+void CountSign(int pid, int signal) {
+  if (Me().of_program && pid != Me().pid && signal != 0) ++TheWorld().of_program.signs;
+}
+
 }  // namespace
 
 stack_t UseHandlerStack() {
@@ -432,6 +436,7 @@ long Kill(Call& call) {
     return SendToAll(signal, [&](const Thread& thread) { return GroupOf(thread.pid) == group; });
   }
   const int pid = PidOf(number);
+  CountSign(pid, signal);
   if (pid != 0 && HasThreads(pid)) return SendSignal(pid, signal);
   // Ended: the kernel may have given its number to another process, unless this one waits for it.
   siginfo_t information = {};
@@ -462,6 +467,7 @@ long QueueSignal(Call& call) {
   const int pid = PidOf(call.Int(0));
   if (pid == 0 || !HasThreads(pid)) return -ESRCH;
   const bool to_thread = call.number == SYS_rt_tgsigqueueinfo;
+  CountSign(pid, call.Int(to_thread ? 2 : 1));
   call.arguments[0] = static_cast<uint64_t>(pid);
   if (to_thread) call.arguments[1] = static_cast<uint64_t>(PidOf(call.Int(1)));
   siginfo_t information = *call.Pointer<siginfo_t>(to_thread ? 3 : 2);
@@ -483,6 +489,14 @@ long SetClearAddress(Call& call) {
 }
 
 long GetRelated(Call& call) { return TranslatedNumber(call.Pass()); }
+
+// Daemons know by process 1 that their parent has ended.
+long GetParent(Call& call) {
+  const long parent = GetRelated(call);
+  const bool is_orphan =
+      parent == kFirstNumber && Me().of_program && Me().process != TheWorld().program;
+  return is_orphan ? 1 : parent;
+}
 
 long GetRelatedOf(Call& call) {
   if (call.Int(0) != 0 && (call.arguments[0] = static_cast<uint64_t>(PidOf(call.Int(0)))) == 0) {

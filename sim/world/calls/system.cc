@@ -211,6 +211,11 @@ long GetPriority(Call& /*call*/) {
 }
 
 long Succeed(Call& /*call*/) { return 0; }
+long Reboot(Call& /*call*/) {
+  TheWorld().of_program.reboots = true;
+  return -EPERM;
+}
+
 long NotAllowed(Call& /*call*/) { return -EPERM; }
 // Programs read and write instead.
 long NotForThese(Call& /*call*/) { return -EINVAL; }

@@ -15,6 +15,7 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
 #include "sim/world/service/corosync_service.h"
+#include "sim/world/service/program_processes.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -61,6 +62,8 @@ void CorosyncLeader::Begin() {
   for (const size_t i : later) {
     const Nanos after_ns = std::max(plan_.steps[i].after_ns.value_or(0), kMicrosecond);
     scheduler_.At(world_.program_start + after_ns, kStep, static_cast<int64_t>(i));
+    if (plan_.steps[i].op != Op::kSignal) continue;
+    state_.last_signal = std::max(state_.last_signal, world_.program_start + after_ns);
   }
 }
 
@@ -92,7 +95,12 @@ void CorosyncLeader::Take(int64_t index) {
   if (IsOfPeer(step)) return AskPeers(index);
   AwaitPeers(1);  // steps keep their order, but a daemon that is stopped does not answer
   trace_.OnStep(step, "CS_OK");
+  if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();
   if (step.op == Op::kService) return Act(step.action, 0);
+  if (step.op == Op::kSignal) {
+    if (const pid_t receiver = Receiver(); receiver != 0) kill(receiver, step.signal);
+    return;
+  }
   if (step.op == Op::kSync) {
     if (world_.now >= state_.sync_end) state_.sync_begin = world_.now;
     state_.sync_end = std::max(state_.sync_end, world_.now + step.duration_ns);
@@ -112,7 +120,7 @@ void CorosyncLeader::Act(ServiceAction action, size_t node) {
     case ServiceAction::kStart:
       daemon = StartDaemon(world_, static_cast<int>(node));
       if (node != 0) return;
-      if (TraceWriter* const line = trace_.OfCorosync("starts")) line->End();
+      Tell("starts");
       state_.prepares = !FirstKeys(plan_).empty();
       if (state_.prepares) AskPeers(kFirstKeys);
       return;
@@ -120,12 +128,17 @@ void CorosyncLeader::Act(ServiceAction action, size_t node) {
       kill(daemon, SIGKILL);
       waitpid(daemon, nullptr, 0);
       daemon = -1;
-      if (TraceWriter* const line = node == 0 ? trace_.OfCorosync("dies") : nullptr) line->End();
+      if (node == 0) Tell("dies");
       return;
     case ServiceAction::kStop:
     case ServiceAction::kContinue:
       kill(daemon, action == ServiceAction::kStop ? SIGSTOP : SIGCONT);
+      if (action == ServiceAction::kContinue) Tell("continues");
   }
+}
+
+void CorosyncLeader::Tell(std::string_view word) {
+  if (TraceWriter* const line = trace_.OfCorosync(word)) line->End();
 }
 
 void CorosyncLeader::LookAtDaemons() {
@@ -136,9 +149,7 @@ void CorosyncLeader::LookAtDaemons() {
     const bool by_fault = daemon == daemons_.begin() && std::exchange(state_.raised, false);
     const bool stops = WIFSTOPPED(status);
     if (!stops) *daemon = -1;
-    if (!stops && daemon == daemons_.begin()) {
-      if (TraceWriter* const line = trace_.OfCorosync("dies")) line->End();
-    }
+    if (daemon == daemons_.begin()) Tell(stops ? "stops" : "dies");
     if (by_fault) {
       server::LastingState& lasting = state_.lasting;
       const Nanos after_ns = stops ? lasting.continue_after_ns : lasting.restart_after_ns;

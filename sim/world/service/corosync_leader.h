@@ -10,7 +10,7 @@
 
 #include <array>
 #include <map>
-#include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/core/scheduler.h"
@@ -37,6 +37,7 @@ class CorosyncLeader {
 
   void Take(int64_t step);
   void Act(ServiceAction action, size_t node);
+  void Tell(std::string_view word);
   void LookAtDaemons();
   void NoteEnd(size_t node, int status);
   void StoreKeysOfDaemon();

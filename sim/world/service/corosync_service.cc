@@ -65,6 +65,14 @@ bool OneHasEnded(World& world, const std::vector<pid_t>& daemons) {
   return false;
 }
 
+// Its vote may come from the program.
+bool HasDevice(CorosyncClient& client) {
+  Step get;
+  get.op = Op::kGet;
+  get.key = "quorum.device.model";
+  return client.CarryOut(get) == "CS_OK";
+}
+
 bool IsReady(World& world, CorosyncClient& client) {
   int wanted = 0;
   for (int node = 0; node < world.nodes; ++node) {
@@ -73,7 +81,8 @@ bool IsReady(World& world, CorosyncClient& client) {
   for (int node = 0; node < world.nodes; ++node) {
     if (world.node[static_cast<size_t>(node)].later) continue;
     MoveTo(world, node);
-    const bool ready = client.IsQuorate() && std::ssize(client.Members()) >= wanted;
+    const bool ready =
+        (client.IsQuorate() || HasDevice(client)) && std::ssize(client.Members()) >= wanted;
     client.Disconnect();
     if (!ready) return false;
   }

@@ -25,6 +25,7 @@ struct CorosyncState {
   bool wants_keys;  // the program has ended: the shim stores the keys at the next request
   Nanos sync_begin;
   Nanos sync_end;
+  Nanos last_signal;  // of the plan; 0: it has none
 
   // Set by the shim.
   bool attached;  // it stands between the daemon and libqb
