@@ -460,6 +460,25 @@ sh_test(
 )
 
 sh_test(
+    name = "program_daemons_test",
+    size = "medium",
+    srcs = ["program_daemons_test.sh"],
+    data = [
+        "run_testing.sh",
+        ":cmapsim",
+        "//fixtures/plans",
+        "//fixtures/plans:run/quorum-device.conf",
+        "//fixtures/programs/wrong:member",
+        "@system//:corosync_daemon",
+        "@system//:libcmap",
+    ],
+    tags = [
+        "no-asan",
+        "no-sandbox",  # pacemaker needs a second user
+    ],
+)
+
+sh_test(
     name = "program_sweep_test",
     size = "medium",
     srcs = ["program_sweep_test.sh"],

@@ -1,13 +1,16 @@
 #include "conformance/programs/baseline.h"
 
 #include <algorithm>
+#include <array>
 #include <csignal>
 #include <optional>
 #include <set>
 #include <utility>
 
+#include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/other_maps.h"
 #include "conformance/programs/subject.h"
+#include "conformance/programs/trials/trouble.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
@@ -124,6 +127,41 @@ void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
   NumberSteps(plan);
 }
 
+// Corosync acts on these keys, or refuses to change them.
+bool IsCorosyncs(std::string_view key) {
+  constexpr std::array kSections = {"config",  "internal_configuration",
+                                    "logging", "nodelist",
+                                    "quorum",  "resources",
+                                    "runtime", "stats",
+                                    "system",  "totem",
+                                    "uidgid"};
+  return std::ranges::count(kSections, TakeTo(key, ".")) > 0;
+}
+
+void AddDaemonsEnd(const ProgramOutcome& waiting, Plan& plan) {
+  Step step;
+  step.op = Op::kSignal;
+  step.signal = SIGTERM;
+  const Nanos signal_ns = LastStep(plan) + kDaemonsTime;
+  step.after_ns = signal_ns;
+  const std::vector<std::string> keys = SplitLines(waiting.keys);
+  std::set<std::string> changed;
+  for (const TrackedKey& tracked : waiting.tracked) {
+    auto change = ChangeFor(tracked, keys);
+    if (!change || IsCorosyncs(change->first) || changed.size() == kChangesMax) continue;
+    if (!changed.insert(change->first).second) continue;
+    Step& set = plan.steps.emplace_back();
+    set.op = Op::kSet;
+    set.by = Actor::kPeer;
+    set.after_ns = signal_ns - kLastChanges;
+    set.key = change->first;
+    set.value = std::move(change->second);
+  }
+  plan.steps.push_back(std::move(step));
+  plan.horizon_ns = signal_ns + kSettle;
+  NumberSteps(plan);
+}
+
 std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
                     const IgnoredLines& ignored) {
   if (one.ending != other.ending)
@@ -165,13 +203,9 @@ class Maker {
   ErrorOr<Baseline> Make(const Plan& plan) {
     Baseline baseline;
     baseline.ignored = options_.ignored;
-    baseline.real_corosync = options_.real_corosync;
     baseline.plan = plan;
-    GiveHorizon(baseline.plan);
-    if (!RunAfresh(baseline.plan, baseline.run)) return Error(error_);
-    if (!EndsItself(baseline.run)) {
-      AddChangesAndSignal(baseline.run, baseline.plan);
-      if (!RunAfresh(baseline.plan, baseline.run)) return Error(error_);
+    if (!(options_.real_corosync ? RunBesideCorosync(baseline) : RunToEnd(baseline))) {
+      return Error(error_);
     }
     const std::vector<int>& exits = options_.expected.exits;
     if (const std::string why = WhyUnfit(baseline.run, exits.empty() ? std::vector<int>{0} : exits);
@@ -185,7 +219,7 @@ class Maker {
     }
     baseline.waits = !EndsItself(baseline.run);
     // The second of these runs can meet what the first has left.
-    for (int i = 0; i < 2; ++i) {
+    for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
       const std::string differs = Differs(baseline.run, again, options_.ignored);
@@ -196,6 +230,7 @@ class Maker {
                      "; --ignore=RE leaves out lines that match");
       }
     }
+    if (baseline.daemon) return Daemon(std::move(baseline));
     if (!FindSteady(baseline) || !FindStatements(baseline) || !FindReaction(baseline)) {
       return Error(error_);
     }
@@ -222,6 +257,56 @@ class Maker {
     }
     outcome = std::move(*run);
     return true;
+  }
+
+  bool RunToEnd(Baseline& baseline) {
+    GiveHorizon(baseline.plan);
+    if (!RunAfresh(baseline.plan, baseline.run)) return false;
+    if (EndsItself(baseline.run)) return true;
+    AddChangesAndSignal(baseline.run, baseline.plan);
+    return RunAfresh(baseline.plan, baseline.run);
+  }
+
+  bool RunBesideCorosync(Baseline& baseline) {
+    Plan& plan = baseline.plan;
+    const bool has_signal = EndSignalOf(plan) >= 0;
+    const Nanos given_ns = plan.horizon_ns;
+    if (given_ns == 0) plan.horizon_ns = LastStep(plan) + (has_signal ? kSettle : kDaemonsTime);
+    GiveHorizon(plan);
+    if (!RunAfresh(plan, baseline.run)) return false;
+    const bool ends = EndsItself(baseline.run);
+    // It may have gone into the background.
+    const bool leaves = baseline.run.ending == "exit 0" &&
+                        !LifeIn(baseline.run.trace, 0).CensusAt(INT64_MAX).alive.empty();
+    Baseline daemon = baseline;
+    if (!has_signal && (!ends || leaves)) {
+      AddDaemonsEnd(baseline.run, daemon.plan);
+      if (!RunAfresh(daemon.plan, daemon.run)) return false;
+    }
+    daemon.signal_ns = EndSignalOf(daemon.plan);
+    const Life life = LifeIn(daemon.run.trace, daemon.signal_ns);
+    const Census census = life.CensusAt(daemon.signal_ns);
+    const auto stays = [&](const auto& one) { return census.alive.contains(one.first.program); };
+    if (daemon.signal_ns > 0 && census.at_ns >= daemon.signal_ns &&
+        (census.has_first || std::ranges::any_of(life.asked, stays))) {
+      daemon.daemon = life;
+      baseline = std::move(daemon);
+    } else if (given_ns == 0) {
+      plan.horizon_ns = LastStep(plan) + kDaemonsTime + kSettle;
+    }
+    return true;
+  }
+
+  // Its output only tells whether it says anything new.
+  ErrorOr<Baseline> Daemon(Baseline baseline) {
+    ProgramOutcome other;
+    if (!LearnNumbers(baseline, other)) return Error(error_);
+    baseline.errors = CountLines(baseline.run.errors, baseline.ignored);
+    baseline.told = NotesAbout(baseline.run);
+    baseline.told.push_back("it is a daemon, and gets SIGTERM after " +
+                            FormatDuration(baseline.signal_ns) +
+                            ", later after an outage: what it does is judged, not what it prints");
+    return baseline;
   }
 
   // Learns which numbers change with late replies, another time of day and another seed. Such

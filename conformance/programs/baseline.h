@@ -7,12 +7,16 @@
 // A program that does not end by itself gets three things that its plan does not have: changes of
 // the keys that it tracks or reads again and again, SIGTERM an hour later, and a horizon.
 //
+// Beside the real corosync it is a daemon, and has less time (daemons/daemon_trials.h).
+//
 // Output that changes if all replies are late is not compared.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "conformance/programs/daemons/life.h"
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/outcome.h"
@@ -48,8 +52,8 @@ struct Baseline {
   Nanos change_ns = -1;             // when the last change comes; -1: none does
   Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
   bool waits = false;               // not even the signal ends it
-  bool real_corosync = false;
-  std::vector<std::string> told;  // notes for the user
+  std::optional<Life> daemon;       // of a daemon, until the signal
+  std::vector<std::string> told;    // notes for the user
 };
 
 // The error says why nothing can be compared with such a run.

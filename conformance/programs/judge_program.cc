@@ -20,6 +20,7 @@
 #include "conformance/programs/library_fault.h"
 #include "conformance/programs/reactions/judge_misread.h"
 #include "conformance/programs/reactions/judge_responses.h"
+#include "conformance/programs/subject.h"
 #include "conformance/programs/trials/repetitions.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
@@ -76,6 +77,7 @@ class Judge {
   using Finding = std::optional<ProgramFinding>;
 
   Finding FindAny() {
+    if (baseline_.daemon) return FindOfDaemon();
     // The trace was full before the run ended, so nobody knows what the program did in the end.
     if (run_.ending == "limit trace") return {};
     if (auto finding = JudgeBetween(baseline_, trial_, run_, Told())) return finding;
@@ -107,6 +109,21 @@ class Judge {
     if (auto finding = JudgeStale()) return finding;
     if (auto finding = JudgeHandles()) return finding;
     return JudgeLeft();
+  }
+
+  // daemons/judge_daemon.h has the rest.
+  Finding FindOfDaemon() {
+    // Its baseline has a minute or so.
+    if (run_.ending == "limit trace") {
+      return ProgramFinding{FindingKind::kSpins, "its calls fill the trace", {}};
+    }
+    if (run_.trace.find(" reboots=1") != std::string::npos) return {};
+    // One that corosync holds up cannot end, and it is not known what waits for a process that was
+    // killed.
+    const bool waits = !EndsItself(run_);
+    if (waits && (meaning_.signals || LifeIn(run_.trace, INT64_MAX).is_stopped())) return {};
+    if (auto finding = JudgeEnding()) return finding;
+    return JudgeHandles();
   }
 
   Finding JudgeEnding() {
@@ -148,7 +165,7 @@ class Judge {
     }
     // A delay can make the program set its handler too late for a signal of the plan.
     for (const Step& step : baseline_.plan.steps) {
-      if (step.op != Op::kSignal || !meaning_.takes_time) continue;
+      if (step.op != Op::kSignal || !(meaning_.takes_time || baseline_.daemon)) continue;
       if (run_.ending == "crash " + SignalName(step.signal)) return {};
     }
     const bool lacks =
@@ -211,7 +228,9 @@ class Judge {
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
   [[nodiscard]] bool GivesUp(const std::string& ending) const {
     if (ending != "crash SIGABRT" && ending != "crash SIGTRAP") return false;
-    return !Lacking(errors_, baseline_.errors).empty() && !DamagedMemory(baseline_, run_);
+    // A daemon's log may be elsewhere.
+    const bool says = baseline_.daemon || !Lacking(errors_, baseline_.errors).empty();
+    return says && !DamagedMemory(baseline_, run_);
   }
 
   Finding JudgeWaiting() {

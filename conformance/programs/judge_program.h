@@ -31,6 +31,10 @@ namespace cmapsim::inline programs {
   X(kUnexpected,  "not as expected",   "Something does not hold that the user expects of every run.")    \
   X(kStopped,     "silently stopped",  "It goes on, but does not react to a change any more.")          \
   X(kNoRecovery,  "cannot recover",    "The service comes back, but the program does not hear of its changes any more.") \
+  X(kGivesUp,     "gives up",          "It does not repeat a request that corosync refuses while it synchronises.") \
+  X(kVouches,     "misses a standstill", "It tells others that corosync works while corosync stands still.") \
+  X(kOrphans,     "children left behind", "It ends, and its children go on.")                           \
+  X(kMultiplies,  "retries multiply",  "While something is away, it tries more and more often.")        \
   X(kNoEnd,       "no end after signal", "It goes on after the signal that ends it otherwise.")         \
   X(kHang,        "hang",              "It computes, or sleeps, without any call.")                     \
   X(kSpins,       "livelock",          "It makes calls without end, and waits for nothing.")            \

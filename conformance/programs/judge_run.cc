@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/programs/daemons/judge_daemon.h"
 #include "conformance/programs/judges/judge_further.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/reactions/responses.h"
@@ -247,6 +248,10 @@ std::optional<ProgramFinding> RunJudge::FindFurther(const Trial& trial, const Pr
 
 std::optional<ProgramFinding> RunJudge::Find(const Trial& trial, const ProgramOutcome& run,
                                              ProgramRunner& runner) {
+  if (baseline_.daemon) {
+    auto finding = JudgeProgram(baseline_, trial, run);
+    return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
+  }
   if (LostSignal(trial) != 0) return JudgeLostSignal(baseline_, trial, run, runner);
   if (IsSilence(baseline_, trial)) return JudgeSilence(baseline_, trial, run);
   if (IsFurther(baseline_, trial)) return FindFurther(trial, run, runner);

@@ -119,7 +119,7 @@ void PairSweep::Work(ProgramRunner& runner, const PairProgress& progress) {
 bool PairSweep::Try(const First& first, size_t nth, const Trial& second, ProgramRunner& runner,
                     const PairProgress& progress) {
   const Trial trial = Both(first.trial, second);
-  const Plan plan = PlanOf(baseline_.plan, trial);
+  const Plan plan = PlanOf(baseline_, trial);
   const auto run = runner.Run(plan);
   if (!run) {
     const std::lock_guard<std::mutex> lock(mutex_);

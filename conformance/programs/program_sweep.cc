@@ -10,6 +10,7 @@
 #include <thread>
 #include <utility>
 
+#include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judge_run.h"
 #include "conformance/programs/judges/judge_further.h"
@@ -75,8 +76,8 @@ class Sweep {
     const auto counts = CountOccurrences(report_.baseline, *runners_.front());
     if (!counts) return Error(counts.error());
     trials_ = options_.trials;
-    if (trials_.empty()) {
-      trials_ = TrialsOf(report_.baseline, *counts, options_.unfair);
+    if (trials_.empty()) trials_ = TrialsOf(report_.baseline, *counts, options_.unfair);
+    if (options_.trials.empty() && !report_.baseline.daemon) {
       AddRepetitions(report_.baseline, trials_);
       AddChanges(report_.baseline, trials_);
       AddLostSignals(report_.baseline, trials_);
@@ -94,13 +95,15 @@ class Sweep {
                                       "faults of the machine strike from there on");
     }
     if (const std::string none = ChooseTrials(); !none.empty()) return Error(none);
+    if (report_.baseline.daemon && options_.bounded && options_.trials.empty()) Afford();
     groups_ = GroupByFault(trials_);
     CountTrials();
     if (report_.baseline.waits) {
       causes_.Add(0, {FindingKind::kNoEnd, "it goes on after SIGTERM, without any fault", {}},
                   report_.baseline.run, {});
     }
-    if (std::string wrong = JudgeShownValues(report_.baseline); !wrong.empty()) {
+    std::string wrong = report_.baseline.daemon ? "" : JudgeShownValues(report_.baseline);
+    if (!wrong.empty()) {
       causes_.Add(0, {FindingKind::kWrongAnswer, std::move(wrong), {}, "shown"},
                   report_.baseline.run, {});
     }
@@ -184,6 +187,15 @@ class Sweep {
     return {};
   }
 
+  void Afford() {
+    const size_t left_out = KeepAffordable(report_.baseline, trials_);
+    if (left_out == 0) return;
+    report_.baseline.told.push_back(
+        "its runs are long, so " + std::to_string(left_out) + " of " +
+        std::to_string(left_out + trials_.size()) +
+        " faults are left out; --faults and --shard choose others, and --for takes all");
+  }
+
   // Counts the points of all trials, or only of those that ran.
   [[nodiscard]] int64_t PointsOf(bool all) const {
     std::vector<Fault> faults;
@@ -251,7 +263,7 @@ class Sweep {
   // Returns whether the program hung or reached a bound. Such runs take much time.
   bool Try(size_t index, ProgramRunner& runner) {
     const Trial& trial = trials_[index];
-    Plan plan = PlanOf(report_.baseline.plan, trial);
+    Plan plan = PlanOf(report_.baseline, trial);
     const size_t faults = plan.faults.size();
     // The virtual host counts the points of service faults only in a run with a fault.
     if (pairs_ && faults == 0) plan.faults.push_back(NoFault());
@@ -264,8 +276,9 @@ class Sweep {
     }
     const bool struck = NeverStruck(run->trace, faults).empty();
     const auto finding = judge_->Find(trial, *run, runner);
-    const bool further = IsFurther(report_.baseline, trial);
-    if (struck && !finding && !further) further_->Add(index, trial, *run);
+    const bool daemon = report_.baseline.daemon.has_value();
+    const bool further = !daemon && IsFurther(report_.baseline, trial);
+    if (struck && !finding && !further && !daemon) further_->Add(index, trial, *run);
     if (pairs_ && struck && !further && Repetitions(trial) == 0) {
       pairs_->AddFirst(index, trial, *run);
     }
@@ -284,7 +297,8 @@ class Sweep {
     state_.struck = report_.counts.taken;
     if (!progress_(state_)) report_.stopped = failed_ = true;
     const auto ending = ParseEnding(run->ending);
-    return ending == EndingKind::kHang || ending == EndingKind::kLimit;
+    return ending == EndingKind::kHang || ending == EndingKind::kLimit ||
+           (daemon && ending == EndingKind::kLivelock);
   }
 
   void Take(size_t index, const ProgramFinding& finding, const ProgramOutcome& run) {

@@ -34,6 +34,8 @@ struct ProgramSweepOptions {
   // Hangs, and runs that reach a bound, cost CPU time. After this many with one fault, its other
   // points are left out, and the report says so.
   int64_t most_hangs = 3;
+  // Of a daemon beside the real corosync it makes only as many runs as take a few minutes.
+  bool bounded = true;
   // If not empty, the sweep runs these trials and no others.
   std::vector<Trial> trials = {};
   // Strikes only the faults whose text matches, such as "host.malloc.errno ENOMEM".

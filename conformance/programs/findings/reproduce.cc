@@ -25,7 +25,7 @@ class QuickRunner : public ProgramRunner {
 }  // namespace
 
 void Reproducer::Confirm(const Baseline& baseline, ProgramCause& cause, bool smaller) {
-  cause.plan = PlanOf(baseline.plan, cause.trial);
+  cause.plan = PlanOf(baseline, cause.trial);
   if (cause.trial.size() == 0) {
     cause.baseline = cause.run;
     cause.repeated = true;  // the baseline was run twice
@@ -88,7 +88,7 @@ void Reproducer::DropNeedless(Plan& plan, std::vector<T>& list, const std::strin
 bool Reproducer::Shows(const Baseline& baseline, const Trial& trial, const std::string& key,
                        ProgramCause& cause, bool afresh) {
   --tries_;
-  Plan plan = PlanOf(baseline.plan, trial);
+  Plan plan = PlanOf(baseline, trial);
   auto run = afresh ? runner_.RunAfresh(plan) : runner_.Run(plan);
   if (!run) return false;
   auto finding = RunJudge(baseline).Find(trial, *run, runner_);

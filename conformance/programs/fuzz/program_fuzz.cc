@@ -126,7 +126,7 @@ class Fuzzer {
   Result RunCase(const FuzzCase& one, ProgramRunner& runner) {
     Ground& ground = grounds_.at(one.transport);
     Result result;
-    auto run = runner.Run(PlanOf(ground.baseline.plan, one.trial));
+    auto run = runner.Run(PlanOf(ground.baseline, one.trial));
     if (!run) {
       result.trouble = run.error();
       return result;

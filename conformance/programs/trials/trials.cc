@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/reactions/responses.h"
 #include "conformance/programs/trials/alike.h"
 #include "conformance/programs/trials/between.h"
@@ -206,6 +207,14 @@ void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair
 std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts, bool unfair) {
   std::vector<Trial> trials = FaultTrialsIn(baseline, baseline.run.trace, counts, unfair);
   AddClients(baseline, counts, unfair, trials);
+  if (baseline.daemon) {
+    // What its outages show matters most, if time is short.
+    std::ranges::stable_partition(trials,
+                                  [](auto& one) { return !RowOf(one.faults[0].kind).OfHost(); });
+    const std::vector<Trial> outages = OutagesOfDaemon(baseline);
+    trials.insert(trials.begin(), outages.begin(), outages.end());
+    return trials;
+  }
   AddLateStart(baseline, trials);
   AddOutages(baseline, trials);
   AddSurprises(baseline, trials);
@@ -237,6 +246,16 @@ Plan PlanOf(const Plan& plan, const Trial& trial) {
                                   trial.switches.end());
   if (!trial.steps.empty()) NumberSteps(broken);
   return broken;
+}
+
+Plan PlanOf(const Baseline& baseline, const Trial& trial) {
+  if (!baseline.daemon) return PlanOf(baseline.plan, trial);
+  Plan plan = baseline.plan;
+  for (const Step& step : trial.steps) PutEndOff(plan, TimeOf(step) + kDaemonsTime);
+  plan = PlanOf(plan, {trial.faults, {}, trial.switches});
+  plan.steps.insert(plan.steps.end(), trial.steps.begin(), trial.steps.end());
+  NumberSteps(plan);
+  return plan;
 }
 
 Plan TrialPlan(const Trial& trial, Transport transport) {
@@ -284,7 +303,8 @@ std::string TroubleText(const Trial& trial) {
     if (step.op == before) {
       text += ", " + word;
     } else {
-      text += (text.empty() ? "" : " + ") + std::string(service ? "service " : "peer ") + word;
+      text += (text.empty() ? "" : " + ") +
+              std::string(service || step.op == Op::kSync ? "service " : "peer ") + word;
     }
     before = step.op;
   }

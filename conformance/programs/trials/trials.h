@@ -46,6 +46,8 @@ struct Trial {
                                                     ProgramRunner& runner);
 
 [[nodiscard]] Plan PlanOf(const Plan& plan, const Trial& trial);
+// Gives a daemon time after its outages, too.
+[[nodiscard]] Plan PlanOf(const Baseline& baseline, const Trial& trial);
 
 // Makes a plan of a trial alone, for files, and reads it back.
 [[nodiscard]] Plan TrialPlan(const Trial& trial, Transport transport);

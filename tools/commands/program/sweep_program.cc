@@ -115,6 +115,7 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;
   sweep.pairs = options.pairs;
+  sweep.bounded = search->for_ns == 0;
   if (options.faults != "*") sweep.faults = std::move(*faults);
   sweep.shard = shard->first;
   sweep.shards = shard->second;

@@ -1,0 +1,234 @@
+#include "conformance/programs/daemons/daemon_trials.h"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "conformance/programs/daemons/life.h"
+#include "conformance/programs/lines.h"
+#include "sim/core/text.h"
+#include "sim/plan/host_calls.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim::inline programs {
+namespace {
+
+constexpr Nanos kGone = 20 * kSecond;
+constexpr Nanos kSynchronises = 2 * kSecond;
+constexpr int kTryAgain = 6;  // in cs_error_t
+
+Step At(Op op, Nanos at_ns) {
+  Step step;
+  step.op = op;
+  step.after_ns = at_ns;
+  return step;
+}
+
+Step At(ServiceAction action, Nanos at_ns) {
+  Step step = At(Op::kService, at_ns);
+  step.action = action;
+  return step;
+}
+
+Step SyncAt(Nanos at_ns) {
+  Step step = At(Op::kSync, at_ns);
+  step.duration_ns = kSynchronises;
+  return step;
+}
+
+// Another client connects and ends. The last node of the cluster dies and comes back.
+void AddOtherMembers(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& trials) {
+  Step comes = At(Op::kInitialize, calm_ns);
+  Step goes = At(Op::kFinalize, calm_ns + 5 * kSecond);
+  comes.by = goes.by = Actor::kPeer;
+  comes.peer = goes.peer = 1;
+  trials.push_back({{}, {comes, goes}});
+  Step leaves = At(Op::kMember, calm_ns);
+  for (const std::string& line : SplitLines(baseline.run.keys)) {
+    std::string_view rest = line;
+    const std::string_view key = TakeWord(rest);
+    if (key.starts_with("nodelist.node.") && key.ends_with(".nodeid") &&
+        key != "nodelist.node.0.nodeid") {
+      leaves.node = ParseNumber<uint32_t>(rest.substr(rest.find(':') + 1)).value_or(0);
+    }
+  }
+  if (leaves.node == 0) return;
+  Step joins = leaves;
+  leaves.joined = false;
+  joins.after_ns = calm_ns + kGone;
+  trials.push_back({{}, {leaves, joins}});
+}
+
+Fault DeathOf(std::string_view program, LibcCall call, int64_t nth) {
+  Fault death;
+  death.kind = FaultKind::kHostSignal;
+  death.number = SIGKILL;
+  death.call = call;
+  death.nth = nth;
+  program.copy(death.process.data(), death.process.size() - 1);
+  return death;
+}
+
+// Each other program that stays dies: in its last wait before `calm_ns`, and after each of its
+// first messages.
+void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& trials) {
+  using enum LibcCall;
+  constexpr int64_t kMostMessages = 6;  // of each call
+  constexpr std::array kMessages = {accept, connect, recv, recvmsg, send, sendmsg};
+  const auto waits = [](LibcCall call) {
+    constexpr std::array kSleeps = {nanosleep, clock_nanosleep, usleep,       sleep,
+                                    pause,     sigsuspend,      sigtimedwait, sigwaitinfo};
+    return (EffectsOf(call) & kReportsReadiness) != 0 || std::ranges::count(kSleeps, call) > 0;
+  };
+  const Census census = baseline.daemon->CensusAt(baseline.signal_ns);
+  const auto stays = [&census](std::string_view name) {
+    constexpr size_t kNameOfProcess = 15;  // the kernel keeps no more
+    return census.alive.contains(std::string(name.substr(0, kNameOfProcess)));
+  };
+  std::map<std::pair<std::string_view, LibcCall>, int64_t> counts;
+  std::map<std::string_view, Fault> last;
+  std::vector<Trial> early;
+  for (std::string_view trace = baseline.run.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    const std::string_view name = line.Word(1);
+    if (line.Word(0) == "program" && line.Word(2) == "first") last.erase(name);
+    // A wait has no line until it is over.
+    if (line.Word(0) == "program" && line.Word(2) == "later" && stays(name)) {
+      for (std::string_view fields = line.rest; !fields.empty();) {
+        const LibcCall call = ParseLibcCall(TakeField(fields).name).value_or(kCount);
+        if (call != kCount && waits(call)) last.emplace(name, DeathOf(name, call, 1));
+      }
+    }
+    if (line.Word(0) != "in" || ParseNumber<Nanos>(line.time).value_or(0) >= calm_ns) continue;
+    const LibcCall call = ParseLibcCall(line.Word(2)).value_or(kCount);
+    if (call == kCount || !stays(name)) continue;
+    const Fault death = DeathOf(name, call, ++counts[{name, call}]);
+    if (waits(call)) last[name] = death;
+    if (death.nth <= kMostMessages && std::ranges::count(kMessages, call) > 0) {
+      early.push_back({{death}, {}});
+    }
+  }
+  for (const auto& [name, death] : last) trials.push_back({{death}, {}});
+  // The calls of the first process count under its name, too.
+  std::ranges::copy_if(early, std::back_inserter(trials), [&last](const Trial& trial) {
+    return last.contains(trial.faults.front().process.data());
+  });
+}
+
+// The numbers of the requests that a synchronisation refuses: the first of a kind on a connection.
+std::set<int64_t> RequestsOfRing(std::string_view trace) {
+  std::set<std::pair<std::string_view, std::string_view>> met;
+  std::set<int64_t> numbers;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.Word(0) != "service" || FieldIn(line.rest, "needs").empty()) continue;
+    if (met.emplace(FieldIn(line.rest, "connection"), FieldIn(line.rest, "request")).second) {
+      numbers.insert(NumberIn(line.rest, "nth").value_or(0));
+    }
+  }
+  return numbers;
+}
+
+// Marks `most` of the trials: of each fault about as many, and of its points the middle ones of
+// equal parts. Returns how many it has marked.
+size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t most,
+              std::vector<bool>& kept) {
+  std::vector<const std::vector<size_t>*> all;
+  for (const auto& [text, points] : faults) all.push_back(&points);
+  std::ranges::stable_sort(all, {}, [](const auto* points) { return points->size(); });
+  size_t marked = 0;
+  for (size_t i = 0; i < all.size(); ++i) {
+    const std::vector<size_t>& points = *all[i];
+    const size_t share = std::min(points.size(), (most - marked) / (all.size() - i));
+    for (size_t part = 0; part < share; ++part) {
+      kept[points[(2 * part + 1) * points.size() / (2 * share)]] = true;
+    }
+    marked += share;
+  }
+  return marked;
+}
+
+}  // namespace
+
+Nanos EndSignalOf(const Plan& plan) {
+  Nanos signal_ns = -1;
+  for (const Step& step : plan.steps) {
+    const bool ends = step.op == Op::kSignal && (step.signal == SIGTERM || step.signal == SIGINT);
+    if (ends) signal_ns = std::max(signal_ns, TimeOf(step));
+  }
+  return signal_ns;
+}
+
+void PutEndOff(Plan& plan, Nanos at_ns) {
+  const Nanos signal_ns = EndSignalOf(plan);
+  if (signal_ns < 0 || at_ns <= signal_ns) return;
+  for (Step& step : plan.steps) {
+    const bool is_last = IsChange(step) && TimeOf(step) >= signal_ns - kLastChanges;
+    if (is_last || TimeOf(step) >= signal_ns) step.after_ns = TimeOf(step) + at_ns - signal_ns;
+  }
+  plan.horizon_ns += at_ns - signal_ns;
+}
+
+std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
+  using enum ServiceAction;
+  const Nanos calm_ns = std::min(baseline.signal_ns, kDaemonsTime) / 2;
+  const auto outage = [calm_ns](int number, Nanos gone_ns) {
+    const Nanos begin_ns = calm_ns + 2 * kGone * number;
+    return std::vector<Step>{At(kKill, begin_ns), At(kStart, begin_ns + gone_ns)};
+  };
+  Trial thrice;
+  for (int number = 0; number < 3; ++number) {
+    for (Step& step : outage(number, kGone)) thrice.steps.push_back(std::move(step));
+  }
+  std::vector<Trial> trials = {
+      {{}, outage(0, kGone)},
+      {{}, outage(0, kMillisecond)},
+      thrice,
+      {{}, {At(kKill, calm_ns)}},
+      {{}, {At(kStop, calm_ns), At(kContinue, calm_ns + kDaemonsTime)}},
+      {{}, {SyncAt(0)}},
+      {{}, {At(kKill, calm_ns), At(kStart, calm_ns + kMillisecond), SyncAt(calm_ns + kSecond / 2)}},
+      {{}, {At(kKill, 0), At(kStart, kGone)}}};
+  AddOtherMembers(baseline, calm_ns, trials);
+  AddDeaths(baseline, calm_ns, trials);
+  return trials;
+}
+
+size_t KeepAffordable(const Baseline& baseline, std::vector<Trial>& trials) {
+  // In lines of a trace: what all runs may cost, and what corosync's minute does.
+  constexpr size_t kAll = 6'000'000;
+  constexpr size_t kOfCorosync = 8'000;
+  constexpr size_t kLeast = 30;
+  const auto lines = static_cast<size_t>(std::ranges::count(baseline.run.trace, '\n'));
+  size_t left = std::max(kAll / (kOfCorosync + lines), kLeast);
+  if (trials.size() <= left) return 0;
+  const std::set<int64_t> of_ring = RequestsOfRing(baseline.run.trace);
+  enum Share : size_t { kOfDeaths, kOfService, kOfHost, kShares };
+  std::array<std::map<std::string, std::vector<size_t>>, kShares> shares;
+  std::vector<bool> kept(trials.size());
+  for (size_t i = 0; i < trials.size(); ++i) {
+    const Fault* const fault = trials[i].faults.empty() ? nullptr : &trials[i].faults.front();
+    kept[i] = fault == nullptr || (fault->kind == FaultKind::kServiceReplyError &&
+                                   fault->number == kTryAgain && of_ring.contains(fault->nth));
+    if (kept[i]) continue;
+    const bool kills = fault->kind == FaultKind::kHostSignal && fault->number == SIGKILL;
+    const Share share = kills ? kOfDeaths : RowOf(fault->kind).OfHost() ? kOfHost : kOfService;
+    // Delays and signals have a text for each call, and would crowd out the errors.
+    const bool by_text = share == kOfService || fault->kind == FaultKind::kHostErrno;
+    const std::string of_kind = std::string(RowOf(fault->kind).name) + fault->process.data();
+    shares[share][by_text ? TroubleText(trials[i]) : of_kind].push_back(i);
+  }
+  left -= Spread(shares[kOfDeaths], left / 4, kept);
+  left -= Spread(shares[kOfService], left / 2, kept);
+  static_cast<void>(Spread(shares[kOfHost], left, kept));
+  size_t index = 0;
+  return std::erase_if(trials, [&](const Trial& /*trial*/) { return !kept[index++]; });
+}
+
+}  // namespace cmapsim::inline programs

@@ -1,0 +1,72 @@
+// What the trace of a run beside the real corosync says of a program: its processes, what it holds
+// at corosync, and when corosync was away. No word that the program prints is in it.
+//
+//   const Life life = LifeIn(run.trace, signal_ns);
+//   life.held.contains({"pacemakerd", "cfg", "cfg_trackstart"});
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/time.h"
+
+namespace cmapsim::inline programs {
+
+struct Use {
+  std::string program;  // the name of a process
+  std::string service;
+  std::string request;  // "cpg_join", "track_add KEY", "set KEY"; numbers in keys are "N"
+
+  auto operator<=>(const Use&) const = default;
+};
+
+struct Census {
+  Nanos at_ns = 0;
+  bool has_first = false;
+  bool reboots = false;  // one has asked the kernel to restart the machine
+  int64_t signs = 0;     // signals that they have sent to other processes until then
+  Nanos worked_ns = 0;   // their processor time until then
+  std::multiset<std::string> alive;
+};
+
+struct Outage {
+  Nanos begin_ns = 0;
+  Nanos end_ns = 0;
+};
+
+struct Life {
+  // Until the instant that was asked for.
+  std::map<Use, Nanos> held;   // subscriptions on open connections, and since when
+  std::set<Use> set;           // keys, since corosync has started last
+  std::map<Use, Nanos> asked;  // the last request to each service; `request` is empty
+  std::optional<Use>
+      unasked;  // a request that a synchronisation refused, and that never came again
+  std::vector<Outage> deaths;  // of corosync
+  std::vector<Outage> stops;
+  bool is_away = false;  // corosync is dead or stopped
+  Nanos lost_ns = -1;    // when a connection was lost last; -1: never
+  Nanos back_ns = 0;     // when corosync has started or gone on last
+  bool first_is_client = false;
+  std::vector<Nanos> connects;  // each try, to whatever
+  std::vector<Nanos> forks;
+  std::map<Nanos, int64_t> events;  // callbacks of libcmap, by instant
+
+  // Of the whole run: at each step of the service, at each signal, and at the end.
+  std::vector<Census> censuses;
+
+  [[nodiscard]] bool is_stopped() const {
+    return !stops.empty() && stops.back().end_ns == INT64_MAX;
+  }
+  // The first one from this instant on, or else the last.
+  [[nodiscard]] Census CensusAt(Nanos at_ns) const;
+};
+
+[[nodiscard]] Life LifeIn(std::string_view trace, Nanos until_ns);
+
+}  // namespace cmapsim::inline programs
