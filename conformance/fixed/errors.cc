@@ -131,7 +131,7 @@ std::string CannotStrike(const Plan& plan, const TargetInfo& info) {
   if (!info.live()) return {};
   if (HasServiceFaults(plan) && !info.no_service_faults.empty()) return info.no_service_faults;
   if (info.is_driver && !plan.faults.empty()) {
-    return "a driver has its calls of the C library struck on the virtual host alone";
+    return "a driver has its calls of the C library struck beside the simulated service alone";
   }
   if (std::string beyond = WhyBeyond(plan, info.not_offered); !beyond.empty()) return beyond;
   const auto possible = CheckLiveFaults(plan);

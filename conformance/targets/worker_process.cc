@@ -30,18 +30,6 @@ constexpr unsigned long kAskPersonality = 0xffffffff;  // changes nothing: perso
 
 SharedState& Shared(char* mapping) { return *reinterpret_cast<SharedState*>(mapping); }
 
-// Returns the first child; 0: none.
-pid_t ChildOf(pid_t pid) {
-  const std::string number = std::to_string(pid);
-  std::FILE* const children =
-      std::fopen(("/proc/" + number + "/task/" + number + "/children").c_str(), "re");
-  if (children == nullptr) return 0;
-  int child = 0;
-  const bool found = std::fscanf(children, "%d", &child) == 1;
-  std::fclose(children);
-  return found ? child : 0;
-}
-
 // Returns the words as exec(3) takes them, with a null pointer at the end.
 std::vector<char*> Pointers(std::vector<std::string>& words) {
   std::vector<char*> pointers;
@@ -229,8 +217,7 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
   const auto reading_ms = static_cast<int64_t>(request_.size() / kReadInAMillisecond);
   const HangBounds bounds = {options_.hang_cpu_ms + reading_ms,
                              options_.hang_sleep_ms / kWatchSliceMs};
-  pid_t watched = pid_;
-  HangWatch watch(watched, bounds);
+  HangWatch watch(pid_, bounds);
   int64_t silent_ms = 0;
   for (;;) {
     struct pollfd entry = {control_fd_, event, 0};
@@ -238,10 +225,6 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
     if (ready > 0) return {};
     if (ready < 0 && errno != EINTR) return SystemError("poll");
     silent_ms += kWatchSliceMs;
-    if (const pid_t child = options_.forks ? ChildOf(pid_) : 0; child > 0 && child != watched) {
-      watched = child;
-      watch = HangWatch(watched, bounds);
-    }
     const bool hangs = options_.watch_calls
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
                            : silent_ms >= options_.silence_ms;

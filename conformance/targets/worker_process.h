@@ -31,7 +31,6 @@ struct WorkerOptions {
   std::vector<std::string> arguments;       // besides the descriptors
   std::vector<std::string> variables = {};  // of its environment, "NAME=value"
   std::string client = "the library";       // what the worker loads or is, for messages
-  bool forks = false;                       // each case runs in a child of the worker
   bool names_descriptors = true;            // as arguments; false: the worker knows their numbers
   std::string library_folder;               // put first on the worker's library path; empty: none
   int64_t hang_cpu_ms = 1000;

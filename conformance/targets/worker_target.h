@@ -31,8 +31,6 @@ class WorkerTarget : public Target {
  protected:
   WorkerTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker)
       : info_(std::move(info)), worker_(std::move(worker)) {}
-  // The next plan gets a new worker.
-  void EndWorker() { worker_->End(); }
   // Returns the options of a worker for this library. The library's folder comes first on the
   // library path. A name without a slash is a file in the current folder.
   [[nodiscard]] static WorkerOptions OptionsFor(const std::string& executable,

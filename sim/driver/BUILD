@@ -28,7 +28,7 @@ cc_library(
     ],
 )
 
-# The virtual host in a driver of another language: see driver_process.cc.
+# Makes a driver in another language a worker: see driver_process.cc.
 cc_binary(
     name = "libcmapsim_driver.so",
     srcs = [
@@ -52,16 +52,16 @@ cc_binary(
         "//sim/client:client_task",
         "//sim/client:message_channel",
         "//sim/client:worker_protocol",
-        "//sim/cmap:store",
         "//sim/host:count_threads",
-        "//sim/host:descriptors",
+        "//sim/host:guest_case",
         "//sim/host:injector",
         "//sim/host:process/preload.lds",
         "//sim/host:real_calls",
-        "//sim/host:virtual_host",
+        "//sim/host:world_program",
         "//sim/plan",
         "//sim/plan:plan_codec",
         "//sim/trace",
+        "//sim/world:guest_world",
         "@system//:dl",
         "@system//:expected",
         "@system//:nlohmann_json",

@@ -1,18 +1,21 @@
-// The virtual host inside a driver: a library that is preloaded into it.
+// The library that is preloaded into a driver.
 //
 //   LD_PRELOAD=libcmapsim_driver.so CMAPSIM_DRIVER=1 python3 driver.py
 //
 // It is a worker (sim/client/worker_protocol.h) whose client is the driver. It takes over the
 // driver's standard input and output: a read(2) by the driver returns the next line of the current
 // plan. At the driver's first read after its hello, the process begins to serve. It forks for each
-// case, so that each case finds the driver in the same state. A driver that cannot be forked gets
-// one case only.
+// case, so that each case finds the driver in the same state. The copy is the guest of a new
+// world (sim/host/guest/guest_case.h).
+//
+// For a driver that cannot be forked, the command sets CMAPSIM_DRIVER_EACH. Then the shell that
+// would start the driver serves, and each of its copies goes on to start the driver, in its world.
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/un.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -24,16 +27,19 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/files/descriptors.h"
+#include "sim/host/guest/guest_case.h"
 #include "sim/host/machine/caller.h"
 #include "sim/host/process/count_threads.h"
+#include "sim/host/process/world_program.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/world/guest/guest_world.h"
 
 namespace cmapsim::inline driver {
 namespace {
@@ -45,18 +51,62 @@ const MessageChannel& Command() {
 }
 
 [[noreturn]] void RefuseDriver(const std::string& why) {
+  if (IsCountedInWorld()) {  // it was started for one case
+    std::fprintf(stderr, "%.1000s\n", why.c_str());
+    GuestCase::End("crash driver");
+  }
   static_cast<void>(Command().Send("E" + why));
   Real()._exit(2);
   __builtin_unreachable();
 }
 
+// Tells the command that this process is ready. Returns only in the process of a case.
+Plan ServeCases(const std::string& information) {
+  void* const mapping =
+      Real().mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
+  if (mapping == MAP_FAILED) RefuseDriver("the driver has closed the descriptor of the trace");
+  Dl_info own = {};
+  dladdr(reinterpret_cast<const void*>(&ServeCases), &own);
+  const CaseWorker worker = {Command(), static_cast<char*>(mapping), SimFolderOf(own.dli_fname),
+                             "driver/libcmapsim_driver.so"};
+  if (!Command().Send("R" + information)) Real()._exit(0);
+  for (std::string message;;) {
+    RunRequest request = {};
+    if (!Command().Receive(message) || message.size() < sizeof request) Real()._exit(0);
+    std::memcpy(&request, message.data(), sizeof request);
+    auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
+    if (!plan) {
+      static_cast<void>(Command().Send(
+          "Ethe plan could not be decoded: command and library are of different builds"));
+    } else if (ForkForCase(worker, *plan, static_cast<TraceLevel>(request.level))) {
+      return std::move(*plan);
+    }
+  }
+}
+
+// A driver that is started for one case finds its plan in place of the trace.
+void HandOn(const Plan& plan) {
+  std::string bytes;
+  EncodePlan(plan, bytes);
+  const int fd = memfd_create("cmapsim-plan", 0);
+  if (Real().write(fd, bytes.data(), bytes.size()) != std::ssize(bytes)) {
+    GuestCase::End("limit memory");
+  }
+  Real().dup2(fd, kWorkerTraceFd);
+  Real().close(fd);
+}
+
+Plan HandedOn() {
+  std::string bytes(static_cast<size_t>(std::max<off_t>(lseek(kWorkerTraceFd, 0, SEEK_END), 0)), 0);
+  const bool is_there = pread(kWorkerTraceFd, bytes.data(), bytes.size(), 0) > 0;
+  auto plan = is_there ? DecodePlan(bytes) : std::nullopt;
+  if (!plan) RefuseDriver("the driver has closed the descriptor of its plan");
+  return std::move(*plan);
+}
+
 class DriverProcess {
  public:
-  DriverProcess(char* mapping, bool talks)
-      : mapping_(mapping),
-        talks_(talks),
-        done_(static_cast<bool*>(Real().mmap(nullptr, sizeof(bool), PROT_READ | PROT_WRITE,
-                                             MAP_SHARED | MAP_ANONYMOUS, -1, 0))) {}
+  explicit DriverProcess(bool talks) : talks_(talks) {}
 
   // Takes what the driver writes to its standard output. The driver also writes within calls, where
   // faults strike client code. They must not strike this function.
@@ -72,7 +122,7 @@ class DriverProcess {
       written_.clear();
       SetClient(Caller::kNone);
     }
-    SetClient(case_ != nullptr && case_->Busy() ? Caller::kVirtual : Caller::kNone);
+    SetClient(case_ != nullptr && case_->Busy() ? Caller::kReal : Caller::kNone);
   }
 
   // Returns what the driver reads from its standard input.
@@ -86,10 +136,11 @@ class DriverProcess {
     return n;
   }
 
-  // Only client code may connect: then the service of the virtual host answers.
+  // Only client code may connect: then the service of the world answers.
   void NoteConnect(const sockaddr* address) {
     const auto* const local = reinterpret_cast<const sockaddr_un*>(address);
     if (address->sa_family != AF_UNIX || local->sun_path[0] != '\0') return;
+    if (std::strcmp(local->sun_path + 1, kOrdersSocket + 1) == 0) return;
     Refuse(std::string("the driver connects to the socket ") + (local->sun_path + 1) +
            " of this machine: expected {\"enter\":true} before each call of the implementation");
   }
@@ -129,63 +180,11 @@ class DriverProcess {
       RefuseDriver(
           "the driver has several threads and cannot be forked; expected \"reset\":\"process\"");
     }
-    Descriptors::Reserve();  // once, and not in each case
-    if (!Command().Send("R" + Information())) Real()._exit(0);
-    for (std::string message;;) {
-      RunRequest request = {};
-      if (!Command().Receive(message) || message.size() < sizeof request) Real()._exit(0);
-      std::memcpy(&request, message.data(), sizeof request);
-      auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
-      if (!plan) {
-        static_cast<void>(Command().Send(
-            "Ethe plan could not be decoded: command and library are of different builds"));
-        continue;
-      }
-      if (!hello_.forks || BeginsCase()) {
-        plan_ = std::move(*plan);
-        case_ = std::make_unique<DriverCase>(Shared(), mapping_ + kTraceTextOffset, hello_.lacks,
-                                             talks_, [this] { EndCase(); });
-        case_->Begin(plan_, static_cast<TraceLevel>(request.level));
-        return;
-      }
-    }
+    plan_ = IsCountedInWorld() ? HandedOn() : ServeCases(Information());
+    case_ = std::make_unique<DriverCase>(plan_, hello_.lacks, talks_);
   }
 
-  [[noreturn]] void EndCase() {
-    std::fflush(stderr);
-    *done_ = true;
-    static_cast<void>(Command().Send("D"));
-    Real()._exit(0);
-    __builtin_unreachable();
-  }
-
-  // Returns true in the new process. In the old one it returns false after the new one has
-  // completed its case. If the new one ends otherwise, the old one ends in the same way.
-  bool BeginsCase() {
-    *done_ = false;
-    const pid_t pid = Real().fork();
-    if (pid < 0) RefuseDriver(std::string("no process for a case: ") + std::strerror(errno));
-    if (pid == 0) {
-      prctl(PR_SET_PDEATHSIG, SIGKILL);
-      return true;
-    }
-    int status = 0;
-    while (Real().waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-    }
-    if (*done_) return false;
-    if (WIFSIGNALED(status)) {
-      Real().signal(WTERMSIG(status), SIG_DFL);
-      Real().raise(WTERMSIG(status));
-    }
-    Real()._exit(WEXITSTATUS(status));
-    __builtin_unreachable();
-  }
-
-  [[nodiscard]] SharedState* Shared() const { return reinterpret_cast<SharedState*>(mapping_); }
-
-  char* const mapping_;
   const bool talks_;
-  bool* const done_;  // shared with the process of the case
   Hello hello_;
   bool said_hello_ = false;
   std::string written_;  // the line that the driver has begun
@@ -239,14 +238,15 @@ void GiveStreams() {
 __attribute__((constructor)) void Attach() {
   const char* const how = std::getenv("CMAPSIM_DRIVER");
   if (how == nullptr) return;
-  void* const mapping =
-      Real().mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
-  if (mapping == MAP_FAILED) return;  // not started by cmapsim
+  if (fcntl(kWorkerTraceFd, F_GETFD) < 0) return;  // not started by cmapsim
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   Real().dup2(kWorkerLogFd, STDOUT_FILENO);
   Real().dup2(kWorkerLogFd, STDERR_FILENO);
+  if (std::getenv("CMAPSIM_DRIVER_EACH") != nullptr && !IsCountedInWorld()) {
+    return HandOn(ServeCases({}));
+  }
   // Never destroyed: exit handlers may write.
-  g_process = new DriverProcess(static_cast<char*>(mapping), std::strcmp(how, "talk") == 0);
+  g_process = new DriverProcess(std::strcmp(how, "talk") == 0);
   g_before = &Real();
   static RealCalls calls = *g_before;
   calls.read = &DriverRead;

@@ -322,6 +322,24 @@ cc_library(
     ],
 )
 
+cc_library(
+    name = "guest_case",
+    srcs = ["guest/guest_case.cc"],
+    hdrs = ["guest/guest_case.h"],
+    deps = [
+        ":guest_client",
+        ":injector",
+        ":real_calls",
+        ":world_program",
+        "//sim/client:client_task",
+        "//sim/client:message_channel",
+        "//sim/client:worker_protocol",
+        "//sim/plan",
+        "//sim/trace",
+        "//sim/world:guest_world",
+    ],
+)
+
 # Writes a process's calls of libcmap to its trace.
 cc_library(
     name = "process_record",

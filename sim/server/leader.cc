@@ -81,6 +81,7 @@ Leader::Leader(LeaderOptions options)
                 .link = options_.link,
                 .serves_all = options_.serves_all,
                 .has_guest = options_.has_guest,
+                .has_plan_client = options_.has_plan_client,
                 .surroundings = options_.surroundings}),
       others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {

@@ -59,6 +59,8 @@ struct LeaderOptions {
   wire::MapLinkMemory* link = nullptr;
   bool serves_all = false;  // any user may connect
   bool has_guest = false;   // it takes orders, and the surroundings get the service's last keys
+  // The guest is the client of a plan: statistics show it as they do on the virtual host.
+  bool has_plan_client = false;
   // Gets the results of the plan's steps and the strikes of its faults, in place of `say`.
   Surroundings* surroundings = nullptr;
 };

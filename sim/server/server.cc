@@ -6,6 +6,7 @@
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
 #include <time.h>
 #include <unistd.h>
@@ -143,11 +144,18 @@ void Server::Run() {
   RunInRealTime();
   std::array<epoll_event, 64> events;
   begun_ns_ = stats_ns_ = RealNow();
+  if (options_.has_guest) stats_ns_ -= stats_ns_ % cmap::kStatsPeriod;
   while (!ending_) {
-    const int count =
-        epoll_wait(epoll_, events.data(), static_cast<int>(events.size()), TimeoutMs());
+    const int count = Wait(events);
     now_ns_ = RealNow();
-    service_.SetUptime(now_ns_ - begun_ns_);
+    // Statistics that count with time would keep a plan without a clock from ending.
+    if (!options_.has_plan_client || options_.plan->clock_reading_ns.value_or(0) > 0) {
+      service_.SetUptime(now_ns_ - begun_ns_);
+    }
+    if (options_.has_guest && now_ns_ - stats_ns_ >= cmap::kStatsPeriod) {
+      stats_ns_ = now_ns_ - now_ns_ % cmap::kStatsPeriod;
+      if (service_.StatsUpdateDue()) service_.UpdateStats();
+    }
     for (int i = 0; i < count; ++i) {
       const epoll_event& event = events[static_cast<size_t>(i)];
       Handle(event.data.u64, event.events);
@@ -162,13 +170,26 @@ void Server::Run() {
   }
 }
 
-int Server::TimeoutMs() const {
-  Nanos next_ns = full_.empty() ? INT64_MAX : now_ns_ + retry_ms_ * kMillisecond;
+// Beside a guest the service keeps the virtual host's times: to the nanosecond, and it looks for
+// room whenever the client has made a call.
+int Server::Wait(std::span<epoll_event> events) const {
+  if (options_.has_guest) options_.surroundings->OnBacklog(!full_.empty());
+  Nanos next_ns =
+      full_.empty() || options_.has_guest ? INT64_MAX : now_ns_ + retry_ms_ * kMillisecond;
   if (!due_.empty()) next_ns = std::min(next_ns, due_.begin()->first);
   if (sync_until_ns_ != 0) next_ns = std::min(next_ns, sync_until_ns_);
   if (service_.StatsUpdateDue()) next_ns = std::min(next_ns, stats_ns_ + cmap::kStatsPeriod);
-  if (next_ns == INT64_MAX) return -1;
-  return static_cast<int>((std::max(next_ns, now_ns_) - now_ns_ + kMillisecond - 1) / kMillisecond);
+  const auto most = static_cast<int>(events.size());
+  if (next_ns == INT64_MAX) return epoll_wait(epoll_, events.data(), most, -1);
+  const Nanos wait_ns = std::max(next_ns, now_ns_) - now_ns_;
+  if (!options_.has_guest) {
+    const auto wait_ms = static_cast<int>((wait_ns + kMillisecond - 1) / kMillisecond);
+    return epoll_wait(epoll_, events.data(), most, wait_ms);
+  }
+  const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
+  // A world has this call on every kernel.
+  return static_cast<int>(
+      syscall(SYS_epoll_pwait2, epoll_, events.data(), most, &wait, nullptr, 0));
 }
 
 void Server::Handle(uint64_t tag, uint32_t events) {

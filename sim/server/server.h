@@ -13,6 +13,7 @@
 // The server removes its files in /dev/shm when a client has gone, and at its own end.
 #pragma once
 
+#include <sys/epoll.h>
 #include <sys/types.h>
 
 #include <cstdint>
@@ -21,6 +22,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -54,8 +56,9 @@ struct ServerOptions {
   // For a program under `run`, whose children this server serves (map_link.h). Null if there is no
   // such program.
   wire::MapLinkMemory* link = nullptr;
-  bool serves_all = false;  // any user may connect, as under `run`
-  bool has_guest = false;   // as in LeaderOptions
+  bool serves_all = false;       // any user may connect, as under `run`
+  bool has_guest = false;        // as in LeaderOptions
+  bool has_plan_client = false;  // likewise
   Surroundings* surroundings = nullptr;
 };
 
@@ -99,7 +102,7 @@ class Server : private Endpoint::Below {
   [[nodiscard]] tl::expected<void, std::string> Bind();
   void Watch(int fd, Source source, cmap::ConnectionId id) const;
   void Handle(uint64_t tag, uint32_t events);
-  [[nodiscard]] int TimeoutMs() const;
+  [[nodiscard]] int Wait(std::span<epoll_event> events) const;
 
   // How clients come and go (server_connect.cc).
   void Accept();

@@ -164,12 +164,17 @@ int Server::Connect(Client& client, std::string& response) {
   if (chmod(client.folder.c_str(), 0770) != 0) return errno;
   GiveTo(client.owner, AT_FDCWD, client.folder.c_str());
   client.channel = std::move(*channel);
-  if (options_.has_guest) client.folder_size = SizeOfFolder(client.folder);
+  // Over sockets the client removes the one file when it finalizes.
+  if (options_.has_guest && shm) client.folder_size = SizeOfFolder(client.folder);
   if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
   client.received = {};
   const int requests = client.channel->request_fd();
   if (requests >= 0) Watch(requests, kRequestSocket, client.id);
-  service_.Connect(client.id, options_.transport, {client.pid, NameOfProcess(client.pid)});
+  if (options_.has_plan_client) {
+    service_.Connect(client.id, options_.transport);
+  } else {
+    service_.Connect(client.id, options_.transport, {client.pid, NameOfProcess(client.pid)});
+  }
   wire::WriteSetupResponse({.type = shm ? wire::kTypeShm : wire::kTypeSocket,
                             .max_message = client.max_message,
                             .connection = static_cast<uint64_t>(client.id),

@@ -31,6 +31,8 @@ class Surroundings {
   virtual void OnStep(const Step& step, std::string_view result) = 0;
   // Beside a guest: the service is about to be stopped or killed.
   virtual void OnLastKeys(std::vector<FirstKey> keys) = 0;
+  // Beside a guest: the service is about to wait. `waits`: it has events that found no room.
+  virtual void OnBacklog(bool waits) = 0;
   // Carries out a signal or an input.
   virtual void Reach(const Step& step) = 0;
 };

@@ -52,6 +52,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
        .say = &Say,
        .serves_all = true,
        .has_guest = has_guest,
+       .has_plan_client = TheWorld().guest.is_plan_client,
        .surroundings = &trace});
   const auto begun = leader.Begin();
   if (!begun) {

@@ -132,6 +132,11 @@ void MoveForCalls() {
 // Beside a guest (guest/guest.h): a thread of the service that can run, or -1.
 int NextOfService() {
   const auto threads = UsedThreads();
+  if (const int backlog = TheWorld().guest.backlog; backlog != 0 && Me().of_program) {
+    Thread& server = threads[static_cast<size_t>(backlog)];
+    // Its wait ends as by a signal.
+    if (!server.of_program && server.epoll != 0) server.closes = server.looks = true;
+  }
   const auto found = std::ranges::find_if(
       threads, [](const Thread& thread) { return !thread.of_program && CanRun(thread); });
   return found == threads.end() ? -1 : static_cast<int>(found - threads.begin());

@@ -21,14 +21,19 @@ ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(DriverTargetOptions op
   worker_options.arguments.assign(options.command.begin() + 1, options.command.end());
   worker_options.names_descriptors = false;
   worker_options.client = "the driver";
-  worker_options.forks = true;
   // Python's hash order would otherwise differ from run to run.
   worker_options.variables = {"LD_PRELOAD=" + options.host,
                               std::string("CMAPSIM_DRIVER=") + (options.talks ? "talk" : "1"),
                               "PYTHONHASHSEED=0"};
-  auto worker = WorkerProcess::Start(std::move(worker_options));
+  auto worker = WorkerProcess::Start(worker_options);
   if (!worker) return Error(worker.error());
-  const std::string& said = (*worker)->information();
+  std::string said = (*worker)->information();
+  if (LineOf(said, "reset") != "fork") {
+    worker->reset();
+    worker_options.variables.emplace_back("CMAPSIM_DRIVER_EACH=1");
+    worker = WorkerProcess::Start(std::move(worker_options));
+    if (!worker) return Error(worker.error());
+  }
   TargetInfo info;
   info.name = std::string(LineOf(said, "name")) + ", simulated, " +
               std::string(TransportName(options.transport));
@@ -38,9 +43,8 @@ ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(DriverTargetOptions op
   info.is_driver = true;
   info.transport = options.transport;
   info.not_offered = ListOf(LineOf(said, "lacks"));
-  const bool forks = LineOf(said, "reset") == "fork";
   return std::unique_ptr<DriverTarget>(
-      new DriverTarget(std::move(info), std::move(*worker), forks));
+      new DriverTarget(std::move(info), std::move(*worker), std::move(said)));
 }
 
 // Prints the driver's last lines of output, for the first few plans that it did not finish.
@@ -56,9 +60,9 @@ void DriverTarget::SayLastLines(std::string_view trace) const {
 }
 
 std::string DriverTarget::introduction() const {
-  std::string text(LineOf(information(), "name"));
-  const std::string_view version = LineOf(information(), "version");
-  const std::string_view language = LineOf(information(), "language");
+  std::string text(LineOf(hello_, "name"));
+  const std::string_view version = LineOf(hello_, "version");
+  const std::string_view language = LineOf(hello_, "language");
   if (!version.empty()) text.append(" ").append(version);
   if (!language.empty()) text.append(", ").append(language);
   return text;
@@ -68,7 +72,6 @@ ErrorOr<std::string_view> DriverTarget::Run(const Plan& plan, TraceLevel level) 
   if (!plan.tasks.empty()) return kNothingSeen;
   auto trace = WorkerTarget::Run(plan, level);
   if (trace) SayLastLines(*trace);
-  if (!forks_) EndWorker();
   return trace;
 }
 

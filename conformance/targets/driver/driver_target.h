@@ -1,4 +1,4 @@
-// A Target whose client is a driver on the virtual host: a program in any language.
+// A Target whose client is a driver in a world: a program in any language.
 //
 //   auto target = DriverTarget::Open({.host = so, .command = {"/usr/bin/python3", "driver.py"}});
 //
@@ -18,7 +18,7 @@ namespace cmapsim::inline targets {
 
 struct DriverTargetOptions {
   std::string host;                  // path of libcmapsim_driver.so
-  std::vector<std::string> command;  // the program with its path, and its arguments
+  std::vector<std::string> command;  // a shell that executes the driver, with its arguments
   Transport transport = Transport::kShm;
   std::string shown;   // the command as the user gave it
   bool talks = false;  // the lines of both sides go to its log
@@ -33,12 +33,12 @@ class DriverTarget : public WorkerTarget {
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
 
  private:
-  DriverTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, bool forks)
-      : WorkerTarget(std::move(info), std::move(worker)), forks_(forks) {}
+  DriverTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string hello)
+      : WorkerTarget(std::move(info), std::move(worker)), hello_(std::move(hello)) {}
 
   void SayLastLines(std::string_view trace) const;
 
-  const bool forks_;  // one process serves many cases
+  const std::string hello_;  // what the driver has said of itself
 };
 
 }  // namespace cmapsim::targets

@@ -11,6 +11,7 @@
 #include <sys/sysmacros.h>
 #include <sys/time.h>
 #include <sys/uio.h>
+#include <sys/vfs.h>
 
 #include <algorithm>
 #include <array>
@@ -230,6 +231,19 @@ long Transfer(Call& call) {
   if (result > 0) NoteChange(StatusOf(to));
   Notice(kData | kRoom);
   return result;
+}
+
+// libqb reserves 3 MiB for each connection, and uses little of it. The plans and tests of guests
+// have hundreds of connections, which must not depend on the room in the machine's /dev/shm.
+long Allocate(Call& call) {
+  constexpr long kInMemory = 0x01021994;  // TMPFS_MAGIC
+  struct statfs system = {};
+  const auto end = static_cast<off_t>(call.arguments[2] + call.arguments[3]);
+  const bool is_needless = TheWorld().guest.exists() && call.Int(1) == 0 && end > 0 &&
+                           Kernel(SYS_fstatfs, call.Int(0), &system) == 0 &&
+                           system.f_type == kInMemory;
+  if (!is_needless) return call.Pass();
+  return end <= StatusOf(call.Int(0)).st_size ? 0 : Kernel(SYS_ftruncate, call.Int(0), end);
 }
 
 long GetRandom(Call& call) {

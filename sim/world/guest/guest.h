@@ -18,12 +18,14 @@ namespace cmapsim::inline world {
 struct Guest {
   // Set by the owner.
   std::array<char, 4096> starter;  // its path; empty: the world has no guest
+  bool is_plan_client;             // as in sim/server/leader.h
 
   std::atomic<uint32_t> thread;  // the index that the guest may take, plus 1
   std::atomic<int> pid;          // the kernel's; 0: it has not come yet
   std::atomic<bool> leaves;      // it goes back to the real host
   bool ended;
   int ran_last;  // the program's thread that had the turn last: an index
+  int backlog;   // the service's thread, if it looks for room after each call of the program; or 0
 
   // What the guest says of its own end.
   std::array<char, 64> ending;  // as in a trace; empty: its wait status tells

@@ -138,6 +138,7 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
   World& world = *(made->world_ = static_cast<World*>(memory));
   if (auto put = PutPlan(plan, world); !put) return Error(put.error());
   starter.copy(world.guest.starter.data(), world.guest.starter.size() - 1);
+  world.guest.is_plan_client = options.is_plan_client;
   world.has_program = true;
   world.traces = options.traces;
   // Until a step or a delay of the plan is over, something is still to come.

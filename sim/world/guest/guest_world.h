@@ -33,12 +33,13 @@ namespace cmapsim::inline world {
 [[nodiscard]] std::string SimFolderOf(const std::string& file);
 
 struct GuestOptions {
-  std::string folder;       // from SimFolderOf
-  std::string preload;      // below it: the library for the programs that the guest executes
-  bool traces = true;       // the trace has the host level
-  Nanos call_ns = 0;        // what a call costs
-  Nanos horizon_ns = 0;     // after the last request or step of others the run is a stall
-  uint64_t call_limit = 0;  // as in World
+  std::string folder;           // from SimFolderOf
+  std::string preload;          // below it: the library for the programs that the guest executes
+  bool is_plan_client = false;  // as in Guest
+  bool traces = true;           // the trace has the host level
+  Nanos call_ns = 0;            // what a call costs
+  Nanos horizon_ns = 0;         // after the last request or step of others the run is a stall
+  uint64_t call_limit = 0;      // as in World
   uint64_t idle_limit = 0;
   Nanos processor_limit_ns = 0;
 };

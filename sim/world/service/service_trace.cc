@@ -95,6 +95,8 @@ void ServiceTrace::OnStep(const Step& step, std::string_view result) {
 
 void ServiceTrace::OnLastKeys(std::vector<FirstKey> keys) { StoreKeys(std::move(keys)); }
 
+void ServiceTrace::OnBacklog(bool waits) { TheWorld().guest.backlog = waits ? TheWorld().turn : 0; }
+
 void ServiceTrace::Reach(const Step& step) {
   if (step.op == Op::kSignal) {
     kill(TheWorld().program, step.signal);
