@@ -25,8 +25,6 @@ constexpr std::string_view kLogging =
     "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
     "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
     "  logger_subsys {\n    subsys: SYNC\n    debug: on\n  }\n}\n";
-constexpr std::string_view kEncryption =
-    "totem {\n  crypto_cipher: aes256\n  crypto_hash: sha256\n}\n";
 
 ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
   if (!plan.configuration.empty()) {
@@ -124,7 +122,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
     if (!bytes) return Error(build->daemon() + ": " + bytes.error());
     // `corosync -v` prints these words among its features.
     if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
-    if (bytes->find(" enforce_encryption") != std::string::npos) builds.runs_unencrypted = false;
+    if (NeedsEncryption(*bytes)) builds.runs_unencrypted = false;
     builds.sha256 = Sha256Hex(*bytes);
   }
   const auto word = [](const std::string& build) {

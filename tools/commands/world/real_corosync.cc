@@ -152,6 +152,11 @@ std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings) {
   return text + "}\nquorum {\n  provider: corosync_votequorum\n}\n";
 }
 
+// `corosync -v` prints this word among its features.
+bool NeedsEncryption(std::string_view daemon) {
+  return daemon.find(" enforce_encryption") != daemon.npos;
+}
+
 std::vector<std::string> NamesInNodelist(std::string_view configuration) {
   std::vector<std::string> names;
   for (const Node& node : NodesOf(configuration)) names.emplace_back(node.name.data());
@@ -185,6 +190,8 @@ ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
   if (!shim) return Error(shim.error());
   corosync.shim_ = *shim;
   corosync.configuration_ = ConfigurationOf({"node1"});
+  if (NeedsEncryption(ReadFile(corosync.daemon_).value_or("")))
+    corosync.configuration_ += kEncryption;
   if (!options.configuration.empty()) {
     auto text = ReadFile(options.configuration);
     if (!text) return Error("--config=" + options.configuration + ": " + text.error());
