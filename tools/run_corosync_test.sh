@@ -103,6 +103,18 @@ Nodes:            3
 Quorate:          Yes
 10.0.0.3'
 
+# --- replay, of a program and of a plan's own steps
+
+printf 'cmapsim: 1\nfaults: [{fault: service.connection.close, nth: 5}]\n' >"$work/plan.yaml"
+replay() { "$cmapsim" replay "$@" >"$work/out" 2>"$work/err" || fail "replay $*" "$(<"$work/err")"; }
+program=(--corosync "$work/plan.yaml" --config="$work/three.conf" -- corosync-quorumtool -s)
+replay --expect='exit 1' "${program[@]}"
+replay --expect="$(sed -n 's/^digest //p' "$work/out")" "${program[@]}"
+printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: set, by: service, key: a.b.c, value: "uint8:1"}]\n' \
+  >"$work/plan.yaml"
+"$cmapsim" replay --corosync "$work/plan.yaml" 2>&1 | grep -q -- '--corosync: .*only the simulated' ||
+  ((PIPESTATUS[1] == 0)) || fail 'replay --corosync is simulated'
+
 # --- what does not start
 
 { configuration knet alpha; printf 'totem {\n  token: soon\n}\n'; } >"$work/wrong.conf"

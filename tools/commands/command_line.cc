@@ -1,5 +1,7 @@
 #include "tools/commands/command_line.h"
 
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
@@ -207,15 +209,25 @@ int CommandLine::SplitProgram(int argc, char** argv) {
 std::optional<int> CommandLine::Parse(
     int argc, char** argv, const std::function<int(const std::string& problem)>& refuse) {
   const int own_arguments = SplitProgram(argc, argv);
+  std::vector<const char*> words(argv, argv + own_arguments);
+  std::string completed;
   for (const auto& subcommand : subcommands_) {
     if (argc < 2 || subcommand->name() != argv[1]) continue;
+    const auto& [option, alone] = subcommand->alone_;
+    completed = option + "=" + alone;
     for (int i = 2; i < own_arguments; ++i) {
+      const bool has_value = i + 1 < own_arguments && access(argv[i + 1], X_OK) == 0 &&
+                             !std::string_view(argv[i + 1]).ends_with(".yaml");
+      if (!option.empty() && option == argv[i] && !has_value) {
+        words[static_cast<size_t>(i)] = completed.c_str();
+        continue;
+      }
       const std::string problem = DescribeEmptyOption(*subcommand->app_, argv[i]);
       if (!problem.empty()) return refuse(problem);
     }
   }
   try {
-    app_->parse(own_arguments, argv);
+    app_->parse(own_arguments, words.data());
   } catch (const CLI::CallForHelp&) {
     std::cout << WrapLines(app_->help(), OutputWidth());
     return 0;

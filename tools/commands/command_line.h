@@ -16,6 +16,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/core/error_or.h"
@@ -78,6 +79,10 @@ class CommandLine {
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }
 
+  // For a subcommand: this option, whose value is a program or a folder, may stand without one. It
+  // then gets `alone`.
+  void AllowAlone(const std::string& name, const std::string& alone) { alone_ = {name, alone}; }
+
   // Sets the text that --version prints. Only for the command itself.
   void SetVersion(const std::string& text);
   // Sets the text of the help after the options.
@@ -101,6 +106,7 @@ class CommandLine {
   std::unique_ptr<CLI::App> own_;  // null for a subcommand, whose parent owns it
   CLI::App* app_;
   std::vector<std::string>* program_ = nullptr;
+  std::pair<std::string, std::string> alone_;
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
 };
 

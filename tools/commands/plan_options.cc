@@ -5,6 +5,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/read_file.h"
+#include "tools/commands/world/real_corosync.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -35,7 +36,10 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
       .Required()
       .TypeName("PLAN");
   AddTargetOptions(command, options.target);
-  command.AddOption("--service", options.service, "Service to run against (default: sim)")
+  command.AllowAlone("--corosync", kMachinesCorosync);
+  command
+      .AddOption("--service", options.service,
+                 "Service to run against (default: sim; with --corosync[=BUILD] corosync)")
       .OneOf({"sim", "corosync", "served"})
       .TypeName("sim|corosync|served");
 }
@@ -56,11 +60,14 @@ ErrorOr<Plan> ReadProgramPlan(const std::string& path) {
 }
 
 ErrorOr<TestSetup> PrepareBench(const PlanOptions& options) {
-  if (options.service != "sim" && !options.target.service_command.empty()) {
+  if (!options.service.empty() && options.service != "sim" &&
+      !options.target.service_command.empty()) {
     return Error("--service-command=" + options.target.service_command +
                  ": is the service; expected no --service beside it");
   }
   TargetOptions target = options.target;
+  if (target.corosync == kMachinesCorosync && target.service_command.empty())
+    target.corosync.clear();
   target.served = options.service == "served";
   return PrepareBench(target);
 }
@@ -70,8 +77,11 @@ OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, co
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
     return bench.OpenLive(plan.transport);
   }
-  if (options.service == "sim") return bench.OpenSimulated(plan.transport);
-  const std::string option = "--service=" + options.service + ": ";
+  if (options.service.empty() ? options.target.corosync.empty() : options.service == "sim") {
+    return bench.OpenSimulated(plan.transport);
+  }
+  const std::string option =
+      options.service.empty() ? "--corosync: " : "--service=" + options.service + ": ";
   if (IsOnlySimulated(plan)) {
     return Error(option + options.plan + std::string(kOnlySimulated));
   }

@@ -20,7 +20,7 @@ namespace cmapsim::inline tools {
 struct PlanOptions {
   TargetOptions target;
   std::string plan;
-  std::string service = "sim";
+  std::string service;  // empty: corosync if --corosync is given, else sim
 };
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options);

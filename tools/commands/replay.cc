@@ -1,5 +1,7 @@
 // cmapsim replay: runs one plan and prints its trace and the trace's digest.
 
+#include <unistd.h>
+
 #include <cstdio>
 #include <memory>
 #include <string>
@@ -11,12 +13,15 @@
 #include "sim/core/words.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
+#include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/plan_notes.h"
+#include "tools/commands/program/run_bounds.h"
+#include "tools/commands/world/run_world.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -25,6 +30,8 @@ struct ReplayOptions {
   PlanOptions run;
   std::string level = "host";
   std::string expect;  // an ending or a digest; empty: any
+  std::string configuration;
+  std::vector<std::string> program;  // the client, in place of the plan's steps
 };
 
 struct Replayed {
@@ -73,7 +80,46 @@ std::string_view WhyLimit(std::string_view limit) {
          "connections and events";
 }
 
+// What the program prints goes to standard error.
+ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
+  const TargetOptions& target = options.run.target;
+  if (!(target.library + target.driver + target.service_command + target.corosync_library_dir +
+        options.run.service)
+           .empty()) {
+    return Error(
+        "a program has its own libraries; expected only --corosync and --config to choose its "
+        "service");
+  }
+  const auto plan = ReadProgramPlan(options.run.plan);
+  if (!plan) return Error(plan.error());
+  const auto bounds = BoundsOf(BoundOptions(), *plan, false);
+  if (!bounds) return Error(bounds.error());
+  auto world = PrepareWorld(
+      {options.run.plan, {}, options.program, {target.corosync, options.configuration}}, *plan);
+  if (!world) return Error(world.error());
+  world->start.bounds = *bounds;
+  world->start.traces = true;
+  world->start.output = STDERR_FILENO;
+  const auto ended = RunInWorld(world->start);
+  if (!ended) return Error(ended.error());
+  for (const std::string& note : PlanNotes(*plan, ended->run.trace)) {
+    Inform("cmapsim: note: " + options.run.plan + ": " + note);
+  }
+  std::string trace;
+  for (std::string_view rest = ended->run.trace; !rest.empty();) {
+    const TraceLine line = TakeLine(rest);
+    if (line.mark != '|' || options.level != "api") trace.append(line.text) += '\n';
+  }
+  return Replayed{trace, TraceDigest(trace)};
+}
+
 ErrorOr<Replayed> Replay(const ReplayOptions& options) {
+  if (!options.program.empty()) return ReplayProgram(options);
+  if (!options.configuration.empty()) {
+    return Error(
+        "--config: the steps of a plan need corosync's first keys; expected it only with -- "
+        "PROGRAM");
+  }
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
   const auto bench = PrepareBench(options.run);
@@ -123,7 +169,13 @@ Command AddReplay(CommandLine& line) {
                  "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "
                  "status is 1 for any other")
       .TypeName("ENDING|DIGEST");
+  replay
+      .AddOption("--config", options->configuration,
+                 "Of a program: the configuration of --corosync")
+      .TypeName("FILE");
+  replay.TakeProgram(options->program);
   replay.SetFooter(
+      "Behind -- may stand a program with its arguments, which is then the plan's client.\n\n"
       "Examples:\n"
       "  cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml\n"
       "  cmapsim replay --library=BUILD/lib/libcmap.so.4 cmapsim-findings/FINDING.yaml\n"
