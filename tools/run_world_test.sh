@@ -141,7 +141,7 @@ prints_just "b'/path'
 
 run 0 -- sh -c 'sleep 1000 & pgrep sleep; ps -p $! -o pid,ppid,args | tail -n 1; pkill sleep; wait $!; echo $?'
 prints_just '104
-    104     103 sleep 1000
+    104     102 sleep 1000
 143'
 
 # --- endings

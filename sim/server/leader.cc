@@ -82,6 +82,7 @@ Leader::Leader(LeaderOptions options)
                 .serves_all = options_.serves_all,
                 .has_guest = options_.has_guest,
                 .has_plan_client = options_.has_plan_client,
+                .tells_last_keys = options_.tells_last_keys,
                 .surroundings = options_.surroundings}),
       others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {
@@ -253,7 +254,7 @@ void Leader::AnswerForTheDead() {
 
 void Leader::Act(ServiceAction action) {
   const bool ends = action == ServiceAction::kKill || action == ServiceAction::kStop;
-  if (ends && options_.has_guest && service_.alive() && !service_.stopped()) {
+  if (ends && options_.tells_last_keys && service_.alive() && !service_.stopped()) {
     Ask("L", {});
     AwaitAnswers();
   }

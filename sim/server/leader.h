@@ -58,9 +58,10 @@ struct LeaderOptions {
   // stopped and brought back together with the program's. Null if there is no such program.
   wire::MapLinkMemory* link = nullptr;
   bool serves_all = false;  // any user may connect
-  bool has_guest = false;   // it takes orders, and the surroundings get the service's last keys
+  bool has_guest = false;   // it takes orders
   // The guest is the client of a plan: statistics show it as they do on the virtual host.
   bool has_plan_client = false;
+  bool tells_last_keys = false;  // to the surroundings, before the service is stopped or killed
   // Gets the results of the plan's steps and the strikes of its faults, in place of `say`.
   Surroundings* surroundings = nullptr;
 };

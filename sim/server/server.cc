@@ -148,6 +148,7 @@ void Server::Run() {
   while (!ending_) {
     const int count = Wait(events);
     now_ns_ = RealNow();
+    TakeNewFaults();
     // Statistics that count with time would keep a plan without a clock from ending.
     if (!options_.has_plan_client || options_.plan->clock_reading_ns.value_or(0) > 0) {
       service_.SetUptime(now_ns_ - begun_ns_);
@@ -168,6 +169,14 @@ void Server::Run() {
     }
     DisconnectDoomed();
   }
+}
+
+void Server::TakeNewFaults() {
+  const auto* const faults = options_.surroundings ? options_.surroundings->NewFaults() : nullptr;
+  if (faults == nullptr) return;
+  options_.faults.clear();
+  for (const Fault& fault : *faults) options_.faults.push_back({fault});
+  faults_.Replaced();
 }
 
 // Beside a guest the service keeps the virtual host's times: to the nanosecond, and it looks for

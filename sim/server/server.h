@@ -59,6 +59,7 @@ struct ServerOptions {
   bool serves_all = false;       // any user may connect, as under `run`
   bool has_guest = false;        // as in LeaderOptions
   bool has_plan_client = false;  // likewise
+  bool tells_last_keys = false;
   Surroundings* surroundings = nullptr;
 };
 
@@ -102,6 +103,7 @@ class Server : private Endpoint::Below {
   [[nodiscard]] tl::expected<void, std::string> Bind();
   void Watch(int fd, Source source, cmap::ConnectionId id) const;
   void Handle(uint64_t tag, uint32_t events);
+  void TakeNewFaults();
   [[nodiscard]] int Wait(std::span<epoll_event> events) const;
 
   // How clients come and go (server_connect.cc).

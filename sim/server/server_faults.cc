@@ -5,6 +5,11 @@ namespace cmapsim::server {
 ServerFaults::ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed,
                            LastingState& state)
     : faults_(faults), seed_(seed), state_(state) {
+  Replaced();
+}
+
+void ServerFaults::Replaced() {
+  chances_.clear();
   while (chances_.size() < faults_.size()) Added();
 }
 

@@ -55,6 +55,8 @@ class ServerFaults {
   }
   // Call this after a fault was added to the end of the list.
   void Added();
+  // And this after the list has got other faults.
+  void Replaced();
 
  private:
   [[nodiscard]] bool Strikes(size_t index, int64_t occurrence);

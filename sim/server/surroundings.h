@@ -25,11 +25,13 @@ class Surroundings {
   // The service has come to the nth point that a fault of this kind can strike.
   virtual void OnPoint(FaultKind kind, int64_t nth) = 0;
   virtual void OnEvent() = 0;
+  // Other faults in place of the plan's, once. None of them would have struck before.
+  [[nodiscard]] virtual const std::vector<Fault>* NewFaults() { return nullptr; }
   // A client has asked for another service of corosync.
   virtual void OnRefused(std::string_view service) = 0;
   virtual void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) = 0;
   virtual void OnStep(const Step& step, std::string_view result) = 0;
-  // Beside a guest: the service is about to be stopped or killed.
+  // The service is about to be stopped or killed.
   virtual void OnLastKeys(std::vector<FirstKey> keys) = 0;
   // Beside a guest: the service is about to wait. `waits`: it has events that found no room.
   virtual void OnBacklog(bool waits) = 0;

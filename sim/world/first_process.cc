@@ -27,6 +27,7 @@
 #include "sim/world/cluster/leader.h"
 #include "sim/world/service/corosync_service.h"
 #include "sim/world/service/program_processes.h"
+#include "sim/world/service/service_plan.h"
 #include "sim/world/service/service_trace.h"
 #include "sim/world/world.h"
 
@@ -40,9 +41,10 @@ void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c
 
 using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
 
-[[noreturn]] void Serve(const Plan& plan, int ready, int input) {
+[[noreturn]] void Serve(int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
+  const Plan plan = AwaitPlan(ready);
   ServiceTrace trace(plan, input);
   const bool has_guest = TheWorld().guest.exists();
   server::Leader leader(
@@ -53,18 +55,14 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
        .serves_all = true,
        .has_guest = has_guest,
        .has_plan_client = TheWorld().guest.is_plan_client,
+       .tells_last_keys = has_guest || TheWorld().wants_keys,
        .surroundings = &trace});
   const auto begun = leader.Begin();
-  if (!begun) {
-    Say(begun.error());
-    _exit(1);
-  }
+  if (!begun) GiveUp(begun.error());
+  AskStarter(kPassGate);
   World& world = TheWorld();
-  world.program_start = world.now;
-  if (write(ready, &kServiceReady, 1) != 1) _exit(1);
-  close(ready);
   if (!leader.Run(world.program_start)) _exit(1);
-  if (world.wants_keys) StoreKeys(leader.Keys());
+  if (auto keys = world.wants_keys ? leader.Keys() : std::nullopt) StoreKeys(std::move(keys));
   _exit(0);
 }
 
@@ -83,14 +81,14 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
 }
 
 // Returns when clients can connect: the service's process, or -1.
-pid_t StartService(const Plan& plan, const Pipe& input) {
+pid_t StartService(const Pipe& input) {
   Pipe ready;
   if (pipe2(ready.data(), O_CLOEXEC) != 0) return -1;
   const pid_t service = fork();
   if (service == 0) {
     if (TheWorld().corosync[0] != '\0') ExecuteCorosync(ready[1], input[1]);
     close(input[0]);
-    Serve(plan, ready[1], input[1]);
+    Serve(ready[1], input[1]);
   }
   close(ready[1]);
   char word = 0;
@@ -126,22 +124,20 @@ pid_t AdmitGuest() {
   return thread.number;
 }
 
-std::optional<Plan> ReadPlan() {
-  return DecodePlan({reinterpret_cast<const char*>(kWorldAddress) + kPlanAt, TheWorld().plan_size});
-}
-
 int Run(char** words) {
   World& world = TheWorld();
-  const auto plan = ReadPlan();
-  if (!plan) return 1;
+  world.gate = Gate::kShut;
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   Pipe input = {-1, -1};
   if (world.plans_input && pipe2(input.data(), O_CLOEXEC) != 0) return 1;
   if (input[1] >= 0) fcntl(input[1], F_SETFL, O_NONBLOCK);
-  const pid_t service = StartService(*plan, input);
+  const pid_t service = StartService(input);
   world.no_service = service < 0;
   if (service < 0) return 1;
   close(input[1]);
+  AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kService));
+  world.program_start = world.now;
+  if (!world.has_program || world.guest.exists()) AskStarter(kOpenGate);
   const pid_t program = world.guest.exists() ? AdmitGuest() : fork();
   if (program == 0) Become(words, input);
   close(input[0]);
@@ -151,6 +147,8 @@ int Run(char** words) {
     ended = waitpid(-1, &world.status, 0);
     if (ended < 0 && errno != EINTR) return 1;
   }
+  if (world.no_service) return 1;
+  if (world.wants_keys) AskStarter(kOpenGate);  // if the program has not come to main
   AwaitOthers();
   if (world.closing == WorldEnd::kNone) world.closed_at = world.now;
   if (!world.wants_keys) return 0;  // all other processes are killed

@@ -74,6 +74,12 @@ class Text {
 
 using Path = Text<4096>;
 
+// "/proc/17/cwd"
+[[nodiscard]] inline Text<64> FileOfProcess(int pid, std::string_view name) {
+  Text<64> path("/proc/");
+  return path << static_cast<uint64_t>(pid) << "/" << name;
+}
+
 // One number for a file. It is never 0.
 [[nodiscard]] inline uint64_t IdentityOf(uint64_t device, uint64_t inode) {
   return inode ^ (device << 40) ^ (uint64_t{1} << 63);

@@ -143,6 +143,7 @@ const char* FileName(const char* name, Path& room) {
     if (path.starts_with(hidden)) return "/proc/none";
   }
   if (const std::string_view own = OwnPart(path); !own.empty()) {
+    TheWorld().snapshot.used_folders |= IsBelow(own, kShm) ? kUsedSharedMemory : kUsedOtherFolders;
     room = Path(RootOf(Me().node).view());
     room << own;
     // The kernel gives these ends of a name a meaning.
@@ -170,6 +171,12 @@ long ProgramsFileName(char* name, long size) {
   if (!IsBelow(given, root.view())) return size;
   std::memmove(name, name + root.size(), given.size() - root.size());
   return size - static_cast<long>(root.size());
+}
+
+bool IsOfWorld(std::string_view name) {
+  Text<64> folder(kShm);
+  return IsBelow(name, (folder << OwnFolder()).view()) || name.starts_with("/memfd:") ||
+         name.starts_with("/dev/zero");
 }
 
 void MakeOwnFolders(int node) {

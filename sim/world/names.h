@@ -15,6 +15,8 @@ namespace cmapsim::inline world {
 [[nodiscard]] const char* FileName(const char* name, Path& room);
 // Changes a name of the kernel's into the program's, and returns its size. It is never longer.
 [[nodiscard]] long ProgramsFileName(char* name, long size);
+// Whether the kernel's name is that of a file that only this world has.
+[[nodiscard]] bool IsOfWorld(std::string_view name);
 // Makes the folders that a node has for itself. They are empty.
 void MakeOwnFolders(int node);
 // The program of this process, as its name was given to exec.

@@ -27,6 +27,8 @@ constexpr int kMostSegments = 32;
 // The kernel draws these 16 bytes; the C library makes stack guards of them.
 constexpr std::array<uint64_t, 2> kRandomBytes = {0x5a17c3d2b4e69700, 0x1234567890abcdef};
 
+bool stops_at_main = false;
+
 [[noreturn]] void Fail(std::string_view what, const char* file) {
   Text<512> message("cmapsim: ");
   message << file << ": " << what << "\n";
@@ -201,11 +203,14 @@ Text<128>& Preloaded() {
   return libraries;
 }
 
+bool StopsAtMain() { return stops_at_main; }
+
 LoadedProgram LoadProgram(const ProgramStart& start) {
   static Mapped program;
   static Mapped loader;
   MapFile(start.file, kProgram, program);
   if (start.counted) ChoosePreloaded(program);
+  stops_at_main = !start.counted || (Preloaded().size() > 0 && program.loader.size() > 0);
   uint64_t entry = program.base + program.header.e_entry;
   const uint64_t program_entry = entry;
   if (program.loader.size() > 0) {

@@ -26,5 +26,7 @@ struct LoadedProgram {
 
 // Ends the process if the file is no program.
 [[nodiscard]] LoadedProgram LoadProgram(const ProgramStart& start);
+// False: this process runs a program in which cmapsim has no code (snapshot/gate.h).
+[[nodiscard]] bool StopsAtMain();
 
 }  // namespace cmapsim::world

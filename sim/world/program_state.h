@@ -42,7 +42,15 @@ enum OwnRequest : uint64_t {
   kSwitch,                  // the thread with the index in the second argument goes on
   kTraceIsFull,             // does not return
   kSaidLastWords,           // of a world that ends: does not return
+  kReachPlace,              // the SnapshotPlace in the second argument
+  kAwaitGate,               // these three: snapshot/gate.h
+  kPassGate,
+  kOpenGate,
 };
+inline void AskStarter(OwnRequest request, long argument = 0) {
+  long result = kOwnCall;
+  asm volatile("syscall" : "+a"(result) : "D"(request), "S"(argument) : "rcx", "r11", "memory");
+}
 
 using CallCounts = std::array<int64_t, kLibcCallCount>;
 using PointCounts = std::array<int64_t, kFaultKindCount>;
@@ -80,6 +88,8 @@ struct ProgramState {
   CallCounts counts_at_strike;
   PointCounts points_at_strike;
   int strikes;
+  int unnoted_strikes;  // of the service: the client that goes on next notes where it is
+  int spinners;         // threads that wait for a spin lock
   size_t programs;
   std::array<NamedProgram, kMostPrograms> named;
 
@@ -109,9 +119,12 @@ struct ProgramState {
   size_t notes_size;
   std::array<char, kNotesRoom> notes;
 
-  void NoteStrike() {
+  // Returns whether the notes want its call stack. A fault may strike at every call.
+  [[nodiscard]] bool NoteStrike() {
+    constexpr int kStrikesNoted = 4;
     counts_at_strike = counts;
     points_at_strike = points;
+    return strikes++ < kStrikesNoted;
   }
   // Room for a note that the caller writes. Null: there is none.
   [[nodiscard]] char* TakeRoom(size_t size) {

@@ -89,6 +89,7 @@ ErrorOr<void> PutPlan(const Plan& plan, World& world) {
   std::string bytes;
   EncodePlan(plan, bytes);
   if (bytes.size() > kPlanRoom) return Error(kTooLarge);
+  world.seed = plan.seed;
   world.plan_size = bytes.copy(MemoryAt(world, kPlanAt), bytes.size());
   return PutFaults(plan, world);
 }

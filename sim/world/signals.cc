@@ -16,6 +16,7 @@
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
+#include "sim/world/snapshot/snapshot.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
@@ -79,7 +80,7 @@ ByDefault DefaultOf(int signal) {
 // The kernel ends the process by this signal, which is pending.
 [[noreturn]] void EndBy(int signal) {
   const KernelAction standard = {};
-  Leave(true);
+  Leave(true, signal);
   if (FaultAction(signal) != nullptr) {
     Kernel(SYS_rt_sigaction, signal, &standard, nullptr, kMaskSize);
   }
@@ -237,6 +238,7 @@ bool SayLastWords(int signal, ucontext_t& context) {
                                SA_SIGINFO | SA_ONSTACK | SA_RESETHAND | SA_NODEFER | kHasRestorer,
                                reinterpret_cast<void*>(&CmapsimReturnFromSignal), 0};
   Kernel(SYS_rt_sigaction, signal, &action, nullptr, kMaskSize);
+  NoteAction(signal);
   const SignalMask others = ~(MaskOf(signal) | kOwnSignals);
   std::memcpy(&context.uc_sigmask, &others, sizeof others);
   Kernel(SYS_tgkill, Me().pid, Me().tid, signal);
@@ -328,7 +330,7 @@ long SendSignal(int pid, int signal) {
     StopHere(signal);
     return 0;
   }
-  if (signal == SIGKILL && own) Leave(true);
+  if (signal == SIGKILL && own) Leave(true, signal);
   if (signal == SIGCONT) {
     for (Thread& thread : UsedThreads()) {
       if (thread.pid == pid) thread.stopped = false;

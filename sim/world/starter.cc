@@ -92,6 +92,28 @@ CmapsimCallOn:
   pop %rbp
   ret
 
+# void CmapsimSleepOn(before, sleep, stack, left): a snapshot may change *left meanwhile
+.globl CmapsimSleepOn
+CmapsimSleepOn:
+  push %rbx
+  push %rbp
+  push %r12
+  push %r13
+  push %r14
+  push %r15
+  mov %rcx, %rbx
+  mov %rsp, (%rbx)
+  mov %rdx, %rsp
+  call *%rsi
+  mov (%rbx), %rsp
+  pop %r15
+  pop %r14
+  pop %r13
+  pop %r12
+  pop %rbp
+  pop %rbx
+  ret
+
 # void CmapsimEnter(entry, stack): the registers of a new program are zero
 .globl CmapsimEnter
 CmapsimEnter:

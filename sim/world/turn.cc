@@ -5,6 +5,7 @@
 #include <linux/futex.h>
 #include <poll.h>
 #include <signal.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -18,6 +19,9 @@
 #include "sim/world/closing.h"
 #include "sim/world/kernel.h"
 #include "sim/world/network.h"
+#include "sim/world/snapshot/gate.h"
+#include "sim/world/snapshot/pages.h"
+#include "sim/world/snapshot/snapshot.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -26,8 +30,8 @@ std::array<OwnThread, kMostThreads> own_threads;
 
 // The state of a thread as /proc shows it: 'R', 'S', 'T', 'Z'. 'X' if it is gone.
 char StateOf(int pid, int tid) {
-  Text<64> path("/proc/");
-  path << static_cast<uint64_t>(pid) << "/task/" << static_cast<uint64_t>(tid) << "/stat";
+  Text<64> path = FileOfProcess(pid, "task/");
+  path << static_cast<uint64_t>(tid) << "/stat";
   const long fd = Kernel(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
   if (fd < 0) return 'X';
   std::array<char, 256> text;
@@ -37,11 +41,6 @@ char StateOf(int pid, int tid) {
   // The name of the program stands in brackets, and may have any character.
   const size_t end = std::string_view(text.data(), static_cast<size_t>(size)).rfind(')');
   return end == std::string_view::npos ? 'X' : text[end + 2];
-}
-
-bool IsOver(int pid, int tid) {
-  const char state = StateOf(pid, tid);
-  return state == 'Z' || state == 'X';
 }
 
 void AwaitWhoLeft() {
@@ -160,6 +159,7 @@ int Next(int from) {
       if (!WouldFindNothing(thread, Me())) return next;
       thread.looks = false;
     }
+    if (world.program != 0 && UnlockGate()) continue;
     int first = -1;
     Nanos due = kNever;
     for (int i = 0; i < world.top; ++i) {
@@ -192,7 +192,7 @@ void GiveTurn(int to) {
   world.burst = 0;
   world.turn = to;
   std::atomic<uint32_t>& go = world.threads[static_cast<size_t>(to)].go;
-  go = 1;
+  go = kHasTurn;
   Kernel(SYS_futex, &go, FUTEX_WAKE, 1);
   // A guest that has not come yet does not know its thread.
   if (world.guest.thread != 0 && world.guest.pid == 0) {
@@ -214,9 +214,7 @@ bool TakeFromTheDead() {
 }
 
 // Ends the world if the process that has the turn computes for too long without a call.
-void WatchProcessor() {
-  static uint64_t calls = 0;
-  static Nanos since = 0;
+void WatchProcessor(uint64_t& calls, Nanos& since) {
   const World& world = TheWorld();
   const int turn = world.turn;
   const int pid = world.threads[static_cast<size_t>(turn)].pid;
@@ -228,7 +226,49 @@ void WatchProcessor() {
   if (now - since > world.processor_limit) EndWorld(WorldEnd::kProcessor, turn);
 }
 
+void Sleep(void (*before)()) {
+  Thread& me = Me();
+  std::atomic_ref(me.sleeps) = true;
+  if (before != nullptr) before();
+  // The first process of the world waits nearly all the time.
+  const bool watches = me.number == kFirstNumber && TheWorld().processor_limit != 0;
+  const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
+  uint64_t calls = 0;
+  Nanos since = 0;
+  for (uint32_t go = 0; (go = me.go) != kHasTurn;) {
+    if (go != 0) {
+      Obey(go);
+    } else if (Kernel(SYS_futex, &me.go, FUTEX_WAIT, 0, &patience) == -ETIMEDOUT && me.go == 0) {
+      if (TakeFromTheDead()) break;
+      if (watches) WatchProcessor(calls, since);
+    }
+  }
+  me.sleeps = false;
+}
+
+// Calls `sleep(before)` on another stack. All that this thread needs to go on is then on its own
+// stack and in `left` (starter.cc).
+extern "C" void CmapsimSleepOn(void (*before)(), decltype(&Sleep) sleep, uint64_t stack,
+                               uint64_t* left);
+
+uint64_t StackForSleep() {
+  constexpr uint64_t kSize = 32 << 10;
+  static std::array<bool, kMostThreads> mapped;
+  const auto index = static_cast<uint64_t>(Own().index);
+  if (!mapped[index]) {
+    Kernel(SYS_mmap, kSleepAddress + index * kSize, kSize, PROT_READ | PROT_WRITE,
+           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    mapped[index] = true;
+  }
+  return kSleepAddress + (index + 1) * kSize;
+}
+
 }  // namespace
+
+bool IsOver(int pid, int tid) {
+  const char state = StateOf(pid, tid);
+  return state == 'Z' || state == 'X';
+}
 
 Nanos NextDue() {
   Nanos due = std::min(NextTimer(), NextDatagram());
@@ -254,7 +294,7 @@ int NewThread() {
   World& world = TheWorld();
   for (int i = 0; i < kMostThreads; ++i) {
     Thread& thread = world.threads[static_cast<size_t>(i)];
-    if (thread.state != State::kFree) continue;
+    if (thread.state != State::kFree || thread.kept || thread.rests) continue;
     std::destroy_at(&thread);
     std::construct_at(&thread);
     thread.deadline = kNever;
@@ -283,18 +323,14 @@ void Notice(uint32_t awaited) {
   }
 }
 
-void AwaitTurn() {
-  Thread& me = Me();
-  // The first process of the world waits nearly all the time.
-  const bool watches = me.number == kFirstNumber && TheWorld().processor_limit != 0;
-  const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
-  while (me.go == 0) {
-    const long woken = Kernel(SYS_futex, &me.go, FUTEX_WAIT, 0, &patience);
-    if (woken != -ETIMEDOUT || me.go != 0) continue;
-    if (TakeFromTheDead()) break;
-    if (watches) WatchProcessor();
+void AwaitTurn(void (*before)()) {
+  if (TheWorld().snapshot.place == SnapshotPlace::kNone) {
+    Sleep(before);
+  } else {
+    CmapsimSleepOn(before, &Sleep, StackForSleep(), &Own().left_stack);
   }
   if (TheWorld().guest.leaves) Kernel(SYS_exit, 0);
+  Thread& me = Me();
   me.go = 0;
   me.state = State::kRuns;
   AwaitWhoLeft();
@@ -357,9 +393,10 @@ void Forget(int pid) {
   }
 }
 
-void Leave(bool process) {
+void Leave(bool process, int status) {
   World& world = TheWorld();
   Thread& me = Me();
+  const bool rests = process && Rests(status);
   me.state = State::kFree;
   ReturnMemory(me);
   const auto is_of_mine = [&](const Thread& thread) {
@@ -367,7 +404,7 @@ void Leave(bool process) {
   };
   process = process || std::ranges::none_of(UsedThreads(), is_of_mine);
   if (process && me.process == kFirstNumber) return;  // the world ends with it
-  world.leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
+  if (!rests) world.leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
   world.leaving_pid = me.pid;
   world.leaving_tid = me.tid;
   if (process) {
@@ -383,6 +420,7 @@ void Leave(bool process) {
   }
   ++world.signals;
   GiveTurn(Next(Own().index));
+  if (rests) AwaitTurn();  // the next run goes on where this thread was at the snapshot
 }
 
 void AwaitEndOf(int pid) {

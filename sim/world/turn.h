@@ -26,6 +26,7 @@ struct OwnThread {
   void* handler_stack;     // the program's own, as it set it
   int handler_stack_flags;
   uint64_t handler_stack_size;
+  uint64_t left_stack;  // where it is while the thread sleeps
 };
 
 [[nodiscard]] inline OwnThread& Own() {
@@ -52,18 +53,21 @@ void SwitchTo(int index);
 void AwaitService();
 // The first instant at which another thread can run, or a timer is due.
 [[nodiscard]] Nanos NextDue();
-// Sleeps until another thread gives the turn to this one.
-void AwaitTurn();
+// Sleeps until another thread gives the turn to this one. In a world with a snapshot it does so on
+// another stack, where it calls `before` first.
+void AwaitTurn(void (*before)() = nullptr);
 // All threads that wait for one of these look again. Data and room concern only the own node.
 void Notice(uint32_t awaited);
 void NoticeOn(int node, uint32_t awaited);
 // Passes the turn for good: this thread, or its whole process, makes no more call but the one that
-// ends it. The next thread waits until it is gone.
-void Leave(bool process);
+// ends it. The next thread waits until it is gone. `status`: the process's, as from wait.
+void Leave(bool process, int status);
 // The thread that lent its memory to this child can go on.
 void ReturnMemory(Thread& borrower);
 // Marks the threads of a process as free, and its timers.
 void Forget(int pid);
+// Whether the kernel has ended this thread.
+[[nodiscard]] bool IsOver(int pid, int tid);
 // Returns when the kernel has ended the process, and its parent knows it.
 void AwaitEndOf(int pid);
 // This thread's process stops until it gets SIGCONT.

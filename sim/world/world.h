@@ -26,6 +26,7 @@
 #include "sim/core/time.h"
 #include "sim/world/guest/guest.h"
 #include "sim/world/program_state.h"
+#include "sim/world/snapshot/state.h"
 
 namespace cmapsim::inline world {
 
@@ -72,11 +73,14 @@ enum Awaited : uint32_t {
   kSignal = 16,   // nothing but a signal, or the deadline
   kOutside = 32,  // data from outside the world
   kBusy = 64,     // it has not asked to wait: it has had the turn for too long
+  kGate = 128,
   kAnything = ~0U,
 };
 
+inline constexpr uint32_t kHasTurn = 1;
+
 struct Thread {
-  std::atomic<uint32_t> go;  // 1: this thread gets the turn
+  std::atomic<uint32_t> go;  // kHasTurn, or an order (snapshot/snapshot.h)
   State state;
   bool looks;         // something that it waits for may have come
   bool woken;         // its futex
@@ -112,6 +116,13 @@ struct Thread {
   int raises;     // a fault's signal, which comes when it waits next
   int libc_call;  // a LibcCall that has not returned, plus 1
   Work work;
+
+  // In a world with a snapshot.
+  bool sleeps;      // it does not use its stack
+  bool kept;        // it was there at the snapshot
+  bool rests;       // its process has ended, but only for the world
+  bool is_awaited;  // and the parent has not asked for `status` yet
+  int status;
 };
 
 // A timer that sends a signal, or that makes a descriptor of timerfd_create ready.
@@ -153,6 +164,9 @@ enum class WorldEnd : uint32_t {
 
 // With this signal a process says its last words.
 inline constexpr int kCloseSignal = 16;  // SIGSTKFLT, which nobody uses
+
+// snapshot/gate.h
+enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
 
 enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
 
@@ -269,7 +283,12 @@ struct World {
   uint64_t output_limit;             // bytes; 0: none
   std::array<char, 4096> corosync;   // the real one, which serves in the simulated one's place
   std::array<char, 4096> libraries;  // the folder of its libraries; empty: the machine's
+  uint64_t seed;                     // of `random`, from the gate on
   Nanos real_start;                  // files that change after this have virtual times
+
+  SnapshotState snapshot;
+  uint64_t plans;  // counts the plans that runs from a snapshot have got
+  Gate gate;
 
   std::atomic<WorldEnd> end;
   int detail;

@@ -204,3 +204,30 @@ cc_test(
         "@system//:gtest_main",
     ],
 )
+
+cc_test(
+    name = "world_program_test",
+    size = "small",
+    srcs = ["world/world_program_test.cc"],
+    data = [
+        "//conformance/targets:service_shim.so",
+        "//fixtures/programs:changes_process",
+        "//fixtures/programs:snapshots",
+        "//fixtures/programs/wrong:watcher_right",
+        "//sim/host:libcmapsim_preload.so",
+        "//sim/world:first_process",
+        "//sim/world:starter",
+        "@system//:corosync_daemon",
+        "@system//:libcmap",
+    ],
+    tags = [
+        "no-asan",
+        "no-tsan",
+    ],
+    deps = [
+        ":commands",
+        "//sim/plan",
+        "//sim/plan:plan_yaml",
+        "@system//:gtest_main",
+    ],
+)

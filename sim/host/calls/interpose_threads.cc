@@ -347,9 +347,16 @@ int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
       LibcCall::pthread_spin_lock, [&](VirtualHost& host) { return LockSpin(host, lock); },
       [&] {
         if (!InWorld()) return Real().pthread_spin_lock(lock);
-        while (Real().pthread_spin_trylock(lock) != 0) WorkInWorld();
+        while (Real().pthread_spin_trylock(lock) != 0) AwaitUnlock(lock);
         return 0;
       });
+}
+
+int pthread_spin_unlock(pthread_spinlock_t* lock) noexcept {
+  if (InClient()) return UnlockSpin(*CurrentHost(), lock);
+  const int error = Real().pthread_spin_unlock(lock);
+  if (g_world_client != nullptr) NoteUnlock(lock);
+  return error;
 }
 
 // These never wait. But a program may call them until another thread has released the lock.

@@ -47,9 +47,12 @@ auto SleepClient(LibcCall id, Duration duration, Nanos& left_ns, RealCall real)
     -> decltype(real(size_t{0})) {
   using Result = decltype(real(size_t{0}));
   if (t_client == Caller::kNone) return real(0);
-  if (t_client == Caller::kReal) return OnRealHost(id, real);
+  if (t_client == Caller::kReal) {
+    const Nanos traced_ns = InWorld() ? std::max<Nanos>(0, duration()) : 0;
+    return OnRealHost(id, real, &traced_ns);
+  }
   HostCall call(id);
-  const Nanos duration_ns = std::max<Nanos>(0, duration(call.host));
+  const Nanos duration_ns = std::max<Nanos>(0, duration());
   if (call.struck.error != 0) {
     return static_cast<Result>(call.Return(duration_ns, -call.struck.error));
   }
@@ -213,7 +216,7 @@ int nanosleep(const struct timespec* duration, struct timespec* left) {
   if (virtual_world && !IsTime(*duration)) return Refuse(LibcCall::nanosleep, 0);
   Nanos left_ns = 0;
   const int result = SleepClient(
-      LibcCall::nanosleep, [&](VirtualHost&) { return ToNanos(*duration); }, left_ns,
+      LibcCall::nanosleep, [&] { return duration == nullptr ? 0 : ToNanos(*duration); }, left_ns,
       [&](size_t) { return Real().nanosleep(duration, left); });
   if (virtual_world && left != nullptr) *left = ToTimespec(left_ns);
   return result;
@@ -233,9 +236,13 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec* when,
   Nanos left_ns = 0;
   const int result = SleepClient(
       LibcCall::clock_nanosleep,
-      [&](VirtualHost& host) {
-        const Nanos when_ns = ToNanos(*when);
-        return (flags & TIMER_ABSTIME) != 0 ? when_ns - ClockNow(host, clock) : when_ns;
+      [&] {
+        const Nanos when_ns = when == nullptr ? 0 : ToNanos(*when);
+        if ((flags & TIMER_ABSTIME) == 0) return when_ns;
+        if (virtual_world) return when_ns - ClockNow(*CurrentHost(), clock);
+        struct timespec now = {};
+        Real().clock_gettime(clock, &now);
+        return when_ns - ToNanos(now);
       },
       left_ns,
       [&](size_t) {
@@ -251,7 +258,7 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec* when,
 int usleep(useconds_t duration_us) {
   Nanos left_ns = 0;
   return SleepClient(
-      LibcCall::usleep, [&](VirtualHost&) { return duration_us * kMicrosecond; }, left_ns,
+      LibcCall::usleep, [&] { return duration_us * kMicrosecond; }, left_ns,
       [&](size_t) { return Real().usleep(duration_us); });
 }
 
@@ -259,7 +266,7 @@ int usleep(useconds_t duration_us) {
 unsigned sleep(unsigned duration_s) {
   Nanos left_ns = 0;
   const unsigned result = SleepClient(
-      LibcCall::sleep, [&](VirtualHost&) { return duration_s * kSecond; }, left_ns,
+      LibcCall::sleep, [&] { return duration_s * kSecond; }, left_ns,
       [&](size_t) { return Real().sleep(duration_s); });
   return left_ns > 0 ? static_cast<unsigned>(left_ns / kSecond) : result;
 }

@@ -137,28 +137,34 @@ int WaitInEpoll(HostCall& call, int fd, struct epoll_event* events, int most, Na
   return count;
 }
 
+// Without a line this does nothing.
+void TraceEpoll(TraceWriter* line, int fd, const struct epoll_event* events, Nanos timeout_ns,
+                int count) {
+  if (line == nullptr) return;
+  line->Int(fd);
+  for (int i = 0; i < count; ++i) line->Field("events", events[i].events);
+  line->Field("timeout", timeout_ns).Field("result", count).End();
+}
+
 int EpollClient(LibcCall id, int fd, struct epoll_event* events, int most, Nanos timeout_ns,
                 const sigset_t* mask) {
   HostCall call(id);
   const int failed = call.struck.error;
   const int count = failed != 0 ? -failed : WaitInEpoll(call, fd, events, most, timeout_ns, mask);
-  if (TraceWriter* line = call.host.Line(LibcCallName(id))) {
-    line->Int(fd);
-    for (int i = 0; i < count; ++i) line->Field("events", events[i].events);
-    line->Field("timeout", timeout_ns).Field("result", count).End();
-  }
+  TraceEpoll(call.host.Line(LibcCallName(id)), fd, events, timeout_ns, count);
   return call.Leave(count);
 }
 
 template <typename RealCall>
-int EpollInWorld(LibcCall id, int fd, struct epoll_event* events, int most, RealCall real) {
+int EpollInWorld(LibcCall id, int fd, struct epoll_event* events, int most, Nanos timeout_ns,
+                 RealCall real) {
   const Struck struck = CountRealCall(id);
   int result = -struck.error;
   if (result == 0)
     result = struck.ready ? PretendWatched(fd, events, most, struck.revents) : real(0);
   if (struck.error != 0) errno = struck.error;
-  const int64_t argument = fd;
-  NoteRealCall(id, &argument, result < 0 ? -errno : result);
+  const int told = result < 0 ? -errno : result;
+  TraceEpoll(WorldLine(id), fd, events, timeout_ns, told);
   return std::max(result, -1);
 }
 
@@ -166,7 +172,7 @@ int EpollInWorld(LibcCall id, int fd, struct epoll_event* events, int most, Real
 template <typename RealCall>
 int EpollCall(LibcCall id, int fd, struct epoll_event* events, int most, Nanos timeout_ns,
               const sigset_t* mask, RealCall real) {
-  if (InWorld()) return EpollInWorld(id, fd, events, most, real);
+  if (InWorld()) return EpollInWorld(id, fd, events, most, timeout_ns, real);
   if (t_client == Caller::kReal) return OnRealHost(id, real);
   if (t_client == Caller::kNone || !CurrentHost()->descriptors().IsVirtual(fd)) return real(0);
   return EpollClient(id, fd, events, most, timeout_ns, mask);

@@ -264,7 +264,7 @@ INTERPOSED(Composed, pthread_rwlock_timedwrlock)
 // In a world it must let the owner run.
 INTERPOSED(ByHand, pthread_spin_lock)
 INTERPOSED(ByHand, pthread_spin_trylock)
-INTERPOSED(AsClient, pthread_spin_unlock, (lock), UnlockSpin)
+INTERPOSED(ByHand, pthread_spin_unlock)
 INTERPOSED(OnThreads, pthread_barrier_wait, (barrier), WaitAtBarrier)
 // Beside a real service these are not counted. The variants with a clock parameter are.
 INTERPOSED(ByHand, pthread_mutex_timedlock)

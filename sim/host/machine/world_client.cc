@@ -1,6 +1,11 @@
 #include "sim/host/machine/world_client.h"
 
+#include <linux/futex.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <climits>
 #include <map>
 #include <utility>
 #include <vector>
@@ -73,6 +78,16 @@ bool Allocates(LibcCall call) {
 void EndCall() {
   Thread& me = RunningThread();
   me.libc_call = 0;
+  const WorldClient& client = *g_world_client;
+  if (TheWorld().of_program.unnoted_strikes > 0 && client.note_strikes != nullptr &&
+      client.program.is_client && me.of_program) {
+    const Caller caller = t_client;
+    const int error = errno;
+    SetClient(Caller::kNone);
+    client.note_strikes();
+    SetClient(caller);
+    errno = error;
+  }
   const int signal = std::exchange(me.raises, 0);
   if (signal == 0) return;
   const int before = errno;
@@ -131,6 +146,15 @@ void FollowFaults(WorldClient& client) {
   client.of_program.BeginAddedFaults();
 }
 
+void CallFutex(pthread_spinlock_t* lock, int operation, int value) {
+  const Caller caller = t_client;
+  const int error = errno;
+  SetClient(Caller::kNone);
+  syscall(SYS_futex, lock, operation, value, nullptr);
+  SetClient(caller);
+  errno = error;
+}
+
 struct ThreadStart {
   void* (*start)(void*);
   void* argument;
@@ -147,9 +171,18 @@ void* RunThread(void* given) {
 
 bool IsFirstProcess() { return RunningThread().process == TheWorld().program; }
 
-void AskStarter(OwnRequest request, long argument) {
-  long result = kOwnCall;
-  asm volatile("syscall" : "+a"(result) : "D"(request), "S"(argument) : "rcx", "r11", "memory");
+Unnoticed::Unnoticed() {
+  if (g_world_client == nullptr) return;
+  work_ = RunningThread().work;
+  calls_ = TheWorld().calls;
+  keeps_turn_ = std::exchange(RunningThread().keeps_turn, true);
+}
+
+Unnoticed::~Unnoticed() {
+  if (g_world_client == nullptr) return;
+  RunningThread().work = work_;
+  TheWorld().calls = calls_;
+  RunningThread().keeps_turn = keeps_turn_;
 }
 
 void SetCounted(int fd, bool counted) {
@@ -176,6 +209,17 @@ TraceWriter* WorldLine(LibcCall call) {
 }
 
 int32_t WorldTask() { return IsFirstProcess() ? RunningThread().task : RunningThread().number; }
+
+void AwaitUnlock(pthread_spinlock_t* lock) {
+  int& spinners = TheWorld().of_program.spinners;
+  ++spinners;
+  CallFutex(lock, FUTEX_WAIT, *lock);
+  --spinners;
+}
+
+void NoteUnlock(pthread_spinlock_t* lock) {
+  if (TheWorld().of_program.spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
+}
 
 void WorkInWorld() {
   if (InWorld()) PayCall();

@@ -39,8 +39,10 @@ struct WorldClient {
   std::array<bool, 1 << 16> counted_fds{};  // by descriptor: on the virtual host it is virtual
   std::map<uintptr_t, size_t> mappings = {};  // of a guest: their sizes
   int32_t last_task = 0;
-  int64_t calls = 0;     // of the first process
-  uint64_t outputs = 0;  // cmapsim_outputs at the last call
+  int64_t calls = 0;                      // of the first process
+  uint64_t outputs = 0;                   // cmapsim_outputs at the last call
+  void (*note_strikes)() = nullptr;       // ProgramState::unnoted_strikes
+  void (*before_connecting)() = nullptr;  // is called once
 };
 
 // Null: this process is in no world, or nothing of it is counted.
@@ -52,8 +54,21 @@ struct WorldClient {
 
 // Whether this is the process that the command has started.
 [[nodiscard]] bool IsFirstProcess();
-// Makes kOwnCall.
-void AskStarter(OwnRequest request, long argument = 0);
+
+// While it exists, system calls take no time, and the thread keeps its turn. For what cmapsim does
+// only in some runs of a plan.
+class Unnoticed {
+ public:
+  Unnoticed();
+  ~Unnoticed();
+  Unnoticed(const Unnoticed&) = delete;
+  Unnoticed& operator=(const Unnoticed&) = delete;
+
+ private:
+  Work work_ = {};
+  uint64_t calls_ = 0;
+  bool keeps_turn_ = false;
+};
 
 // The program's exit handlers and destructors are about to run.
 inline void NoteExit() {
@@ -74,6 +89,11 @@ void SetCounted(int fd, bool counted);
 // The number of the running thread: in the first process 0, 1 and so on, in the order in which
 // threads began. In others it is what gettid(2) returns.
 [[nodiscard]] int32_t WorldTask();
+
+// A thread sleeps until another one releases the spin lock. So one that nobody releases is a
+// deadlock, as on the virtual host.
+void AwaitUnlock(pthread_spinlock_t* lock);
+void NoteUnlock(pthread_spinlock_t* lock);
 
 // A call that no fault counts. It takes time too, and may end the turn (sim/world/work.h).
 void WorkInWorld();

@@ -139,6 +139,9 @@ cs_error_t CountConnections(std::string_view name, Real real) {
 template <typename Real, typename Inputs, typename Outputs>
 cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outputs) {
   if (t_in_library) return real();
+  if (InWorld() && g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
+    std::exchange(g_world_client->before_connecting, nullptr)();
+  }
   if (!IsTraced()) return InWorld() ? CountConnections(name, real) : real();
   const int64_t call = g_call = CallNumber()++;
   {

@@ -32,6 +32,8 @@ int g_fd = -1;
 int g_strikes = 0;
 alignas(16) std::array<char, 64 << 10> g_stack;
 
+void Note(std::string_view text) { (void)!Real().write(g_fd, text.data(), text.size()); }
+
 void NoteStack(std::string_view word) {
   char line[kCallStackSize + 16];
   std::memcpy(line, word.data(), word.size());
@@ -97,7 +99,7 @@ void OnCrash(int /*signal*/) {
   // SA_RESETHAND: the signal comes again, and then ends the process.
   SetClient(Caller::kNone);
   NoteStack("crashed ");
-  WriteEdges(g_fd);
+  WriteEdges(&Note);
 }
 
 }  // namespace
@@ -118,7 +120,7 @@ void RunNotes::Watch(VirtualHost& host) const {
 
 void RunNotes::WriteEnd(VirtualHost& host, bool where) const {
   if (where) NoteStack("ended ");
-  WriteEdges(fd_);
+  WriteEdges(&Note);
   std::string text = "blocks " + std::to_string(g_program_blocks) + "\n";
   for (int signal = 1; signal <= kSignalMax; ++signal) {
     const auto handler = host.signals().action(signal).sa_handler;

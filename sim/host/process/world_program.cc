@@ -3,6 +3,7 @@
 #include <sys/auxv.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <functional>
@@ -17,14 +18,13 @@
 #include "sim/host/process/call_stack.h"
 #include "sim/host/process/crash_record.h"
 #include "sim/host/process/program_end.h"
+#include "sim/host/snapshot/edges.h"
+#include "sim/host/snapshot/entry_hook.h"
 #include "sim/world/record.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline host {
 namespace {
-
-// A fault may strike at every call. Only the first strikes are noted.
-constexpr int kStrikesNoted = 4;
 
 void NoteStack(std::string_view word) {
   ProgramState& state = TheWorld().of_program;
@@ -36,14 +36,20 @@ void NoteStack(std::string_view word) {
   state.Note({line, size});
 }
 
-void OnStrike() {
-  ProgramState& state = TheWorld().of_program;
-  state.NoteStrike();
-  if (state.strikes++ < kStrikesNoted) NoteStack("struck ");
+void NoteStrikesOfService() {
+  for (int& left = TheWorld().of_program.unnoted_strikes; left > 0; --left) NoteStack("struck ");
 }
 
-void NoteBlocks() {
-  if (IsFirstProcess()) TheWorld().of_program.blocks = g_program_blocks;
+void OnStrike() {
+  NoteStrikesOfService();
+  if (TheWorld().of_program.NoteStrike()) NoteStack("struck ");
+}
+
+void NoteEnd() {
+  if (!IsFirstProcess()) return;
+  ProgramState& state = TheWorld().of_program;
+  state.blocks = g_program_blocks;
+  WriteEdges([](std::string_view text) { TheWorld().of_program.Note(text); });
 }
 
 // The world ends (sim/world/closing.h), or the process crashes.
@@ -51,8 +57,9 @@ void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kNone);
   World& world = TheWorld();
   if (signal == kCloseSignal) {
+    if (g_world_client->program.is_client) NoteStrikesOfService();
     if (world.turn == world.detail) NoteStack("ended ");
-    NoteBlocks();
+    NoteEnd();
     std::fflush(nullptr);
     AskStarter(kSaidLastWords);
   }
@@ -60,6 +67,7 @@ void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
     world.of_program.crash = signal;
     NoteStack("crashed ");
   }
+  NoteEnd();
   if (IsFirstProcess()) RecordFrames(g_world_client->shared, context);
   Real().raise(signal);
 }
@@ -78,12 +86,44 @@ NamedProgram& OwnProgram() {
   return state.named[state.programs - 1];
 }
 
+// The plan of a run that begins here has other faults.
+void ReachFunction() {
+  if (!IsFirstProcess()) return;
+  const Unnoticed unnoticed;
+  const uint64_t plans = TheWorld().plans;
+  AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
+  if (plans == TheWorld().plans) return;
+  const Caller caller = t_client;
+  const int error = errno;
+  SetClient(Caller::kNone);
+  g_world_client->plan.faults = FaultsOf(TheWorld()).faults;
+  g_world_client->faults_size = TheWorld().faults_size;
+  g_world_client->of_first.ReplaceFaults();
+  g_world_client->of_program.ReplaceFaults();
+  SetClient(caller);
+  errno = error;
+}
+
+void HookFunction() {
+  SnapshotState& snapshot = TheWorld().snapshot;
+  if (snapshot.function[0] == '\0' || HookEntry({snapshot.function.data()}, &ReachFunction)) return;
+  snapshot.obstacle = Obstacle::kNoFunction;
+}
+
 }  // namespace
 
 bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
 void CountCalls() {
   World& world = TheWorld();
+  // env only starts the program.
+  if (IsFirstProcess() && !world.guest.exists() &&
+      program_invocation_short_name != std::string_view("env")) {
+    if (world.of_program.takes_notes) FindEdges();
+    HookFunction();
+    AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kMain));
+    AskStarter(kOpenGate);
+  }
   char* const begin = reinterpret_cast<char*>(kWorldAddress);
   auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
   // Never destroyed: exit handlers and destructors are counted, too.
@@ -96,6 +136,7 @@ void CountCalls() {
       .plan = FaultsOf(world),
       .faults_size = world.faults_size};
   g_world_client = &client;
+  client.note_strikes = &NoteStrikesOfService;
   // Each process draws other numbers for faults with a chance.
   if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
@@ -111,10 +152,13 @@ void CountCalls() {
     world.of_program.open_fds = shared->connections_left = 0;
     shared->phase = ProgramPhase::kRuns;
     ScheduleTurns(client.plan);
+    if (world.snapshot.place == SnapshotPlace::kFunction && world.snapshot.function[0] == '\0') {
+      client.before_connecting = &ReachFunction;
+    }
   }
   AtTrueEnd([](int /*status*/) {
     if (g_world_client == nullptr) return;  // a guest that has left its world
-    NoteBlocks();
+    NoteEnd();
     if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });
   Thread& me = RunningThread();

@@ -8,7 +8,6 @@
 #include <span>
 #include <string>
 
-#include "sim/host/calls/real_calls.h"
 #include "sim/host/snapshot/own_file.h"
 
 namespace cmapsim::inline host {
@@ -48,12 +47,12 @@ void FindEdges() {
   g_counters = {new uint8_t[edges](), edges};  // never freed
 }
 
-void WriteEdges(int fd) {
+void WriteEdges(void (*write)(std::string_view text)) {
   if (g_counters.empty()) return;
   char text[4096];
   char* at = text;
   const auto flush = [&] {
-    (void)!Real().write(fd, text, static_cast<size_t>(at - text));
+    write({text, at});
     at = text;
   };
   std::memcpy(at, "edges", 5);

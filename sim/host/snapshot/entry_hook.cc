@@ -11,6 +11,7 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/caller.h"
+#include "sim/host/machine/world_client.h"
 #include "sim/host/snapshot/own_file.h"
 
 namespace cmapsim::inline host {
@@ -28,6 +29,7 @@ void (*g_hook)() = nullptr;
 struct sigaction g_action_before = {};
 
 void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
+  const Unnoticed unnoticed;
   const Caller caller = t_client;
   const int error = errno;
   SetClient(Caller::kNone);

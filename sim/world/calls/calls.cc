@@ -16,6 +16,9 @@
 #include "sim/world/log.h"
 #include "sim/world/names.h"
 #include "sim/world/network.h"
+#include "sim/world/program.h"
+#include "sim/world/snapshot/gate.h"
+#include "sim/world/snapshot/snapshot.h"
 #include "sim/world/turn.h"
 #include "sim/world/work.h"
 
@@ -95,6 +98,16 @@ long OwnCall(Call& call) {
     SwitchTo(call.Int(1));
     return 0;
   }
+  if (request == kReachPlace) {
+    const auto place = static_cast<SnapshotPlace>(call.arguments[1]);
+    if (place == SnapshotPlace::kService) Settle();
+    ReachPlace(place);
+    return 0;
+  }
+  if (request == kAwaitGate || request == kPassGate || request == kOpenGate) {
+    (request == kAwaitGate ? &AwaitGate : request == kPassGate ? &PassGate : &OpenGate)();
+    return 0;
+  }
   if (request != kEndTurn && request != kSpins) return -ENOSYS;
   EndTurn(request);
   return 0;
@@ -103,7 +116,13 @@ long OwnCall(Call& call) {
 long CarryOut(Call& call) {
   World& world = TheWorld();
   const auto number = static_cast<size_t>(call.number);
-  ++world.calls;
+  // When the heap grows depends on what cmapsim's own code has put there: on the plan's faults.
+  const bool is_work = call.number != kOwnCall && call.number != SYS_brk;
+  if (call.number != SYS_brk) ++world.calls;
+  if (world.gate != Gate::kOpen && Me().of_program &&
+      (call.number == SYS_socket || !StopsAtMain())) {
+    OpenGate();
+  }
   constexpr size_t kOtherEntry = size_t{1} << 30;  // x32
   if (number >= kOtherEntry || (number < kCalls && kTable[number].function == nullptr)) {
     EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
@@ -119,9 +138,10 @@ long CarryOut(Call& call) {
     NetworkSocket* const socket = NetworkSocketOf(call);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
   }
+  NoteCall(call.number, given, result);
   const bool restarts = std::exchange(Own().restarts, false) && result == -EINTR;
   // Another thread would take the signal that has ended the call.
-  if (call.number != kOwnCall) CountSystemCall(result == -EINTR);
+  if (is_work) CountSystemCall(result == -EINTR);
   Record(call.number, given, result);
   if (std::exchange(Me().closes, false)) {
     SayLastWords(kCloseSignal, *call.context);

@@ -3,11 +3,13 @@
 
 #include <fcntl.h>
 #include <linux/close_range.h>
+#include <linux/magic.h>
 #include <poll.h>
 #include <sys/file.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/sysmacros.h>
 #include <sys/time.h>
 #include <sys/uio.h>
@@ -233,17 +235,21 @@ long Transfer(Call& call) {
   return result;
 }
 
-// libqb reserves 3 MiB for each connection, and uses little of it. The plans and tests of guests
-// have hundreds of connections, which must not depend on the room in the machine's /dev/shm.
+// libqb reserves 3 MiB for each connection, and uses a few pages of it. To get and free the others
+// takes longer than a short program's run. A program still notices a /dev/shm that is nearly full.
+// A guest does not: its plans and tests have hundreds of connections.
 long Allocate(Call& call) {
-  constexpr long kInMemory = 0x01021994;  // TMPFS_MAGIC
+  constexpr uint64_t kSpare = uint64_t{16} << 20;
   struct statfs system = {};
-  const auto end = static_cast<off_t>(call.arguments[2] + call.arguments[3]);
-  const bool is_needless = TheWorld().guest.exists() && call.Int(1) == 0 && end > 0 &&
-                           Kernel(SYS_fstatfs, call.Int(0), &system) == 0 &&
-                           system.f_type == kInMemory;
-  if (!is_needless) return call.Pass();
-  return end <= StatusOf(call.Int(0)).st_size ? 0 : Kernel(SYS_ftruncate, call.Int(0), end);
+  const uint64_t end = call.arguments[2] + call.arguments[3];
+  const bool in_memory = call.Int(1) == 0 && static_cast<off_t>(end) > 0 &&
+                         Kernel(SYS_fstatfs, call.Int(0), &system) == 0 &&
+                         system.f_type == TMPFS_MAGIC;
+  const bool has_room =
+      end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
+  if (!in_memory || (!has_room && !TheWorld().guest.exists())) return call.Pass();
+  if (static_cast<off_t>(end) <= StatusOf(call.Int(0)).st_size) return 0;
+  return Kernel(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
 }
 
 long GetRandom(Call& call) {

@@ -30,6 +30,8 @@ uint64_t TakeAddresses(uint64_t size) {
 }
 
 void LeaveHeapToKernel() { heap = 0; }
+uint64_t NextAddress() { return next_mapping; }
+uint64_t HeapEnd() { return Pages(heap); }
 
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;

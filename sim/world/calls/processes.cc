@@ -26,6 +26,7 @@
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
+#include "sim/world/snapshot/snapshot.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -341,6 +342,7 @@ long Execute(Call& call) {
   for (size_t i = found.count > 0 ? 1 : 0; i < count; ++i) words[at++] = given[i];
   words[at] = nullptr;
 
+  NoteLoss();
   // The kernel ends the process's other threads.
   World& world = TheWorld();
   Thread& me = Me();
@@ -365,14 +367,14 @@ long Execute(Call& call) {
 long ExitThread(Call& call) {
   GiveUpRobustLocks();
   Record(call.number, {}, 0);
-  Leave(false);
+  Leave(false, 0);
   return call.Pass();
 }
 
 long ExitProcess(Call& call) {
   GiveUpRobustLocks();
   Record(call.number, {}, 0);
-  Leave(true);
+  Leave(true, (call.Int(0) & 0xff) << 8);
   return call.Pass();
 }
 
@@ -386,6 +388,7 @@ long WaitForChild(Call& call) {
   }
   const int options = call.Int(2);
   for (;;) {
+    if (const int rests = WaitForResting(number, call.Pointer<int>(1))) return rests;
     const long result =
         Kernel(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
     if (result != 0 || (options & WNOHANG) != 0) {

@@ -16,10 +16,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/plan/plan_codec.h"
 #include "sim/world/service/corosync_client.h"
 #include "sim/world/service/corosync_leader.h"
 #include "sim/world/service/corosync_state.h"
+#include "sim/world/service/service_plan.h"
 #include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
@@ -174,17 +174,14 @@ int ServeCorosync(World& world, int ready, int input) {
   }
   if (!AwaitReady(world, daemons, client)) return 1;
   // Until here no fault and no step has mattered, and no client is connected.
-  const auto plan = DecodePlan({reinterpret_cast<const char*>(&world) + kPlanAt, world.plan_size});
-  if (!plan) return 1;
-  if (NeedsShim(*plan) && !CorosyncStateOf(world).attached) {
-    Say(std::string(world.corosync.data()) +
-        ": faults of the service cannot strike it; expected a daemon that loads libqb.so");
-    return 1;
+  const Plan plan = AwaitPlan(ready);
+  if (NeedsShim(plan) && !CorosyncStateOf(world).attached) {
+    GiveUp(std::string(world.corosync.data()) +
+           ": faults of the service cannot strike it; expected a daemon that loads libqb.so");
   }
-  CorosyncLeader leader(world, *plan, std::move(daemons), client, input);
+  CorosyncLeader leader(world, plan, std::move(daemons), client, input);
   leader.Begin();
-  if (write(ready, &kServiceReady, 1) != 1) return 1;
-  close(ready);
+  AskStarter(kPassGate);
   leader.Run();
   _exit(0);  // the peers' thread may wait
 }

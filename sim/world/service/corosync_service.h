@@ -12,8 +12,6 @@
 
 namespace cmapsim::inline world {
 
-inline constexpr char kServiceReady = '!';
-
 // The calling process goes on on this node: names of files and sockets are the node's.
 void MoveTo(World& world, int node);
 // The calling process becomes the daemon of its node, which writes to the descriptor `log`.

@@ -27,7 +27,7 @@ void NoteEvent() {
 }  // namespace
 
 ServiceTrace::ServiceTrace(const Plan& plan, int input)
-    : plan_(plan),
+    : plans_(TheWorld().plans),
       trace_(reinterpret_cast<SharedState*>(TraceMemory()), TraceMemory() + kTraceTextOffset,
              kTraceTextCapacity),
       input_(input),
@@ -41,11 +41,10 @@ TraceWriter& ServiceTrace::Line(char mark) {
 }
 
 void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
-  // A guest may have added it.
-  const std::string name = FaultName(
-      fault < plan_.faults.size() ? plan_.faults[fault] : FaultsOf(TheWorld()).faults.at(fault));
+  if (fault >= faults_.size()) faults_ = FaultsOf(TheWorld()).faults;  // a guest may add some
+  const std::string name = FaultName(faults_.at(fault));
   Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
-  TheWorld().of_program.NoteStrike();
+  if (ProgramState& state = TheWorld().of_program; state.NoteStrike()) ++state.unnoted_strikes;
 }
 
 void ServiceTrace::OnPoint(FaultKind kind, int64_t nth) {
@@ -53,6 +52,13 @@ void ServiceTrace::OnPoint(FaultKind kind, int64_t nth) {
 }
 
 void ServiceTrace::OnEvent() { TheWorld().of_program.has_events = true; }
+
+const std::vector<Fault>* ServiceTrace::NewFaults() {
+  const World& world = TheWorld();
+  if (std::exchange(plans_, world.plans) == world.plans) return nullptr;
+  faults_ = FaultsOf(world).faults;
+  return &faults_;
+}
 
 void ServiceTrace::OnRefused(std::string_view service) {
   TheWorld().of_program.Note("refused " + std::string(service) + "\n");

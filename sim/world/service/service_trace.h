@@ -6,6 +6,7 @@
 //   server::Leader leader({.plan = plan, .surroundings = &trace});
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -18,12 +19,12 @@ namespace cmapsim::inline world {
 
 class ServiceTrace : public server::Surroundings {
  public:
-  // The plan must outlive this object.
   ServiceTrace(const Plan& plan, int input);
 
   void OnStrike(size_t fault, int64_t nth) override;
   void OnPoint(FaultKind kind, int64_t nth) override;
   void OnEvent() override;
+  [[nodiscard]] const std::vector<Fault>* NewFaults() override;
   void OnRefused(std::string_view service) override;
   void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) override;
   void OnStep(const Step& step, std::string_view result) override;
@@ -39,7 +40,8 @@ class ServiceTrace : public server::Surroundings {
  private:
   [[nodiscard]] TraceWriter& Line(char mark);
 
-  const Plan& plan_;
+  uint64_t plans_;  // World::plans, as last seen
+  std::vector<Fault> faults_;
   TraceWriter trace_;
   int input_;
   int64_t inputs_left_ = 0;  // steps

@@ -82,7 +82,10 @@ void Say(const ProgramSearch& search, const std::string& sentence) {
 
 void TellOfProgram(const ProgramSearch& search, const Baseline& baseline) {
   for (const std::string& sentence : baseline.told) Say(search, sentence);
-  if (search.programs.empty()) return;
+  if (search.programs.empty()) {
+    if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
+    return;
+  }
   SnapshotProgram& program = *search.programs.front();
   const std::string& obstacle = program.where().obstacle;
   // A note about the program says so.
@@ -215,15 +218,10 @@ ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
   const auto prepared =
       PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
   if (!prepared) return Error(prepared.error());
-  for (int job = 0; job < search.jobs; ++job) {
-    auto worlds = Worlds::Make(search.jobs > 1 ? job : -1);
-    if (!worlds) return Error(worlds.error());
-    search.worlds.push_back(std::make_unique<WorldProgram>(*prepared, std::move(*worlds), *bounds));
-  }
+  auto worlds = MakeWorldPrograms(*prepared, search.jobs, *bounds, options.snapshot);
+  if (!worlds) return Error(worlds.error());
+  search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) Say(search, sentence);
-  if (options.snapshot != ProgramLine().snapshot) {
-    Say(search, "--snapshot is left out: each run in a world starts the program anew");
-  }
   search.command.run_words = options.corosync.Words();
   search.command.search_words = (options.world ? " --world" : "") + options.corosync.Words();
   search.baseline.real_corosync = prepared->corosync != nullptr;

@@ -35,7 +35,7 @@ struct ProgramLine {
   std::string cpu_limit = "2s";
   std::string memory_limit = "2GiB";
   std::string output_limit = "16MiB";
-  std::string snapshot = "first-cmap-call";
+  std::string snapshot = kFirstCmapCall;
   std::string duration;  // real time; empty: no bound, or the command's own
   std::string format = "text";
   std::string junit;  // files

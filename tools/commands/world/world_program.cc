@@ -1,11 +1,17 @@
 #include "tools/commands/world/world_program.h"
 
+#include <algorithm>
 #include <map>
+#include <numeric>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
+#include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
@@ -55,49 +61,215 @@ std::string LinesOfKeys(const std::vector<FirstKey>& keys) {
   return text;
 }
 
-}  // namespace
-
-WorldProgram::WorldProgram(PreparedWorld prepared, std::unique_ptr<Worlds> worlds,
-                           const ServedBounds& bounds)
-    : prepared_(std::move(prepared)), worlds_(std::move(worlds)) {
-  WorldStart& start = prepared_.start;
-  start.traces = start.own_input = start.dump_keys = start.takes_notes = true;
-  start.bounds.until_by = UntilBy::kPlan;
-  start.bounds.call_limit = 4 * kMostIdleCalls;
-  start.bounds.cpu_limit_ns = bounds.cpu_seconds * kSecond;
-  start.bounds.real_limit_ns = bounds.real_seconds * kSecond;
-  start.bounds.output_limit = static_cast<uint64_t>(bounds.output_bytes);
-  start.idle_limit = kMostIdleCalls;
-  // The sanitizers reserve terabytes.
-  if (!prepared_.has_sanitizer) start.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
-  start.output = output_.fd();
-  start.errors = errors_.fd();
+// Plans that are equal in this lose a snapshot, or do not.
+std::string RiskOf(const Plan& plan) {
+  std::set<std::string> parts;
+  for (const Fault& fault : plan.faults) parts.insert(FaultName(fault));
+  for (const Step& step : plan.steps) {
+    parts.insert(std::string(OpName(step.op)) + std::to_string(step.signal) +
+                 std::string(ServiceActionName(step.action)));
+  }
+  return std::accumulate(parts.begin(), parts.end(), std::string());
 }
 
-ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
+std::string TextOf(Obstacle obstacle, const std::string& function) {
+  using enum Obstacle;
+  switch (obstacle) {
+    case kNeverThere:
+      return "it never comes there";
+    case kNoFunction:
+      return "neither the program nor its libraries have a function " + function;
+    case kBegun:
+      return "it waits or connects before";
+    case kChildren:
+      return "it has started processes before";
+    case kFiles:
+      return "it has written to files before";
+    case kUnread:
+      return "data or signals are under way there";
+    case kMemory:
+      return "it has too much memory, or some that a fork does not copy";
+    case kRefused:
+      return "the kernel does not show the memory of a process to its parent";
+    case kNone:
+      break;
+  }
+  return "its runs do what cannot be undone, such as exec, or closing an older socket";
+}
+
+auto ErrorOf(const std::string& error, const MemoryFile& errors) {
+  const std::string said = errors.Read();
+  return Error(said.empty() ? error : "\n" + said + error);
+}
+
+}  // namespace
+
+ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const PreparedWorld& prepared,
+                                                                      int jobs,
+                                                                      const ServedBounds& bounds,
+                                                                      const std::string& snapshot) {
+  std::vector<std::unique_ptr<WorldProgram>> programs;
+  const auto afresh = std::make_shared<std::atomic<bool>>(false);
+  for (int job = 0; job < jobs; ++job) {
+    WorldProgram& program = *programs.emplace_back(std::make_unique<WorldProgram>());
+    program.prepared_ = prepared;
+    program.snapshot_ = snapshot;
+    program.afresh_ = afresh;
+    WorldStart& start = program.prepared_.start;
+    start.traces = start.own_input = start.dump_keys = start.takes_notes = true;
+    start.bounds.until_by = UntilBy::kPlan;
+    start.bounds.call_limit = 4 * kMostIdleCalls;
+    start.bounds.cpu_limit_ns = bounds.cpu_seconds * kSecond;
+    start.bounds.real_limit_ns = bounds.real_seconds * kSecond;
+    start.bounds.output_limit = static_cast<uint64_t>(bounds.output_bytes);
+    start.idle_limit = kMostIdleCalls;
+    // The sanitizers reserve terabytes.
+    if (!prepared.has_sanitizer) start.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
+    for (size_t i = 0; i < program.begins_.size(); ++i) {
+      WorldProgram::Begin& begin = program.begins_[i];
+      begin.place = static_cast<SnapshotPlace>(i);
+      if (begin.place == SnapshotPlace::kFunction && snapshot == "main") continue;
+      auto worlds = Worlds::Make(jobs > 1 ? job : -1);
+      if (!worlds) return Error(worlds.error());
+      begin.worlds = std::move(*worlds);
+    }
+  }
+  return programs;
+}
+
+bool WorldProgram::FitsFunction(const Plan& plan) {
+  // A new snapshot costs as much as several runs.
+  constexpr int64_t kWorthwhile = 3;
+  // Fuzzing draws many plans that come only once.
+  constexpr size_t kMostAsked = 1000;
+  // Without any fault the service does not count its points. Corosync reads its faults once.
+  const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };
+  if (plan.faults.empty() || (prepared_.corosync && std::ranges::any_of(plan.faults, of_service))) {
+    return false;
+  }
+  Plan without = plan;
+  without.faults.clear();
+  without.horizon_ns = 0;
+  std::string common;
+  EncodePlan(without, common);
+  if (asked_.size() > kMostAsked) asked_.clear();
+  const int64_t asked = ++asked_[common];
+  if (common == common_) return true;
+  if (asked < asked_[common_] + kWorthwhile) return false;
+  common_ = std::move(common);
+  begins_.back().worlds->End();
+  return true;
+}
+
+const WorldStart& WorldProgram::StartOf(const Plan& plan, const Begin& begin) {
   WorldStart& start = prepared_.start;
   start.plan = plan;
   start.bounds.until_ns = plan.horizon_ns;
-  if (!output_.Fill({}) || !errors_.Fill({})) return SystemError("no memory for a run");
-  auto ended = worlds_->Run(start);
-  if (!ended) {
-    const std::string said = errors_.Read();
-    return Error(said.empty() ? ended.error() : "\n" + said + ended.error());
+  start.output = begin.output.fd();
+  start.errors = begin.errors.fd();
+  return start;
+}
+
+ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
+  Plan harmless = plan;
+  harmless.faults = {NoFault()};
+  if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
+  const bool is_named = begin.place == SnapshotPlace::kFunction && snapshot_ != kFirstCmapCall;
+  auto ended =
+      begin.worlds->TakeSnapshot(StartOf(harmless, begin), begin.place, is_named ? snapshot_ : "");
+  if (!ended) return ErrorOf(ended.error(), begin.errors);
+  if (!*ended) return {};
+  begin.obstacle = (*ended)->obstacle;
+  static_cast<void>(OutcomeOf(std::move(**ended), begin));  // puts its files back
+  return {};
+}
+
+ErrorOr<std::optional<WorldRun>> WorldProgram::RunFrom(const Plan& plan, Begin& begin) {
+  if (!begin.worlds || begin.obstacle != Obstacle::kNone || begin.IsInVain()) {
+    return std::nullopt;
   }
+  const std::string risk = RiskOf(plan);
+  if (begin.risks[risk] > 0 || (begin.place == SnapshotPlace::kFunction && !FitsFunction(plan))) {
+    return std::nullopt;
+  }
+  Worlds& worlds = *begin.worlds;
+  if (worlds.snapshot() == nullptr) {
+    if (auto taken = TakeSnapshot(plan, begin); !taken) return Error(taken.error());
+  }
+  if (worlds.snapshot() == nullptr || !worlds.snapshot()->IsEarlyFor(plan)) return std::nullopt;
+  auto ended = worlds.RunFromSnapshot(StartOf(plan, begin));
+  if (!ended) return ErrorOf(ended.error(), begin.errors);
+  const bool lost = worlds.snapshot() == nullptr;
+  ++begin.runs;
+  begin.losses += lost ? 1 : 0;
+  // A new snapshot costs about as much as two new worlds.
+  begin.risks[risk] += lost ? 2 : -1;
+  return ended;
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
+  // The calls of corosync are counted from its start.
+  const bool afresh = *afresh_ || std::ranges::any_of(plan.faults, &StrikesCorosync);
+  for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
+    auto ended = RunFrom(plan, begins_[i]);
+    if (!ended) return Error(ended.error());
+    if (*ended) return OutcomeOf(std::move(**ended), begins_[i]);
+  }
+  return RunAfresh(plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
+  Begin& begin = begins_.front();
+  ++begin.runs;
+  if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
+  auto ended = begin.worlds->Run(StartOf(plan, begin));
+  if (!ended) return ErrorOf(ended.error(), begin.errors);
+  return OutcomeOf(std::move(*ended), begin);
+}
+
+ProgramOutcome WorldProgram::OutcomeOf(WorldRun ended, const Begin& begin) {
   ProgramOutcome outcome;
-  outcome.ending = ended->run.ending == "limit cpu-time" ? "hang" : ended->run.ending;
-  outcome.end_ns = ended->run.end_ns;
-  outcome.output = output_.Read();
-  outcome.errors = errors_.Read();
-  outcome.trace = std::move(ended->run.trace);
-  ReadNotes(ended->notes, outcome);
-  if (ended->crash != 0) outcome.crashed = SignalName(ended->crash);
+  outcome.ending = ended.run.ending == "limit cpu-time" ? "hang" : ended.run.ending;
+  outcome.end_ns = ended.run.end_ns;
+  outcome.output = begin.output.Read();
+  outcome.errors = begin.errors.Read();
+  outcome.trace = std::move(ended.run.trace);
+  ReadNotes(ended.notes, outcome);
+  if (ended.crash != 0) outcome.crashed = SignalName(ended.crash);
   outcome.tracked = TrackedIn(outcome.trace);
-  if (ended->run.keys) outcome.keys = LinesOfKeys(*ended->run.keys);
+  if (ended.run.keys) outcome.keys = LinesOfKeys(*ended.run.keys);
   files_.Add(outcome.wrote);
   outcome.files = files_.Lines();
   files_.Restore();
   return outcome;
 }
 
-}  // namespace cmapsim::tools
+int64_t WorldProgram::RunsFrom(SnapshotPlace place) const {
+  return begins_[static_cast<size_t>(place)].runs;
+}
+
+std::string WorldProgram::WhySlow() const {
+  if (*afresh_) {
+    return "earlier runs change a run from a snapshot, so it was started for each run, which takes "
+           "longer";
+  }
+  const auto is_unused = [this](SnapshotPlace place) {
+    const Begin& begin = begins_[static_cast<size_t>(place)];
+    return begin.obstacle != Obstacle::kNone || begin.IsInVain();
+  };
+  if (is_unused(SnapshotPlace::kMain) &&
+      (is_unused(SnapshotPlace::kFunction) || !begins_.back().worlds)) {
+    const Obstacle obstacle = begins_[static_cast<size_t>(SnapshotPlace::kMain)].obstacle;
+    // Another sentence says that cmapsim has no code in such a program.
+    if (obstacle == Obstacle::kNeverThere) return {};
+    return "no run began at main, so it was started for each run, which takes longer: " +
+           TextOf(obstacle, snapshot_);
+  }
+  // A script never connects itself.
+  const Obstacle obstacle = begins_.back().obstacle;
+  const bool never_calls = obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall;
+  if (!is_unused(SnapshotPlace::kFunction) || never_calls) return {};
+  return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
+}
+
+}  // namespace cmapsim::inline tools

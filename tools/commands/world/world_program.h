@@ -1,12 +1,25 @@
-// Runs one program many times, each time in a new world: for searches in programs with children,
-// and beside the real corosync.
+// Runs one program many times in worlds, each time from the latest snapshot that fits the plan.
 //
-//   WorldProgram program(*prepared, *Worlds::Make(), bounds);
-//   const auto outcome = program.Run(plan);
+//   const auto programs = MakeWorldPrograms(*prepared, jobs, bounds, "first-cmap-call");
+//   const auto outcome = programs->front()->Run(plan);
+//
+// | snapshot        | its runs                                                               |
+// | at a function   | have the plan that comes most often, with faults that strike later     |
+// | at main         | have any plan                                                          |
+// | of the service  | start the program anew                                                 |
+//
+// Some plans lose a snapshot, for example by the service's death. Similar ones then begin earlier,
+// or in a new world. The outcome is the same wherever a run begins.
 #pragma once
 
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <map>
 #include <memory>
-#include <utility>
+#include <optional>
+#include <string>
+#include <vector>
 
 #include "conformance/programs/outcome.h"
 #include "conformance/targets/memory_file.h"
@@ -18,18 +31,58 @@
 
 namespace cmapsim::inline tools {
 
+inline constexpr char kFirstCmapCall[] = "first-cmap-call";
+
 class WorldProgram : public ProgramRunner {
  public:
-  WorldProgram(PreparedWorld prepared, std::unique_ptr<Worlds> worlds, const ServedBounds& bounds);
-
   [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
+  [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
+  // Also concerns the programs that were made together with this one.
+  [[nodiscard]] bool StartAfresh() override { return !afresh_->exchange(true); }
+
+  // How many runs began there. kNone: in a new world.
+  [[nodiscard]] int64_t RunsFrom(SnapshotPlace place) const;
+  // Why runs took longer than they could, as a sentence for the user. Empty: they did not.
+  [[nodiscard]] std::string WhySlow() const;
 
  private:
+  friend ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
+      const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
+      const std::string& snapshot);
+
+  struct Begin {
+    SnapshotPlace place = {};
+    std::unique_ptr<Worlds> worlds;  // null: no run begins here
+    MemoryFile output{"cmapsim-output"};
+    MemoryFile errors{"cmapsim-errors"};
+    Obstacle obstacle = {};
+    int64_t runs = 0;
+    int64_t losses = 0;
+    std::map<std::string, int64_t> risks;  // losses less other runs, by what plans do
+
+    [[nodiscard]] bool IsInVain() const { return losses >= 3 && 2 * losses > runs; }
+  };
+
+  [[nodiscard]] bool FitsFunction(const Plan& plan);
+  [[nodiscard]] const WorldStart& StartOf(const Plan& plan, const Begin& begin);
+  [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
+  // Nothing: the run cannot begin there.
+  [[nodiscard]] ErrorOr<std::optional<WorldRun>> RunFrom(const Plan& plan, Begin& begin);
+  [[nodiscard]] ProgramOutcome OutcomeOf(WorldRun ended, const Begin& begin);
+
   PreparedWorld prepared_;
-  std::unique_ptr<Worlds> worlds_;
-  MemoryFile output_{"cmapsim-output"};
-  MemoryFile errors_{"cmapsim-errors"};
+  std::string snapshot_;         // as the user has named it
+  std::array<Begin, 4> begins_;  // by SnapshotPlace
+  std::shared_ptr<std::atomic<bool>> afresh_;
+  std::string common_;                    // the plan of the snapshot at a function, without faults
+  std::map<std::string, int64_t> asked_;  // how often such plans came
   WrittenFiles files_;
 };
 
-}  // namespace cmapsim::tools
+// One for each job. Call this while the command has one thread. `snapshot` is the latest place:
+// "main", kFirstCmapCall, or the name of a function.
+[[nodiscard]] ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
+    const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
+    const std::string& snapshot);
+
+}  // namespace cmapsim::inline tools

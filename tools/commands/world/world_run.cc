@@ -1,8 +1,10 @@
 #include "tools/commands/world/world_run.h"
 
 #include <fcntl.h>
+#include <linux/futex.h>
 #include <sched.h>
 #include <string.h>
+#include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -46,21 +48,16 @@ void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
   world.plans_input = start.own_input;
   world.wants_keys = start.dump_keys;
   world.real_time = start.real_time;
-  world.until = start.bounds.until_ns;
   world.call_limit = start.bounds.call_limit;
   world.processor_limit = start.bounds.cpu_limit_ns;
-  world.random = start.plan.seed;
+  if (!start.is_client) world.random = start.plan.seed;  // a cluster has no gate
   world.output_limit = start.bounds.output_limit;
   world.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as the kernel stamps files
   world.has_program = start.is_client;
   world.idle_limit = start.idle_limit;
   world.memory_limit = start.memory_limit;
-  world.of_program.call_cost = start.plan.clock_reading_ns.value_or(kMicrosecond);
-  world.of_program.counts_service = std::ranges::any_of(start.plan.faults, [](const Fault& fault) {
-    return std::string_view(fault.process.data()) == "corosync";
-  });
+  world.of_program.counts_service = std::ranges::any_of(start.plan.faults, &StrikesCorosync);
   world.of_program.takes_notes = start.takes_notes;
-  world.of_program.next_call = static_cast<int64_t>(start.plan.steps.size());
 }
 
 IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
@@ -76,9 +73,21 @@ IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
   return isolated;
 }
 
+// All in which runs from one snapshot can differ.
+ErrorOr<void> PutRun(const WorldStart& start, World& world) {
+  const Plan& plan = start.plan;
+  world.until = start.bounds.until_ns;
+  world.of_program.call_cost = plan.clock_reading_ns.value_or(kMicrosecond);
+  // Else the steps are the same, and the program may have made calls.
+  if (world.plans++ == 0 || world.gate == Gate::kShut) {
+    world.of_program.next_call = static_cast<int64_t>(plan.steps.size());
+  }
+  return PutPlan(plan, world);
+}
+
 // Returns once the world has the library. Its descriptor is open even where nothing is counted, so
 // that the kernel never gives that number to a program.
-ErrorOr<void> Begin(Isolation& isolation, IsolatedStart start) {
+ErrorOr<void> StartIn(Isolation& isolation, IsolatedStart start) {
   const auto library = FindPreload();
   if (!library) return Error(library.error());
   const int fd = open(library->c_str(), O_RDONLY | O_CLOEXEC);
@@ -88,6 +97,12 @@ ErrorOr<void> Begin(Isolation& isolation, IsolatedStart start) {
   close(fd);
   if (!pid) return Error(pid.error());
   return {};
+}
+
+SnapshotNews AwaitNews(SnapshotState& snapshot) {
+  const timespec patience = {.tv_sec = 0, .tv_nsec = kLookMs * kMillisecond};
+  syscall(SYS_futex, &snapshot.news, FUTEX_WAIT, SnapshotNews::kNone, &patience);
+  return snapshot.news.exchange(SnapshotNews::kNone);
 }
 
 bool IsNearlyFull(const std::string& folder) {
@@ -129,40 +144,94 @@ ErrorOr<std::unique_ptr<Worlds>> Worlds::Make(int job) {
   return worlds;
 }
 
-ErrorOr<WorldRun> Worlds::Run(const WorldStart& start) {
+void Worlds::End() {
+  snapshot_.reset();
+  if (!std::exchange(lives_, false)) return;
+  isolation_->Kill();
+  IsolatedEnd end;
+  static_cast<void>(isolation_->Ended(end, -1));
+}
+
+ErrorOr<void> Worlds::Begin(const WorldStart& start, SnapshotPlace place,
+                            const std::string& function) {
+  End();
   if (std::exchange(used_, true)) {
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(folder_->path(), error)) {
       std::filesystem::remove_all(entry.path(), error);
     }
   }
-  MemoryFile memory("cmapsim-world");
-  const MemoryFile log("cmapsim-log");
-  char* const mapped = memory.Map(kWorldSize);
-  if (mapped == nullptr) return SystemError("no memory for a world");
+  memory_ = std::make_unique<MemoryFile>("cmapsim-world");
+  log_ = std::make_unique<MemoryFile>("cmapsim-log");
   // The new file is all zeros, as a World begins.
-  World& world = *reinterpret_cast<World*>(mapped);
+  world_ = reinterpret_cast<World*>(memory_->Map(kWorldSize));
+  if (world_ == nullptr) return SystemError("no memory for a world");
+  World& world = *world_;
   SetUp(world, start, *folder_);
   world.has_namespaces = isolation_->namespaces() != NamespaceKind::kNone;
   world.processor = processor_ + 1;
+  world.snapshot.place = place;
+  world.snapshot.obstacle = Obstacle::kNeverThere;
+  function.copy(world.snapshot.function.data(), world.snapshot.function.size() - 1);
   if (start.corosync != nullptr) {
-    if (auto put = start.corosync->PutInto(world, folder_->path()); !put) return Error(put.error());
+    if (auto put = start.corosync->PutInto(world, folder_->path()); !put) return put;
   }
-  if (auto put = PutPlan(start.plan, world); !put) return Error(put.error());
+  if (auto put = PutRun(start, world); !put) return put;
   IsolatedStart isolated = StartOf(start, starter_, first_);
-  isolated.descriptors.emplace_back(memory.fd(), kMemoryFd);
-  isolated.descriptors.emplace_back(log.fd(), kLogFd);
-  const Nanos begin_ns = RealNow();
-  if (auto begun = Begin(*isolation_, std::move(isolated)); !begun) {
-    return Error(begun.error());
+  isolated.descriptors.emplace_back(memory_->fd(), kMemoryFd);
+  isolated.descriptors.emplace_back(log_->fd(), kLogFd);
+  auto started = StartIn(*isolation_, std::move(isolated));
+  lives_ = started.has_value();
+  return started;
+}
+
+ErrorOr<WorldRun> Worlds::Run(const WorldStart& start) {
+  if (auto begun = Begin(start); !begun) return Error(begun.error());
+  auto run = Await(start);
+  if (!run) return Error(run.error());
+  return std::move(*run).value_or(WorldRun());
+}
+
+ErrorOr<std::optional<WorldRun>> Worlds::TakeSnapshot(const WorldStart& start, SnapshotPlace place,
+                                                      const std::string& function) {
+  if (auto begun = Begin(start, place, function); !begun) return Error(begun.error());
+  auto run = Await(start);
+  if (run && !*run) {
+    snapshot_ = std::make_unique<WorldSnapshot>(*world_, folder_->path(),
+                                                std::vector{start.output, start.errors});
   }
+  return run;
+}
+
+ErrorOr<std::optional<WorldRun>> Worlds::RunFromSnapshot(const WorldStart& start) {
+  if (!snapshot_->PutBack()) {
+    End();
+    return std::nullopt;
+  }
+  if (auto put = PutRun(start, *world_); !put) return Error(put.error());
+  std::atomic<uint32_t>& go = world_->threads[static_cast<size_t>(world_->turn)].go;
+  go = kHasTurn;
+  syscall(SYS_futex, &go, FUTEX_WAKE, 1);
+  return Await(start);
+}
+
+ErrorOr<std::optional<WorldRun>> Worlds::Await(const WorldStart& start) {
+  World& world = *world_;
+  const Nanos begin_ns = RealNow();
   IsolatedEnd end;
   bool late = false;
-  while (!isolation_->Ended(end, kLookMs)) {
+  auto news = SnapshotNews::kNone;
+  while (lives_) {
+    const bool tells = world.snapshot.place != SnapshotPlace::kNone && news == SnapshotNews::kNone;
+    if (tells) news = AwaitNews(world.snapshot);
+    if (news == SnapshotNews::kTaken) return std::nullopt;
+    if (news == SnapshotNews::kBack) break;
+    lives_ = !isolation_->Ended(end, tells ? 0 : kLookMs);
     late = late ||
            (start.bounds.real_limit_ns != 0 && RealNow() - begin_ns > start.bounds.real_limit_ns);
-    if (late || world.end.load() != WorldEnd::kNone) isolation_->Kill();
+    if (lives_ && (late || world.end.load() != WorldEnd::kNone)) isolation_->Kill();
   }
+  if (!lives_) snapshot_.reset();
   if (end.execution_error != 0) {
     return Error("cannot start " + starter_ + ": " + strerror(end.execution_error));
   }
@@ -170,13 +239,14 @@ ErrorOr<WorldRun> Worlds::Run(const WorldStart& start) {
   const bool stopped = world.end.load() == WorldEnd::kNone && (late || end.lost || end.status != 0);
   if (stopped && !late) return Error("the first process of the world was killed from outside");
   auto run = ReadWorld(world, start, stopped ? "limit real-time" : "");
-  if (!run) return run;
-  if (start.logs) run->log = LogOf(world, log);
+  if (!run) return Error(run.error());
+  run->obstacle = world.snapshot.obstacle;
+  if (start.logs) run->log = LogOf(world, *log_);
   if (IsNearlyFull(folder_->path())) {
     run->run.told.emplace_back(
         "/dev/shm is full, or nearly: a connection to CMAP needs 3 MiB there; make room");
   }
-  return run;
+  return std::move(*run);
 }
 
 ErrorOr<WorldRun> RunInWorld(const WorldStart& start) {

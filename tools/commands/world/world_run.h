@@ -8,9 +8,12 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 #include "tools/commands/isolation/isolation.h"
@@ -18,8 +21,13 @@
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/world/real_corosync.h"
 #include "tools/commands/world/world_folder.h"
+#include "tools/commands/world/world_snapshot.h"
 
 namespace cmapsim::inline tools {
+
+[[nodiscard]] inline bool StrikesCorosync(const Fault& fault) {
+  return std::string_view(fault.process.data()) == "corosync";
+}
 
 struct WorldStart {
   Plan plan;
@@ -48,6 +56,7 @@ struct WorldRun {
   std::string log;    // a line for each system call
   std::string notes;  // as in sim/host/process/run_notes.h, without keys and trackers
   int crash = 0;      // the signal by which a process of the program has crashed first
+  Obstacle obstacle = {};
 };
 
 // Runs one world after the other. Several of these can run at once, each on a thread of its own.
@@ -60,13 +69,35 @@ class Worlds {
   // Fails if the world could not begin, or if the program made a call that worlds do not know.
   [[nodiscard]] ErrorOr<WorldRun> Run(const WorldStart& start);
 
+  // Runs a world up to a place, and keeps it there (sim/world/snapshot/snapshot.h). Its plan must
+  // have no fault that strikes. Returns the run if it has ended instead: `obstacle` says why.
+  [[nodiscard]] ErrorOr<std::optional<WorldRun>> TakeSnapshot(const WorldStart& start,
+                                                              SnapshotPlace place,
+                                                              const std::string& function);
+  // Null: there is none, or the last run has lost it.
+  [[nodiscard]] const WorldSnapshot* snapshot() const { return snapshot_.get(); }
+  // Ends the snapshot's processes.
+  void End();
+  // Like Run, from the snapshot. Only the plan and its bound of time may differ from TakeSnapshot's.
+  // Returns nothing if the run before has lost the snapshot after all.
+  [[nodiscard]] ErrorOr<std::optional<WorldRun>> RunFromSnapshot(const WorldStart& start);
+
  private:
   Worlds() = default;
+  [[nodiscard]] ErrorOr<void> Begin(const WorldStart& start, SnapshotPlace place = {},
+                                    const std::string& function = {});
+  // Nothing: the snapshot is taken.
+  [[nodiscard]] ErrorOr<std::optional<WorldRun>> Await(const WorldStart& start);
 
   std::string starter_;
   std::string first_;
   int processor_ = -1;
   bool used_ = false;
+  bool lives_ = false;  // the world's processes
+  std::unique_ptr<MemoryFile> memory_;
+  std::unique_ptr<MemoryFile> log_;
+  World* world_ = nullptr;
+  std::unique_ptr<WorldSnapshot> snapshot_;
   std::unique_ptr<WorldFolder> folder_;
   std::unique_ptr<Isolation> isolation_;  // ends before the folder is removed
 };
