@@ -44,12 +44,12 @@ Sides ADriver() {
 
 // Faults per second of a sweep, from the command's start to its last line. The number of faults is
 // in its first lines: "..., 64 faults, 64 runs, in 64 of them all faults struck".
-Rate Sweep() {
+Rate Sweep(const std::string& words) {
   int64_t faults = 0;
   const double seconds = SecondsOf([&] {
     const std::string command = std::string(kCmapsim) +
-                                " sweep --jobs=1 --faults='host.*.errno *'" +
-                                " --output=\"$(mktemp -d)\" -- " + kGet + " 2>/dev/null";
+                                " sweep --faults='host.*.errno *' --output=\"$(mktemp -d)\" " +
+                                words + " 2>/dev/null";
     std::FILE* const sweep = popen(command.c_str(), "r");
     std::array<char, 512> line;
     while (sweep != nullptr && std::fgets(line.data(), line.size(), sweep) != nullptr) {
@@ -78,9 +78,17 @@ Rate Traced() {
   return rounds ? Rate(*rounds * kErrnos.size()) : rounds;
 }
 
-tl::expected<Sides, std::string> ASweep() {
+tl::expected<Sides, std::string> ASweep(const std::string& options) {
   if (auto there = Needs("strace", "strace"); !there) return tl::unexpected(there.error());
-  return Sides{.ours = Sweep, .instead = Traced};
+  return Sides{.ours = [options] { return Sweep(options + " --jobs=1 -- " + kGet); },
+               .instead = Traced};
+}
+
+// With a job for each processor, beside the same command without any fault.
+Sides ASweepInWorlds(const std::string& options, const std::string& command) {
+  constexpr int kRuns = 20;
+  return {.ours = [=] { return Sweep(options + " -- " + command); },
+          .instead = [=] { return CommandsBesideCorosync(command, kRuns); }};
 }
 
 }  // namespace
@@ -90,7 +98,20 @@ void ComparePrograms() {
   Compare({.figure = "faults of a sweep of corosync-cmapctl -g",
            .instead = "with strace -e inject",
            .asked = 10,
-           .open = ASweep});
+           .open = [] { return ASweep(""); }});
+  Compare({.figure = "faults of that sweep with --world",
+           .instead = "with strace -e inject",
+           .asked = 10,
+           .open = [] { return ASweep("--world"); }});
+  Compare({.figure = "faults of a sweep of a script of three commands",
+           .instead = "runs beside corosync",
+           .open = [] {
+             return ASweepInWorlds(
+                 "", std::string("sh -c '") + kGet + "; " + kGet + "; " + kGet + "; true'");
+           }});
+  Compare({.figure = "faults of a sweep --corosync of corosync-quorumtool -s",
+           .instead = "runs beside corosync",
+           .open = [] { return ASweepInWorlds("--corosync", "corosync-quorumtool -s"); }});
   Compare({.figure = "cases of a whole check", .instead = "beside corosync", .open = AWholeCheck});
   Compare({.figure = "cases of a driver in Python", .instead = "beside corosync", .open = ADriver});
 }
