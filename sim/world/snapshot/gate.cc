@@ -19,7 +19,7 @@ void PassGate() {
 
 bool UnlockGate() {
   World& world = TheWorld();
-  if (world.gate != Gate::kShut || world.program == 0) return false;
+  if (world.gate != Gate::kShut) return false;
   world.gate = Gate::kUnlocked;
   world.random = world.seed;
   Notice(kGate);

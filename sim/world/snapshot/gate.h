@@ -15,7 +15,7 @@ void Settle();
 void AwaitGate();
 void PassGate();
 void OpenGate();
-// Only lets the service begin. Returns false if it has begun before, or if there is no program yet.
+// Only lets the service begin. Returns false if it has begun before.
 bool UnlockGate();
 
 }  // namespace cmapsim::inline world
