@@ -117,7 +117,9 @@ bool PutProcessBack() {
 // Returns when the thread has obeyed, or has been killed from outside.
 void GiveOrder(Thread& thread, Order order) {
   if (&thread == &Me()) return Obey(order);
-  while (!std::atomic_ref(thread.sleeps) && !IsOver(thread.pid, thread.tid)) {
+  constexpr int kYieldsOfALook = 1024;
+  for (int i = 1; !std::atomic_ref(thread.sleeps); ++i) {
+    if (i % kYieldsOfALook == 0 && IsOver(thread.pid, thread.tid)) break;
     Kernel(SYS_sched_yield);
   }
   thread.go = order;

@@ -72,6 +72,13 @@ std::string RiskOf(const Plan& plan) {
   return std::accumulate(parts.begin(), parts.end(), std::string());
 }
 
+// Whether the nth run from a snapshot is compared with one in a new world.
+bool IsSample(int64_t nth) {
+  constexpr int64_t kFirst = 16;
+  constexpr int64_t kEach = 512;
+  return nth == kFirst || nth % kEach == 0;
+}
+
 std::string TextOf(Obstacle obstacle, const std::string& function) {
   using enum Obstacle;
   switch (obstacle) {
@@ -213,7 +220,16 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
     auto ended = RunFrom(plan, begins_[i]);
     if (!ended) return Error(ended.error());
-    if (*ended) return OutcomeOf(std::move(**ended), begins_[i]);
+    if (!*ended) continue;
+    ProgramOutcome outcome = OutcomeOf(std::move(**ended), begins_[i]);
+    // A bound of real time ends a run anywhere.
+    if (!IsSample(begins_[i].runs) || outcome.ending == "hang" ||
+        outcome.ending.starts_with("limit")) {
+      return outcome;
+    }
+    auto fresh = RunAfresh(plan);
+    if (fresh && fresh->trace != outcome.trace) *afresh_ = true;
+    return fresh;
   }
   return RunAfresh(plan);
 }

@@ -9,7 +9,7 @@
 // | of the service  | start the program anew                                                 |
 //
 // Some plans lose a snapshot, for example by the service's death. Similar ones then begin earlier,
-// or in a new world. The outcome is the same wherever a run begins.
+// or in a new world. The outcome is the same wherever a run begins: samples are compared.
 #pragma once
 
 #include <array>
