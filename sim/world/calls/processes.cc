@@ -52,12 +52,14 @@ struct Beginning {
 extern "C" long CmapsimClone(uint64_t flags, Beginning* beginning, uint64_t parent_tid,
                              uint64_t child_tid, uint64_t tls);
 
+// 0: the process may have no more memory.
 uint64_t HandlerStackOf(int index) {
   uint64_t& stack = handler_stacks[static_cast<size_t>(index)];
   if (stack != 0) return stack;
   stack = TakeAddresses(kHandlerStack);
-  Kernel(SYS_mmap, stack, kHandlerStack, PROT_READ | PROT_WRITE,
-         MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
+  const long mapped = Kernel(SYS_mmap, stack, kHandlerStack, PROT_READ | PROT_WRITE,
+                             MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
+  if (mapped < 0) stack = 0;
   return stack;
 }
 
@@ -123,6 +125,7 @@ long Begin(const Call& call, Wanted wanted) {
   World& world = TheWorld();
   Thread& me = Me();
   const int index = NewThread();
+  if (wanted.stack != 0 && HandlerStackOf(index) == 0) return -EAGAIN;
   Thread& child = world.threads[static_cast<size_t>(index)];
   const bool is_thread = (wanted.flags & CLONE_THREAD) != 0;
   const bool borrows = (wanted.flags & CLONE_VFORK) != 0;
@@ -434,7 +437,7 @@ long Kill(Call& call) {
   }
   if (Me().of_program && (number == kFirstNumber || number == 1)) return -EPERM;  // as init
   if (number <= 0) {
-    const int group = GroupOf(number == 0 ? 0 : PidOf(-number));
+    const int group = number == 0 ? GroupOf(0) : PidOf(-number);  // its leader may have ended
     if (number != 0 && PidOf(-number) == 0) return -ESRCH;
     return SendToAll(signal, [&](const Thread& thread) { return GroupOf(thread.pid) == group; });
   }
