@@ -2,6 +2,7 @@ load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:precompiled.bzl", "cc_library")
 
 package(default_visibility = [
+    "//conformance/targets:__pkg__",
     "//sim/driver:__subpackages__",
     "//sim/host:__subpackages__",
     "//sim/testing:__subpackages__",
@@ -99,6 +100,18 @@ cc_library(
     ],
     deps = [
         "//sim/core:text",
+        "//sim/core:time",
+    ],
+)
+
+# A world whose first process runs many cases.
+cc_library(
+    name = "lasting_world",
+    srcs = ["lasting/lasting_world.cc"],
+    hdrs = ["lasting/lasting_world.h"],
+    deps = [
+        ":world",
+        "//sim/core:error_or",
         "//sim/core:time",
     ],
 )

@@ -43,6 +43,9 @@ bool IsOfProcessor(int clock) {
 Nanos StartOf(int clock) {
   const World& world = TheWorld();
   if (IsOfProcessor(clock)) return world.of_program.worked - WorkedBefore() - world.now;
+  if (Me().process == world.suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
+    return -world.suspended_for;
+  }
   if (!IsRealTime(clock)) return Me().of_program ? kUptime : 0;
   return kEpoch + world.jumped + world.node[static_cast<size_t>(Me().node)].clock_ahead;
 }

@@ -41,6 +41,7 @@ enum OwnRequest : uint64_t {
   kSpins,                   // it reads a clock again and again
   kSwitch,                  // the thread with the index in the second argument goes on
   kTraceIsFull,             // does not return
+  kLetOthersFinish,         // all that can run at this instant do so first
   kSaidLastWords,           // of a world that ends: does not return
   kReachPlace,              // the SnapshotPlace in the second argument
   kAwaitGate,               // these three: snapshot/gate.h

@@ -310,7 +310,7 @@ void NoticeOn(int node, uint32_t awaited) {
   for (int i = 0; i < world.top; ++i) {
     Thread& thread = world.threads[static_cast<size_t>(i)];
     const bool waits = thread.state == State::kWaits && (thread.awaits & awaited) != 0;
-    if (waits && thread.node == node) thread.looks = true;
+    if (waits && thread.node == node && thread.aside == Me().aside) thread.looks = true;
   }
 }
 
@@ -339,7 +339,7 @@ void AwaitTurn(void (*before)()) {
 void Wait(uint32_t awaits, Nanos deadline) {
   Thread& me = Me();
   const bool asked = awaits != kNothing && (awaits & kBusy) == 0;
-  if (asked) TheWorld().no_wait = 0;
+  if (asked) TheWorld().no_wait = TheWorld().readings = 0;
   const uint64_t moves = TheWorld().moves;
   me.awaits = awaits;
   me.deadline = deadline;

@@ -24,6 +24,10 @@ constexpr Nanos kReading = 100;
 constexpr Nanos kSpinning = 2 * kMillisecond;
 constexpr Nanos kLongestRest = 20 * kMillisecond;
 
+// Where work is free, so many calls and readings are in one turn. More are a busy wait.
+constexpr uint64_t kFreeBurst = 4'000;
+constexpr Nanos kFreeBurstTime = 100 * kMillisecond;
+
 bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
 
 // What a reading costs in a busy wait. After two days of it the cost is 0 again, and the thread
@@ -50,8 +54,9 @@ void CountBurst() {
   }
   if (!HasCorosync() || Me().borrows) return;
   if (world.turns != 0 && Draw() % 1'000'000 < world.turns) Wait(kNothing, world.now);
-  if (++world.burst < kBurst) return;
+  if (++world.burst < (world.free_work ? kFreeBurst : kBurst)) return;
   world.burst = 0;
+  if (world.free_work) return Wait(kNothing, world.now + kFreeBurstTime);
   const Nanos busy = world.now - Me().waited;
   if (!world.is_cluster || busy < kSpinning) return Wait(kNothing, world.now + kBurstTime);
   Wait(kBusy | kData, world.now + std::min(busy / 8, kLongestRest));
@@ -80,6 +85,7 @@ void PayReading() {
   World& world = TheWorld();
   Thread& me = Me();
   if (!me.of_program) {
+    if (world.free_work && ++world.readings < kFreeBurst) return;
     world.now += HasCorosync() ? kReading : 0;
     return;
   }

@@ -109,6 +109,7 @@ struct Thread {
   bool of_program;      // and not of the service
   uint64_t last_words;  // a handler for a crash and for kCloseSignal, or 0
 
+  bool aside;       // its descriptors lead only to threads that have this too (lasting_world.h)
   bool closes;      // its wait ends, because the world does (closing.h)
   bool keeps_turn;  // for example while it writes a line of the trace
   int task;         // its number in traces and schedules, in the first process of the program
@@ -305,17 +306,24 @@ struct World {
   size_t keys_size;  // the service's keys at the end, behind the plan
   Nanos program_start;
 
+  // For a world that lasts (lasting/lasting_world.h). If work is free, only waits take time. Then
+  // the times of a case do not depend on what the service's own timers do meanwhile.
+  bool free_work;
+  int suspended;      // a process whose CLOCK_MONOTONIC is behind
+  Nanos suspended_for;
+
   Nanos now;
   Nanos jumped;  // how far faults have moved the clock of the date
   uint64_t calls_at_move;
-  uint64_t moves;    // how often time has moved because nobody could run
-  int turn;          // the thread that runs
-  int top;           // threads from here on were never used
-  uint64_t calls;    // all system calls
-  uint64_t written;  // bytes, other than to sockets
-  uint64_t burst;    // since the turn was given
-  uint64_t no_wait;  // since a thread really waited
-  uint64_t signals;  // counts what may have sent a signal to somebody
+  uint64_t moves;     // how often time has moved because nobody could run
+  int turn;           // the thread that runs
+  int top;            // threads from here on were never used
+  uint64_t calls;     // all system calls
+  uint64_t written;   // bytes, other than to sockets
+  uint64_t burst;     // since the turn was given
+  uint64_t readings;  // of a clock, since a thread waited
+  uint64_t no_wait;   // since a thread really waited
+  uint64_t signals;   // counts what may have sent a signal to somebody
   uint64_t order;
   uint64_t random;
   // Who has given the turn away and is about to do this: the next thread waits for it.

@@ -346,6 +346,11 @@ int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
   return OnThreads(
       LibcCall::pthread_spin_lock, [&](VirtualHost& host) { return LockSpin(host, lock); },
       [&] {
+        // Only one thread of a world runs: the owner must get the turn.
+        while (g_real_client.take_turns != nullptr) {
+          if (Real().pthread_spin_trylock(lock) == 0) return 0;
+          DelayReally(kMillisecond);
+        }
         if (!InWorld()) return Real().pthread_spin_lock(lock);
         while (Real().pthread_spin_trylock(lock) != 0) AwaitUnlock(lock);
         return 0;

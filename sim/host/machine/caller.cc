@@ -41,6 +41,11 @@ Struck CountRealCall(LibcCall call, bool waits) {
   if (g_world_client != nullptr) return CountInWorld(call);
   Injector* const injector = g_real_client.injector;
   if (injector == nullptr) return {};
+  if (g_real_client.take_turns != nullptr) {
+    SetClient(Caller::kNone);
+    g_real_client.take_turns(injector->calls() + 1);
+    SetClient(Caller::kReal);
+  }
   const bool armed = injector->Count(call);
   if (g_real_client.livelock != nullptr &&
       injector->calls() - g_real_client.calls_at_entry > kRealCallsMax) {

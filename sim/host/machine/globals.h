@@ -59,6 +59,8 @@ struct RealClient {
   // Called when a client makes more than kRealCallsMax calls after EnterRealClient. Does not
   // return. Null: there is no such bound.
   void (*livelock)() = nullptr;
+  // Called before each call with its number: another task may get the turn. Null: none does.
+  void (*take_turns)(int64_t call) = nullptr;
 
   int64_t calls_at_entry = 0;
   bool reply_due = false;  // the client has sent a request and not yet waited for the reply

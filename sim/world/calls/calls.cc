@@ -53,11 +53,21 @@ int FolderOf(const Call& call, int argument) {
   return after_folder ? call.Int(argument - 1) : AT_FDCWD;
 }
 
+// /proc/self/exe stands for the program's file, but lstat(2) must find a link there.
+bool AsksForLinkToProgram(const Call& call, int argument) {
+  const int flags = call.number == SYS_newfstatat ? call.Int(3)
+                    : call.number == SYS_statx    ? call.Int(2)
+                                                  : 0;
+  if (call.number != SYS_lstat && (flags & AT_SYMLINK_NOFOLLOW) == 0) return false;
+  const char* const name = call.Pointer<const char>(argument);
+  return name != nullptr && std::string_view(name) == "/proc/self/exe";
+}
+
 // Gives the names of files to the kernel as it has them. Returns 0 or -errno.
 long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
   size_t room = 0;
   for (int i = 0; paths >> i != 0; ++i) {
-    if ((paths >> i & 1) == 0) continue;
+    if ((paths >> i & 1) == 0 || AsksForLinkToProgram(call, i)) continue;
     const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
     call.arguments[i] = reinterpret_cast<uint64_t>(name);
     if (!TheWorld().has_namespaces && Me().of_program &&
@@ -106,6 +116,14 @@ long OwnCall(Call& call) {
   }
   if (request == kAwaitGate || request == kPassGate || request == kOpenGate) {
     (request == kAwaitGate ? &AwaitGate : request == kPassGate ? &PassGate : &OpenGate)();
+    return 0;
+  }
+  if (request == kLetOthersFinish) {
+    for (Thread& thread : UsedThreads()) {
+      if (thread.state == State::kWaits && thread.deadline <= TheWorld().now) thread.looks = true;
+    }
+    Own().empty_looks = 0;
+    Wait(kNothing, TheWorld().now);
     return 0;
   }
   if (request != kEndTurn && request != kSpins) return -ENOSYS;

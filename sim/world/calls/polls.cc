@@ -31,6 +31,12 @@ void CountEmptyLook() {
   constexpr int kFree = 2;
   constexpr int kMostDoublings = 9;
   const int looks = ++Own().empty_looks;
+  if (const Nanos now = TheWorld().now; TheWorld().free_work) {
+    // libqb looks once for each priority of its jobs, and begins with any of them.
+    constexpr int kAllPriorities = 4;
+    if (looks > kAllPriorities) Wait(kData, now - now % kMillisecond + kMillisecond);
+    return;
+  }
   if (looks <= kFree || (TheWorld().guest.exists() && TheWorld().of_program.call_cost == 0)) return;
   Wait(kNothing, TheWorld().now + (kMicrosecond << std::min(looks - kFree, kMostDoublings)));
 }
