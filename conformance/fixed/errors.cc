@@ -134,7 +134,7 @@ std::string CannotStrike(const Plan& plan, const TargetInfo& info) {
     return "a driver has its calls of the C library struck beside the simulated service alone";
   }
   if (std::string beyond = WhyBeyond(plan, info.not_offered); !beyond.empty()) return beyond;
-  const auto possible = CheckLiveFaults(plan);
+  const auto possible = CheckLiveFaults(plan, info.real_time);
   return possible ? std::string() : possible.error();
 }
 

@@ -64,6 +64,8 @@ TaskPlan::TaskPlan(const GenerateOptions& options, const Turns& turns)
   plan_.schedule.one_in = kChances[turns.one_in];
   plan_.keys = {{std::string(kSharedKeys[0]), Value::Integer(ValueType::kUInt8, 1), false},
                 {std::string(kSharedKeys[2]), Value::Integer(ValueType::kUInt8, 7), true}};
+  // No client can make a key of a real daemon read-only.
+  if (options.live) plan_.keys->back().read_only = false;
 }
 
 void TaskPlan::Begin(Step step) { plan_.steps.push_back(std::move(step)); }

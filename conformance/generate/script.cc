@@ -77,6 +77,9 @@ Draw<std::vector<Change>> LateChanges(size_t min, size_t max) {
 }
 
 Nanos DelayOf(uint32_t choice, const GenerateOptions& options) {
+  // Each long delay costs the seconds in which the daemon's timers still run.
+  if (options.in_world && kDelays[choice % kDelayCount] >= kDay)
+    return kDelays[choice % kDelayCount];
   return (options.live ? kLiveDelays : kDelays)[choice % kDelayCount];
 }
 

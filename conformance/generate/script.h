@@ -59,7 +59,7 @@ struct Change {
 [[nodiscard]] Draw<std::vector<Change>> LargeChanges(size_t min, size_t max);
 [[nodiscard]] Draw<std::vector<Change>> LateChanges(size_t min, size_t max);
 
-// Delays are from microseconds to days. In live runs they are at most a few milliseconds.
+// Delays are from microseconds to days. In real time they are at most a few milliseconds.
 inline constexpr uint32_t kDelayCount = 10;
 [[nodiscard]] Nanos DelayOf(uint32_t choice, const GenerateOptions& options);
 

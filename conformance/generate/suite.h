@@ -21,7 +21,8 @@ namespace cmapsim::inline generate {
 
 struct GenerateOptions {
   Transport transport = Transport::kShm;
-  bool live = false;  // delays of at most some milliseconds, no faults, small backlogs
+  bool live = false;      // beside a real daemon: few kills, small backlogs, most delays short
+  bool in_world = false;  // and on a virtual clock: also delays of days, tasks and faults
 };
 
 struct Property {
@@ -32,6 +33,11 @@ struct Property {
   rc::Gen<Plan> (*generate)(const GenerateOptions& options);
   // The number of cases, if they are a fixed table: more would show nothing new. 0: any number.
   int64_t table = 0;
+  bool in_world = false;  // not `live`, but it can be run beside a daemon in a world
+
+  [[nodiscard]] bool RunsWith(const GenerateOptions& options) const {
+    return !options.live || live || (in_world && options.in_world);
+  }
 };
 
 [[nodiscard]] const std::vector<Property>& AllProperties();

@@ -42,11 +42,19 @@ bool IsBeyondTheModel(const Plan& plan, const TraceEvent& event) {
   return fault != nullptr && !ModelFollows(*fault);
 }
 
-// Judges the lines from `from` on, which the walk cannot follow. A live trace does not show when
-// changes of other clients took effect, so it is not judged as a history.
+// The model of histories does not know the keys that a real daemon has and changes by itself.
+bool KeepsToOwnKeys(const Plan& plan) {
+  return std::ranges::all_of(StepsById(plan), [](const Step* step) {
+    return step->key ? step->key->starts_with("test.") : EffectOf(step->op) != OpEffect::kTracks;
+  });
+}
+
+// Judges the lines from `from` on, which the walk cannot follow. A trace in real time does not show
+// when changes of other clients took effect, so it is not judged as a history.
 std::vector<Observation> JudgeRest(RunState& state, const std::vector<TraceEvent>& events,
                                    size_t from) {
-  if (state.options.live || !HistoryKnows(state.plan)) {
+  const bool exact = !state.options.live || (state.options.in_world && KeepsToOwnKeys(state.plan));
+  if (!exact || !HistoryKnows(state.plan)) {
     JudgeAfterFault(state, std::span(events).subspan(from));
   } else if (!JudgeHistory(state.observations, state.plan, events, static_cast<int32_t>(from))) {
     return NotATrace(-1, "its calls and returns do not fit together");

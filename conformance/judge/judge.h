@@ -49,6 +49,8 @@ struct JudgeOptions {
   // The trace is from a live run. There, steps with `after` take effect at some time after the
   // client reached them, and before their "@" line.
   bool live = false;
+  // The live run was in a world, where the order of the lines is that of the events.
+  bool in_world = false;
 };
 
 // `trace` may end early, by a crash or a hang. Then the judge judges its lines and its ending. A

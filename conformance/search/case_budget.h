@@ -9,7 +9,7 @@
 //   if (budget.IsSpent(job)) ...    // skip all later cases of the job
 //
 // Costs are counted from traces, never from a clock. So the choice of skipped cases does not depend
-// on threads. In live runs it depends on the real times in the traces.
+// on threads. In real time it depends on the times in the traces.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +25,7 @@ namespace cmapsim::inline search {
 
 class CaseBudget {
  public:
-  explicit CaseBudget(bool live) : live_(live) {}
+  explicit CaseBudget(bool live, bool in_world = false) : live_(live), in_world_(in_world) {}
 
   // `recorded`: an expectation says that the library ends like this. Such deaths do not count,
   // because each of these cases is evidence.
@@ -89,12 +89,15 @@ class CaseBudget {
   void CountLive(const TraceEnding& ending) {
     const bool ended = !ending.service_ended.empty();
     if (!ended && ending.kind == EndingKind::kStall) cost_ += kStallCost;
-    if (!ended && ending.at_ns < kSlow) return;
-    cost_ += ending.at_ns / kMillisecond + (ended ? kDaemonCost : 0);
+    if (in_world_ && ending.kind == EndingKind::kHang) cost_ += kHangCost;
+    const Nanos taken_ns = in_world_ ? 0 : ending.at_ns;
+    if (!ended && taken_ns < kSlow) return;
+    cost_ += taken_ns / kMillisecond + (ended ? kDaemonCost : 0);
     ++costly_;
   }
 
   bool live_;
+  bool in_world_;
   int hangs_ = 0;
   int deaths_ = 0;
   int64_t cost_ = 0;

@@ -32,7 +32,8 @@ using std::chrono::milliseconds;
 constexpr int kFindingsShown = 3;
 // Why a property is skipped beside a real daemon.
 constexpr char kOnlySimulated[] =
-    "need a schedule of tasks, or what a real daemon does not survive: only simulated";
+    "need what a real daemon does not show or survive: only simulated";
+constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
 constexpr int kPropertiesAnnounced = 3;  // properties of one clause
 // The maximum number of lines of a trace that are shown.
 constexpr size_t kLinesShown = 60;
@@ -106,7 +107,9 @@ class CheckRun {
   // Returns why the property cannot run on this target. Empty: it can.
   [[nodiscard]] std::string WhyNotRun(const Property& property) const {
     if (!live()) return {};
-    if (!property.live) return kOnlySimulated;
+    if (!property.RunsWith(under_test_.generate)) {
+      return property.in_world ? kOnlyVirtual : kOnlySimulated;
+    }
     if (info_.no_service_faults.empty() && info_.not_offered.empty()) return {};
     const auto generate = GeneratorOf(property, under_test_.generate);
     constexpr int64_t kLooks = 4;
@@ -114,7 +117,12 @@ class CheckRun {
       return PlanOfCase(MakeCase(property, generate, options_.seed, i, kLooks), i);
     };
     const Plan first = draw(0);
-    if (!info_.no_service_faults.empty() && HasServiceFaults(first)) return info_.no_service_faults;
+    // Properties that need a world draw their faults: one in three is of the service.
+    const int64_t draws = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
+    for (int64_t i = 0; i < draws; ++i) {
+      const auto drawn = MakeCase(property, generate, options_.seed, i, std::max(draws, kLooks));
+      if (HasServiceFaults(drawn.value())) return info_.no_service_faults;
+    }
     // Perhaps only some cases of the property need the missing feature.
     std::string why = WhyBeyond(first, info_.not_offered);
     for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
@@ -201,6 +209,9 @@ class CheckRun {
   [[nodiscard]] bool IsFirstShard() const { return options_.shard.index == 0; }
 
   [[nodiscard]] bool live() const { return under_test_.generate.live; }
+  [[nodiscard]] JudgeOptions judging() const {
+    return {.live = live(), .in_world = under_test_.generate.in_world};
+  }
 
   // Tells whether to stop drawing live cases: some were left out because they cost too much, and
   // there is a failure already. More cases would show nothing new.
@@ -245,11 +256,11 @@ class CheckRun {
     const auto trace = targets_[0]->Run(plan, live() ? TraceLevel::kApi : TraceLevel::kHost);
     if (!trace) return Error(trace.error());
     Rerun rerun;
-    for (Observation& seen : options_.judge(plan, *trace, {.live = live()})) {
+    for (Observation& seen : options_.judge(plan, *trace, judging())) {
       if (weighing_.Fails(weighing_.Of(seen))) rerun.failing.push_back(std::move(seen));
     }
     if (!live()) rerun.digest = TraceDigest(*trace);
-    CaseBudget patience(live());
+    CaseBudget patience(live(), under_test_.generate.in_world);
     patience.After(*trace);
     patience.AfterUpkeep(targets_[0]->AwaitUpkeep());
     rerun.costly = patience.costly() > 0 || patience.cost() > 0 || patience.exhausted();
@@ -385,7 +396,7 @@ class CheckRun {
 
   [[nodiscard]] std::optional<Observation> SeenAgain(const Plan& plan, std::string_view trace,
                                                      const Observation& seen) const {
-    for (Observation& other : options_.judge(plan, trace, {.live = live()})) {
+    for (Observation& other : options_.judge(plan, trace, judging())) {
       if (FailsInTheSameWay(seen, other) && weighing_.Fails(weighing_.Of(other))) return other;
     }
     return std::nullopt;

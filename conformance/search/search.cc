@@ -105,10 +105,11 @@ class Searcher {
   ErrorOr<Finished> RunCases(Target& target, const CaseRun& run) {
     const SearchJob& job = jobs_[run.job];
     const rc::Gen<Plan> generate = GeneratorOf(*job.property, options_.generate);
-    const JudgeOptions judging = {.live = options_.generate.live};
+    const JudgeOptions judging = {.live = options_.generate.live,
+                                  .in_world = options_.generate.in_world};
     // The host level of a simulated trace ends with the resources that the client left behind.
     const TraceLevel level = options_.generate.live ? TraceLevel::kApi : TraceLevel::kHost;
-    Finished done = {run, {}, CaseBudget(options_.generate.live)};
+    Finished done = {run, {}, CaseBudget(judging.live, judging.in_world)};
     const int64_t end = run.first + run.count;
     done.run.count = 0;
     if (IsLeftOut(run)) return done;

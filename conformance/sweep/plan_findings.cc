@@ -44,7 +44,8 @@ void PlanJudge::JudgeEnding(std::vector<PlanFinding>& findings) const {
 
 void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                              std::vector<PlanFinding>& known) const {
-  for (const Observation& seen : cmapsim::Judge(plan, trace_, {.live = live_})) {
+  for (const Observation& seen :
+       cmapsim::Judge(plan, trace_, {.live = live_, .in_world = target_.info().in_world()})) {
     PlanFinding finding = {NameOf(seen), std::string(seen.clause), seen.detail, {}};
     const bool fails = weighing_.Fails(weighing_.Of(seen));
     if (!fails && seen.conformity != Conformity::kDeparts) continue;

@@ -126,6 +126,7 @@ cc_library(
         "live/client_watch.cc",
         "live/live_case.cc",
         "live/live_case_endings.cc",
+        "live/live_case_world.cc",
         "live/live_environment.cc",
         "live/live_peer.cc",
         "live/live_peer_main.cc",
@@ -155,6 +156,7 @@ cc_library(
         "//sim/plan:operations",
         "//sim/plan:plan_codec",
         "//sim/trace",
+        "//sim/world:lasting_world",
         "@system//:dl",
     ],
 )
@@ -162,7 +164,10 @@ cc_library(
 cc_binary(
     name = "live_worker",
     srcs = ["live/live_worker.cc"],
-    data = [":service_shim.so"],
+    data = [
+        ":service_shim.so",
+        "//sim/world:starter",
+    ],
     # The dynamic linker must find these definitions of the C library's names before the C library's
     # own.
     linkopts = ["-rdynamic"],
@@ -181,6 +186,7 @@ cc_binary(
         "//sim/host:virtual_host",
         "//sim/plan",
         "//sim/plan:plan_codec",
+        "//sim/world:lasting_world",
         "@system//:dl",
     ],
 )
@@ -475,6 +481,25 @@ cc_test(
         "//sim/core:error_or",
         "//sim/plan:plan_yaml",
         "//sim/trace",
+        "@system//:gtest_main",
+        "@system//:rapidcheck",
+    ],
+)
+
+cc_test(
+    name = "world_target_test",
+    srcs = ["live/world_target_test.cc"],
+    data = [
+        ":live_worker",
+        "@system//:corosync_daemon",
+        "@system//:libcmap",
+    ],
+    deps = [
+        ":live_target",
+        ":live_test_support",
+        ":test_support",
+        "//conformance/generate",
+        "//sim/plan:plan_yaml",
         "@system//:gtest_main",
         "@system//:rapidcheck",
     ],

@@ -47,6 +47,7 @@ namespace cmapsim::inline targets {
   } else if (target.live()) {
     command += " --service=" + target.service + OptionsOfDaemon();
   }
+  if (target.real_time) command += " --real-time";
   return command + " " + AbsoluteWord(plan);
 }
 

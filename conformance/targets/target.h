@@ -37,9 +37,12 @@ struct TargetInfo {
   bool is_driver = false;
   // Why a plan's faults of the service cannot strike, and what to do; empty: they can.
   std::string no_service_faults = {};
+  // A live target runs on the machine's clock, and not in a world.
+  bool real_time = false;
 
-  // Tells whether plans run in real time, beside a service in its own process.
+  // Tells whether plans run beside a service in its own process.
   [[nodiscard]] bool live() const { return service != "sim"; }
+  [[nodiscard]] bool in_world() const { return live() && !real_time; }
 };
 
 // Counts daemons that a live target lost outside of the client's run, while it set or restored

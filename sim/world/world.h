@@ -309,7 +309,7 @@ struct World {
   // For a world that lasts (lasting/lasting_world.h). If work is free, only waits take time. Then
   // the times of a case do not depend on what the service's own timers do meanwhile.
   bool free_work;
-  int suspended;      // a process whose CLOCK_MONOTONIC is behind
+  int suspended;  // a process whose CLOCK_MONOTONIC is behind
   Nanos suspended_for;
 
   Nanos now;

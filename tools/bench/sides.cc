@@ -48,7 +48,8 @@ tl::expected<std::unique_ptr<LiveTarget>, std::string> OpenLive(Transport transp
                            .version = {},
                            .corosync = kCorosync,
                            .corosync_library_dir = {},
-                           .transport = transport});
+                           .transport = transport,
+                           .real_time = true});
 }
 
 Plan ReadPlan(const std::string& name) {

@@ -30,8 +30,8 @@ constexpr int64_t kSimulatedCases = 10'000;
 constexpr int64_t kLiveCases = 1'000;
 // If clauses lack evidence after these cases, up to a fifth more are run.
 constexpr int64_t kSteeredShare = 5;
-// A live case mostly waits: for the daemon, or to see that something does not happen. So threads
-// help. Each has its own daemon.
+// In real time a case mostly waits: for the daemon, or to see that something does not happen. So
+// threads help. Each has its own daemon.
 constexpr int kLiveThreads = 6;
 
 ErrorOr<void> CheckClauseGlob(const std::string& glob) {
@@ -153,6 +153,7 @@ class Check {
     }
     if (options_.service != "both") add("--service", options_.service);
     if (options_.transport != "both") add("--transport", options_.transport);
+    if (options_.target.real_time) command += " --real-time";
     add_path("--expectations", options_.expectations);
     if (options_.clause != "*") add("--clause", options_.clause);
     add("--seed", std::to_string(options_.seed));
@@ -196,12 +197,13 @@ class Check {
     } else {
       few_cases_ = planned.cases;
     }
-    planned.under_test.generate = {.transport = transport, .live = live};
+    planned.under_test.generate = {
+        .transport = transport, .live = live, .in_world = live && !bench_.real_time};
     planned.under_test.expectations = &expectations_;
     planned.under_test.open = [this, transport, live] {
       return live ? bench_.OpenLive(transport) : bench_.OpenSimulated(transport);
     };
-    if (live) {
+    if (live && bench_.real_time) {
       planned.under_test.open_patient = [this, transport] {
         return bench_.OpenLive(transport, /*patient=*/true);
       };
@@ -225,7 +227,7 @@ class Check {
       runner.seed = options_.seed;
       runner.cases = target.cases;
       runner.steered_cases = target.steered_cases;
-      if (target.under_test.generate.live) runner.threads = kLiveThreads;
+      if (target.under_test.generate.live && bench_.real_time) runner.threads = kLiveThreads;
       runner.clause_glob = options_.clause;
       // Ignores cases that need a feature that the service does not offer.
       runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {

@@ -40,7 +40,7 @@ rc::Gen<Plan> SeveralTasks(const GenerateOptions& options) {
 }  // namespace
 
 void AddFaultProperties(std::vector<Property>& out) {
-  const Adder add(out, "faults", /*live=*/false);
+  const Adder add(out, "faults", /*real_time=*/false);
   const Clauses clauses = {"cmap_initialize.returns", "cmap_set.returns"};
   add("one-task",
       "faults in between: what is seen afterwards is explained by what the calls may have done",

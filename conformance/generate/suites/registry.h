@@ -50,23 +50,24 @@ struct DispatchSituation {
 //   add("name", "sentence", {clauses}, &Generate);
 class Adder {
  public:
-  // `live`: false if none of them can run beside a real daemon.
-  Adder(std::vector<Property>& out, std::string_view topic, bool live = true)
-      : out_(out), topic_(topic), live_(live) {}
+  // `real_time`: false if they need a virtual clock.
+  Adder(std::vector<Property>& out, std::string_view topic, bool real_time = true)
+      : out_(out), topic_(topic), real_time_(real_time) {}
   Property& operator()(std::string_view name, std::string_view sentence, Clauses clauses,
                        rc::Gen<Plan> (*generate)(const GenerateOptions&), bool live = true) const {
     out_.push_back({.name = topic_ + "/" + std::string(name),
                     .clauses = std::move(clauses),
                     .sentence = std::string(sentence),
-                    .live = live_ && live,
-                    .generate = generate});
+                    .live = real_time_ && live,
+                    .generate = generate,
+                    .in_world = live});
     return out_.back();
   }
 
  private:
   std::vector<Property>& out_;
   std::string topic_;
-  bool live_;
+  bool real_time_;
 };
 
 template <auto kSituation, int32_t kMode>

@@ -122,7 +122,7 @@ rc::Gen<Plan> HandlerCalls(const GenerateOptions& options) {
 }  // namespace
 
 void AddThreadProperties(std::vector<Property>& out) {
-  const Adder add(out, "threads", /*live=*/false);
+  const Adder add(out, "threads", /*real_time=*/false);
   add("one-handle", "several tasks make requests over one handle: some order explains them",
       {"cmap_set.returns", "cmap_get.returns"}, &OneHandle);
   add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",

@@ -29,6 +29,9 @@ struct ServiceOrders {
   static constexpr size_t kFaultsMax = 256;
   static constexpr size_t kLinesMax = size_t{1} << 20;
 
+  // The shim sets no longer timer. So a delay ends in time although the machine was suspended.
+  static constexpr Nanos kLongestTimer = 250 * kMillisecond;
+
   // Written by the worker.
   std::atomic<uint32_t> round = 0;      // a new number for each case; 0: there are no orders
   std::atomic<int32_t> client_pid = 0;  // as the daemon sees it
@@ -40,7 +43,7 @@ struct ServiceOrders {
   // Written by the shim.
   std::atomic<bool> attached = false;  // the shim intercepts the daemon's calls of libqb
   server::Endpoint::Counts counts;
-  // When the daemon will send the next delayed reply or event, on CLOCK_MONOTONIC. 0: none is
+  // When the daemon will send the next delayed reply or event, on CLOCK_BOOTTIME. 0: none is
   // delayed.
   std::atomic<Nanos> next_due_ns = 0;
   std::atomic<bool> closed = false;  // the daemon has closed a connection

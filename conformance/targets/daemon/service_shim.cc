@@ -164,7 +164,7 @@ ssize_t ServiceShim::Event(qb_ipcs_connection_t* c, std::string_view bytes) {
 
 Nanos ServiceShim::Now() {
   timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
+  clock_gettime(CLOCK_BOOTTIME, &now);
   return now.tv_sec * kSecond + now.tv_nsec;
 }
 
@@ -210,15 +210,28 @@ bool ServiceShim::SendEvent(server::Endpoint::ClientId client, server::Parts par
 
 void ServiceShim::WakeAt(server::Endpoint::ClientId client, Nanos due_ns) {
   NoteNextDue();
-  const auto left_ns = static_cast<uint64_t>(std::max<Nanos>(due_ns - Now(), 0));
-  const auto wake = [](void* c) { TheShim().Wake(IdOf(static_cast<qb_ipcs_connection_t*>(c))); };
-  qb_loop_timer_handle timer = 0;
-  Qb().timer_add.call(loop_, QB_LOOP_HIGH, left_ns, ConnectionOf(client), wake, &timer);
+  wakes_.emplace(due_ns, client);
+  if (wakes_.begin()->first == due_ns) SetTimer();
 }
 
-void ServiceShim::Wake(server::Endpoint::ClientId client) {
-  endpoint_.Wake(client);
+void ServiceShim::SetTimer() {
+  const Nanos left_ns =
+      std::clamp<Nanos>(wakes_.begin()->first - Now(), 0, ServiceOrders::kLongestTimer);
+  const auto wake = [](void* number) { TheShim().Wake(reinterpret_cast<uintptr_t>(number)); };
+  qb_loop_timer_handle timer = 0;
+  Qb().timer_add.call(loop_, QB_LOOP_HIGH, static_cast<uint64_t>(left_ns),
+                      reinterpret_cast<void*>(++timers_), wake, &timer);
+}
+
+// Only the timer that was set last counts.
+void ServiceShim::Wake(uintptr_t timer) {
+  if (timer != timers_) return;
+  for (const Nanos now_ns = Now(); !wakes_.empty() && wakes_.begin()->first <= now_ns;) {
+    endpoint_.Wake(wakes_.extract(wakes_.begin()).mapped());
+  }
   NoteNextDue();
+  if (!endpoint_.NextDue()) wakes_.clear();
+  if (!wakes_.empty()) SetTimer();
 }
 
 void ServiceShim::NoteNextDue() {

@@ -16,6 +16,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -69,7 +70,8 @@ class ServiceShim : protected server::Endpoint::Below {
   void PublishLines();
   void NoteNextDue();
   void CloseLater(server::Endpoint::ClientId client);
-  void Wake(server::Endpoint::ClientId client);
+  void SetTimer();
+  void Wake(uintptr_t timer);
 
   // A client of the endpoint is a connection's address.
   Nanos Now() override;
@@ -99,6 +101,8 @@ class ServiceShim : protected server::Endpoint::Below {
   server::Endpoint::Counts& counts_;
   server::Endpoint endpoint_{*this, strike_, orders_ != nullptr ? orders_->counts : counts_};
   std::set<qb_ipcs_connection_t*> closing_;
+  std::multimap<Nanos, server::Endpoint::ClientId> wakes_;  // by the time they are due
+  uintptr_t timers_ = 0;                                    // that were set so far
 
   bool writing_ = false;           // to the client under test
   char* spoilt_header_ = nullptr;  // of the ring whose next chunk gets a wrong mark

@@ -12,7 +12,6 @@
 
 #include "conformance/fixed/dispatch_matrix.h"
 #include "conformance/fixed/dispatch_record.h"
-#include "conformance/targets/live/live_faults.h"
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
@@ -111,22 +110,6 @@ TEST_P(FaultsMatchLiveTest, DispatchMakesTheSameOfEveryErrnoInEveryMode) {
   EXPECT_GT(keys->size(), 500U);
 }
 
-// A live run cannot wait for a day. So each duration becomes a tenth, and at most a few seconds.
-void Shorten(Plan& plan) {
-  const auto shorter = [](Nanos duration_ns, Nanos most_ns) {
-    return std::min(duration_ns / 10, most_ns);
-  };
-  for (Fault& fault : plan.faults) {
-    const bool of_host = RowOf(fault.kind).OfHost();
-    if (!RowOf(fault.kind).Takes(FaultField::kDelay)) continue;
-    fault.delay_ns = shorter(fault.delay_ns, of_host ? kLongestLiveDelay : kLongestServiceDelay);
-  }
-  for (Step& step : plan.steps) {
-    if (step.after_ns) step.after_ns = shorter(*step.after_ns, kSecond);
-    if (step.op == Op::kSleep) step.duration_ns = shorter(step.duration_ns, 2 * kSecond);
-  }
-}
-
 // A plan for only one transport names it in its text or in its file name.
 bool IsOf(const std::string& path, Transport transport) {
   const std::string other(
@@ -185,8 +168,7 @@ TEST_P(FaultsMatchLiveTest, PlansComeToTheSame) {
   for (const std::string& path : PlanFiles()) {
     const bool wanted = path.find("/errors/") != path.npos || path.find("/faults/") != path.npos;
     if (!wanted || !IsOf(path, GetParam())) continue;
-    Plan plan = ReadPlan(path);
-    Shorten(plan);
+    const Plan plan = ReadPlan(path);
     std::string simulated = WithSortedStrikes(Comparable(Simulated(plan)));
     std::string live = WithSortedStrikes(Comparable(Live(plan)));
     if (std::any_of(kDependOnMemory.begin(), kDependOnMemory.end(),

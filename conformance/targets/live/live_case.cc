@@ -15,6 +15,7 @@
 #include <cerrno>
 #include <cstring>
 #include <new>
+#include <thread>
 #include <utility>
 
 #include "conformance/targets/daemon/sandbox.h"
@@ -26,7 +27,9 @@
 #include "sim/host/machine/caller.h"
 #include "sim/host/machine/forked_children.h"
 #include "sim/host/machine/injector.h"
+#include "sim/host/machine/turns.h"
 #include "sim/trace/trace.h"
+#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -37,10 +40,17 @@ LiveState* g_state = nullptr;
 
 Nanos ClientNow() { return MonotonicNow() - g_state->begin_ns.load(std::memory_order_relaxed); }
 
-// Stops the client until the worker ends the case.
-void StopCalling() {
-  g_state->activity = LiveActivity::kLivelock;
-  for (;;) pause();
+Turns g_turns;
+
+void TakeTurns(int64_t call) {
+  if (const auto turn = g_turns.Before(call)) GiveTurnToTask(turn->task, turn->draw);
+}
+
+// Statistics count all that a daemon has done since it began.
+bool ReadsStatistics(const Plan& plan) {
+  return std::ranges::any_of(StepsById(plan), [](const Step* step) {
+    return step->op == Op::kInitializeMap && step->mode == kStatsMap;
+  });
 }
 
 }  // namespace
@@ -56,6 +66,13 @@ LiveCase::LiveCase(LiveCaseOptions options, const CmapApi& api, Daemon& daemon, 
   void* memory =
       mmap(nullptr, sizeof(LiveState), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (memory != MAP_FAILED) state_ = new (memory) LiveState;
+  if (!options_.in_world) return;
+  // A child that ends or stops ends the wait in Listen, and no other one.
+  sigset_t of_children;
+  sigemptyset(&of_children);
+  sigaddset(&of_children, SIGCHLD);
+  sigprocmask(SIG_BLOCK, &of_children, nullptr);
+  signal(SIGCHLD, [](int) {});
 }
 
 LiveCase::~LiveCase() {
@@ -66,9 +83,12 @@ LiveCase::~LiveCase() {
 ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   repeat_ = repeat;
   if (state_ == nullptr) return Error("no memory to watch a client with");
-  if (auto possible = CheckLiveFaults(plan); !possible) return possible;
+  if (auto possible = CheckLiveFaults(plan, !options_.in_world); !possible) return possible;
   if (std::exchange(daemon_ready_, false) && !daemon_.running()) ++upkeep_.daemons_ended;
-  if (auto started = daemon_.Start(); !started) return started;
+  if (options_.in_world && ReadsStatistics(plan)) {
+    if (auto begun = BeginWithNewDaemon(plan); !begun) return begun;
+  }
+  if (auto started = StartDaemon(); !started) return started;
   if (auto prepared = Prepare(plan); !prepared) return prepared;
   if (auto given = GiveOrders(plan); !given) return given;
   if (auto launched = Launch(plan); !launched) return launched;
@@ -90,13 +110,35 @@ ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
   return peer_.Learn(plan, daemon_.proc_id());
 }
 
+ErrorOr<void> LiveCase::BeginWithNewDaemon(const Plan& plan) {
+  peer_.End();
+  daemon_.Kill();
+  daemon_.RemoveLeftovers();
+  ReuseNumbers();
+  BeginAnew(plan.seed);
+  if (auto started = StartDaemon(); !started) return started;
+  return peer_.Start();
+}
+
+// A daemon that starts waits busily for its own timers, so its work must take time.
+ErrorOr<void> LiveCase::StartDaemon() {
+  const FreeWork costs(false);
+  const Aside as_client(false);
+  return daemon_.Start();
+}
+
+void LiveCase::StopDaemon() {
+  if (!daemon_.stopped()) stopped_at_ns_ = MonotonicNow();
+  daemon_.Stop();
+}
+
 // Counts the daemon as stuck if it did not answer the peer, which has then ended.
 ErrorOr<void> LiveCase::ReplaceDaemon() {
   const bool stuck = !peer_.running();
   daemon_.Kill();
   const bool ended = daemon_.ended_by() != "signal SIGKILL";
   if (ended || stuck) ++(ended ? upkeep_.daemons_ended : upkeep_.daemons_stuck);
-  if (auto started = daemon_.Start(); !started) return started;
+  if (auto started = StartDaemon(); !started) return started;
   return peer_.Start();
 }
 
@@ -113,10 +155,13 @@ ErrorOr<void> LiveCase::GiveOrders(const Plan& plan) {
 
 ErrorOr<void> LiveCase::CleanUp() {
   if (daemon_.stopped()) {
+    // Otherwise it would form its cluster anew during the next case.
+    if (options_.in_world) HideTime(MonotonicNow() - stopped_at_ns_, daemon_.proc_id());
     daemon_.Continue();
+    const Aside as_client(false);
     if (auto ready = daemon_.WaitUntilReady(); !ready) return ready;
   }
-  if (auto started = daemon_.Start(); !started) return started;
+  if (auto started = StartDaemon(); !started) return started;
   daemon_.RemoveLeftovers();
   auto cleaned = peer_.CleanUp(daemon_.proc_id());
   // If the keys cannot be put back, replace the daemon.
@@ -140,13 +185,15 @@ ErrorOr<void> LiveCase::Launch(const Plan& plan) {
   at_peer_.reset();
   daemon_meant_to_run_ = true;
   daemon_ended_by_.clear();
-  started_ns_ = MonotonicNow();
+  if (options_.in_world) BeginAnew(plan.seed);
+  started_ns_ = quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
+  shared_->now_ns = rounds_ = 0;
   state_->begin_ns = started_ns_;
   seen_trace_size_ = 0;
   seen_wakeups_ = 0;
   looks_asleep_ = looks_quiet_ = 0;
   cpu_at_last_line_ns_ = 0;
-  daemon_cpu_at_last_line_ns_ = DaemonCpuTime();
+  daemon_cpu_at_last_line_ns_ = options_.in_world ? 0 : DaemonCpuTime();
   daemon_at_last_line_ = daemon_.proc_id();
   client_pid_ = fork();
   if (client_pid_ == 0) {
@@ -162,6 +209,12 @@ ErrorOr<void> LiveCase::Launch(const Plan& plan) {
 void LiveCase::RunClient(int channel, const Plan& plan) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   setpgid(0, 0);
+  if (options_.in_world) {
+    signal(SIGCHLD, SIG_DFL);
+    sigset_t none;
+    sigemptyset(&none);
+    sigprocmask(SIG_SETMASK, &none, nullptr);
+  }
   const rlimit no_core = {0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
 #if !defined(__SANITIZE_ADDRESS__)
@@ -181,12 +234,13 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
   dup2(output, STDOUT_FILENO);
   dup2(output, STDERR_FILENO);
   if (peer_.fd() >= 0) close(peer_.fd());
-  state_->proc_id = OwnProcId();
+  if (!options_.in_world) state_->proc_id = OwnProcId();
   TraceWriter trace(shared_, text_, kTraceTextCapacity);
   trace.Reset();
   const MessageChannel worker(channel);
   LiveEnvironment world(steps_, *state_, *shared_, trace, worker);
-  if (!plan.faults.empty()) world.AwaitService(daemon_.proc_id());
+  if (options_.in_world) world.BeInWorld();
+  if (!options_.in_world && !plan.faults.empty()) world.AwaitService(daemon_.proc_id());
   if (orders_ != nullptr) {
     orders_->client_pid = getpid();
     world.ReadStrikesFrom(orders_);
@@ -196,18 +250,30 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
   g_state = state_;
   AllowEndOfWaits();
   if (options_.prepare) options_.prepare();
-  for (uint32_t i = 0; i < repeat_; ++i) {
-    trace.Reset();
-    injector.Begin(plan);
-    SetRealClient({.injector = &injector,
-                   .now = &ClientNow,
-                   .faults = !plan.faults.empty(),
-                   .ends_waits = true,
-                   .livelock = &StopCalling});
-    task.Reset();
-    task.Run(plan);
+  const auto run = [&] {
+    for (uint32_t i = 0; i < repeat_; ++i) {
+      trace.Reset();
+      injector.Begin(plan);
+      SetRealClient({.injector = &injector,
+                     .now = &ClientNow,
+                     .faults = !plan.faults.empty(),
+                     .ends_waits = !options_.in_world,
+                     .livelock = [] { StopCalling(*g_state); },
+                     .take_turns = options_.in_world ? &TakeTurns : nullptr});
+      g_turns.Begin(plan);
+      task.Reset();
+      task.Run(plan);
+      world.JoinAllTasks();
+    }
+    state_->activity = LiveActivity::kDone;
+  };
+  // A new thread has a stack and a heap without what earlier cases left there. So a library that
+  // reads uninitialised memory does the same each time.
+  if (options_.in_world) {
+    std::thread(run).join();
+  } else {
+    run();
   }
-  state_->activity = LiveActivity::kDone;
   _exit(0);
 }
 
@@ -227,6 +293,7 @@ void LiveCase::KillClient() {
 
 bool LiveCase::ClientEnded() {
   if (client_pid_ < 0) return true;
+  if (options_.in_world && !HasEnded(client_pid_)) return false;
   siginfo_t ended = {};
   const auto client = static_cast<id_t>(client_pid_);
   if (waitid(P_PID, client, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 && ended.si_pid == 0) {
@@ -255,7 +322,8 @@ ErrorOr<void> LiveCase::Watch() {
       Finish(EndingOfProcess());
       return {};
     }
-    if (const std::string ending = ended ? "" : EndingOfQuiet(); !ending.empty()) {
+    const std::string ending = options_.in_world ? EndingInWorld() : ended ? "" : EndingOfQuiet();
+    if (!ending.empty()) {
       KillClient();
       Finish(ending);
       return {};
@@ -265,7 +333,9 @@ ErrorOr<void> LiveCase::Watch() {
                    " steps of others in one case");
     }
     const Nanos taken_ns = MonotonicNow() - started_ns_;
-    if (taken_ns > ToNanos(options_.given_up) * repeat_) return GiveUp(taken_ns);
+    if (!options_.in_world && taken_ns > ToNanos(options_.given_up) * repeat_) {
+      return GiveUp(taken_ns);
+    }
     Listen(TimeUntilNextLook());
   }
 }
@@ -274,9 +344,14 @@ ErrorOr<void> LiveCase::Watch() {
 // gets a new daemon. A daemon that a fault killed does not count.
 void LiveCase::NoteDaemonEnd() {
   if (!daemon_meant_to_run_ || !daemon_ended_by_.empty()) return;
+  if (options_.in_world && TimeUntilRoundEnds() > 0 && !HasEnded(daemon_.proc_id())) return;
   if (at_peer_ && !daemon_.stopped() && daemon_.running()) {
     // Kill a stuck daemon. The peer then sees that the service is gone, and the client goes on.
-    if (!stuck_.IsStuck(daemon_.proc_id())) return;
+    const bool delays = orders_ != nullptr && orders_->next_due_ns != 0;
+    if (options_.in_world ? delays || TimeUntilRoundEnds() > 0
+                          : !stuck_.IsStuck(daemon_.proc_id())) {
+      return;
+    }
     daemon_.Kill();
     daemon_ended_by_ = "hang";
   }
@@ -296,16 +371,18 @@ ErrorOr<void> LiveCase::FollowFaults() {
     } else {
       // The daemon stops itself. If a signal came before that, it would stop again when it goes on.
       constexpr int kMostLooks = 1000;
-      for (int look = 0; look < kMostLooks && ReadProcess(daemon_.proc_id()).state != 'T'; ++look)
+      for (int look = 0; !options_.in_world && look < kMostLooks; ++look) {
+        if (ReadProcess(daemon_.proc_id()).state == 'T') break;
         poll(nullptr, 0, 1);
-      daemon_.Stop();
+      }
+      StopDaemon();
     }
     if (after_ns >= 0) state_->service_returns_ns = MonotonicNow() + after_ns;
   }
   const Nanos returns_ns = state_->service_returns_ns;
   if (returns_ns == 0 || returns_ns > MonotonicNow()) return {};
   daemon_.Continue();
-  if (auto started = daemon_.Start(); !started) return started;
+  if (auto started = StartDaemon(); !started) return started;
   daemon_meant_to_run_ = true;
   state_->service_returns_ns = 0;
   return {};
@@ -322,15 +399,16 @@ ErrorOr<void> LiveCase::GiveUp(Nanos taken_ns) {
                "; run fewer things beside it");
 }
 
-void LiveCase::Listen(int timeout_ms) {
+void LiveCase::Listen(Nanos timeout_ns) {
   std::array<pollfd, 2> sources = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   if (client_) sources[0].fd = client_->fd();
   if (at_peer_) sources[1].fd = peer_.fd();
   // A client that has closed its socket is about to end.
-  const bool ending = client_ == nullptr && client_pid_ > 0;
-  if (poll(sources.data(), sources.size(), ending ? std::min(timeout_ms, 1) : timeout_ms) <= 0) {
-    return;
-  }
+  if (client_ == nullptr && client_pid_ > 0) timeout_ns = std::min(timeout_ns, kMillisecond);
+  const timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
+  sigset_t none;
+  sigemptyset(&none);
+  if (ppoll(sources.data(), sources.size(), &timeout, &none) <= 0) return;
   if (sources[0].revents == 0) return;
   std::string message;
   if (client_->Receive(message)) {
@@ -385,6 +463,7 @@ ErrorOr<void> LiveCase::Advance() {
       state_->in_flight = true;
       peer_.Begin(other.step->id);
       stuck_ = {};
+      quiet_since_ns_ = MonotonicNow();
       at_peer_ = other;
       return {};
     }
@@ -419,13 +498,13 @@ ErrorOr<void> LiveCase::ActOnService(const Other& other) {
       daemon_.Kill();
       break;
     case ServiceAction::kStop:
-      daemon_.Stop();
+      StopDaemon();
       break;
     case ServiceAction::kContinue:
       daemon_.Continue();
       break;
     case ServiceAction::kStart:
-      acted = daemon_.Start();
+      acted = StartDaemon();
       daemon_meant_to_run_ = true;
       break;
   }
@@ -442,7 +521,8 @@ void LiveCase::Publish(const Other& other, int32_t result) {
     state_->carried_out.store(count + 1, std::memory_order_release);
   }
   state_->in_flight = false;
-  looks_quiet_ = 0;
+  looks_quiet_ = rounds_ = 0;
+  quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
   if (other.awaited && client_ && !client_->Send("D")) client_.reset();
 }
 
@@ -456,16 +536,28 @@ bool LiveCase::OthersPending() const {
   });
 }
 
-int LiveCase::TimeUntilNextLook() const {
-  const int tick_ms = looks_asleep_ <= kQuickLooks ? kQuickTickMs : kTickMs;
+// Until the next step of others, or what a fault has put off. kNoTime: nothing is to come.
+Nanos LiveCase::TimeUntilOthers() const {
   const Nanos now_ns = MonotonicNow();
-  for (const Other& other : others_) {
-    if (other.due_ns <= now_ns) continue;
-    // Rounded up, so as not to spin.
-    const Nanos wait_ms = (other.due_ns - now_ns + kMillisecond - 1) / kMillisecond;
-    return static_cast<int>(std::min<Nanos>(wait_ms, tick_ms));
+  Nanos left_ns = kNoTime;
+  const auto take = [&](Nanos due_ns) {
+    if (due_ns > now_ns) left_ns = std::min(left_ns, due_ns - now_ns);
+  };
+  for (const Other& other : others_) take(other.due_ns);
+  take(state_->service_returns_ns);
+  if (orders_ != nullptr) take(orders_->next_due_ns);
+  return left_ns;
+}
+
+Nanos LiveCase::TimeUntilNextLook() const {
+  Nanos tick_ns = (looks_asleep_ <= kQuickLooks ? kQuickTickMs : kTickMs) * kMillisecond;
+  if (options_.in_world) {
+    tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
+    // The shim sends what is due within a millisecond, and does not tell.
+    const Nanos due_ns = orders_ != nullptr && !daemon_.stopped() ? orders_->next_due_ns.load() : 0;
+    if (due_ns != 0 && due_ns <= MonotonicNow()) tick_ns = std::min(tick_ns, kMillisecond);
   }
-  return tick_ms;
+  return std::min(tick_ns, TimeUntilOthers());
 }
 
 // --- The end of the trace

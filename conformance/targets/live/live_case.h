@@ -9,6 +9,14 @@
 // called. So a case does not see what earlier cases left behind, and its crash does not end later
 // ones.
 //
+// In a world (sim/world/lasting/lasting_world.h) only waits take time. After the client's last line
+// the daemon gets a round of 2.1 s; the rest of a longer wait is skipped. A case ends as
+//   deadlock  if after a round nothing is to come, and the client waits without a timeout.
+//   stall     if nothing is to come, and the client has only woken and slept for five rounds.
+//   livelock  if it has made too many calls in one call into the library, or too many callbacks.
+//   hang      if it is stopped, computes for `cpu_limit`, or makes calls for five rounds.
+//
+// The rest is about the machine's clock.
 // A real kernel does not say that a call waits for ever, and on a loaded machine a process may have
 // to wait for a processor. So it does not matter how long something took. Two things count: in how
 // many checks client and daemon were asleep, and how much the client computed. A process that waits
@@ -55,6 +63,7 @@
 namespace cmapsim::inline targets {
 
 struct LiveCaseOptions {
+  bool in_world = false;  // then of the durations only `cpu_limit` counts
   std::chrono::milliseconds case_timeout{10'000};
   std::chrono::milliseconds grace{80};
   std::chrono::milliseconds given_up{120'000};  // below WorkerOptions::silence_ms
@@ -88,6 +97,8 @@ class LiveCase {
   static constexpr int kQuickTickMs = 2;
   static constexpr int64_t kQuickLooks = 2;
 
+  static constexpr Nanos kNoTime = INT64_MAX;
+
   struct Other {
     const Step* step = nullptr;
     Nanos due_ns = 0;
@@ -95,6 +106,9 @@ class LiveCase {
   };
 
   [[nodiscard]] ErrorOr<void> Prepare(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> BeginWithNewDaemon(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> StartDaemon();
+  void StopDaemon();
   [[nodiscard]] ErrorOr<void> ReplaceDaemon();
   [[noreturn]] void RunClient(int channel, const Plan& plan);
   [[nodiscard]] ErrorOr<void> Launch(const Plan& plan);
@@ -104,7 +118,7 @@ class LiveCase {
   void EndClientGroup() const;
 
   // The client's messages and its end.
-  void Listen(int timeout_ms);
+  void Listen(Nanos timeout_ns);
   void Hear(const std::string& message);
   [[nodiscard]] bool ClientEnded();
 
@@ -118,10 +132,14 @@ class LiveCase {
   [[nodiscard]] ErrorOr<void> FollowFaults();
   void NoteDaemonEnd();
   [[nodiscard]] bool OthersPending() const;
-  [[nodiscard]] int TimeUntilNextLook() const;
+  [[nodiscard]] Nanos TimeUntilOthers() const;
+  [[nodiscard]] Nanos TimeUntilNextLook() const;
 
   // The ending.
   [[nodiscard]] std::string EndingOfProcess() const;
+  [[nodiscard]] std::string EndingInWorld();
+  [[nodiscard]] Nanos QuietSince() const;
+  [[nodiscard]] Nanos TimeUntilRoundEnds() const;
   [[nodiscard]] std::string EndingOfQuiet();
   [[nodiscard]] bool BothSleep();
   [[nodiscard]] bool EndVainWait();
@@ -166,6 +184,11 @@ class LiveCase {
   Nanos cpu_at_last_line_ns_ = 0;  // the client's
   Nanos daemon_cpu_at_last_line_ns_ = 0;
   pid_t daemon_at_last_line_ = -1;  // Daemon::proc_id
+  // In a world.
+  Nanos quiet_since_ns_ = 0;  // the last step of others, or the end of the last round
+  Nanos pending_at_ns_ = 0;   // when something of the plan was last seen to be to come
+  int64_t rounds_ = 0;        // without a line, in one call
+  Nanos stopped_at_ns_ = 0;   // of the daemon, and what was skipped since
 };
 
 }  // namespace cmapsim::targets

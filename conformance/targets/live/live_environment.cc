@@ -7,12 +7,16 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <optional>
 #include <string>
+#include <thread>
+#include <utility>
 
 #include "conformance/targets/live/client_watch.h"
 #include "sim/host/machine/caller.h"
 #include "sim/host/machine/forked_children.h"
 #include "sim/trace/trace.h"
+#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -25,6 +29,11 @@ void SleepReally(Nanos duration_ns) {
 
 // The maximum number of looks in a wait. The short sleep between two looks takes at least 70 us.
 constexpr int kLooksMax = 1'000;
+
+// More calls and callbacks than this are a livelock. In real time the worker sees that by the
+// client's processor time.
+constexpr size_t kEntriesMax = 20'000;
+constexpr size_t kEntriesOfAStep = 100;
 
 // Sets the client's activity as long as the object lives.
 class Doing {
@@ -40,10 +49,36 @@ class Doing {
 
 }  // namespace
 
+// Tells the worker when a wait of the plan ends, as long as the object lives.
+class LiveEnvironment::Waiting {
+ public:
+  Waiting(LiveEnvironment& of, Nanos duration_ns) : of_(of) {
+    if (duration_ns >= 0) wake_ = of_.wakes_ns_.insert(MonotonicNow() + duration_ns);
+    Tell();
+  }
+  ~Waiting() {
+    if (wake_) of_.wakes_ns_.erase(*wake_);
+    Tell();
+  }
+  Waiting(const Waiting&) = delete;
+  Waiting& operator=(const Waiting&) = delete;
+
+ private:
+  void Tell() { of_.state_.wakes_ns = of_.wakes_ns_.empty() ? 0 : *of_.wakes_ns_.begin(); }
+
+  LiveEnvironment& of_;
+  std::optional<std::multiset<Nanos>::iterator> wake_;
+};
+
 Nanos MonotonicNow() {
   timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
+  clock_gettime(CLOCK_BOOTTIME, &now);
   return now.tv_sec * kSecond + now.tv_nsec;
+}
+
+void StopCalling(LiveState& state) {
+  state.activity = LiveActivity::kLivelock;
+  for (;;) pause();
 }
 
 std::string OtherStepText(const Step& step, int32_t result) {
@@ -61,6 +96,10 @@ Nanos LiveEnvironment::Now() {
 void LiveEnvironment::EnterClient() {
   shared_.calls.fetch_add(1, std::memory_order_relaxed);
   state_.activity = LiveActivity::kInCall;
+  if (in_world_) {
+    if (++entries_ > kEntriesMax + kEntriesOfAStep * steps_.size()) StopCalling(state_);
+    LetOthersFinish();
+  }
   if (service_proc_id_ != 0) AwaitRestingService();
   EnterRealClient();
 }
@@ -76,6 +115,8 @@ void LiveEnvironment::LeaveClient() {
 void LiveEnvironment::OtherStep(const Step& step) {
   WriteOtherSteps();
   const Doing doing(state_, LiveActivity::kAsking);
+  const Aside aside;
+  const Alone alone;
   std::string message(1, step.after_ns ? 'L' : 'N');
   message.append(reinterpret_cast<const char*>(&step.id), sizeof step.id);
   if (step.after_ns) {
@@ -93,6 +134,7 @@ void LiveEnvironment::OtherStep(const Step& step) {
 void LiveEnvironment::Sleep(Nanos duration_ns) {
   {
     const Doing doing(state_, LiveActivity::kWaiting);
+    const Waiting waiting(*this, duration_ns);
     SleepReally(duration_ns);
   }
   AwaitDue();
@@ -103,6 +145,7 @@ int LiveEnvironment::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   int ready = 0;
   {
     const Doing doing(state_, timeout_ns < 0 ? LiveActivity::kPolling : LiveActivity::kWaiting);
+    const Waiting waiting(*this, timeout_ns);
     timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
     ready = ppoll(fds, static_cast<nfds_t>(count), timeout_ns < 0 ? nullptr : &timeout, nullptr);
   }
@@ -111,11 +154,44 @@ int LiveEnvironment::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   return ready;
 }
 
+bool LiveEnvironment::StartTask(int32_t number, std::function<void()> body) {
+  if (!in_world_ || tasks_.contains(number)) return false;
+  RunningBody& task = tasks_[number] = {std::move(body)};
+  std::thread([this, &task] {
+    task.body();
+    const std::lock_guard lock(finishing_);
+    task.finished = true;
+    finished_.notify_all();
+  }).detach();
+  NameNewTask(number);
+  return true;
+}
+
+bool LiveEnvironment::JoinTask(int32_t number) {
+  const auto task = tasks_.find(number);
+  if (task == tasks_.end()) return false;
+  std::unique_lock lock(finishing_);
+  finished_.wait(lock, [&task] { return task->second.finished; });
+  return true;
+}
+
+int32_t LiveEnvironment::RunningTask() { return tasks_.empty() ? 0 : OwnTask(); }
+
+void LiveEnvironment::JoinAllTasks() {
+  std::unique_lock lock(finishing_);
+  finished_.wait(lock, [this] {
+    return std::ranges::all_of(tasks_, [](const auto& task) { return task.second.finished; });
+  });
+  tasks_.clear();
+  entries_ = 0;
+}
+
 // The client may already have seen the effect of a step before the worker learns that the step is
 // done. The worker learns it within about a millisecond. Waiting for that keeps the trace's lines
 // in the order of the events. The bound counts looks, which take longer on a loaded machine, as the
 // worker does.
 void LiveEnvironment::AwaitInFlight() const {
+  if (in_world_) return LetOthersFinish();
   constexpr Nanos kLook = 20 * kMicrosecond;
   for (int look = 0; state_.in_flight && look < kLooksMax; ++look) SleepReally(kLook);
 }
@@ -133,6 +209,7 @@ void LiveEnvironment::AwaitRestingService() const {
 void LiveEnvironment::AwaitDue() const {
   constexpr Nanos kLook = 50 * kMicrosecond;
   const Nanos now_ns = MonotonicNow();
+  if (in_world_) LetOthersFinish();
   const auto due = std::count_if(due_ns_.begin(), due_ns_.end(),
                                  [now_ns](Nanos at_ns) { return at_ns <= now_ns; });
   const auto done = [this] {
@@ -142,7 +219,7 @@ void LiveEnvironment::AwaitDue() const {
                            return steps_[static_cast<size_t>(other.step)]->after_ns.has_value();
                          });
   };
-  for (int look = 0; done() < due && look < kLooksMax; ++look) SleepReally(kLook);
+  for (int look = 0; !in_world_ && done() < due && look < kLooksMax; ++look) SleepReally(kLook);
   const auto is_due = [now_ns](Nanos at_ns) { return at_ns != 0 && at_ns <= now_ns; };
   for (int look = 0; orders_ != nullptr && is_due(orders_->next_due_ns) && look < kLooksMax;
        ++look) {

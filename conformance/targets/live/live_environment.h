@@ -6,13 +6,18 @@
 //
 //   "N" + i32 step                 carry it out now; the answer is one byte: done, or kept until the
 //                                  service goes on
-//   "L" + i32 step + i64 due_ns    carry it out at this instant of CLOCK_MONOTONIC; no answer
+//   "L" + i32 step + i64 due_ns    carry it out at this instant of MonotonicNow; no answer
 //
 // The worker notes each finished step in LiveState, and the client writes the step's "@" line
 // before its own next line. After each call the client waits for a step in flight, so that the
 // step's line does not come too late.
 #pragma once
 
+#include <condition_variable>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <set>
 #include <vector>
 
 #include "conformance/targets/daemon/service_orders.h"
@@ -37,6 +42,9 @@ class LiveEnvironment final : public ClientEnvironment {
   // depend on timing, and faults that strike the nth call would strike at different places.
   void AwaitService(int32_t proc_id) { service_proc_id_ = proc_id; }
 
+  // In a world, others finish their work before and after each call, and at once.
+  void BeInWorld() { in_world_ = true; }
+
   // Takes the trace lines of the service's faults from `orders`.
   void ReadStrikesFrom(const ServiceOrders* orders) { orders_ = orders; }
 
@@ -46,8 +54,19 @@ class LiveEnvironment final : public ClientEnvironment {
   void OtherStep(const Step& step) override;
   void Sleep(Nanos duration_ns) override;
   int Poll(struct pollfd* fds, int count, Nanos timeout_ns) override;
+  // Only a world has tasks.
+  bool StartTask(int32_t number, std::function<void()> body) override;
+  bool JoinTask(int32_t number) override;
+  [[nodiscard]] int32_t RunningTask() override;
+  void JoinAllTasks();
 
  private:
+  class Waiting;
+  struct RunningBody {
+    std::function<void()> body;
+    bool finished = false;
+  };
+
   void AwaitInFlight() const;
   void AwaitRestingService() const;
   void AwaitDue() const;
@@ -61,8 +80,17 @@ class LiveEnvironment final : public ClientEnvironment {
   const MessageChannel& worker_;
   const ServiceOrders* orders_ = nullptr;  // null: the plan has no faults of the service
   int32_t service_proc_id_ = 0;            // 0: calls do not wait for it
-  std::vector<Nanos> due_ns_;              // of the steps with `after`, on CLOCK_MONOTONIC
+  bool in_world_ = false;
+  size_t entries_ = 0;  // into the library
+  std::map<int32_t, RunningBody> tasks_;
+  std::mutex finishing_;
+  std::condition_variable finished_;
+  std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in
+  std::vector<Nanos> due_ns_;      // of the steps with `after`, on MonotonicNow
 };
+
+// Stops the client until the worker ends the case.
+[[noreturn]] void StopCalling(LiveState& state);
 
 // " <step> <operation> <result>", the rest of an "@" line.
 [[nodiscard]] std::string OtherStepText(const Step& step, int32_t result);

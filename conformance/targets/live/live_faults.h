@@ -1,8 +1,9 @@
-// Tells which faults of a plan can be injected beside a real service: those with short delays.
+// Tells which faults of a plan can be injected beside a real service.
+// In real time, delays must be short.
 // Faults of the client's host strike in the client, and those of the service by the daemon's shim
 // (conformance/targets/daemon/service_shim.h).
 //
-//   if (auto possible = CheckLiveFaults(plan); !possible) std::cerr << possible.error();
+//   if (auto possible = CheckLiveFaults(plan, real_time); !possible) std::cerr << possible.error();
 #pragma once
 
 #include <string>
@@ -25,6 +26,6 @@ inline constexpr char kNoShim[] =
 [[nodiscard]] bool HasServiceFaults(const Plan& plan);
 
 // The error names the fault by its place, from 0 as in traces, and says what can be done instead.
-[[nodiscard]] ErrorOr<void> CheckLiveFaults(const Plan& plan);
+[[nodiscard]] ErrorOr<void> CheckLiveFaults(const Plan& plan, bool real_time);
 
 }  // namespace cmapsim::targets

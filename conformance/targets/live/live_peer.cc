@@ -14,6 +14,7 @@
 
 #include "conformance/targets/live/client_watch.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -71,6 +72,9 @@ void LivePeer::End() {
 }
 
 bool LivePeer::AwaitAnswer(pid_t daemon) {
+  // In a world time passes only if the daemon does nothing.
+  constexpr int kSilentMs = 5'000;
+  if (IsInWorld()) return channel_->WaitReadable(kSilentMs);
   StuckDaemonWatch watch;
   for (int waited_ms = 0; waited_ms < kPatienceMs; waited_ms += StuckDaemonWatch::kLookMs) {
     if (channel_->WaitReadable(StuckDaemonWatch::kLookMs)) return true;

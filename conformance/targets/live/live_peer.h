@@ -36,6 +36,7 @@ class LivePeer {
 
   // Starts the process. Ends an earlier one first.
   [[nodiscard]] ErrorOr<void> Start();
+  void End();
   // False after a request that was not answered.
   [[nodiscard]] bool running() const { return pid_ > 0; }
   // `daemon` is the name of the daemon's folder in /proc, by which the peer notices that the daemon
@@ -57,7 +58,6 @@ class LivePeer {
   [[nodiscard]] int fd() const { return channel_ ? channel_->fd() : -1; }
 
  private:
-  void End();
   [[nodiscard]] ErrorOr<void> Launch(const std::string& library_dir);
   [[nodiscard]] ErrorOr<void> Ask(const std::string& message, pid_t daemon);
   [[nodiscard]] bool AwaitAnswer(pid_t daemon);

@@ -17,6 +17,7 @@
 #include "sim/plan/operations.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
+#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -47,6 +48,7 @@ class Peer {
 
   const CmapApi& api_;
   bool connected_ = false;
+  bool has_cleaned_ = false;  // so there are no scratch keys
   cmap_handle_t handle_ = 0;
   Plan plan_;
   std::vector<const Step*> steps_;
@@ -140,7 +142,10 @@ ErrorOr<void> Peer::Learn(std::string_view plan_bytes) {
 }
 
 ErrorOr<void> Peer::Prepare(std::string_view plan_bytes) {
+  const Aside as_client(false);
   if (auto learnt = Learn(plan_bytes); !learnt) return learnt;
+  // Statistics show this connection. If there is none, the requests below find that out.
+  static_cast<void>(Connect());
   // Includes the steps of tasks, callbacks, handlers and others.
   std::set<std::string> keys;
   for (const Step* step : steps_) {
@@ -150,7 +155,10 @@ ErrorOr<void> Peer::Prepare(std::string_view plan_bytes) {
     for (const FirstKey& first : *plan_.keys) keys.insert(first.key);
   }
   before_.clear();
-  for (const std::string& key : keys) before_[key] = Read(key);
+  for (const std::string& key : keys) {
+    const bool deleted = has_cleaned_ && key.starts_with(kScratchPrefix);
+    before_[key] = deleted ? std::nullopt : Read(key);
+  }
   for (const FirstKey& first : plan_.keys.value_or(std::vector<FirstKey>())) {
     if (auto set = SetFirstKey(first); !set) return set;
   }
@@ -173,12 +181,13 @@ cs_error_t Peer::DeleteScratchKeys() {
 }
 
 cs_error_t Peer::PutBack(const std::string& key, const std::optional<Value>& value) {
-  if (Read(key) == value) return CS_OK;
-  if (value) return Write(key, *value);
-  return Request([&] { return api_.cmap_delete(handle_, key.c_str()); });
+  if (value) return Read(key) == value ? CS_OK : Write(key, *value);
+  const cs_error_t result = Request([&] { return api_.cmap_delete(handle_, key.c_str()); });
+  return result == CS_OK || result == CS_ERR_NOT_EXIST || !Read(key) ? CS_OK : result;
 }
 
 ErrorOr<void> Peer::CleanUp() {
+  const Aside as_client(false);
   for (const auto& [key, value] : before_) {
     const cs_error_t result = PutBack(key, value);
     // If the peer may not write a key, the case may not either: the daemon has changed it.
@@ -189,11 +198,13 @@ ErrorOr<void> Peer::CleanUp() {
   before_.clear();
   // This also notices a daemon that is gone: reading a key fails then as if the key did not exist.
   const cs_error_t result = DeleteScratchKeys();
+  has_cleaned_ = result == CS_OK;
   if (result == CS_OK) return {};
   return Error("cannot look for keys: " + CsErrorName(result));
 }
 
 int32_t Peer::CarryOut(int32_t id) {
+  const Aside as_client(false);
   const Step& step = *steps_[static_cast<size_t>(id)];
   const char* key = step.key ? step.key->c_str() : nullptr;
   return Request([&] {
@@ -244,6 +255,7 @@ ErrorOr<void> LoadInstalled(CmapApi& api) {
 
 int RunLivePeer(int fd) {
   const MessageChannel channel(fd);
+  const Aside aside;
   CmapApi api;
   if (const auto loaded = LoadInstalled(api); !loaded) {
     return channel.Send("E" + loaded.error()) ? 0 : 1;

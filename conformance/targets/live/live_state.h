@@ -33,8 +33,10 @@ struct LiveState {
   static constexpr uint32_t kOtherStepsMax = 16384;
 
   std::atomic<LiveActivity> activity = LiveActivity::kBetweenCalls;
+  // When the first of the plan's own waits ends that its tasks are in, on MonotonicNow. 0: none.
+  std::atomic<int64_t> wakes_ns = 0;
   std::atomic<int32_t> proc_id = 0;   // the client's folder in /proc
-  std::atomic<int64_t> begin_ns = 0;  // CLOCK_MONOTONIC, when the run began
+  std::atomic<int64_t> begin_ns = 0;  // MonotonicNow, when the run began
   // The worker is carrying out a step. Its line may have to stand before the client's next line.
   std::atomic<bool> in_flight = false;
   std::atomic<uint32_t> carried_out = 0;  // entries of `others` that are valid
@@ -42,10 +44,11 @@ struct LiveState {
   std::array<LiveOtherStep, kOtherStepsMax> others;
   std::atomic<uint64_t> written_strikes = 0;  // bytes of ServiceOrders::lines that are in the trace
   // When the worker will continue or restart a service that a fault stopped or killed, on
-  // CLOCK_MONOTONIC. 0: nothing to do.
+  // MonotonicNow. 0: nothing to do.
   std::atomic<int64_t> service_returns_ns = 0;
 };
 
+// CLOCK_BOOTTIME, as in the shim.
 [[nodiscard]] Nanos MonotonicNow();
 
 }  // namespace cmapsim::targets

@@ -1,6 +1,9 @@
 #include "conformance/targets/live/live_target.h"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <atomic>
 #include <iterator>
 #include <utility>
 
@@ -26,6 +29,11 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(LiveTargetOptions options)
   }
   // A driver and its implementation may be several processes, which take longer to wake.
   if (options.patient || is_driver) worker_options.arguments.push_back("--grace-ms=240");
+  options.real_time = options.real_time || is_driver;
+  if (options.real_time) worker_options.arguments.emplace_back("--clock=real");
+  // Worlds that are opened one after the other get different processors.
+  static std::atomic<int> jobs = getpid();
+  worker_options.arguments.push_back("--job=" + std::to_string(jobs++));
   worker_options.watch_calls = false;
   auto worker = WorkerProcess::Start(std::move(worker_options));
   if (!worker) return Error(worker.error());
@@ -46,6 +54,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(LiveTargetOptions options)
   info.libqb = std::move(options.libqb);
   info.service = std::move(options.service);
   info.transport = options.transport;
+  info.real_time = options.real_time;
   info.not_offered = ListOf(LineOf((*worker)->information(), "lacks"));
   std::move(options.not_offered.begin(), options.not_offered.end(),
             std::back_inserter(info.not_offered));

@@ -34,6 +34,7 @@ struct LiveTargetOptions {
   // Waits three times as long before it decides that a client makes no progress. Used for repeated
   // cases.
   bool patient = false;
+  bool real_time = false;  // on the machine's clock, and not in a world
 };
 
 class LiveTarget : public WorkerTarget {

@@ -19,7 +19,8 @@ inline constexpr char kLiveWorkerForTest[] = "conformance/targets/live_worker";
 
 // Opens a target beside corosync 3.1.7, the version that the simulator follows. The error says why
 // there is none.
-inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(Transport transport) {
+inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(Transport transport,
+                                                            bool real_time = false) {
   if (!std::filesystem::exists("../system/sbin/corosync")) {
     return Error("no corosync is installed; install the package corosync");
   }
@@ -29,7 +30,8 @@ inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(Transport transport)
                                 .version = {},
                                 .corosync = "/usr/sbin/corosync",
                                 .corosync_library_dir = {},
-                                .transport = transport});
+                                .transport = transport,
+                                .real_time = real_time});
   if (!live) return Error("live: " + live.error());
   if ((*live)->service_version() != "3.1.7") {
     return Error("the simulator is of corosync 3.1.7, installed is " + (*live)->service_version());

@@ -3,15 +3,21 @@
 //
 //   LD_LIBRARY_PATH=DIR cmapsim_live_worker --control-fd=N --trace-fd=N --library=DIR/libcmap.so.4
 //       [--corosync=PATH | --service-command=COMMAND] [--corosync-library-dir=DIR]
-//       [--transport=shm|socket]
+//       [--transport=shm|socket] [--clock=virtual|real] [--job=N]
 //       [--log-fd=N | --log=FILE] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N]
+//
+// On the virtual clock it begins a world (sim/world/lasting/lasting_world.h), whose first process
+// is this program again.
 //
 // The library's folder comes first in LD_LIBRARY_PATH, so that its own libqb is found; the daemon
 // and the peer get an environment without it. This program links neither libcmap nor libqb.
 
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <malloc.h>
+#include <signal.h>
 #include <sys/mman.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -25,6 +31,7 @@
 #include <vector>
 
 #include "conformance/targets/daemon/daemon.h"
+#include "conformance/targets/daemon/daemon_places.h"
 #include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/driver/piped_driver.h"
 #include "conformance/targets/live/live_case.h"
@@ -37,18 +44,22 @@
 #include "sim/core/error_or.h"
 #include "sim/driver/remote_api.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
 namespace {
 
 constexpr int kWrongUse = 2;
+constexpr char kStarter[] = "sim/world/starter";
 
 struct Options {
   int control_fd = -1;
   int trace_fd = -1;
   int peer_fd = -1;
+  int job = 0;
   std::string library;
   std::string driver;  // a shell command, in place of a library
+  std::string clock = "virtual";
   int log_fd = -1;
   std::string log = "/dev/null";
   DaemonOptions daemon;
@@ -71,6 +82,7 @@ bool ParseMilliseconds(const std::string& text, std::chrono::milliseconds& out) 
 bool ParseArgument(const std::string& name, const std::string& value, Options& options) {
   if (name == "--control-fd") return ParseInt(value, options.control_fd);
   if (name == "--trace-fd") return ParseInt(value, options.trace_fd);
+  if (name == "--job") return ParseInt(value, options.job);
   if (name == "--log-fd") return ParseInt(value, options.log_fd);
   if (name == kLivePeerArgument) return ParseInt(value, options.peer_fd);
   if (name == "--case-timeout-ms") return ParseMilliseconds(value, options.run.case_timeout);
@@ -83,6 +95,7 @@ bool ParseArgument(const std::string& name, const std::string& value, Options& o
   const std::map<std::string, std::string*> texts = {
       {"--library", &options.library},
       {"--driver", &options.driver},
+      {"--clock", &options.clock},
       {"--corosync", &options.daemon.binary},
       {"--service-command", &options.daemon.command},
       {"--corosync-library-dir", &options.daemon.library_dir},
@@ -155,6 +168,7 @@ class Worker {
       information += "\nname: " + hello->name;
     }
     if (auto started = daemon_.Start(); !started) return Error(started.error());
+    const Aside aside;
     if (auto started = peer_.Start(); !started) return Error(started.error());
     information += "\nlacks: ";
     const std::vector<std::string> missing = NotOffered(api_);
@@ -178,13 +192,17 @@ class Worker {
              control.Send("U");
     }
     NumberSteps(*plan);
+    const FreeWork free_work(true);
+    const Aside aside;
     const auto done = case_.Run(*plan, std::max(1U, head.repeat));
     // The command judges the trace while this process restores the daemon. The next case notices if
     // that failed.
     if (!control.Send(done ? "D" : "E" + done.error())) return false;
     static_cast<void>(case_.CleanUp());
     const Upkeep upkeep = case_.TakeUpkeep();
-    return control.Send("U" + std::string(reinterpret_cast<const char*>(&upkeep), sizeof upkeep));
+    // After "Z" the command starts a new worker.
+    const char kind = options_.run.in_world && IsWorn() ? 'Z' : 'U';
+    return control.Send(kind + std::string(reinterpret_cast<const char*>(&upkeep), sizeof upkeep));
   }
 
  private:
@@ -221,16 +239,63 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   return 0;
 }
 
+std::filesystem::path OwnProgram() {
+  std::error_code error;
+  return std::filesystem::read_symlink("/proc/self/exe", error);
+}
+
 // The shim is in the folder of this program. A daemon cannot load a shim that is built for a
 // sanitizer.
 std::string ShimPath() {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
   return {};
 #else
-  std::error_code error;
-  const auto self = std::filesystem::read_symlink("/proc/self/exe", error);
-  return error ? std::string() : (self.parent_path() / "service_shim.so").string();
+  return OwnProgram().parent_path() / "service_shim.so";
 #endif
+}
+
+// A world has the lock file of a daemon only if it is below /run or a folder var/run.
+ErrorOr<void> MakeLockFolder(const DaemonOptions& daemon) {
+  const std::string folder = daemon.command.empty() ? LockFolder(daemon.binary) : "";
+  if (folder.empty() || folder.ends_with("/var/run")) return {};
+  const auto made = MakeOwnFolder(folder, daemon.folder);
+  if (made) return {};
+  return Error("cannot give corosync a folder of its own for its lock file, " + folder + ": " +
+               made.error() + "; use a build whose --localstatedir is /var");
+}
+
+// Stays outside, and ends as the worker inside does.
+int GuardWorld(const Options& options, std::vector<std::string> words) {
+  const MessageChannel control(options.control_fd);
+  const std::filesystem::path self = OwnProgram();
+  words.front() = self;
+  setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
+  ErrorOr<void> entered = EnterSandboxForWorld();
+  if (entered) entered = MakeLockFolder(options.daemon);
+  if (!entered) {
+    static_cast<void>(control.Send("E" + entered.error()));
+    return 1;
+  }
+  const auto status =
+      RunLastingWorld({.starter = self.parent_path().parent_path().parent_path() / kStarter,
+                       .words = std::move(words),
+                       .link = options.control_fd,
+                       .processor_limit_ns = options.run.cpu_limit.count() * kMillisecond,
+                       .job = options.job});
+  if (!status) {
+    static_cast<void>(control.Send("E" + status.error() + "; expected --real-time"));
+    return 1;
+  }
+  if (WIFSIGNALED(*status)) raise(WTERMSIG(*status));
+  return WEXITSTATUS(*status);
+}
+
+// The world knows the standard input as what leads outside.
+void MoveLinkFromInput(Options& options) {
+  options.control_fd = dup(STDIN_FILENO);
+  const int nothing = open("/dev/null", O_RDONLY);
+  dup2(nothing, STDIN_FILENO);
+  close(nothing);
 }
 
 // Opens the log that the daemon and the clients share. Each daemon opens it again by its name in
@@ -248,6 +313,13 @@ int Main(int argc, char** argv) {
   auto options = ParseArguments(argc, argv);
   if (!options) return kWrongUse;
   if (options->peer_fd >= 0) return RunLivePeer(options->peer_fd);
+  const bool in_world = IsInWorld();
+  if (!in_world && options->clock == "virtual") return GuardWorld(*options, {argv, argv + argc});
+  options->run.in_world = options->daemon.in_world = in_world;
+  if (in_world) MoveLinkFromInput(*options);
+  // Otherwise libqb's buffer of a megabyte comes from the heap, and each of its pages is written.
+  constexpr int kUsualThreshold = 128 << 10;
+  mallopt(M_MMAP_THRESHOLD, kUsualThreshold);
   // A start takes at most a second on an idle machine.
   options->daemon.ready_timeout = std::chrono::seconds(60);
   options->daemon.shim = ShimPath();
@@ -256,7 +328,7 @@ int Main(int argc, char** argv) {
   for (const int fd : {options->control_fd, options->trace_fd, log_fd}) {
     fcntl(fd, F_SETFD, FD_CLOEXEC);
   }
-  if (const auto entered = EnterSandbox(); !entered) {
+  if (const auto entered = in_world ? ErrorOr<void>() : EnterSandbox(); !entered) {
     static_cast<void>(control.Send("E" + entered.error()));
     return 1;
   }

@@ -64,12 +64,15 @@ ErrorOr<std::unique_ptr<WorkerProcess>> StartWorker(const WorkerUse& use) {
   return WorkerProcess::Start(options);
 }
 
-class LiveWorkerTest : public testing::Test {
+// The parameter is the clock.
+class LiveWorkerTest : public testing::TestWithParam<std::string> {
  protected:
+  static bool real_time() { return GetParam() == "real"; }
   void SetUp() override {
     if (const auto missing = Missing()) GTEST_SKIP() << *missing;
   }
-  void Start(const WorkerUse& use) {
+  void Start(WorkerUse use) {
+    use.arguments.push_back("--clock=" + GetParam());
     auto started = StartWorker(use);
     ASSERT_TRUE(started) << started.error();
     worker_ = std::move(*started);
@@ -126,21 +129,21 @@ constexpr char kCallbacksTrace[] = R"(- > 0 initialize connection=0
 - = finished
 )";
 
-TEST_F(LiveWorkerTest, WritesCallsCallbacksAndOthersInTheirOrder) {
+TEST_P(LiveWorkerTest, WritesCallsCallbacksAndOthersInTheirOrder) {
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace);
 }
 
-TEST_F(LiveWorkerTest, WritesTheSameOverSockets) {
+TEST_P(LiveWorkerTest, WritesTheSameOverSockets) {
   Start({.library = {}, .transport = "socket"});
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace);
 }
 
-TEST_F(LiveWorkerTest, ACaseSeesNothingOfEarlierCases) {
+TEST_P(LiveWorkerTest, ACaseSeesNothingOfEarlierCases) {
   const std::string first = Run(kCallbacks);
   EXPECT_EQ(Run(kCallbacks), first);
 }
 
-TEST_F(LiveWorkerTest, ChangedKeysOfTheDaemonAreRestored) {
+TEST_P(LiveWorkerTest, ChangedKeysOfTheDaemonAreRestored) {
   constexpr char kGet[] = R"(steps:
   - {op: initialize, connection: 0}
   - {op: get, connection: 0, key: totem.cluster_name, buffer: 64}
@@ -158,7 +161,7 @@ TEST_F(LiveWorkerTest, ChangedKeysOfTheDaemonAreRestored) {
   EXPECT_EQ(Run(kGet), before);
 }
 
-TEST_F(LiveWorkerTest, KeysThatAShortcutOrACallbackSetAreDeleted) {
+TEST_P(LiveWorkerTest, KeysThatAShortcutOrACallbackSetAreDeleted) {
   constexpr char kGet[] = R"(steps:
   - {op: initialize, connection: 0}
   - {op: get, connection: 0, key: other.a, buffer: 8}
@@ -178,7 +181,7 @@ TEST_F(LiveWorkerTest, KeysThatAShortcutOrACallbackSetAreDeleted) {
   EXPECT_EQ(Run(kGet), before);
 }
 
-TEST_F(LiveWorkerTest, FirstKeysExistOnlyDuringTheirCase) {
+TEST_P(LiveWorkerTest, FirstKeysExistOnlyDuringTheirCase) {
   constexpr char kGet[] = R"(steps:
   - {op: initialize, connection: 0}
   - {op: get, connection: 0, key: first.key, buffer: 64}
@@ -189,7 +192,7 @@ TEST_F(LiveWorkerTest, FirstKeysExistOnlyDuringTheirCase) {
   EXPECT_NE(Run(kGet).find("< 1 CS_ERR_NOT_EXIST"), std::string::npos);
 }
 
-TEST_F(LiveWorkerTest, ADispatchThatNothingWakesIsADeadlock) {
+TEST_P(LiveWorkerTest, ADispatchThatNothingWakesIsADeadlock) {
   EXPECT_EQ(Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: dispatch, connection: 0, mode: ONE}
@@ -201,7 +204,7 @@ TEST_F(LiveWorkerTest, ADispatchThatNothingWakesIsADeadlock) {
 )");
 }
 
-TEST_F(LiveWorkerTest, APollThatNothingWakesIsADeadlock) {
+TEST_P(LiveWorkerTest, APollThatNothingWakesIsADeadlock) {
   const std::string trace = Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: poll, connection: 0, timeout: forever}
@@ -209,7 +212,7 @@ TEST_F(LiveWorkerTest, APollThatNothingWakesIsADeadlock) {
   EXPECT_EQ(Ending(trace), "deadlock") << trace;
 }
 
-TEST_F(LiveWorkerTest, APeerThatComesLaterWakesABlockedDispatch) {
+TEST_P(LiveWorkerTest, APeerThatComesLaterWakesABlockedDispatch) {
   EXPECT_EQ(Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: track_add, connection: 0, tracker: 0, key: test.a, track: [add]}
@@ -229,7 +232,7 @@ TEST_F(LiveWorkerTest, APeerThatComesLaterWakesABlockedDispatch) {
 )");
 }
 
-TEST_F(LiveWorkerTest, ADelayLongerThanTheGraceIsNoDeadlock) {
+TEST_P(LiveWorkerTest, ADelayLongerThanTheGraceIsNoDeadlock) {
   const std::string trace = Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: track_add, connection: 0, tracker: 0, key: test.a, track: [add]}
@@ -240,7 +243,7 @@ TEST_F(LiveWorkerTest, ADelayLongerThanTheGraceIsNoDeadlock) {
   EXPECT_EQ(Ending(trace), "finished") << trace;
 }
 
-TEST_F(LiveWorkerTest, StepsOfOthersThatOutlastTheClientAreAwaited) {
+TEST_P(LiveWorkerTest, StepsOfOthersThatOutlastTheClientAreAwaited) {
   EXPECT_EQ(Run(R"(steps:
   - {op: set, by: peer, after: 20ms, key: test.a, value: uint8:1}
   - {op: inc, by: peer, after: 10ms, key: test.a}
@@ -248,7 +251,7 @@ TEST_F(LiveWorkerTest, StepsOfOthersThatOutlastTheClientAreAwaited) {
             "- @ 1 inc CS_ERR_NOT_EXIST\n- @ 0 set CS_OK\n- = finished\n");
 }
 
-TEST_F(LiveWorkerTest, AKilledServiceIsSeenByClientAndPeer) {
+TEST_P(LiveWorkerTest, AKilledServiceIsSeenByClientAndPeer) {
   const std::string trace = Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: service, action: kill}
@@ -276,7 +279,7 @@ TEST_F(LiveWorkerTest, AKilledServiceIsSeenByClientAndPeer) {
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace) << "after a kill";
 }
 
-TEST_F(LiveWorkerTest, AKillThatComesLaterEndsABlockedDispatch) {
+TEST_P(LiveWorkerTest, AKillThatComesLaterEndsABlockedDispatch) {
   EXPECT_EQ(Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: service, action: kill, after: 5ms}
@@ -291,7 +294,7 @@ TEST_F(LiveWorkerTest, AKillThatComesLaterEndsABlockedDispatch) {
 )");
 }
 
-TEST_F(LiveWorkerTest, ARequestToAStoppedServiceIsAStall) {
+TEST_P(LiveWorkerTest, ARequestToAStoppedServiceIsAStall) {
   const std::string trace = Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: service, action: stop}
@@ -307,7 +310,7 @@ TEST_F(LiveWorkerTest, ARequestToAStoppedServiceIsAStall) {
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace) << "after a stop";
 }
 
-TEST_F(LiveWorkerTest, AContinuedServiceAnswersWaitingRequests) {
+TEST_P(LiveWorkerTest, AContinuedServiceAnswersWaitingRequests) {
   EXPECT_EQ(Run(R"(steps:
   - {op: initialize, connection: 0}
   - {op: service, action: stop}
@@ -329,11 +332,13 @@ TEST_F(LiveWorkerTest, AContinuedServiceAnswersWaitingRequests) {
 )");
 }
 
-TEST_F(LiveWorkerTest, PlansThatCannotRunLiveAreRefusedWithAReason) {
-  EXPECT_NE(Run("faults:\n  - {fault: service.reply.delay, delay: 2s}\nsteps:\n"
-                "  - {op: initialize, connection: 0}\n")
-                .find("fault 0, service.reply.delay, delays by more than 1000ms"),
-            std::string::npos);
+TEST_P(LiveWorkerTest, PlansThatCannotRunLiveAreRefusedWithAReason) {
+  if (real_time()) {
+    EXPECT_NE(Run("faults:\n  - {fault: service.reply.delay, delay: 2s}\nsteps:\n"
+                  "  - {op: initialize, connection: 0}\n")
+                  .find("fault 0, service.reply.delay, delays by more than 1000ms"),
+              std::string::npos);
+  }
   EXPECT_NE(Run("keys:\n  - {key: test.r, value: uint8:1, read_only: true}\nsteps:\n"
                 "  - {op: initialize, connection: 0}\n")
                 .find("key test.r is to be read-only"),
@@ -353,7 +358,7 @@ class WrongLibraryTest : public LiveWorkerTest {
   }
 };
 
-TEST_F(WrongLibraryTest, EachEndingHasItsOwnName) {
+TEST_P(WrongLibraryTest, EachEndingHasItsOwnName) {
   EXPECT_EQ(EndingOf("finalize, connection: 0"), "exit 3");
   EXPECT_EQ(EndingOf("dispatch, connection: 0, mode: ALL"), "crash SIGABRT");
   EXPECT_EQ(EndingOf("get, connection: 0, key: a"), "deadlock");
@@ -361,6 +366,11 @@ TEST_F(WrongLibraryTest, EachEndingHasItsOwnName) {
   EXPECT_EQ(EndingOf("delete, connection: 0, key: a"), "stall");
   EXPECT_EQ(EndingOf("track_delete, connection: 0, tracker: 0"), "finished");
 }
+
+INSTANTIATE_TEST_SUITE_P(Clocks, LiveWorkerTest, testing::Values("virtual", "real"),
+                         [](const auto& clock) { return clock.param; });
+INSTANTIATE_TEST_SUITE_P(Clocks, WrongLibraryTest, testing::Values("virtual", "real"),
+                         [](const auto& clock) { return clock.param; });
 
 TEST(LiveWorkerStartTest, AnErrorSaysWhatIsMissingAndWhatToDo) {
   if (const auto missing = Missing()) GTEST_SKIP() << *missing;

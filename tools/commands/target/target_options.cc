@@ -83,6 +83,8 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
       .AddOption("--service-command", options.service_command,
                  "Shell command that starts another service than corosync, which listens as cmap")
       .TypeName("COMMAND");
+  command.AddFlag("--real-time", options.real_time,
+                  "Run beside the service on the machine's clock, if a world cannot run it");
 }
 
 namespace {
@@ -186,6 +188,7 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
   }
   TestSetup bench;
   bench.served = options.served;
+  bench.real_time = options.real_time || !options.driver.empty();
   if (auto client = FindClient(options, bench); !client) return Error(client.error());
   bench.corosync_library_dir = options.corosync_library_dir;
   if (!options.service_command.empty()) {
@@ -268,7 +271,8 @@ OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
                                    : served ? "served"
                                             : "corosync",
                         .not_offered = service.not_offered,
-                        .patient = patient}));
+                        .patient = patient,
+                        .real_time = real_time}));
 }
 
 }  // namespace cmapsim::tools

@@ -25,6 +25,7 @@ struct TargetOptions {
   std::string corosync_library_dir;  // empty: the system's libraries
   std::string driver;                // a shell command that makes the calls instead of a library
   std::string service_command;       // starts another service than corosync; empty: none
+  bool real_time = false;            // live targets run on the machine's clock
   // Not an option: run cmapsim's own service instead of the daemon.
   bool served = false;
   // Not an option either: whether the command needs the library's version.
@@ -46,7 +47,8 @@ struct TestSetup {
   bool served = false;   // `corosync` is cmapsim's own service
   std::string corosync_library_dir;
   std::string service_command;  // empty: the service is corosync, or ours
-  ProbedService service;        // the properties of that service
+  bool real_time = false;
+  ProbedService service;  // the properties of that service
   // Why live runs are not possible, and what to do. Empty if they are.
   std::string no_live;
 

@@ -1,0 +1,109 @@
+// Beside a real corosync in a world, the trace of a plan depends on the plan alone, and is what the
+// machine's clock gives.
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/generate/cases.h"
+#include "conformance/generate/suite.h"
+#include "conformance/targets/live/live_test_support.h"
+#include "sim/plan/yaml/plan_yaml.h"
+
+namespace cmapsim::inline targets {
+namespace {
+
+uint64_t Seed() {
+  const char* const text = std::getenv("TEST_RANDOM_SEED");
+  return text != nullptr ? std::strtoull(text, nullptr, 10) : 1;
+}
+
+std::string TraceOf(Target& target, const Plan& plan) {
+  const auto trace = target.Run(plan, TraceLevel::kApi);
+  return trace ? std::string(*trace) : "error: " + trace.error();
+}
+
+class WorldTargetTest : public testing::TestWithParam<Transport> {};
+
+// One plan of every `each`-th property, by its name.
+std::vector<std::pair<std::string, Plan>> DrawPlans(const GenerateOptions& options, uint64_t each) {
+  std::vector<std::pair<std::string, Plan>> plans;
+  uint64_t number = Seed();
+  for (const Property& property : AllProperties()) {
+    if (!property.RunsWith(options) || ++number % each != 0) continue;
+    const auto drawn = MakeCase(property, GeneratorOf(property, options), Seed(), 1, 4);
+    plans.emplace_back(property.name, PlanOfCase(drawn, 1));
+  }
+  return plans;
+}
+
+TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  auto forward = OpenLiveForTest(GetParam());
+  if (!forward) GTEST_SKIP() << forward.error();
+  auto backward = OpenLiveForTest(GetParam());
+  ASSERT_TRUE(backward) << backward.error();
+  const auto plans = DrawPlans({.transport = GetParam(), .live = true, .in_world = true}, 2);
+  std::vector<std::string> traces;
+  for (const auto& [name, plan] : plans) {
+    traces.push_back(TraceOf(**forward, plan));
+    ASSERT_TRUE(EndingOf(traces.back())) << name << ": " << traces.back();
+  }
+  for (size_t i = plans.size(); i-- > 0;) {
+    EXPECT_EQ(TraceOf(**backward, plans[i].second), traces[i]) << plans[i].first;
+  }
+}
+
+// Plans in which the kernel decides who is first are left out, and so are statistics.
+TEST_P(WorldTargetTest, TheMachinesClockGivesTheSameTraces) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  auto world = OpenLiveForTest(GetParam());
+  if (!world) GTEST_SKIP() << world.error();
+  auto real = OpenLiveForTest(GetParam(), /*real_time=*/true);
+  ASSERT_TRUE(real) << real.error();
+  int compared = 0;
+  for (const auto& [name, plan] : DrawPlans({.transport = GetParam(), .live = true}, 8)) {
+    const auto is_open = [](const Step* step) {
+      return step->after_ns || step->op == Op::kInitializeMap;
+    };
+    if (!plan.faults.empty() || std::ranges::any_of(StepsById(plan), is_open)) continue;
+    EXPECT_EQ(Comparable(TraceOf(**world, plan)), Comparable(TraceOf(**real, plan))) << name;
+    ++compared;
+  }
+  EXPECT_GT(compared, 5);
+}
+
+TEST_P(WorldTargetTest, DaysPassAtOnceAndEndInTime) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  auto world = OpenLiveForTest(GetParam());
+  if (!world) GTEST_SKIP() << world.error();
+  const auto plan = ParsePlan(R"(cmapsim: 1
+faults:
+  - {fault: service.reply.delay, nth: 2, delay: 2d}
+steps:
+  - {op: initialize}
+  - {op: track_add, key: test.a, track: [add]}
+  - {op: set, by: peer, after: 3d, key: test.a, value: uint8:1}
+  - {op: dispatch, mode: ONE}
+  - {op: get, key: test.a}
+  - {op: sleep, duration: 1d}
+)",
+                              "plan");
+  ASSERT_TRUE(plan) << plan.error();
+  const std::string trace = TraceOf(**world, *plan);
+  EXPECT_NE(trace.find(std::to_string(3 * kDay) + " < 3 CS_OK"), trace.npos) << trace;
+  const auto ending = EndingOf(trace);
+  ASSERT_TRUE(ending) << trace;
+  EXPECT_EQ(ending->kind, EndingKind::kFinished) << trace;
+  EXPECT_EQ(ending->at_ns / kSecond, 6 * kDay / kSecond) << trace;
+}
+
+INSTANTIATE_TEST_SUITE_P(Transports, WorldTargetTest,
+                         testing::Values(Transport::kShm, Transport::kSocket),
+                         [](const auto& info) {
+                           return info.param == Transport::kShm ? "Shm" : "Socket";
+                         });
+
+}  // namespace
+}  // namespace cmapsim::targets
