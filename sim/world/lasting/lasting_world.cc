@@ -118,7 +118,7 @@ class Guard {
     }
     busy.state = State::kReady;
     world_.turn = 0;
-    world_.threads[0].go = 1;
+    world_.threads[0].go = kHasTurn;
     syscall(SYS_futex, &world_.threads[0].go, FUTEX_WAKE, 1);
   }
 
