@@ -33,6 +33,7 @@ ends_well|service kill|cannot recover
 leaves_child|service kill|children left behind
 vouches|service stop*|misses a standstill
 trusts_peer|*SIGKILL*|crash
+connects_on|*start + service sync|left open
 multiplies|service kill, start, kill*|retries multiply
 END
 

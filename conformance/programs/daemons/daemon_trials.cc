@@ -202,7 +202,7 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
 
 size_t KeepAffordable(const Baseline& baseline, std::vector<Trial>& trials) {
   // In lines of a trace: what all runs may cost, and what corosync's minute does.
-  constexpr size_t kAll = 6'000'000;
+  constexpr size_t kAll = 4'000'000;
   constexpr size_t kOfCorosync = 8'000;
   constexpr size_t kLeast = 30;
   const auto lines = static_cast<size_t>(std::ranges::count(baseline.run.trace, '\n'));

@@ -304,6 +304,13 @@ class DaemonJudge {
   }
 
   [[nodiscard]] Finding JudgeDescriptors() const {
+    constexpr int64_t kMany = 10;
+    if (life_.connections > kMany + 2 * usual_.connections) {
+      return Found(FindingKind::kLeftOpen,
+                   "it connects again and again, and has " + std::to_string(life_.connections) +
+                       " connections in the end, not " + std::to_string(usual_.connections),
+                   "connections");
+    }
     const auto open = [](const ProgramOutcome& run) {
       return NumberIn(SummaryIn(run.trace, "left"), "fds");
     };

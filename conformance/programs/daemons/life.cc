@@ -54,6 +54,7 @@ class LifeReader {
     for (const auto& [number, connection] : connections_) {
       life_.held.insert(connection.held.begin(), connection.held.end());
     }
+    life_.connections = std::ssize(connections_);
     return std::move(life_);
   }
 
