@@ -1,6 +1,7 @@
 #include "conformance/programs/outcome.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
@@ -31,6 +32,7 @@ std::string SaidBy(const ProgramOutcome& run) {
 }
 
 void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
+  bool has_crashed = false;
   while (!notes.empty()) {
     std::string_view line = TakeTo(notes, "\n");
     const std::string_view word = TakeWord(line);
@@ -45,7 +47,8 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
     } else if (word == "struck") {
       outcome.struck.emplace_back(line);
     } else if (word == "crashed" || word == "ended") {
-      outcome.where = line;
+      // A child that has crashed says more than where the first process waits in the end.
+      if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
     } else if (word == "wrote") {
       const auto path = ParseTraceKey(TakeWord(line));
       const auto before = ParseValue(line);

@@ -53,7 +53,7 @@ struct Life {
   Nanos lost_ns = -1;    // when a connection was lost last; -1: never
   Nanos back_ns = 0;     // when corosync has started or gone on last
   bool first_is_client = false;
-  int64_t connections = 0;  // that are open
+  int64_t connections = 0;      // that are open
   std::vector<Nanos> connects;  // each try, to whatever
   std::vector<Nanos> forks;
   std::map<Nanos, int64_t> events;  // callbacks of libcmap, by instant
