@@ -55,6 +55,8 @@ out=$("$cmapsim" sweep --world --output="$work/findings" -- corosync-quorumtool 
 [[ $out == *'--corosync gives it all services'* ]] || fail 'no advice' "$out"
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-quorumtool -s
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-cfgtool -s
+run 1 --corosync --plan="$plans/quorumtool-without-memory.yaml" -- corosync-quorumtool -s
+says 'crash SIGSEGV'
 
 has() { # has PROGRAM [root]
   command -v "$1" >/dev/null && [[ -z ${2-} || $EUID == 0 ]] && return
@@ -70,13 +72,20 @@ if has corosync-qdevice root && has corosync-qnetd; then
     sh -c 'corosync-qnetd -f -s off & exec corosync-qdevice -f'
 fi
 if has sbd root; then
-  sweep 0 "$daemon" 'service stop*' "$short" -- \
-    env SBD_SYNC_RESOURCE_STARTUP=no sbd -W -W -P -P -c -ZZ watch
+  sbd=(env SBD_SYNC_RESOURCE_STARTUP=no sbd -W -W -P -P -c -ZZ watch)
+  sweep 0 "$daemon" 'service stop*' "$short" -- "${sbd[@]}"
+  run 0 --corosync --plan="$plans/sbd-spins.yaml" --trace="$work/trace" -- "${sbd[@]}"
+  grep -qE '\| processes .* worked=[0-9]{10}' "$work/trace" || fail "$last" 'it does not spin'
+  run 0 --corosync --plan="$plans/sbd-aborts.yaml" --trace="$work/trace" -- "${sbd[@]}"
+  [[ $(grep -c ' sbd fork result=' "$work/trace") == 2 ]] || fail "$last" 'it has only one watcher'
 fi
 # Its daemons have a user of their own, whom a namespace may lack.
 if has pacemakerd root && chown hacluster "$work/out"; then
   sweep 0 "$daemon" 'service sync' "$short" -- pacemakerd -f
+  run 0 --corosync --plan="$plans/pacemaker-freed-name.yaml" --until=3s -- \
+    sh -c 'pacemakerd -f & sleep 2; grep crit: /var/log/pacemaker/pacemaker.log'
+  prints 'share the same cluster nodeid'
 fi
 
-echo "$count sweeps, $failures failures"
+echo "$count commands, $failures failures"
 ((failures == 0))
