@@ -5,8 +5,8 @@
 //       {.worker = worker, .library = library, .corosync = "/usr/sbin/corosync"});
 //   if (!target) std::cerr << target.error();     // what is missing, the daemon's last log lines
 //
-// The plan's delays take real time. Its faults strike too; a shim in the daemon carries out those
-// of the service. A plan whose faults delay for too long is an error (live_faults.h).
+// It runs in a world, or on the machine's clock. The plan's faults strike too; a shim in the daemon
+// carries out those of the service. In real time, long delays of faults are errors (live_faults.h).
 #pragma once
 
 #include <memory>

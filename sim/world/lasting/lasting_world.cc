@@ -171,7 +171,7 @@ void HoldSiblings(bool hold) {
 
 ErrorOr<int> RunLastingWorld(const LastingStart& start) {
   const auto memory = MakeWorld();
-  if (!memory) return memory;
+  if (!memory) return Error(memory.error());
   void* const mapped = mmap(nullptr, sizeof(World), PROT_READ | PROT_WRITE, MAP_SHARED, *memory, 0);
   if (mapped == MAP_FAILED) return SystemError("no memory for a world");
   // The new file is all zeros, as a World begins.
