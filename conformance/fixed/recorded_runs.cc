@@ -21,7 +21,8 @@ namespace {
 
 constexpr std::string_view kRecordedFolder = "fixtures/plans/recorded/";
 constexpr std::string_view kPlanExtension = ".yaml";
-constexpr size_t kLongestRecording = 100'000;
+constexpr size_t kLongestRecording = 40'000;  // in bytes
+constexpr int kLinesOfADigest = 100;
 
 std::string_view RecordedStem(std::string_view name) {
   return name.substr(0, name.size() - kPlanExtension.size());
@@ -68,6 +69,21 @@ bool CanRunLive(std::string_view stem, const Plan& plan, const TargetInfo& info)
          WhyBeyond(plan, info.not_offered).empty();
 }
 
+// "lines 401-500: 5f1c09a2b7d3e486", for each hundred.
+std::string DigestsOf(std::string_view text) {
+  constexpr size_t kDigits = 16;
+  std::string digests;
+  for (int last = 0; !text.empty();) {
+    const std::string_view rest = text;
+    const int first = last + 1;
+    for (; last < first - 1 + kLinesOfADigest && !text.empty(); ++last)
+      static_cast<void>(TakeLine(text));
+    digests += "lines " + std::to_string(first) + "-" + std::to_string(last) + ": " +
+               TraceDigest(rest.substr(0, rest.size() - text.size())).substr(0, kDigits) + "\n";
+  }
+  return digests;
+}
+
 std::string Quoted(std::string_view line) {
   return line.empty() ? "the end" : "\"" + std::string(line) + "\"";
 }
@@ -82,7 +98,7 @@ std::string RecordingOf(std::string_view trace) {
   for (size_t at = text.find(kData); at != text.npos; at = text.find(kData, at)) {
     text.erase(at + kData.find('!'), kData.size() - kData.find('!'));
   }
-  return text.size() > kLongestRecording ? "digest " + TraceDigest(text) + "\n" : text;
+  return text.size() > kLongestRecording ? DigestsOf(text) : text;
 }
 
 const std::vector<RecordedPlan>& RecordedPlans(Transport transport) {

@@ -59,15 +59,17 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
   }
 }
 
-TEST(RecordedRunTest, ALongRunIsRecordedByItsDigest) {
+TEST(RecordedRunTest, ALongRunIsRecordedByDigests) {
   std::string trace;
   for (int i = 0; i < 10'000; ++i) trace += "0 < 1 CS_OK\n";
   const std::string recording = RecordingOf(trace);
-  EXPECT_LT(recording.size(), 100U);
+  EXPECT_LT(recording.size(), trace.size() / 20);
   const RecordedPlan plan = {
       .path = "fixtures/plans/recorded/a.yaml", .means = {}, .plan = {}, .recording = recording};
   EXPECT_FALSE(CompareWithRecording(plan, trace).unlike_corosync);
   EXPECT_TRUE(CompareWithRecording(plan, trace + "0 = finished\n").unlike_corosync);
+  trace[trace.size() / 2 + 4] = '2';
+  EXPECT_TRUE(CompareWithRecording(plan, trace).detail.starts_with("expected \"lines 5001-5100: "));
 }
 
 TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {

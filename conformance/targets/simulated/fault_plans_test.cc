@@ -59,13 +59,24 @@ Plan HarmlessPlan() {
   return plan;
 }
 
+// A run over sockets has a file of its own only if it differs.
+std::string RecordingFile(const std::string& name, Transport transport) {
+  const std::string file = std::string(kFolder) + "/traces/" + name;
+  const bool has_own = transport == Transport::kSocket && std::filesystem::exists(file + ".socket");
+  return has_own ? file + ".socket" : file;
+}
+
+// Runs over shared memory are recorded first.
 void Compare(const std::string& name, Transport transport, const std::string& trace) {
-  const std::string file = name + "." + std::string(TransportName(transport));
-  if (const char* folder = std::getenv("CMAPSIM_RECORD")) {
-    std::ofstream(std::string(folder) + "/" + file) << trace;
+  if (const char* const folder = std::getenv("CMAPSIM_RECORD")) {
+    const std::string usual = std::string(folder) + "/" + name;
+    const std::string own = transport == Transport::kShm ? usual : usual + ".socket";
+    std::filesystem::remove(own);
+    if (ReadText(usual) != trace) std::ofstream(own) << trace;
     return;
   }
-  EXPECT_EQ(trace, ReadText(std::string(kFolder) + "/traces/" + file))
+  const std::string file = RecordingFile(name, transport);
+  EXPECT_EQ(trace, ReadText(file))
       << file << ": if this was meant, record it anew (see the head of fault_plans_test.cc)";
 }
 
@@ -166,8 +177,7 @@ TEST_P(FaultPlansTest, TheServiceOfAWorldDoesTheSame) {
   CMAPSIM_NEEDS_LIBCMAP();
   int compared = 0;
   for (const std::string& name : FaultPlanNames()) {
-    std::string recorded = ReadText(std::string(kFolder) + "/traces/" + name + "." +
-                                    std::string(TransportName(GetParam())));
+    std::string recorded = ReadText(RecordingFile(name, GetParam()));
     if (!name.starts_with("service.") || recorded.empty()) continue;
     const std::string trace = RunInWorld(name, GetParam());
     EXPECT_EQ(trace.find("never struck"), trace.npos) << name << ":\n" << trace;
