@@ -200,8 +200,14 @@ void Timers() {
   sigemptyset(&none);
   Print("sigsuspend", sigsuspend(&none));
   Print("caught", caught);
-  sigprocmask(SIG_UNBLOCK, &set, nullptr);
   const int fd = timerfd_create(CLOCK_MONOTONIC, 0);
+  fd_set reads;
+  FD_ZERO(&reads);
+  FD_SET(fd, &reads);
+  setitimer(ITIMER_REAL, &soon, nullptr);
+  Print("pselect", pselect(fd + 1, &reads, nullptr, nullptr, nullptr, &none));
+  Print("its set stays", FD_ISSET(fd, &reads));
+  sigprocmask(SIG_UNBLOCK, &set, nullptr);
   const itimerspec once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 20'000'000}};
   timerfd_settime(fd, 0, &once, nullptr);
   pollfd polled = {fd, POLLIN, 0};

@@ -103,17 +103,18 @@ long SelectUntil(const Call& call, Nanos deadline) {
   for (int fd = 0; fd < std::min(count, 3); ++fd) {
     if (FD_ISSET(fd, &wanted[0]) && IsOutside(fd)) awaits |= kOutside;
   }
-  return LookUntil(call, awaits, deadline, [&](int really_ms) {
-    std::array<fd_set, 3> found = wanted;
+  std::array<fd_set, 3> found = wanted;
+  const long result = LookUntil(call, awaits, deadline, [&](int really_ms) {
+    found = wanted;
     timeval at_once = {};
     const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
-    const long result =
-        Kernel(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once);
-    for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
-      if (sets[i] != nullptr) std::memcpy(sets[i], &found[i], size);
-    }
-    return result;
+    return Kernel(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once);
   });
+  // After an error the sets are as before: Python uses them again after EINTR.
+  for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
+    if (sets[i] != nullptr) std::memcpy(sets[i], &found[i], size);
+  }
+  return result;
 }
 
 bool IsTimeout(const timespec* timeout) { return timeout == nullptr || IsTime(*timeout); }
