@@ -61,6 +61,17 @@ std::string LinesOfKeys(const std::vector<FirstKey>& keys) {
   return text;
 }
 
+bool KillsService(const Plan& plan) {
+  const auto by_fault = [](const Fault& fault) {
+    return MeaningOf(fault.kind) == FaultMeaning::kKills ||
+           MeaningOf(fault.kind) == FaultMeaning::kRestarts;
+  };
+  const auto by_step = [](const Step& step) {
+    return step.op == Op::kService && step.action == ServiceAction::kKill;
+  };
+  return std::ranges::any_of(plan.faults, by_fault) || std::ranges::any_of(plan.steps, by_step);
+}
+
 // Plans that are equal in this lose a snapshot, or do not.
 std::string RiskOf(const Plan& plan) {
   std::set<std::string> parts;
@@ -195,6 +206,9 @@ ErrorOr<std::optional<WorldRun>> WorldProgram::RunFrom(const Plan& plan, Begin& 
   if (!begin.worlds || begin.obstacle != Obstacle::kNone || begin.IsInVain()) {
     return std::nullopt;
   }
+  // The simulated service starts when the program is at main.
+  const bool has_service = prepared_.corosync || begin.place == SnapshotPlace::kFunction;
+  if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskOf(plan);
   if (begin.risks[risk] > 0 || (begin.place == SnapshotPlace::kFunction && !FitsFunction(plan))) {
     return std::nullopt;

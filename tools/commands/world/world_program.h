@@ -8,7 +8,7 @@
 // | at main         | have any plan                                                          |
 // | of the service  | start the program anew                                                 |
 //
-// Some plans lose a snapshot, for example by the service's death. Similar ones then begin earlier,
+// Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin earlier,
 // or in a new world. The outcome is the same wherever a run begins: samples are compared.
 #pragma once
 
