@@ -261,6 +261,44 @@ cc_library(
         "//sim/core:error_or",
         "//sim/host:imports",
         "//sim/plan",
+        "//sim/trace",
+    ],
+)
+
+cc_binary(
+    name = "event_loop_library.so",
+    testonly = 1,
+    srcs = ["simulated/event_loop_library.cc"],
+    # It takes the other functions from the genuine library, and calls none of them.
+    linkopts = [
+        "-Wl,--no-as-needed",
+        "-l:libcmap.so.4",
+    ],
+    linkshared = 1,
+    deps = ["@system//:corosync_headers"],
+)
+
+cc_test(
+    name = "in_worlds_test",
+    size = "small",
+    srcs = ["simulated/in_worlds_test.cc"],
+    data = [
+        ":event_loop_library.so",
+        "//sim/host:libcmapsim_preload.so",
+        "//sim/host:worker",
+        "//sim/world:first_process",
+        "//sim/world:starter",
+        "@system//:libcmap",
+    ],
+    # A sanitizer's malloc is not counted.
+    tags = [
+        "no-asan",
+        "no-tsan",
+    ],
+    deps = [
+        ":test_support",
+        "//sim/trace",
+        "@system//:gtest_main",
     ],
 )
 

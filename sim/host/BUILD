@@ -178,6 +178,7 @@ cc_library(
         "files/virtual_path.h",
         "machine/client_timers.h",
         "machine/clock.h",
+        "guest/needs_world.h",
         "machine/posix_timers.h",
         "machine/signals.h",
         "machine/task_thread.h",
@@ -436,6 +437,7 @@ cc_binary(
         "//tools:__subpackages__",
     ],
     deps = [
+        ":guest_case",
         ":injector",
         ":real_calls",
         ":stack_memory",
@@ -446,6 +448,7 @@ cc_binary(
         "//sim/cmap",
         "//sim/cmap:store",
         "//sim/plan:plan_codec",
+        "//sim/world:guest_world",
     ],
 )
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/host/process/imports.h"
+#include "sim/trace/ending.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -53,7 +54,22 @@ ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(SimulatedTargetO
   const std::string& said = (*worker)->information();
   info.calls_without_row = CallsWithoutRow(OwnFiles(ListOf(LineOf(said, "files")), info.library));
   info.not_offered = ListOf(LineOf(said, "lacks"));
-  return std::unique_ptr<SimulatedTarget>(new SimulatedTarget(std::move(info), std::move(*worker)));
+  return std::unique_ptr<SimulatedTarget>(
+      new SimulatedTarget(std::move(info), std::move(*worker), std::move(options.worker)));
+}
+
+ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel level) {
+  auto trace = WorkerTarget::Run(plan, level);
+  const auto ending = trace ? EndingOf(*trace) : std::nullopt;
+  if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
+  if (in_worlds_ == nullptr) {
+    WorkerOptions options = OptionsFor(executable_, info().library);
+    options.arguments.emplace_back("--world");
+    auto worker = WorkerProcess::Start(std::move(options));
+    if (!worker) return Error(worker.error());
+    in_worlds_.reset(new SimulatedTarget(info(), std::move(*worker), executable_));
+  }
+  return in_worlds_->WorkerTarget::Run(plan, level);
 }
 
 }  // namespace cmapsim::targets

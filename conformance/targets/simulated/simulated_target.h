@@ -2,10 +2,15 @@
 //
 //   auto target = SimulatedTarget::Open({.worker = worker, .library = "/usr/lib/libcmap.so.4"});
 //   if (!target) std::cerr << target.error();
+//
+// A plan in which the library needs more than the virtual host has is run again in a world
+// (sim/host/guest/needs_world.h). Each plan decides that for itself.
 #pragma once
 
 #include <memory>
 #include <string>
+#include <string_view>
+#include <utility>
 
 #include "conformance/targets/worker_target.h"
 #include "sim/core/error_or.h"
@@ -26,8 +31,14 @@ class SimulatedTarget : public WorkerTarget {
   [[nodiscard]] static ErrorOr<std::unique_ptr<SimulatedTarget>> Open(
       SimulatedTargetOptions options);
 
+  [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
+
  private:
-  using WorkerTarget::WorkerTarget;
+  SimulatedTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string executable)
+      : WorkerTarget(std::move(info), std::move(worker)), executable_(std::move(executable)) {}
+
+  const std::string executable_;
+  std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it
 };
 
 }  // namespace cmapsim::targets

@@ -16,17 +16,20 @@
 #include "sim/host/calls/socket_calls.h"
 #include "sim/host/files/event_files.h"
 #include "sim/host/files/pair_files.h"
+#include "sim/host/guest/needs_world.h"
 #include "sim/host/machine/timer_settings.h"
 
 namespace cmapsim::inline host {
 
 int OpenPipe(VirtualHost& host, int* fds, int flags) {
+  NeedWorld(host);
   if ((flags & ~(O_CLOEXEC | O_NONBLOCK)) != 0) return -EINVAL;
   return OpenPair(host.descriptors(), MakePipe(), flags, fds);
 }
 int OpenPipe(VirtualHost& host, int* fds) { return OpenPipe(host, fds, 0); }
 
 int OpenSocketPair(VirtualHost& host, int domain, int type, int protocol, int* fds) {
+  NeedWorld(host);
   const int kind = type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
   if (domain != AF_UNIX)
     return domain == AF_INET || domain == AF_INET6 ? -EOPNOTSUPP : -EAFNOSUPPORT;
@@ -38,6 +41,7 @@ int OpenSocketPair(VirtualHost& host, int domain, int type, int protocol, int* f
 }
 
 int OpenEventCounter(VirtualHost& host, unsigned count, int flags) {
+  NeedWorld(host);
   if ((flags & ~(EFD_SEMAPHORE | EFD_CLOEXEC | EFD_NONBLOCK)) != 0) return -EINVAL;
   return OpenObject(host.descriptors(),
                     std::make_unique<EventCounter>(count, (flags & EFD_SEMAPHORE) != 0), flags);
@@ -46,6 +50,7 @@ int OpenEventCounter(VirtualHost& host, unsigned count, int flags) {
 // timerfd ---------------------------------------------------------------------------------------
 
 int OpenTimer(VirtualHost& host, clockid_t clock, int flags) {
+  NeedWorld(host);
   if (!IsTimerClock(clock) || (flags & ~(TFD_CLOEXEC | TFD_NONBLOCK)) != 0) return -EINVAL;
   return OpenObject(host.descriptors(),
                     std::make_unique<TimerFile>(host.clock(), host.timers(), clock), flags);
@@ -100,6 +105,7 @@ int GetTimer(VirtualHost& host, int fd, struct itimerspec* value) {
 // signalfd --------------------------------------------------------------------------------------
 
 int OpenSignalFile(VirtualHost& host, int fd, const sigset_t* mask, int flags) {
+  NeedWorld(host);
   if ((flags & ~(SFD_CLOEXEC | SFD_NONBLOCK)) != 0) return -EINVAL;
   if (fd == -1) {
     return OpenObject(host.descriptors(),

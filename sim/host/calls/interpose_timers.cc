@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <ctime>
 
+#include "sim/host/guest/needs_world.h"
 #include "sim/host/machine/timer_settings.h"
 #include "sim/host/machine/virtual_host.h"
 
@@ -29,6 +30,7 @@ struct itimerspec Setting(VirtualHost& host, const PosixTimer& timer) {
 }  // namespace
 
 int CreatePosixTimer(VirtualHost& host, clockid_t clock, struct sigevent* event, timer_t* out) {
+  NeedWorld(host);
   if (!IsTimerClock(clock)) return -EINVAL;
   PosixTimers& timers = host.posix_timers();
   size_t index = 0;

@@ -25,6 +25,7 @@ constexpr uint64_t kIdleCalls = 100'000;
 // Only calls without end take a short plan so far. A long one may have so much work.
 constexpr uint64_t kStillCalls = 400'000;
 constexpr size_t kStepsOfLongPlan = 500;
+constexpr uint64_t kMostPrinted = uint64_t{64} << 20;
 
 ErrorOr<std::unique_ptr<GuestWorld>> BeginWorld(const CaseWorker& worker, const Plan& plan,
                                                 TraceLevel level) {
@@ -40,6 +41,7 @@ ErrorOr<std::unique_ptr<GuestWorld>> BeginWorld(const CaseWorker& worker, const 
                             .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon,
                             .call_limit = plan.steps.size() < kStepsOfLongPlan ? kStillCalls : 0,
                             .idle_limit = kIdleCalls,
+                            .output_limit = kMostPrinted,
                             .processor_limit_ns = 2 * kSecond});
 }
 

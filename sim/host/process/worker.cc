@@ -1,6 +1,8 @@
 // The simulated worker: a process that loads one target library and runs plans on it on the virtual
 // host. See worker_protocol.h. It links neither libcmap nor libqb, because the dynamic linker would
 // bind the target's own calls to them.
+//
+// With --world it runs each plan in a new world instead (sim/host/guest/needs_world.h).
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <link.h>
@@ -14,6 +16,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -26,11 +29,13 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/cmap/store.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/guest/guest_case.h"
 #include "sim/host/machine/forked_children.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/world/guest/guest_world.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -40,6 +45,7 @@ struct Options {
   int trace_fd = -1;
   int log_fd = -1;
   std::string library;
+  bool in_worlds = false;
 };
 
 std::optional<Options> ParseOptions(int argc, char** argv) {
@@ -57,6 +63,8 @@ std::optional<Options> ParseOptions(int argc, char** argv) {
       options.log_fd = std::atoi(value.c_str());
     } else if (name == "--library") {
       options.library = value;
+    } else if (name == "--world") {
+      options.in_worlds = true;
     } else {
       return std::nullopt;
     }
@@ -88,8 +96,10 @@ std::string Join(const std::vector<std::string>& words) {
 
 class Worker {
  public:
-  Worker(const MessageChannel& command, char* mapping, StackMemory& stack)
-      : stack_(stack),
+  Worker(const MessageChannel& command, char* mapping, StackMemory& stack, bool in_worlds)
+      : in_worlds_(in_worlds),
+        mapping_(mapping),
+        stack_(stack),
         command_(command),
         shared_(reinterpret_cast<SharedState*>(mapping)),
         trace_(shared_, mapping + kTraceTextOffset, kTraceTextCapacity),
@@ -108,7 +118,7 @@ class Worker {
     if (!missing.empty()) {
       return "the library " + library + " lacks " + Join(missing) + "; is it a libcmap?";
     }
-    memory_.Watch(own_files_);
+    if (!in_worlds_) memory_.Watch(own_files_);
     return {};
   }
 
@@ -118,7 +128,7 @@ class Worker {
 
   // Serves until the command goes away.
   void Serve() {
-    stack_.Watch();
+    if (!in_worlds_) stack_.Watch();
     std::string message;
     while (command_.Receive(message)) {
       RunRequest request = {};
@@ -129,6 +139,10 @@ class Worker {
         if (!command_.Send(
                 "Ethe plan could not be decoded: command and worker are of different builds"))
           return;
+        continue;
+      }
+      if (in_worlds_) {
+        RunInWorld(*plan, static_cast<TraceLevel>(request.level));
         continue;
       }
       RunPlan(*plan, request);
@@ -148,6 +162,16 @@ class Worker {
     }
   }
 
+  void RunInWorld(const Plan& plan, TraceLevel level) {
+    std::error_code error;
+    const std::string folder = SimFolderOf(std::filesystem::read_symlink("/proc/self/exe", error));
+    if (!ForkForCase({command_, mapping_, folder, "host/libcmapsim_preload.so"}, plan, level))
+      return;
+    GuestCase(plan).Run(api_, /*counts_blocks=*/true);
+  }
+
+  const bool in_worlds_;
+  char* const mapping_;
   StackMemory& stack_;
   const MessageChannel& command_;
   SharedState* shared_;
@@ -188,7 +212,7 @@ int Main(int argc, char** argv, StackMemory& stack) {
   const MessageChannel command(options->control_fd);
   const struct rlimit no_core = {0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
-  setrlimit(RLIMIT_FSIZE, &kMostPrinted);
+  if (!options->in_worlds) setrlimit(RLIMIT_FSIZE, &kMostPrinted);  // a world's memory is larger
   void* mapping = Real().mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED,
                               options->trace_fd, 0);
   if (mapping == MAP_FAILED) {
@@ -196,8 +220,9 @@ int Main(int argc, char** argv, StackMemory& stack) {
     return 2;
   }
   RedirectOutput(options->log_fd);
-  DetachForkedChildren({{mapping, kTraceFileSize}}, options->control_fd);
-  const auto worker = std::make_unique<Worker>(command, static_cast<char*>(mapping), stack);
+  if (!options->in_worlds) DetachForkedChildren({{mapping, kTraceFileSize}}, options->control_fd);
+  const auto worker =
+      std::make_unique<Worker>(command, static_cast<char*>(mapping), stack, options->in_worlds);
   const std::string problem = worker->Load(options->library);
   if (!problem.empty()) {
     static_cast<void>(command.Send("E" + problem));

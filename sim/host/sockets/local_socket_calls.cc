@@ -14,6 +14,7 @@
 #include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/calls/socket_calls.h"
+#include "sim/host/guest/needs_world.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/outside/idle_processes.h"
 #include "sim/host/sockets/local_socket.h"
@@ -207,6 +208,7 @@ ssize_t SendTo(VirtualHost& host, int fd, std::string_view bytes, int flags,
 }
 
 int ListenAt(VirtualHost& host, int fd, int backlog) {
+  NeedWorld(host);
   Descriptor* const d = host.descriptors().Find(fd);
   if (d == nullptr) return -EBADF;
   if (!IsSocket(*d)) return -ENOTSOCK;

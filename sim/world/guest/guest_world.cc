@@ -148,6 +148,7 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
   world.until = std::min(options.horizon_ns, kNever - planned_ns) + planned_ns;
   world.call_limit = options.call_limit;
   world.idle_limit = options.idle_limit;
+  world.output_limit = options.output_limit;
   world.processor_limit = options.processor_limit_ns;
   world.random = plan.seed;
   timespec now = {};

@@ -41,6 +41,7 @@ struct GuestOptions {
   Nanos horizon_ns = 0;         // after the last request or step of others the run is a stall
   uint64_t call_limit = 0;      // as in World
   uint64_t idle_limit = 0;
+  uint64_t output_limit = 0;
   Nanos processor_limit_ns = 0;
 };
 
