@@ -76,6 +76,32 @@ cc_binary(
     ],
 )
 
+cc_binary(
+    name = "real_corosync_tests",
+    testonly = 1,
+    srcs = ["real_corosync_test.cc"],
+    deps = [
+        ":testing",
+        "@system//:cmap",
+        "@system//:gtest_main",
+    ],
+)
+
+sh_test(
+    name = "real_corosync_test",
+    size = "small",
+    srcs = ["real_corosync_test.sh"],
+    data = [
+        ":real_corosync_tests",
+        "//tools:cmapsim",
+        "@system//:corosync_daemon",
+    ],
+    tags = [
+        "no-asan",
+        "no-tsan",
+    ],
+)
+
 filegroup(
     name = "library_file",
     srcs = [":cmapsim_test"],

@@ -43,6 +43,8 @@ class AsHarness {
 // A debugger stops here, with the body's frames below.
 void Trap() { __asm__ volatile("int3"); }
 
+bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
+
 struct Later {
   Nanos due_ns;
   void (*function)(void* context);
@@ -178,6 +180,9 @@ std::string Body::Tell(Step step) {
 
 void Body::CarryOut(const char* asker, Step step) {
   step.by = Actor::kService;
+  if (HasCorosync() && step.map != kIcmap) {
+    Misuse(asker, *step.key + ": only the simulated service can change statistics");
+  }
   const std::string key = *step.key;
   const std::string answer = Tell(std::move(step));
   if (answer == "CS_OK") return;
@@ -187,6 +192,9 @@ void Body::CarryOut(const char* asker, Step step) {
   }
   if (answer == "stopped") {
     Misuse(asker, "the service is stopped and cannot change its map; call cmapsim_continue first");
+  }
+  if (answer == "CS_ERR_ACCESS" && HasCorosync()) {
+    Misuse(asker, key + ": is read-only in the real corosync; expected it in --config");
   }
   Misuse(asker, key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
 }
@@ -216,11 +224,19 @@ const char* Body::Get(const char* key) {
   Step step;
   step.op = Op::kGet;
   step.key = key;
+  if (HasCorosync() && MapOfKey(*step.key) != kIcmap) {
+    Misuse("cmapsim_get", *step.key + ": beside the real corosync, read statistics with libcmap");
+  }
   answer_ = Order(step);
   constexpr std::string_view kFound = "CS_OK ";
   if (answer_.starts_with(kFound)) return answer_.c_str() + kFound.size();
   if (answer_ == "CS_ERR_NOT_EXIST") return nullptr;
   if (answer_ != "dead" && answer_ != "stopped") Misuse("cmapsim_get", *step.key + ": " + answer_);
+  if (HasCorosync()) {
+    Misuse("cmapsim_get", "the real corosync is " + answer_ + ", and only it has the keys; call " +
+                              (answer_ == "dead" ? "cmapsim_start" : "cmapsim_continue") +
+                              " first");
+  }
   for (const FirstKey& last : LastKeys()) {
     if (last.key == key) return (answer_ = FormatValue(last.value)).c_str();
   }
@@ -268,6 +284,11 @@ void Body::UsePlan(const char* asker, std::string_view text, std::string_view na
       Misuse(asker, std::string(name) + ": step " + std::to_string(step.id) + " is " +
                         std::string(OpName(step.op)) +
                         "; expected steps of others alone, because the client is the test");
+    }
+    if (HasCorosync() &&
+        (step.op == Op::kReload || step.op == Op::kInitializeMap || step.map != kIcmap)) {
+      Misuse(asker, std::string(name) + ": step " + std::to_string(step.id) +
+                        " needs the simulated service; leave --corosync out");
     }
   }
   reports_.AskForPlan(text);

@@ -39,12 +39,16 @@ std::string OwnFile() {
 }
 
 std::unique_ptr<GuestWorld> BeginWorld(const Plan& plan, bool forks) {
+  const char* const corosync = std::getenv("CMAPSIM_COROSYNC");
+  // The real corosync is never idle, so its time is not free.
+  const Nanos horizon_ns = corosync == nullptr ? 30 * kDay : 2 * kHour;
   // Programs wait longer than a plan's steps, and read clocks while they work.
   auto world =
       GuestWorld::Begin(plan, {.folder = SimFolderOf(OwnFile()),
                                .preload = "host/libcmapsim_preload.so",
+                               .corosync = corosync == nullptr ? "" : corosync,
                                .call_ns = plan.clock_reading_ns.value_or(1),
-                               .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : 30 * kDay,
+                               .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
                                .call_limit = 4 * kMostIdleCalls,
                                .idle_limit = kMostIdleCalls,
                                .processor_limit_ns = forks ? 2 * kSecond : 0});

@@ -23,7 +23,7 @@ std::string Explain(const TraceEnding& ending) {
       return "the body waits for what never comes";
     case EndingKind::kStall:
       return "the body waits again and again, and nothing has happened for 30 days, or for the "
-             "horizon of its plan";
+             "horizon of its plan, or for 2 hours beside the real corosync";
     case EndingKind::kLivelock:
       return "the body makes calls without end, and waits for nothing";
     case EndingKind::kHang:

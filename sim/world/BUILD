@@ -74,6 +74,7 @@ cc_library(
     hdrs = ["guest/guest_world.h"],
     deps = [
         ":record",
+        ":service_trace",
         ":world",
         "//sim/core:error_or",
         "//sim/plan",
@@ -221,6 +222,7 @@ cc_binary(
         "service/corosync_client.h",
         "service/corosync_leader.cc",
         "service/corosync_leader.h",
+        "service/corosync_orders.cc",
         "service/corosync_service.cc",
         "service/corosync_service.h",
         "service/program_processes.cc",

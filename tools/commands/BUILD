@@ -85,6 +85,7 @@ cc_room(
         "//sim/wire:map_link",
         "//sim/world",
         "//sim/world:cluster_orders",
+        "//sim/world:guest_world",
         "//sim/world:record",
         "//sim/world:service_trace",
         "//tools/commands/isolation",

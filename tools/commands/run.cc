@@ -185,6 +185,8 @@ std::string ForOneRunOnly(const RunOptions& options) {
   if (options.dump_keys) return "--dump-keys";
   if (options.real_time) return "--real-time";
   if (!options.bounds.until.empty()) return "--until";
+  if (!options.world_log.empty()) return "--world-log";
+  if (!options.same_as.empty()) return "--same-as";
   return {};
 }
 
@@ -198,11 +200,23 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   }
   const auto preload = FindPreload(kTestHost);
   if (!preload) return Trouble(preload.error());
-  const TestProgram tests = {.preload = *preload,
-                             .program = program,
-                             .name = options.program.front(),
-                             .arguments = {options.program.begin() + 1, options.program.end()},
-                             .variables = std::move(variables)};
+  TestProgram tests = {.preload = *preload,
+                       .program = program,
+                       .name = options.program.front(),
+                       .arguments = {options.program.begin() + 1, options.program.end()},
+                       .variables = std::move(variables)};
+  std::unique_ptr<WorldFolder> folder;
+  if (!options.corosync.build.empty()) {
+    const auto corosync = FindRealCorosync(options.corosync);
+    if (!corosync) return Trouble(corosync.error());
+    auto made = WorldFolder::Make();
+    if (!made) return Trouble(made.error());
+    folder = std::move(*made);
+    if (auto used = UseCorosync(*corosync, folder->path(), tests); !used)
+      return Trouble(used.error());
+  } else if (!options.corosync.configuration.empty()) {
+    return Trouble("--config: is for the real corosync; expected --corosync as well");
+  }
   if (const auto become = BecomeForDebugger(tests); !become) return Trouble(become.error());
   const auto isolation = Isolation::Enter({.companion = LedService({})});
   if (!isolation) return Trouble(isolation.error());
@@ -279,12 +293,9 @@ int Run(const RunOptions& options) {
     bounds->most_processes = kMostThreads;
     return RunWorld(options, *plan, *bounds, std::move(*variables));
   }
-  if (const std::string option = ForWorldsOnly(options); !option.empty()) {
-    return Trouble(option +
-                   (has_tests
-                        ? ": is for a single run, but " + *file + " has tests with a world each"
-                        : ": needs a world, but --virtual-host runs the program without one") +
-                   "; leave it out");
+  if (const std::string option = ForWorldsOnly(options); !has_tests && !option.empty()) {
+    return Trouble(
+        option + ": needs a world, but --virtual-host runs the program without one; leave it out");
   }
   const auto preload = FindPreload();
   if (!preload) return Trouble(preload.error());

@@ -169,8 +169,19 @@ class WorldShim : public ServiceShim {
     faults_->OnStrike([this](size_t fault, int64_t nth) { trace_.OnStrike(fault, nth); });
   }
 
+  void TakeAddedFaults() {
+    if (std::exchange(faults_size_, TheWorld().faults_size) == TheWorld().faults_size) return;
+    const char* const memory = reinterpret_cast<const char*>(kWorldAddress);
+    plan_ = DecodePlan({memory + kFaultsAt, faults_size_}).value_or(Plan());
+    while (armed_.size() < plan_.faults.size()) {
+      armed_.push_back({plan_.faults[armed_.size()], 0});
+      faults_->Added();
+    }
+  }
+
   const Fault* Strike(FaultKind kind, int64_t occurrence) override {
     trace_.OnPoint(kind, occurrence);
+    if (TheWorld().guest.exists()) TakeAddedFaults();
     return faults_->Strike(kind, occurrence);
   }
 
@@ -242,6 +253,7 @@ class WorldShim : public ServiceShim {
   std::map<qb_ipcs_connection_t*, Client> clients_;
   std::vector<server::ArmedFault> armed_;
   std::optional<server::ServerFaults> faults_;
+  size_t faults_size_ = 0;                 // as in World, when a guest's faults were read
   qb_ipcs_connection_t* asked_ = nullptr;  // whose replies go to `answer_`
   std::string answer_;
 };

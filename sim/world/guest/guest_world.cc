@@ -21,12 +21,14 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <utility>
 #include <vector>
 
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
 #include "sim/world/record.h"
+#include "sim/world/service/corosync_state.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -80,6 +82,36 @@ int High(int fd) {
   close(fd);
   errno = error;
   return high;
+}
+
+bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
+
+ErrorOr<void> CopyCorosync(const std::string& from, const std::string& to, Transport transport,
+                           World& world) {
+  const std::string file = from + "/" + kModelOfWorld;
+  const int fd = open(file.c_str(), O_RDONLY | O_CLOEXEC);
+  void* const memory =
+      fd < 0 ? MAP_FAILED : mmap(nullptr, sizeof world, PROT_READ, MAP_SHARED, fd, 0);
+  const auto failure = SystemError("reading " + file);
+  close(fd);
+  if (memory == MAP_FAILED) return failure;
+  World& model = *static_cast<World*>(memory);
+  world.corosync = model.corosync;
+  world.libraries = model.libraries;
+  world.nodes = model.nodes;
+  world.node = model.node;
+  CorosyncStateOf(world).shim = CorosyncStateOf(model).shim;
+  munmap(memory, sizeof world);
+  for (int node = 0; node < world.nodes; ++node) {
+    const std::string own = "/" + std::to_string(node);
+    std::error_code error;
+    std::filesystem::copy(from + own, to + own, std::filesystem::copy_options::recursive, error);
+    if (error) return Error("copying " + from + own + ": " + error.message());
+    if (transport != Transport::kSocket) continue;
+    std::ofstream(to + own + "/etc/corosync/corosync.conf", std::ios::app)
+        << "system {\n  qb_ipc_type: socket\n}\n";
+  }
+  return {};
 }
 
 Nanos DelayOf(const Fault& fault) {
@@ -161,9 +193,14 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
   if (mkdtemp(folder.data()) == nullptr) return SystemError("making a folder in /dev/shm");
   chmod(folder.c_str(), 01777);  // as /dev/shm
   folder.copy(world.folder.data(), world.folder.size() - 1, folder.rfind('/'));
-  if (auto spawned = made->Spawn(options.folder + "/world/first_process"); !spawned) {
-    rmdir(folder.c_str());
-    return Error(spawned.error());
+  ErrorOr<void> begun;
+  if (!options.corosync.empty())
+    begun = CopyCorosync(options.corosync, folder, plan.transport, world);
+  if (begun) begun = made->Spawn(options.folder + "/world/first_process");
+  if (!begun) {
+    std::error_code error;
+    std::filesystem::remove_all(folder, error);
+    return Error(begun.error());
   }
   return made;
 }
@@ -283,7 +320,8 @@ const SharedState& GuestWorld::shared() const { return SharedOf(*world_); }
 
 ErrorOr<GuestEnd> GuestWorld::Read(int status) const {
   const World& world = *world_;
-  if (world.no_service) return Error("the service did not start");
+  if (world.no_service)
+    return Error("the service did not start, and has said why on standard error");
   const WorldEnd how = world.end == WorldEnd::kNone ? world.closing : world.end.load();
   if (how == WorldEnd::kNone && !world.guest.ended && !world.guest.leaves) {
     return Error("a process of the world was killed from outside");
@@ -316,8 +354,19 @@ std::string Order(const Step& step) {
 ErrorOr<void> AddFault(const Fault& fault) {
   Plan all = FaultsOf(TheWorld());
   all.faults.push_back(fault);
+  if (HasCorosync() && !RowOf(fault.kind).OfHost()) {
+    const CorosyncState& state = CorosyncStateOf(TheWorld());
+    if (!state.attached) {
+      return Error(
+          "faults of the service cannot strike this corosync; expected one that loads libqb.so");
+    }
+    // The shim in the daemon reads the faults itself, and counts from the start.
+    const int64_t before = state.lasting.counts.Of(RowOf(fault.kind).counts);
+    if (fault.nth > 0) all.faults.back().nth += before;
+  }
   if (auto put = PutFaults(all, TheWorld()); !put) return put;
   ExpectWait(DelayOf(fault));
+  if (HasCorosync()) return {};
   Plan one;
   one.faults.push_back(fault);
   const std::string answer = Ask(one, 0);
@@ -329,6 +378,8 @@ std::vector<FirstKey> LastKeys() { return KeysOf(TheWorld()).value_or(std::vecto
 
 ServiceLeft LeftInService() {
   ServiceLeft left;
+  // The daemon has other clients, and files of its own.
+  if (HasCorosync()) return {.connections = SharedOf(TheWorld()).connections_left};
   std::sscanf(Ask({}, 0).c_str(), "CS_OK %ld %ld", &left.connections, &left.damaged);
   std::error_code error;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("/dev/shm", error)) {

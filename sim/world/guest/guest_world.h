@@ -32,9 +32,14 @@ namespace cmapsim::inline world {
 // The folder `sim` of cmapsim's files, for a file in one of its folders.
 [[nodiscard]] std::string SimFolderOf(const std::string& file);
 
+// In the folder GuestOptions::corosync: a World that has the daemon and its nodes.
+inline constexpr char kModelOfWorld[] = "world";
+
 struct GuestOptions {
-  std::string folder;           // from SimFolderOf
-  std::string preload;          // below it: the library for the programs that the guest executes
+  std::string folder;   // from SimFolderOf
+  std::string preload;  // below it: the library for the programs that the guest executes
+  // A folder with what a world beside the real corosync begins with. Empty: it is simulated.
+  std::string corosync = {};
   bool is_plan_client = false;  // as in Guest
   bool traces = true;           // the trace has the host level
   Nanos call_ns = 0;            // what a call costs

@@ -106,6 +106,22 @@ void CorosyncClient::AwaitDaemon() {
   }
 }
 
+std::string CorosyncClient::Get(const std::string& key) {
+  Value value;
+  const cs_error_t result = Request([&] {
+    size_t size = 0;
+    cmap_value_types_t type = {};
+    const cs_error_t measured = get_(handle_, key.c_str(), nullptr, &size, &type);
+    if (measured != CS_OK) return measured;
+    value.type = static_cast<ValueType>(type);
+    value.bytes.assign(size, '\0');
+    return get_(handle_, key.c_str(), value.bytes.data(), &size, nullptr);
+  });
+  if (result != CS_OK) return CsErrorName(result);
+  if (value.type == ValueType::kString && value.bytes.ends_with('\0')) value.bytes.pop_back();
+  return "CS_OK " + FormatValue(value);
+}
+
 std::string CorosyncClient::CarryOut(const Step& step) {
   if (step.op == Op::kFinalize) {
     Disconnect();

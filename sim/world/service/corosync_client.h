@@ -26,6 +26,8 @@ class CorosyncClient {
   [[nodiscard]] std::vector<uint32_t> Members();
   // get, set, delete, inc, dec, initialize or finalize. Connects again if the daemon was gone.
   [[nodiscard]] std::string CarryOut(const Step& step);
+  // The result, and after CS_OK the value as a plan has it.
+  [[nodiscard]] std::string Get(const std::string& key);
   // Waits for some seconds until a daemon that has just been started takes clients.
   void AwaitDaemon();
   // Uses another daemon from now on.

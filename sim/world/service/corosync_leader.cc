@@ -46,6 +46,7 @@ void CorosyncLeader::Begin() {
   for (const int signal : {SIGCHLD, SIGTERM}) sigaddset(&set, signal);
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
+  if (world_.guest.exists()) ListenToGuest();
   TakeAsPeer(kFirstKeys);
   // A step without a delay is over when the program starts, unless it needs the program.
   std::vector<size_t> later;
@@ -78,7 +79,8 @@ void CorosyncLeader::Run() {
     const auto next_ns = scheduler_.NextTime();
     const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - world_.now, 0) : 0;
     const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
-    std::array<pollfd, 2> polled = {{{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}}};
+    std::array<pollfd, 3> polled = {
+        {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {orders_, POLLIN, 0}}};
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
     if (polled[1].revents != 0) AwaitPeers(0);
     bool ends = false;
@@ -87,6 +89,7 @@ void CorosyncLeader::Run() {
     }
     LookAtDaemons();
     if (ends) return StoreKeysOfDaemon();
+    if (polled[2].revents != 0) TakeOrder();
   }
 }
 

@@ -42,6 +42,11 @@ class CorosyncLeader {
   void NoteEnd(size_t node, int status);
   void StoreKeysOfDaemon();
 
+  // For a guest (corosync_orders.cc).
+  void ListenToGuest();
+  void TakeOrder();
+  [[nodiscard]] std::string Obey(const Step& step);
+
   // Requests wait while the daemon is stopped. So the peers are a thread of their own.
   void AskPeers(int64_t step);
   void AwaitPeers(int timeout_ms);
@@ -56,6 +61,8 @@ class CorosyncLeader {
   ServiceTrace trace_;
   Scheduler scheduler_;
   int signals_ = -1;
+  int orders_ = -1;
+  CorosyncClient of_guest_ = unconnected_;
   std::map<int32_t, CorosyncClient> peers_;
   std::array<int, 2> link_ = {-1, -1};  // to the peers: this end, and theirs
   int asked_ = 0;                       // steps that they have not taken yet

@@ -1,5 +1,7 @@
 #include "tools/commands/program/test_program.h"
 
+#include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -10,6 +12,7 @@
 #include <map>
 
 #include "conformance/report/terminal/wrap.h"
+#include "sim/world/guest/guest_world.h"
 #include "tools/commands/program/program_kind.h"
 
 namespace cmapsim::inline tools {
@@ -56,6 +59,27 @@ ErrorOr<void> BecomeForDebugger(const TestProgram& tests) {
   std::vector<std::string> environment = EnvironmentOf(tests);
   execve(tests.program.c_str(), Pointers(arguments).data(), Pointers(environment).data());
   return SystemError("cannot start " + tests.program);
+}
+
+ErrorOr<void> UseCorosync(const RealCorosync& corosync, const std::string& folder,
+                          TestProgram& tests) {
+  if (std::getenv("CMAPSIM_NO_FORK") != nullptr) {
+    return Error(
+        "CMAPSIM_NO_FORK: is for the simulated service; unset it, or leave --corosync out");
+  }
+  const std::string file = folder + "/" + kModelOfWorld;
+  const int fd = open(file.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+  void* const memory =
+      fd < 0 || ftruncate(fd, sizeof(World)) != 0
+          ? MAP_FAILED
+          : mmap(nullptr, sizeof(World), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+  const auto failure = SystemError("writing " + file);
+  close(fd);
+  if (memory == MAP_FAILED) return failure;
+  auto put = corosync.PutInto(*static_cast<World*>(memory), folder);
+  munmap(memory, sizeof(World));
+  tests.variables.push_back("CMAPSIM_COROSYNC=" + folder);
+  return put;
 }
 
 ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {

@@ -14,6 +14,7 @@
 
 #include "sim/core/error_or.h"
 #include "tools/commands/isolation/isolation.h"
+#include "tools/commands/world/real_corosync.h"
 
 namespace cmapsim::inline tools {
 
@@ -28,6 +29,10 @@ struct TestProgram {
 // If CMAPSIM_NO_FORK is set, replaces this process by the program, without a sandbox, because a
 // debugger follows only one process. Returns if the variable is not set, or with an error.
 [[nodiscard]] ErrorOr<void> BecomeForDebugger(const TestProgram& tests);
+
+// Puts into `folder` what the world of each test begins with, and adds the variable that names it.
+[[nodiscard]] ErrorOr<void> UseCorosync(const RealCorosync& corosync, const std::string& folder,
+                                        TestProgram& tests);
 
 // Returns the exit status, or 128 plus the number of the signal that ended the program.
 [[nodiscard]] ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation);

@@ -1,0 +1,61 @@
+// What a body can do beside the real corosync. real_corosync_test.sh runs it.
+#include <corosync/cmap.h>
+
+#include <cmapsim/gtest.hpp>
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+
+namespace {
+
+using namespace std::chrono_literals;  // NOLINT(google-build-using-namespace): units of time
+
+cmap_handle_t Connect() {
+  cmap_handle_t handle = 0;
+  EXPECT_EQ(cmap_initialize(&handle), CS_OK);
+  return handle;
+}
+
+CMAPSIM_TEST(Real, HasKeysFaultsAndQuorum) {
+  const cmap_handle_t handle = Connect();
+  uint32_t value = 0;
+  cmapsim::After(10s, [] { cmapsim::Set("test.a", uint32_t{7}); });
+  EXPECT_EQ(cmap_get_uint32(handle, "test.a", &value), CS_ERR_NOT_EXIST);
+  cmapsim::Advance(11s);
+  cmapsim::Inject("service.reply.error, error: CS_ERR_BUSY", 2);
+  EXPECT_EQ(cmap_get_uint32(handle, "test.a", &value), CS_OK);
+  EXPECT_EQ(value, 7);
+  EXPECT_EQ(cmap_get_uint32(handle, "test.a", &value), CS_ERR_BUSY);
+  EXPECT_EQ(cmap_set_string(handle, "test.b", "blue"), CS_OK);
+  EXPECT_EQ(cmapsim::Get("test.b"), "string:\"blue\"");
+  cmapsim::Delete("test.b");
+  EXPECT_EQ(cmapsim::Get("test.b"), "");
+  EXPECT_EQ(std::system("PATH=$PATH:/usr/sbin; corosync-quorumtool -s | grep 'Quorate: *Yes'"), 0);
+  cmap_finalize(handle);
+}
+
+CMAPSIM_TEST(Real, StopsDiesAndComesBack) {
+  cmapsim::UsePlan("cmapsim: 1\ntransport: socket\nadded_keys: [{key: test.a, value: uint8:1}]\n");
+  cmap_handle_t handle = Connect();
+  cmapsim::Stop();
+  cmapsim::After(1s, [] { cmapsim::Continue(); });
+  EXPECT_EQ(cmap_inc(handle, "test.a"), CS_OK);
+  EXPECT_EQ(cmapsim::Now() / 1s, 1);
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint8:2");
+  cmapsim::Kill();
+  EXPECT_NE(cmap_inc(handle, "test.a"), CS_OK);
+  cmap_finalize(handle);
+  cmapsim::Start();
+  handle = Connect();
+  EXPECT_EQ(cmapsim::Get("test.a"), "uint8:1");
+  cmap_finalize(handle);
+}
+
+TEST(Real, TellsWhatItCannotDo) {
+  const cmapsim::Result result =
+      cmapsim::Run("read-only", [] { cmapsim::Set("totem.version", uint32_t{3}); });
+  EXPECT_NE(result.message.find("read-only in the real corosync"), std::string::npos)
+      << result.message;
+}
+
+}  // namespace
