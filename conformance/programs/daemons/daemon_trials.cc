@@ -140,6 +140,7 @@ std::set<int64_t> RequestsOfRing(std::string_view trace) {
 size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t most,
               std::vector<bool>& kept) {
   std::vector<const std::vector<size_t>*> all;
+  all.reserve(faults.size());
   for (const auto& [text, points] : faults) all.push_back(&points);
   std::ranges::stable_sort(all, {}, [](const auto* points) { return points->size(); });
   size_t marked = 0;

@@ -238,7 +238,8 @@ class WorldShim : public ServiceShim {
       if (!Ask(wire::Operation::kGet, name_and_size)) continue;
       first.value.type = static_cast<ValueType>(answer_[kBody + 8]);
       first.value.bytes = answer_.substr(kBody + 16, wire::Load<uint64_t>(answer_.data(), kBody));
-      if (first.value.type == ValueType::kString) first.value.bytes = first.value.bytes.c_str();
+      std::string& bytes = first.value.bytes;
+      if (first.value.type == ValueType::kString && bytes.ends_with('\0')) bytes.pop_back();
       keys.push_back(std::move(first));
     }
     asked_ = nullptr;
