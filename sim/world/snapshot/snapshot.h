@@ -3,8 +3,8 @@
 //   ReachPlace(SnapshotPlace::kMain);    // returns once for each run
 //
 // The processes that a world has at the snapshot are kept. After a run they go back in place: their
-// memory (pages.h), their descriptors (descriptors.h), and what else the kernel knows of them. Newer
-// processes and threads end. The command puts the World and the world's folder back.
+// memory (pages.h), their descriptors (descriptors.h), and what else the kernel knows of them.
+// Newer processes and threads end. The command puts the World and the world's folder back.
 //
 // A thread that sleeps has its registers on its stack (turn.h), so it goes back with its memory.
 // A kept process that the first process waits for does not really end: it rests. A run that does

@@ -8,8 +8,8 @@
 // | at main         | have any plan                                                          |
 // | of the service  | start the program anew                                                 |
 //
-// Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin earlier,
-// or in a new world. The outcome is the same wherever a run begins: samples are compared.
+// Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
+// earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
 #pragma once
 
 #include <array>

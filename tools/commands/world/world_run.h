@@ -78,7 +78,7 @@ class Worlds {
   [[nodiscard]] const WorldSnapshot* snapshot() const { return snapshot_.get(); }
   // Ends the snapshot's processes.
   void End();
-  // Like Run, from the snapshot. Only the plan and its bound of time may differ from TakeSnapshot's.
+  // Like Run, from the snapshot. Only the plan and its bound of time may be other ones.
   // Returns nothing if the run before has lost the snapshot after all.
   [[nodiscard]] ErrorOr<std::optional<WorldRun>> RunFromSnapshot(const WorldStart& start);
 
