@@ -46,6 +46,7 @@ std::vector<TrackedKey> TrackedIn(std::string_view trace) {
                          ParseNumber<int32_t>(FieldIn(call, "track")).value_or(0)}});
   }
   std::vector<TrackedKey> tracked;
+  tracked.reserve(trackers.size());
   for (Tracker& one : trackers) tracked.push_back(std::move(one.tracked));
   return tracked;
 }

@@ -36,6 +36,7 @@ std::vector<std::span<char>> PartsOf(World& world) {
                            behind(world.of_program.notes, 0)};
   std::ranges::sort(gaps);
   std::vector<std::span<char>> parts;
+  parts.reserve(gaps.size() + 1);
   char* begin = at(&world);
   for (const auto& [first, last] : gaps) parts.emplace_back(std::exchange(begin, last), first);
   parts.emplace_back(begin, at(&world) + kTraceAt + sizeof(SharedState));
