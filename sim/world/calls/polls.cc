@@ -34,7 +34,7 @@ void CountEmptyLook() {
   if (const Nanos now = TheWorld().now; TheWorld().free_work) {
     // libqb looks once for each priority of its jobs, and begins with any of them.
     constexpr int kAllPriorities = 4;
-    if (looks > kAllPriorities) Wait(kData, now - now % kMillisecond + kMillisecond);
+    if (looks > kAllPriorities) Wait(kData | kBusy, now - now % kMillisecond + kMillisecond);
     return;
   }
   if (looks <= kFree || (TheWorld().guest.exists() && TheWorld().of_program.call_cost == 0)) return;

@@ -277,7 +277,8 @@ GroupLook LookAtGroup(pid_t group) {
     if (thread.process == group) (thread.stopped ? some_stand : some_go_on) = true;
     if (thread.stopped) continue;
     const bool waits = thread.state == State::kWaits && !thread.looks;
-    look.busy = look.busy || (thread.state == State::kWaits && thread.awaits == kNothing);
+    const bool goes_on = thread.awaits == kNothing || (thread.awaits & kBusy) != 0;
+    look.busy = look.busy || (thread.state == State::kWaits && goes_on);
     due = std::min(due, waits ? thread.deadline : TheWorld().now);
     for (const Timer& timer : TheWorld().timers) {
       if (timer.pid == thread.pid) due = std::min(due, timer.due);
