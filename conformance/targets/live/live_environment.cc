@@ -21,6 +21,12 @@
 namespace cmapsim::inline targets {
 namespace {
 
+// wait() would need the libstdc++ of GCC 12, and the archive runs with that of GCC 11.
+template <typename Holds>
+void WaitUntil(std::condition_variable& changed, std::unique_lock<std::mutex>& lock, Holds holds) {
+  while (!holds()) pthread_cond_wait(changed.native_handle(), lock.mutex()->native_handle());
+}
+
 void SleepReally(Nanos duration_ns) {
   timespec left = {duration_ns / kSecond, duration_ns % kSecond};
   while (nanosleep(&left, &left) != 0 && errno == EINTR) {
@@ -171,7 +177,7 @@ bool LiveEnvironment::JoinTask(int32_t number) {
   const auto task = tasks_.find(number);
   if (task == tasks_.end()) return false;
   std::unique_lock lock(finishing_);
-  finished_.wait(lock, [&task] { return task->second.finished; });
+  WaitUntil(finished_, lock, [&task] { return task->second.finished; });
   return true;
 }
 
@@ -179,7 +185,7 @@ int32_t LiveEnvironment::RunningTask() { return tasks_.empty() ? 0 : OwnTask(); 
 
 void LiveEnvironment::JoinAllTasks() {
   std::unique_lock lock(finishing_);
-  finished_.wait(lock, [this] {
+  WaitUntil(finished_, lock, [this] {
     return std::ranges::all_of(tasks_, [](const auto& task) { return task.second.finished; });
   });
   tasks_.clear();
