@@ -59,6 +59,11 @@ Plan HarmlessPlan() {
   return plan;
 }
 
+bool RunsOver(const std::string& name, Transport transport) {
+  const bool only_one = ReadText(PlanPath(name)).find("\ntransport:") != std::string::npos;
+  return !only_one || ReadPlan(PlanPath(name)).transport == transport;
+}
+
 // A run over sockets has a file of its own only if it differs.
 std::string RecordingFile(const std::string& name, Transport transport) {
   const std::string file = std::string(kFolder) + "/traces/" + name;
@@ -103,8 +108,7 @@ TEST_P(FaultPlansTest, EveryPlanStrikesAndGivesWhatIsRecorded) {
   for (const std::string& name : FaultPlanNames()) {
     SCOPED_TRACE(name);
     const Plan plan = ReadPlan(PlanPath(name));
-    const bool only_one = ReadText(PlanPath(name)).find("\ntransport:") != std::string::npos;
-    if (only_one && plan.transport != GetParam()) continue;
+    if (!RunsOver(name, GetParam())) continue;
     const auto trace = target->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(trace.has_value()) << trace.error();
     ExpectStruckAndEnded(plan, std::string(*trace));
@@ -178,7 +182,7 @@ TEST_P(FaultPlansTest, TheServiceOfAWorldDoesTheSame) {
   int compared = 0;
   for (const std::string& name : FaultPlanNames()) {
     std::string recorded = ReadText(RecordingFile(name, GetParam()));
-    if (!name.starts_with("service.") || recorded.empty()) continue;
+    if (!name.starts_with("service.") || !RunsOver(name, GetParam())) continue;
     const std::string trace = RunInWorld(name, GetParam());
     EXPECT_EQ(trace.find("never struck"), trace.npos) << name << ":\n" << trace;
     std::string seen = SeenByClient(trace);
