@@ -134,8 +134,8 @@ long OwnCall(Call& call) {
 long CarryOut(Call& call) {
   World& world = TheWorld();
   const auto number = static_cast<size_t>(call.number);
-  // When the heap grows depends on what cmapsim's own code has put there: on the plan's faults.
-  const bool is_work = call.number != kOwnCall && call.number != SYS_brk;
+  // When a program's heap grows depends on what cmapsim has put there: on the plan's faults.
+  const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program);
   if (call.number != SYS_brk) ++world.calls;
   if (world.gate != Gate::kOpen && Me().of_program &&
       (call.number == SYS_socket || !StopsAtMain())) {
