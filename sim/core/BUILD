@@ -97,6 +97,12 @@ cc_library(
 )
 
 cc_library(
+    name = "real_machine",
+    hdrs = ["real_machine.h"],
+    deps = [":time"],
+)
+
+cc_library(
     name = "shell",
     hdrs = ["shell.h"],
 )

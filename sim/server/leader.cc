@@ -16,18 +16,13 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/real_machine.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::server {
 namespace {
-
-Nanos RealNow() {
-  timespec now = {};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
 
 std::string NameOf(const Step& step) {
   return "step " + std::to_string(step.id) + ", " + std::string(OpName(step.op)) +

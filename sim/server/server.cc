@@ -18,6 +18,7 @@
 
 #include "sim/cmap/cluster/cluster.h"
 #include "sim/cmap/peer_step.h"
+#include "sim/core/real_machine.h"
 #include "sim/wire/answer.h"
 #include "sim/wire/messages.h"
 #include "sim/wire/setup.h"
@@ -27,12 +28,6 @@ namespace {
 
 // The most requests of one client that are carried out in a row.
 constexpr int kRequestsInARow = 64;
-
-Nanos RealNow() {
-  timespec now = {};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
 
 // Takes the real-time priority that corosync takes, if that is allowed. Otherwise clients would
 // wait long for answers on a busy machine.

@@ -43,8 +43,6 @@ class AsHarness {
 // A debugger stops here, with the body's frames below.
 void Trap() { __asm__ volatile("int3"); }
 
-bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
-
 struct Later {
   Nanos due_ns;
   void (*function)(void* context);

@@ -113,6 +113,7 @@ cc_library(
     deps = [
         ":world",
         "//sim/core:error_or",
+        "//sim/core:real_machine",
         "//sim/core:time",
     ],
 )

@@ -86,7 +86,7 @@ pid_t StartService(const Pipe& input) {
   if (pipe2(ready.data(), O_CLOEXEC) != 0) return -1;
   const pid_t service = fork();
   if (service == 0) {
-    if (TheWorld().corosync[0] != '\0') ExecuteCorosync(ready[1], input[1]);
+    if (HasCorosync()) ExecuteCorosync(ready[1], input[1]);
     close(input[0]);
     Serve(ready[1], input[1]);
   }

@@ -85,7 +85,7 @@ std::string_view OwnPart(std::string_view path) {
     }
   }
   if (IsBelow(path, "/var/run")) return path.substr(kVar.size());
-  if (TheWorld().corosync[0] != '\0' && IsBelow(path, kConfiguration)) return path;
+  if (HasCorosync() && IsBelow(path, kConfiguration)) return path;
   for (const std::string_view folder : kOwnFolders) {
     if (IsBelow(path, folder)) return path;
   }

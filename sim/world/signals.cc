@@ -117,7 +117,7 @@ bool AnswerClockOf(ucontext_t& context) {
   if (!plain && !with_processor) return false;
   // The dynamic linker reads it, and takes no time.
   static Nanos readings = 0;
-  const bool free = Me().of_program || TheWorld().corosync[0] == '\0' || TheWorld().free_work;
+  const bool free = Me().of_program || !HasCorosync() || TheWorld().free_work;
   (free ? readings : TheWorld().now) += 10;
   const auto now = static_cast<uint64_t>(TheWorld().now + readings);
   registers[REG_RAX] = static_cast<greg_t>(now & 0xffffffff);

@@ -28,8 +28,6 @@ constexpr Nanos kLongestRest = 20 * kMillisecond;
 constexpr uint64_t kFreeBurst = 4'000;
 constexpr Nanos kFreeBurstTime = 100 * kMillisecond;
 
-bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
-
 // What a reading costs in a busy wait. After two days of it the cost is 0 again, and the thread
 // reaches the bound of calls.
 Nanos SpinStep(const Work& work) {

@@ -377,6 +377,9 @@ inline constexpr size_t kWorldSize = kPlanAt + kPlanRoom;
 // Where each process of the world has it.
 inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline World& TheWorld() { return *reinterpret_cast<World*>(kWorldAddress); }
+[[nodiscard]] inline bool HasCorosync(const World& world = TheWorld()) {
+  return world.corosync[0] != '\0';
+}
 [[nodiscard]] inline std::span<Thread> UsedThreads() {
   return {TheWorld().threads.data(), static_cast<size_t>(TheWorld().top)};
 }

@@ -66,6 +66,7 @@ cc_room(
         "//sim/core:glob",
         "//sim/core:pattern",
         "//sim/core:random",
+        "//sim/core:real_machine",
         "//sim/core:sha256",
         "//sim/core:shell",
         "//sim/core:text",

@@ -19,12 +19,12 @@
 
 #include "conformance/targets/daemon/libqb_calls.h"
 #include "conformance/targets/daemon/service_shim.h"
-#include "sim/plan/plan_codec.h"
 #include "sim/server/server_faults.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 #include "sim/wire/messages.h"
 #include "sim/wire/setup.h"
+#include "sim/world/record.h"
 #include "sim/world/service/corosync_state.h"
 #include "sim/world/service/service_trace.h"
 
@@ -162,8 +162,7 @@ class WorldShim : public ServiceShim {
   }
 
   void TakeFaults() {
-    const char* const memory = reinterpret_cast<const char*>(kWorldAddress);
-    plan_ = DecodePlan({memory + kFaultsAt, TheWorld().faults_size}).value_or(Plan());
+    plan_ = FaultsOf(TheWorld());
     for (const Fault& fault : plan_.faults) armed_.push_back({fault, 0});
     faults_.emplace(armed_, plan_.seed, Shared().lasting);
     faults_->OnStrike([this](size_t fault, int64_t nth) { trace_.OnStrike(fault, nth); });
@@ -171,8 +170,7 @@ class WorldShim : public ServiceShim {
 
   void TakeAddedFaults() {
     if (std::exchange(faults_size_, TheWorld().faults_size) == TheWorld().faults_size) return;
-    const char* const memory = reinterpret_cast<const char*>(kWorldAddress);
-    plan_ = DecodePlan({memory + kFaultsAt, faults_size_}).value_or(Plan());
+    plan_ = FaultsOf(TheWorld());
     while (armed_.size() < plan_.faults.size()) {
       armed_.push_back({plan_.faults[armed_.size()], 0});
       faults_->Added();

@@ -84,8 +84,6 @@ int High(int fd) {
   return high;
 }
 
-bool HasCorosync() { return TheWorld().corosync[0] != '\0'; }
-
 ErrorOr<void> CopyCorosync(const std::string& from, const std::string& to, Transport transport,
                            World& world) {
   const std::string file = from + "/" + kModelOfWorld;

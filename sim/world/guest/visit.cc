@@ -144,7 +144,7 @@ void EndOtherThreads() {
   const Thread& me = Me();
   for (Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree || thread.pid != me.pid || &thread == &me) continue;
-    thread.go = 1;
+    thread.go = kHasTurn;
     Kernel(SYS_futex, &thread.go, FUTEX_WAKE, 1);
     while (Kernel(SYS_tgkill, me.pid, thread.tid, 0) == 0) Kernel(SYS_sched_yield);
   }

@@ -24,6 +24,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/real_machine.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {
@@ -31,24 +32,9 @@ namespace {
 
 constexpr std::string_view kFolder = "/cmapsim-lasting";
 
-Nanos ClockNow(clockid_t clock) {
-  timespec now = {};
-  clock_gettime(clock, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
-
 Nanos ProcessorTimeOf(pid_t pid) {
   clockid_t clock = 0;
-  return pid > 0 && clock_getcpuclockid(pid, &clock) == 0 ? ClockNow(clock) : 0;
-}
-
-int ProcessorOf(int job) {
-  cpu_set_t allowed;
-  if (sched_getaffinity(0, sizeof allowed, &allowed) != 0) return -1;
-  int left = job % CPU_COUNT(&allowed);
-  int processor = 0;
-  while (!CPU_ISSET(processor, &allowed) || left-- > 0) ++processor;
-  return processor;
+  return pid > 0 && clock_getcpuclockid(pid, &clock) == 0 ? RealNow(clock) : 0;
 }
 
 ErrorOr<int> MakeWorld() {
@@ -184,7 +170,7 @@ ErrorOr<int> RunLastingWorld(const LastingStart& start) {
   world.has_namespaces = true;
   world.processor = ProcessorOf(start.job) + 1;
   world.corosync = {'-'};  // the first process starts it
-  world.real_start = ClockNow(CLOCK_REALTIME_COARSE);
+  world.real_start = RealNow(CLOCK_REALTIME_COARSE);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t first = fork();
   if (first == 0) BecomeFirst(start, *memory);

@@ -2,8 +2,8 @@
 //
 //   return ServeCorosync(*world, ready, input);    // in a process of its own
 //
-// It reads the plan only when all nodes are members and quorate. It writes kServiceReady to `ready`
-// when the plan's first keys are set. Then it leads (corosync_leader.h) until SIGTERM.
+// When all nodes are members and quorate, it awaits the plan (service_plan.h) and sets its first
+// keys. Then it leads (corosync_leader.h) until SIGTERM.
 #pragma once
 
 #include <sys/types.h>

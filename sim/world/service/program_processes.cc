@@ -59,7 +59,7 @@ void AwaitOthers() {
   constexpr Nanos kPause = 250 * kMillisecond;
   World& world = TheWorld();
   const Nanos signal_ns = CorosyncStateOf(world).last_signal;
-  if (world.corosync[0] == '\0') return;
+  if (!HasCorosync(world)) return;
   const Nanos until =
       std::min(std::max(signal_ns, world.now) + kGrace, world.program_start + world.until - kPause);
   while (signal_ns != 0 && world.closing == WorldEnd::kNone && world.now < until &&

@@ -304,8 +304,7 @@ bool Rests(int status) {
   const auto stays = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program && thread.pid != me.pid;
   };
-  if (me.of_program && TheWorld().corosync[0] != '\0' &&
-      std::ranges::any_of(UsedThreads(), stays)) {
+  if (me.of_program && HasCorosync() && std::ranges::any_of(UsedThreads(), stays)) {
     return false;
   }
   if (Snapshot().lost || Kernel(SYS_getppid) != UsedThreads().front().pid) return false;

@@ -35,7 +35,7 @@ bool IdlesUntilBound(const World& world, const RunBounds& bounds) {
 ErrorOr<std::string> EndingWithin(const World& world, const RunBounds& bounds) {
   // The service has done nothing since the program's start.
   constexpr Nanos kStart = 10 * kMillisecond;
-  const bool stalls = bounds.until_by != UntilBy::kUser && world.corosync[0] == '\0' &&
+  const bool stalls = bounds.until_by != UntilBy::kUser && !HasCorosync(world) &&
                       world.of_program.last_event - world.program_start < kStart;
   if (IdlesUntilBound(world, bounds)) return "until";
   return EndingOf(world, world.status, stalls, &NameOfCall);

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <linux/futex.h>
-#include <sched.h>
 #include <string.h>
 #include <sys/syscall.h>
 #include <time.h>
@@ -14,6 +13,7 @@
 #include <utility>
 
 #include "conformance/targets/memory_file.h"
+#include "sim/core/real_machine.h"
 #include "sim/world/record.h"
 #include "sim/world/world.h"
 #include "tools/commands/runfiles.h"
@@ -23,21 +23,6 @@ namespace cmapsim::inline tools {
 namespace {
 
 constexpr int kLookMs = 20;
-
-Nanos RealNow(clockid_t clock = CLOCK_MONOTONIC) {
-  timespec now = {};
-  clock_gettime(clock, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
-
-int ProcessorOf(int job) {
-  cpu_set_t allowed;
-  if (job < 0 || sched_getaffinity(0, sizeof allowed, &allowed) != 0) return -1;
-  int left = job % CPU_COUNT(&allowed);
-  int processor = 0;
-  while (!CPU_ISSET(processor, &allowed) || left-- > 0) ++processor;
-  return processor;
-}
 
 void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
   const std::string name = folder.path().substr(folder.path().rfind('/'));
