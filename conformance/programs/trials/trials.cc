@@ -209,8 +209,8 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   AddClients(baseline, counts, unfair, trials);
   if (baseline.daemon) {
     // What its outages show matters most, if time is short.
-    std::ranges::stable_partition(trials,
-                                  [](auto& one) { return !RowOf(one.faults[0].kind).OfHost(); });
+    std::stable_partition(trials.begin(), trials.end(),
+                          [](auto& one) { return !RowOf(one.faults[0].kind).OfHost(); });
     const std::vector<Trial> outages = OutagesOfDaemon(baseline);
     trials.insert(trials.begin(), outages.begin(), outages.end());
     return trials;
