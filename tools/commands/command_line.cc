@@ -214,7 +214,7 @@ std::optional<int> CommandLine::Parse(
   for (const auto& subcommand : subcommands_) {
     if (argc < 2 || subcommand->name() != argv[1]) continue;
     const auto& [option, alone] = subcommand->alone_;
-    completed = option + "=" + alone;
+    completed.assign(option).append("=").append(alone);
     for (int i = 2; i < own_arguments; ++i) {
       const bool has_value = i + 1 < own_arguments && access(argv[i + 1], X_OK) == 0 &&
                              !std::string_view(argv[i + 1]).ends_with(".yaml");

@@ -27,7 +27,7 @@ int64_t OccurredInWorld(const Fault& fault) {
   const auto* const end = state.named.begin() + state.programs;
   const auto* const named = std::find_if(
       state.named.begin(), end, [&](const NamedProgram& one) { return one.name == fault.process; });
-  const bool of_first = fault.process == ProgramName();
+  const bool of_first = fault.process[0] == '\0';
   if (!of_first && named == end) return 0;
   Injector counter(g_world_client->trace);
   counter.SetCounts(of_first ? state.counts : named->counts);

@@ -25,6 +25,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/real_machine.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
 #include "sim/world/record.h"
@@ -102,9 +103,10 @@ ErrorOr<void> CopyCorosync(const std::string& from, const std::string& to, Trans
   munmap(memory, sizeof world);
   for (int node = 0; node < world.nodes; ++node) {
     const std::string own = "/" + std::to_string(node);
+    const std::string source = from + own;
     std::error_code error;
-    std::filesystem::copy(from + own, to + own, std::filesystem::copy_options::recursive, error);
-    if (error) return Error("copying " + from + own + ": " + error.message());
+    std::filesystem::copy(source, to + own, std::filesystem::copy_options::recursive, error);
+    if (error) return Error("copying " + source + ": " + error.message());
     if (transport != Transport::kSocket) continue;
     std::ofstream(to + own + "/etc/corosync/corosync.conf", std::ios::app)
         << "system {\n  qb_ipc_type: socket\n}\n";
@@ -181,9 +183,7 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
   world.output_limit = options.output_limit;
   world.processor_limit = options.processor_limit_ns;
   world.random = plan.seed;
-  timespec now = {};
-  clock_gettime(CLOCK_REALTIME_COARSE, &now);  // as the kernel stamps files
-  world.real_start = now.tv_sec * kSecond + now.tv_nsec;
+  world.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as the kernel stamps files
   world.of_program.call_cost = options.call_ns;
   world.of_program.next_call = static_cast<int64_t>(plan.steps.size());
 
