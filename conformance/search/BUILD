@@ -247,6 +247,7 @@ cc_test(
         "//conformance/targets:daemon",
         "//conformance/targets:sandbox",
         "//conformance/targets:test_support",
+        "//sim/trace",
         "@system//:gtest_main",
     ],
 )

@@ -111,7 +111,7 @@ cc_test(
     size = "small",
     srcs = ["server_faults_test.cc"],
     deps = [
-        ":server",
+        ":faults",
         "//sim/plan:fault",
         "@system//:gtest_main",
     ],
