@@ -9,7 +9,6 @@ filegroup(
     name = "installed",
     srcs = glob([
         "*.md",
-        "performance/*.svg",
         "recipes/**",
         "schemas/*.json",
     ]) + ["man_page.sh"],
@@ -23,7 +22,6 @@ sh_test(
     srcs = ["commands_test.sh"],
     data = glob([
         "*.md",
-        "performance/*.svg",
         "recipes/**",
         "schemas/*.json",
     ]) + [
