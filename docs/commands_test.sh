@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs every command in README.md, CONTRIBUTING.md and docs/ that is in a block marked `console`, on
-# a line "$ command". It uses the cmapsim that was built. Of scripts and the benchmark it only
-# checks that they exist, because they would run this test.
+# a line "$ command". It uses the cmapsim that was built. Of scripts and the campaign it only
+# checks that they exist, because they take long or would run this test. It also follows each link.
 set -euo pipefail
 
 root=$PWD
@@ -26,7 +26,7 @@ run_cmapsim() {
   if ((status != 0)); then
     fail "$1: exit status $status"
     tail -n 20 "$work/err" "$work/out"
-  elif [[ ! -s $work/out && $1 != *--output=* && $1 != *'corosync-cmapctl -D'* ]]; then
+  elif [[ ! -s $work/out && $1 != *--output=* ]]; then
     fail "$1: no output"
   fi
 }
@@ -36,14 +36,10 @@ check_command() {
   case $1 in
     "cmapsim "*) run_cmapsim "$1" ;;
     tools/*) [[ -x $root/${1%% *} ]] || fail "$1: there is no such script" ;;
-    "bazel run //conformance/search:determinism "*)
-      [[ -x $root/conformance/search/determinism ]] || fail "$1: not built"
-      ;;
     "bazel run //fixtures/differential:campaign "*)
       [[ -x $root/fixtures/differential/campaign ]] || fail "$1: not built"
       ;;
     "bazel test --config=asan "* | "bazel test --config=tsan "*) ;;
-    "bazel run //tools:bench") [[ -x $root/tools/bench/bench ]] || fail "$1: not built" ;;
     *) fail "$1: a command that this test does not know" ;;
   esac
 }
@@ -59,10 +55,21 @@ for document in "${documents[@]}"; do
   done <"$document"
 done
 
-# The target of every relative link must exist.
-while IFS=: read -r document target; do
-  [[ -e $(dirname "$document")/$target ]] || fail "$document: no $target"
-done < <(grep -oHE '\]\([^)#:]+\)' "${documents[@]}" | sed -E 's/\]\(([^)]*)\)/\1/')
+# The anchors of a document: its headings, as forges write them.
+anchors() {
+  sed -nE 's/^#+ //p' "$1" | tr '[:upper:] ' '[:lower:]-' | tr -cd '[:alnum:]_\n-'
+}
+
+# The file of every relative link must exist, and have the link's anchor.
+while IFS=: read -r document link; do
+  file=$document
+  [[ $link == '#'* ]] || file=$(dirname "$document")/${link%%#*}
+  if [[ ! -e $file ]]; then
+    fail "$document: no $link"
+  elif [[ $link == *'#'* ]] && ! grep -qxF -- "${link#*#}" <(anchors "$file"); then
+    fail "$document: no heading for $link"
+  fi
+done < <(grep -oHE '\]\([^):]+\)' "${documents[@]}" | sed -E 's/\]\(([^)]*)\)/\1/')
 
 ((count >= 8)) || fail "only $count commands were found in the documents"
 echo "$count commands"
