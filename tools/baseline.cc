@@ -228,11 +228,10 @@ class Checks {
     };
     // Fixed cases are the same for each seed, so they run only once.
     if (seed == 1 && !options_.drawn_alone) runner.fixed_cases = &RunFixedCases;
-    TargetUnderTest under_test;
-    under_test.generate = {.transport = transport};
-    under_test.expectations = &expectations_;
-    under_test.open = [this, transport] { return bench_.OpenSimulated(transport); };
-    const auto report = Runner(AllProperties(), runner).Check(under_test);
+    runner.generate = {.transport = transport};
+    runner.expectations = &expectations_;
+    runner.open = [this, transport] { return bench_.OpenSimulated(transport); };
+    const auto report = CheckTarget(AllProperties(), runner);
     if (!report) return Error(report.error());
     if (!report->trouble.empty()) return Error(report->trouble);
     const std::string seed_field = "seed " + std::to_string(seed) + "\t";

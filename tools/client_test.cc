@@ -99,10 +99,9 @@ ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char
 // Makes a page of the results, if the search came so far that it wrote them.
 void WritePage(const std::string& folder) {
   if (folder.empty()) return;
-  const auto results = ReadFile(folder + "/result.json");
-  if (!results || !CheckProgramResults(*results, "result.json")) return;
-  const auto written =
-      WriteOutput(folder + "/report.html", FormatPage(ReportData({{"result.json", {}, *results}})));
+  const auto file = ReadAnyResults(ReadFile(folder + "/result.json").value_or(""), "result.json");
+  if (!file) return;
+  const auto written = WriteOutput(folder + "/report.html", FormatPage(ReportData({*file})));
   if (!written) static_cast<void>(Trouble(written.error()));
 }
 

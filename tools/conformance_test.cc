@@ -10,18 +10,13 @@
 #include <exception>
 #include <fstream>
 #include <string>
-#include <utility>
 #include <vector>
 
-#include "conformance/fixed/fixed_cases.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/page/page.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/json.h"
 #include "conformance/report/results/report_data.h"
 #include "conformance/report/results/result_file.h"
-#include "conformance/report/summary.h"
-#include "conformance/report/table.h"
 #include "tools/bazel_check.h"
 #include "tools/bazel_test.h"
 #include "tools/commands/check_run.h"
@@ -29,7 +24,6 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/machine_limits.h"
-#include "tools/commands/read_file.h"
 #include "tools/commands/runfiles.h"
 
 namespace cmapsim::inline tools {
@@ -40,45 +34,24 @@ int Refuse(const std::string& message) {
   return kTrouble;
 }
 
-// Formats a summary of failures by cause, or a table if the user chose clauses.
-std::string Format(const CheckOptions& options, const CheckOutcome& outcome) {
-  if (options.clause == "*") {
-    return FormatSummary(
-        outcome.reports,
-        {.skipped = outcome.skipped, .asking = outcome.asking, .identity = outcome.identity});
-  }
-  return FormatTable(outcome.reports, {.error_details = AsksForErrorCodes(options.clause),
-                                       .skipped = outcome.skipped,
-                                       .asking = outcome.asking,
-                                       .identity = outcome.identity});
-}
-
 // Writes the results as JSON for programs, and as a page for people.
 ErrorOr<void> WriteResults(const std::string& folder, const CheckOutcome& outcome) {
-  const std::string json =
-      FormatJson(outcome.reports, outcome.asking, outcome.identity,
-                 [](const std::string& path) { return ReadFile(path).value_or(""); });
+  const std::vector<ResultFile> files = {{"result.json", RecordsWithPlans(outcome)}};
+  const std::string json = FormatJson(files[0].targets);
   if (auto written = WriteOutput(folder + "/result.json", json); !written) return written;
   if (outcome.reports.empty()) return {};  // every target was skipped
-  auto targets = ReadResults(json, "result.json");
-  if (!targets) return Error(targets.error());
-  const std::vector<ResultFile> files = {{"result.json", std::move(*targets)}};
-  if (auto fits = CheckReportable(files); !fits) return fits;
   return WriteOutput(folder + "/report.html", FormatPage(ReportData(files)));
 }
 
-ErrorOr<void> WriteReports(const BazelTest& bazel, const CheckOptions& options,
-                           const CheckOutcome& outcome) {
+ErrorOr<void> WriteReports(const BazelTest& bazel, const CheckOutcome& outcome) {
   if (!bazel.xml_output_file.empty()) {
-    const std::string xml = FormatJunit(
-        outcome.reports,
-        {.skipped = outcome.skipped, .asking = outcome.asking, .identity = outcome.identity});
-    if (auto written = WriteOutput(bazel.xml_output_file, xml); !written) return written;
+    if (auto written = WriteOutput(bazel.xml_output_file, FormatJunit(outcome)); !written)
+      return written;
   }
   if (!bazel.outputs_dir.empty()) {
     if (auto written = WriteResults(bazel.outputs_dir, outcome); !written) return written;
   }
-  return WriteOutput({}, Format(options, outcome));
+  return WriteOutput({}, FormatForPeople(outcome, {}));
 }
 
 bool IsFlaky(const Result& result) {
@@ -113,7 +86,7 @@ int Run(CheckOptions& options) {
   Progress progress(stderr);
   const auto outcome = RunCheck(options, progress);
   if (!outcome) return Refuse(outcome.error());
-  if (auto written = WriteReports(*bazel, options, *outcome); !written) {
+  if (auto written = WriteReports(*bazel, *outcome); !written) {
     ReportMachineFailure(*bazel, written.error());
     return Refuse(written.error());
   }

@@ -44,27 +44,6 @@ struct Judgement {
 [[nodiscard]] Judgement Weigh(const Observation& observation, const Expectations& expectations,
                               const TestedVersions& build);
 
-// One line of the matrix.
-struct Result {
-  std::string clause;
-  std::string property;
-  Verdict verdict = Verdict::kNotReached;  // documented
-  Verdict compatible = Verdict::kNotReached;
-  int64_t cases = 0;         // observations
-  Situation situation = {};  // of the first observation with the worst verdict, unless it passed
-  std::string detail = {};   // of the same observation: what was expected, and what was seen
-  std::string reason = {};   // why the failure was expected; empty: it was not
-  std::string plan = {};     // path of a plan that shows it; empty: none
-  // For a clause without a property: the clause whose result this is.
-  std::string judged_as = {};
-  // How often each part of the clause was seen (parts.h). Empty: the clause has no parts, or none
-  // was seen.
-  std::vector<int64_t> parts = {};
-  // What came out in `plan`, if `detail` is of this very plan. Otherwise empty.
-  std::string outcome = {};
-  size_t steps = 0;  // of `plan`, if it was made smaller
-};
-
 // Returns the worse of two verdicts: fail > unexpected pass > flaky > expected fail > inconclusive
 // > pass > not reached > skipped.
 [[nodiscard]] Verdict Worse(Verdict a, Verdict b);

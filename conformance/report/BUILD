@@ -80,9 +80,9 @@ cc_test(
 )
 
 cc_test(
-    name = "json_test",
+    name = "result_file_test",
     size = "small",
-    srcs = ["results/json_test.cc"],
+    srcs = ["results/result_file_test.cc"],
     deps = [
         ":report",
         "@system//:gtest_main",

@@ -1,9 +1,12 @@
 #include "conformance/report/departures.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string_view>
 #include <vector>
 
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/versions.h"
 
@@ -38,16 +41,9 @@ std::vector<Alike> Groups(const Expectations& expectations) {
   return groups;
 }
 
-std::string Joined(const std::vector<std::string>& texts, std::string_view between) {
-  std::string out;
-  for (const std::string& text : texts) {
-    if (!out.empty()) out += between;
-    out += text;
-  }
-  return out;
+std::string Outcomes(const Expectation& e) {
+  return fmt::format("`{}`", fmt::join(e.accept, "`, or `"));
 }
-
-std::string Outcomes(const Expectation& e) { return "`" + Joined(e.accept, "`, or `") + "`"; }
 
 std::string LinkTo(const std::string& plan) {
   return "[" + plan.substr(plan.rfind('/') + 1) + "](../" + plan + ")";
@@ -60,13 +56,12 @@ std::string Places(const Expectation& e, const std::string& plan) {
   std::string live;
   for (const std::string& place : e.shows) {
     const bool is_live = place.starts_with("live ");
-    std::string& list = is_live ? live : simulated;
-    list += (list.empty() ? "" : " and ") + place.substr(is_live ? 5 : 0);
+    AddListed(is_live ? live : simulated, place.substr(is_live ? 5 : 0), " and ");
   }
   if (e.shows.empty()) simulated = plan.find("\ntransport: socket") == plan.npos ? "shm" : "socket";
   std::string out;
   if (!simulated.empty()) out = "simulated over " + simulated;
-  if (!live.empty()) out += (out.empty() ? "" : "; ") + ("live over " + live);
+  if (!live.empty()) AddListed(out, "live over " + live, "; ");
   if (e.shows.empty()) out += "; elsewhere not recorded";
   return out;
 }

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/search/lists.h"
+
 namespace cmapsim::inline report {
 namespace {
 
@@ -17,10 +19,6 @@ constexpr size_t kCellWidth = 15;
 // The codes that every page lists. The others are in a second table, which is mostly empty.
 constexpr std::string_view kCommon[] = {"TRY_AGAIN", "INVALID_PARAM", "ACCESS",        "LIBRARY",
                                         "INTERRUPT", "NOT_SUPPORTED", "MESSAGE_ERROR", "NO_MEMORY"};
-
-bool IsCommon(std::string_view code) {
-  return std::find(std::begin(kCommon), std::end(kCommon), code) != std::end(kCommon);
-}
 
 std::string_view CellOf(Verdict verdict) {
   switch (verdict) {
@@ -56,12 +54,12 @@ class ErrorCodes {
     }
   }
 
-  std::string Text(const ErrorCodesOptions& options) {
+  std::string Text(bool details) {
     if (pairs_.empty()) return {};
     WriteMatrix(/*common=*/true);
     WriteMatrix(/*common=*/false);
     out_ += "  " + Counts() + "\n";
-    if (options.details) {
+    if (details) {
       WriteWitnesses();
       WriteReasons();
     }
@@ -74,8 +72,7 @@ class ErrorCodes {
     for (const Pair& pair : pairs_) ++counts[CellOf(pair.verdict)];
     std::string text;
     for (const std::string_view cell : {"witnessed", "not reached", "departs", "skipped"}) {
-      if (counts[cell] == 0) continue;
-      text += fmt::format("{}{} {}", text.empty() ? "" : ", ", counts[cell], cell);
+      if (counts[cell] > 0) AddListed(text, fmt::format("{} {}", counts[cell], cell));
     }
     return fmt::format("pairs of function and error code: {} of {}", text, pairs_.size());
   }
@@ -94,7 +91,7 @@ class ErrorCodes {
     if (at == pairs_.end()) {
       at = pairs_.insert(at, {.function = function, .code = std::string(code), .results = {}});
     }
-    at->verdict = Worse(at->verdict, Worse(result.verdict, result.compatible));
+    at->verdict = Worse(at->verdict, WorstOf(result));
     at->results.push_back(&result);
   }
 
@@ -103,10 +100,7 @@ class ErrorCodes {
   [[nodiscard]] std::vector<std::string> Names(std::string Pair::*name, bool common) const {
     std::vector<std::string> names;
     for (const Pair& pair : pairs_) {
-      if (IsCommon(pair.code) != common) continue;
-      if (std::find(names.begin(), names.end(), pair.*name) == names.end()) {
-        names.push_back(pair.*name);
-      }
+      if (IsListed(pair.code, kCommon) == common) AddIfNew(pair.*name, names);
     }
     return names;
   }
@@ -152,14 +146,12 @@ class ErrorCodes {
   }
 
   void WriteReasons() {
-    std::vector<std::pair<std::string, std::string>> reasons;  // each with its pairs
+    InOrder<std::string, std::string> reasons;  // each with its pairs
     for (const Pair& pair : pairs_) {
       for (const Result* result : pair.results) {
         if (!result->plan.empty()) continue;
-        auto at = std::find_if(reasons.begin(), reasons.end(),
-                               [&](const auto& known) { return known.first == result->detail; });
-        if (at == reasons.end()) at = reasons.insert(at, {result->detail, pair.function + ":"});
-        at->second += " " + pair.code;
+        std::string& whose = reasons[result->detail];
+        whose += (whose.empty() ? pair.function + ": " : " ") + pair.code;
       }
     }
     if (!reasons.empty()) out_ += "\n";
@@ -180,8 +172,8 @@ std::string CountErrorCodes(const std::vector<Result>& results) {
   return ErrorCodes(results).Counts();
 }
 
-std::string FormatErrorCodes(const std::vector<Result>& results, const ErrorCodesOptions& options) {
-  return ErrorCodes(results).Text(options);
+std::string FormatErrorCodes(const std::vector<Result>& results, bool details) {
+  return ErrorCodes(results).Text(details);
 }
 
 }  // namespace cmapsim::report

@@ -1,6 +1,6 @@
 // The matrix of error codes as text: one row for each function, one column for each code.
 //
-//   std::cout << FormatErrorCodes(results, {.details = true});
+//   std::cout << FormatErrorCodes(results, /*details=*/true);
 //
 //                       TRY_AGAIN      INVALID_PARAM  ...
 //   cmap_dispatch       witnessed      witnessed
@@ -13,21 +13,15 @@
 #include <string>
 #include <vector>
 
-#include "conformance/judge/verdict.h"
+#include "conformance/search/target_report.h"
 
 namespace cmapsim::inline report {
 
 // Tells whether the result belongs to the matrix, and not to the table of clauses.
 [[nodiscard]] bool IsErrorCodeResult(const Result& result);
 
-struct ErrorCodesOptions {
-  // Also lists each plan and each reason.
-  bool details = false;
-};
-
-// Empty: no result belongs to the matrix.
-[[nodiscard]] std::string FormatErrorCodes(const std::vector<Result>& results,
-                                           const ErrorCodesOptions& options);
+// Empty: no result belongs to the matrix. `details` also lists each plan and each reason.
+[[nodiscard]] std::string FormatErrorCodes(const std::vector<Result>& results, bool details);
 
 // "pairs of function and error code: 192 witnessed, 38 not reached of 230", without an end of line.
 // Empty: no result belongs to the matrix.

@@ -2,35 +2,32 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline report {
+#include "conformance/report/made_up_reports.h"
+
+namespace cmapsim::inline report::made_up {
 namespace {
 
-Result Of(const std::string& function, const std::string& code, Verdict verdict,
-          const std::string& detail = {}, const std::string& plan = {}) {
-  return {.clause = function + ".errors." + code,
-          .property = "errors/" + function + "/" + code,
-          .verdict = verdict,
-          .compatible = verdict,
-          .cases = 1,
-          .detail = detail,
-          .plan = plan};
+Result Code(const std::string& function, const std::string& code, Verdict verdict,
+            const std::string& detail = {}, const std::string& plan = {}) {
+  return Of(function + ".errors." + code, "errors/" + function + "/" + code, verdict, verdict,
+            detail, plan);
 }
 
 const std::vector<Result>& Results() {
   static const std::vector<Result> results = {
-      Of("cmap_get", "CS_ERR_TRY_AGAIN", Verdict::kPass, "No room.", "a.yaml"),
-      Of("cmap_get", "CS_ERR_LIBRARY", Verdict::kPass, "Dead.", "b.yaml"),
-      Of("cmap_get", "CS_ERR_LIBRARY/closed", Verdict::kFail, "expected it", "c.yaml"),
-      Of("cmap_get", "CS_ERR_NOT_EXIST", Verdict::kExpectedFail, "expected it", "d.yaml"),
-      Of("cmap_finalize", "CS_ERR_TRY_AGAIN", Verdict::kNotReached, "It asks nobody."),
-      Of("cmap_finalize", "CS_ERR_LIBRARY", Verdict::kNotReached, "It asks nobody."),
-      {.clause = "cmap_get.returns", .property = "dispatch/one", .verdict = Verdict::kPass},
+      Code("cmap_get", "CS_ERR_TRY_AGAIN", kPass, "No room.", "a.yaml"),
+      Code("cmap_get", "CS_ERR_LIBRARY", kPass, "Dead.", "b.yaml"),
+      Code("cmap_get", "CS_ERR_LIBRARY/closed", kFail, "expected it", "c.yaml"),
+      Code("cmap_get", "CS_ERR_NOT_EXIST", kKnown, "expected it", "d.yaml"),
+      Code("cmap_finalize", "CS_ERR_TRY_AGAIN", kNotReached, "It asks nobody."),
+      Code("cmap_finalize", "CS_ERR_LIBRARY", kNotReached, "It asks nobody."),
+      {.clause = "cmap_get.returns", .property = "dispatch/one", .verdict = kPass},
   };
   return results;
 }
 
 TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
-  EXPECT_EQ(FormatErrorCodes(Results(), {}),
+  EXPECT_EQ(FormatErrorCodes(Results(), /*details=*/false),
             "                      TRY_AGAIN      LIBRARY\n"
             "  cmap_get            witnessed      departs\n"
             "  cmap_finalize       not reached    not reached\n"
@@ -42,7 +39,7 @@ TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
 }
 
 TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
-  const std::string text = FormatErrorCodes(Results(), {.details = true});
+  const std::string text = FormatErrorCodes(Results(), /*details=*/true);
   EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      witnessed: No room.\n"
                       "                                     plan: a.yaml\n"),
             std::string::npos)
@@ -53,8 +50,8 @@ TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
 }
 
 TEST(ErrorCodesTable, IsEmptyWithoutErrorCodes) {
-  EXPECT_EQ(FormatErrorCodes({Results().back()}, {.details = true}), "");
+  EXPECT_EQ(FormatErrorCodes({Results().back()}, /*details=*/true), "");
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace cmapsim::report::made_up

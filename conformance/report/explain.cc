@@ -1,7 +1,10 @@
 #include "conformance/report/explain.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/versions.h"
 #include "sim/core/text.h"
@@ -48,8 +51,7 @@ const ErrorPair* PairOf(const Clause& clause, const std::vector<ErrorPair>& pair
 std::string Exercised(const Clause& clause, const std::vector<Property>& properties) {
   std::string out;
   for (const Property& property : properties) {
-    const auto& ids = property.clauses;
-    if (std::find(ids.begin(), ids.end(), clause.id) == ids.end()) continue;
+    if (!IsListed(clause.id, property.clauses)) continue;
     out += "  " + property.name + ": " + property.sentence + "\n";
   }
   return out.empty() ? "" : "\nproperties that exercise it:\n" + out;
@@ -100,13 +102,8 @@ std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
   return out.empty() ? "\nno property exercises it yet\n" : out;
 }
 
-std::string Joined(const std::vector<std::string>& texts) {
-  std::string out;
-  for (const std::string& text : texts) {
-    if (!out.empty()) out += ", or ";
-    out += text;
-  }
-  return out;
+std::string Accepted(const Expectation& e) {
+  return fmt::format("{}", fmt::join(e.accept, ", or "));
 }
 
 std::string Known(const Clause& clause, const Expectations& expectations) {
@@ -117,11 +114,9 @@ std::string Known(const Clause& clause, const Expectations& expectations) {
     if (!e.versions.empty()) out += " " + VersionWords(e.versions);
     if (!e.libqb.empty()) out += " with libqb " + VersionWords(e.libqb);
     if (!e.situation.IsUsual()) out += ", " + e.situation.Sentence();
-    out += ": " + Joined(e.accept) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence + "\n";
+    out += ": " + Accepted(e) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence + "\n";
     if (!e.situation.IsUsual()) out += "  situation: " + e.situation.Id() + "\n";
-    std::string places;
-    for (const std::string& place : e.shows) places += (places.empty() ? "" : ", ") + place;
-    if (!places.empty()) out += "  shows: " + places + "\n";
+    if (!e.shows.empty()) out += fmt::format("  shows: {}\n", fmt::join(e.shows, ", "));
   }
   return out;
 }
@@ -172,7 +167,7 @@ std::string ExplainSituation(const Situation& situation, const Expectations& exp
   for (const Expectation& e : expectations.list()) {
     const bool same = situation.parameter().empty() ? e.situation.id() == situation.id()
                                                     : e.situation == situation;
-    if (same) known += "  " + e.clause + " [" + e.situation.Id() + "]: " + Joined(e.accept) + "\n";
+    if (same) known += "  " + e.clause + " [" + e.situation.Id() + "]: " + Accepted(e) + "\n";
   }
   if (!known.empty()) out += "\nexpectations of " + expectations.target + ":\n" + known;
   return out;

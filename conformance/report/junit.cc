@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdint>
-#include <string_view>
+#include <chrono>
+#include <vector>
 
-#include "conformance/report/outcome.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 
 namespace cmapsim::inline report {
@@ -31,33 +31,16 @@ size_t CharacterSize(std::string_view text) {
   return code < kSmallest[size] || surrogate || no_character ? 0 : size;
 }
 
-void AppendCharacter(std::string_view character, std::string& out) {
-  switch (character.size() == 1 ? character.front() : '.') {
-    case '&':
-      out += "&amp;";
-      break;
-    case '<':
-      out += "&lt;";
-      break;
-    case '>':
-      out += "&gt;";
-      break;
-    case '"':
-      out += "&quot;";
-      break;
-    // An XML parser replaces these by spaces if they are not escaped in an attribute.
-    case '\n':
-      out += "&#x0A;";
-      break;
-    case '\t':
-      out += "&#x09;";
-      break;
-    case '\r':
-      out += "&#x0D;";
-      break;
-    default:
-      out += character;
-  }
+// An XML parser replaces tabs and line ends by spaces if they are not escaped in an attribute.
+constexpr std::string_view kEscaped = "&<>\"\n\t\r";
+constexpr std::string_view kEscapes[] = {"&amp;",  "&lt;",   "&gt;",  "&quot;",
+                                         "&#x0A;", "&#x09;", "&#x0D;"};
+
+std::string StartOfTag(std::string_view indent, std::string_view tag, XmlAttributes attributes) {
+  std::string text = fmt::format("{}<{}", indent, tag);
+  for (const auto& [name, value] : attributes)
+    text += fmt::format(" {}=\"{}\"", name, XmlText(value));
+  return text;
 }
 
 bool ShowsSomething(Verdict verdict) {
@@ -67,21 +50,6 @@ bool ShowsSomething(Verdict verdict) {
 // Returns the message for a result. A clause that is judged as another has no property.
 std::string TextOf(const Result& result) {
   return result.property.empty() ? result.detail : result.property + ": " + result.detail;
-}
-
-// One clause with the results of all its properties.
-struct ClauseCase {
-  std::string clause;
-  std::vector<const Result*> results;
-};
-
-std::vector<ClauseCase> CasesOf(const TargetReport& report) {
-  std::vector<ClauseCase> cases;
-  for (const Result& result : report.results) {
-    if (cases.empty() || cases.back().clause != result.clause) cases.push_back({result.clause, {}});
-    cases.back().results.push_back(&result);
-  }
-  return cases;
 }
 
 // Makes a class name without commas and spaces from a target's name such as "libcmap, simulated,
@@ -106,252 +74,193 @@ std::string DescribeCause(const Cause& cause) {
                             fmt::join(cause.also, ", "));
 }
 
-class Suite {
- public:
-  Suite(const TargetReport& report, const JunitOptions& options, std::string& out)
-      : report_(report), options_(options), out_(out) {}
-
-  void Write() {
-    std::string body;
-    for (const ClauseCase& one : CasesOf(report_)) WriteCase(one, body);
-    if (!report_.trouble.empty()) WriteTrouble(body);
-    const TargetInfo& target = report_.target;
-    out_ += fmt::format(
-        "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\" "
-        "time=\"{:.3f}\">\n",
-        XmlText(target.name), tests_, failures_, errors_, skipped_,
-        static_cast<double>((report_.search_time + report_.shrink_time).count()) / 1000);
-    out_ += "    <properties>\n";
-    WriteProperty("library", target.library);
-    WriteProperty("sha256", target.library_sha256);
-    WriteProperty("version", target.version.empty() ? "unknown" : target.version);
-    WriteProperty("service", target.service);
-    out_ += IdentityProperties(options_.identity);
-    WriteProperty("seed", std::to_string(report_.seed));
-    WriteProperty("cases", std::to_string(report_.cases));
-    WriteProperty("cases_steered", std::to_string(report_.cases_steered));
-    WriteProperty("cases_left_out", std::to_string(report_.cases_left_out));
-    WriteProperty("outcome", OutcomeOf({report_}, options_.asking).line);
-    for (const Cause& cause : report_.causes) WriteProperty("cause", DescribeCause(cause));
-    out_ += "    </properties>\n" + body + "  </testsuite>\n";
-    WriteKnownDepartures();
+// Returns the clause that failed before this one. Empty: there is none, or this clause is a cause
+// itself.
+std::string CauseOf(const TargetReport& report, const std::string& clause) {
+  std::string found;
+  for (const Cause& cause : report.causes) {
+    if (cause.clause == clause) return {};
+    if (found.empty() && IsListed(clause, cause.also)) found = cause.clause;
   }
+  return found;
+}
 
- private:
-  void WriteProperty(std::string_view name, std::string_view value) {
-    out_ += JunitProperty(name, value);
+std::string FailureOf(const TargetReport& report, const Result& result) {
+  const bool documented = IsFinding(result.verdict);
+  const std::string type =
+      fmt::format("{}: {}", documented ? "documented" : "compatible",
+                  VerdictName(documented ? result.verdict : result.compatible));
+  const std::string cause = CauseOf(report, result.clause);
+  const std::string follows = cause.empty() ? "" : "follows from " + cause + ": ";
+  std::string evidence;
+  if (!result.property.empty()) evidence += "property: " + result.property + "\n";
+  evidence += fmt::format("documented: {}, compatible: {}\n{}\n", VerdictName(result.verdict),
+                          VerdictName(result.compatible), result.detail);
+  if (!result.reason.empty()) evidence += "known: " + result.reason + "\n";
+  if (!result.plan.empty()) {
+    evidence +=
+        "plan: " + result.plan + "\nreplay: " + ReplayCommand(report.target, result.plan) + "\n";
   }
+  if (!cause.empty()) evidence += "cause: " + cause + "\n";
+  evidence += "seed: " + std::to_string(report.seed) + "\n";
+  return JunitElement("failure", {{"message", follows + TextOf(result)}, {"type", type}}, evidence);
+}
 
-  // Returns the clause that failed before this one. Empty: there is none, or this clause is a cause
-  // itself.
-  [[nodiscard]] std::string CauseOf(const std::string& clause) const {
-    std::string found;
-    for (const Cause& cause : report_.causes) {
-      if (cause.clause == clause) return {};
-      const bool follows =
-          std::find(cause.also.begin(), cause.also.end(), clause) != cause.also.end();
-      if (found.empty() && follows) found = cause.clause;
+// JUnit has failures and errors. An error does not blame the tested code.
+std::string FlakyError(const Result& result) {
+  const std::string message = fmt::format("{}: {}", TextOf(result), kNotTheTargets);
+  std::string evidence = result.detail + "\n";
+  if (!result.plan.empty()) evidence += "plan: " + result.plan + "\n";
+  return JunitElement("error", {{"message", message}, {"type", "flaky"}}, evidence);
+}
+
+std::string KnownDepartures(const ClauseResults& clause) {
+  std::string text;
+  for (const Result& result : clause.all) {
+    if (result.verdict != Verdict::kExpectedFail && result.compatible != Verdict::kExpectedFail) {
+      continue;
     }
-    return found;
+    text += "expected fail: " + TextOf(result);
+    if (!result.reason.empty()) text += " (known: " + result.reason + ")";
+    if (!result.plan.empty()) text += ", " + result.plan;
+    text += "\n";
   }
+  return text;
+}
 
-  // JUnit has failures and errors. An error does not blame the tested code.
-  [[nodiscard]] bool IsError(const Result& result) const {
-    return result.verdict == Verdict::kFlaky ||
-           (report_.claims_compatibility && result.compatible == Verdict::kFlaky);
+// Returns the elements of a clause's test case.
+std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) {
+  std::string failures;
+  std::string errors;
+  bool shown = false;
+  for (const Result& result : clause.all) {
+    if (IsBad(report, result)) failures += FailureOf(report, result);
+    if (VerdictFor(report, result) == Verdict::kFlaky) errors += FlakyError(result);
+    shown = shown || ShowsSomething(result.verdict) || ShowsSomething(result.compatible);
   }
-
-  void WriteCase(const ClauseCase& one, std::string& body) {
-    ++tests_;
-    std::string inside;
-    for (const Result* result : one.results) {
-      if (IsBad(report_, *result)) inside += Failure(*result);
-    }
-    const bool shown = std::any_of(one.results.begin(), one.results.end(), [](const Result* r) {
-      return ShowsSomething(r->verdict) || ShowsSomething(r->compatible);
-    });
-    const bool fails = !inside.empty();
-    for (const Result* result : one.results) {
-      if (!fails && IsError(*result)) inside += Error(*result);
-    }
-    if (fails) {
-      ++failures_;
-    } else if (!inside.empty()) {
-      ++errors_;
-    } else if (const Lacking* lacking = LackingOf(one.clause);
-               report_.evidence_owed && lacking != nullptr) {
-      ++errors_;
-      inside = fmt::format("      <error message=\"inconclusive: {}\" type=\"evidence\"/>\n",
-                           XmlText(DescribeLacking(*lacking, 0)));
-    } else if (!shown) {
-      ++skipped_;
-      inside = fmt::format("      <skipped message=\"{}\"/>\n", XmlText(WhyNothing(one)));
-    } else if (const std::string known = KnownDepartures(one); !known.empty()) {
-      inside = fmt::format("      <system-out>{}</system-out>\n", XmlText(known));
-    }
-    body += fmt::format("    <testcase classname=\"{}\" name=\"{}\"",
-                        XmlText(ClassName(report_.target.name)), XmlText(one.clause));
-    body += inside.empty() ? "/>\n" : ">\n" + inside + "    </testcase>\n";
+  if (!failures.empty()) return failures;
+  if (!errors.empty()) return errors;
+  const auto lacking = std::ranges::find(report.lacking, clause.sum.clause, &Lacking::clause);
+  if (report.evidence_owed && lacking != report.lacking.end()) {
+    const std::string message = "inconclusive: " + DescribeLacking(*lacking, 0);
+    return JunitElement("error", {{"message", message}, {"type", "evidence"}});
   }
+  if (shown) {
+    const std::string known = KnownDepartures(clause);
+    return known.empty() ? "" : JunitElement("system-out", {}, known);
+  }
+  // Names each reason once, even if several properties give it.
+  std::vector<std::string> reasons;
+  for (const Result& result : clause.all) {
+    AddIfNew(fmt::format("{}: {}", VerdictName(result.verdict), result.detail), reasons);
+  }
+  return JunitElement("skipped", {{"message", fmt::format("{}", fmt::join(reasons, "; "))}});
+}
 
+std::string SuitesOf(const TargetReport& report, const CheckResults& check) {
+  const TargetInfo& target = report.target;
+  JunitSuite suite(target.name, ClassName(target.name));
+  suite.AddProperty("library", target.library);
+  suite.AddProperty("sha256", target.library_sha256);
+  suite.AddProperty("version", target.version.empty() ? "unknown" : target.version);
+  suite.AddProperty("service", target.service);
+  suite.AddIdentity(check.identity);
+  suite.AddProperty("seed", std::to_string(report.seed));
+  suite.AddProperty("cases", std::to_string(report.cases));
+  suite.AddProperty("cases_steered", std::to_string(report.cases_steered));
+  suite.AddProperty("cases_left_out", std::to_string(report.cases_left_out));
+  suite.AddProperty("outcome", OutcomeOf({&report, 1}, check.asking).line);
+  for (const Cause& cause : report.causes) suite.AddProperty("cause", DescribeCause(cause));
   // Tools that show JUnit results hide the output of passing cases. So each known departure is also
   // a skipped case in a separate suite.
-  void WriteKnownDepartures() {
-    std::string body;
-    int64_t count = 0;
-    for (const ClauseCase& one : CasesOf(report_)) {
-      const std::string known = KnownDepartures(one);
-      if (known.empty()) continue;
-      ++count;
-      body += fmt::format(
-          "    <testcase classname=\"{}.known_departures\" name=\"{}\">\n"
-          "      <skipped type=\"known departure\" message=\"{}\"/>\n    </testcase>\n",
-          XmlText(ClassName(report_.target.name)), XmlText(one.clause), XmlText(known));
-    }
-    if (count == 0) return;
-    out_ += fmt::format(
-        "  <testsuite name=\"{}: known departures\" tests=\"{}\" failures=\"0\" errors=\"0\" "
-        "skipped=\"{}\" time=\"0\">\n",
-        XmlText(report_.target.name), count, count);
-    out_ += body + "  </testsuite>\n";
+  JunitSuite departures(target.name + ": known departures",
+                        ClassName(target.name) + ".known_departures");
+  for (const ClauseResults& clause : ClausesOf(report)) {
+    suite.AddCase(clause.sum.clause, ElementsOf(report, clause));
+    const std::string known = KnownDepartures(clause);
+    if (known.empty()) continue;
+    departures.AddCase(clause.sum.clause,
+                       JunitElement("skipped", {{"type", "known departure"}, {"message", known}}));
   }
-
-  void WriteTrouble(std::string& body) {
-    ++tests_;
-    ++errors_;
-    body += fmt::format(
-        "    <testcase classname=\"{}\" name=\"complete\">\n      <error message=\"{}\" "
-        "type=\"not complete\"/>\n    </testcase>\n",
-        XmlText(ClassName(report_.target.name)), XmlText(report_.trouble));
+  if (!report.trouble.empty()) {
+    suite.AddCase("complete",
+                  JunitElement("error", {{"message", report.trouble}, {"type", "not complete"}}));
   }
-
-  [[nodiscard]] std::string Error(const Result& result) const {
-    std::string evidence = result.detail + "\n";
-    if (!result.plan.empty()) evidence += "plan: " + result.plan + "\n";
-    return fmt::format("      <error message=\"{}\" type=\"flaky\">{}</error>\n",
-                       XmlText(fmt::format("{}: {}", TextOf(result), kNotTheTargets)),
-                       XmlText(evidence));
-  }
-
-  [[nodiscard]] const Lacking* LackingOf(const std::string& clause) const {
-    const auto at = std::find_if(report_.lacking.begin(), report_.lacking.end(),
-                                 [&](const Lacking& one) { return one.clause == clause; });
-    return at == report_.lacking.end() ? nullptr : &*at;
-  }
-
-  [[nodiscard]] std::string Failure(const Result& result) const {
-    const bool documented = IsFinding(result.verdict);
-    const std::string_view which = documented ? "documented" : "compatible";
-    const std::string_view verdict = VerdictName(documented ? result.verdict : result.compatible);
-    const std::string cause = CauseOf(result.clause);
-    const std::string follows = cause.empty() ? "" : "follows from " + cause + ": ";
-    std::string evidence;
-    if (!result.property.empty()) evidence += "property: " + result.property + "\n";
-    evidence += "documented: " + std::string(VerdictName(result.verdict)) +
-                ", compatible: " + std::string(VerdictName(result.compatible)) + "\n";
-    evidence += result.detail + "\n";
-    if (!result.reason.empty()) evidence += "known: " + result.reason + "\n";
-    if (!result.plan.empty()) {
-      evidence +=
-          "plan: " + result.plan + "\nreplay: " + ReplayCommand(report_.target, result.plan) + "\n";
-    }
-    if (!cause.empty()) evidence += "cause: " + cause + "\n";
-    evidence += "seed: " + std::to_string(report_.seed) + "\n";
-    return fmt::format("      <failure message=\"{}\" type=\"{}: {}\">{}</failure>\n",
-                       XmlText(follows + TextOf(result)), which, verdict, XmlText(evidence));
-  }
-
-  // Names each reason once, even if several properties give it.
-  static std::string WhyNothing(const ClauseCase& one) {
-    std::vector<std::string> reasons;
-    for (const Result* result : one.results) {
-      std::string reason = fmt::format("{}: {}", VerdictName(result->verdict), result->detail);
-      if (std::find(reasons.begin(), reasons.end(), reason) == reasons.end()) {
-        reasons.push_back(std::move(reason));
-      }
-    }
-    return fmt::format("{}", fmt::join(reasons, "; "));
-  }
-
-  static std::string KnownDepartures(const ClauseCase& one) {
-    std::string text;
-    for (const Result* result : one.results) {
-      if (result->verdict != Verdict::kExpectedFail &&
-          result->compatible != Verdict::kExpectedFail) {
-        continue;
-      }
-      text += "expected fail: " + TextOf(*result);
-      if (!result->reason.empty()) text += " (known: " + result->reason + ")";
-      if (!result->plan.empty()) text += ", " + result->plan;
-      text += "\n";
-    }
-    return text;
-  }
-
-  const TargetReport& report_;
-  const JunitOptions& options_;
-  std::string& out_;
-  int64_t tests_ = 0;
-  int64_t failures_ = 0;
-  int64_t errors_ = 0;
-  int64_t skipped_ = 0;
-};
-
-void WriteNotDone(const std::vector<std::string>& skipped, std::string& out) {
-  if (skipped.empty()) return;
-  out += fmt::format(
-      "  <testsuite name=\"not done\" tests=\"{0}\" failures=\"0\" errors=\"0\" skipped=\"{0}\" "
-      "time=\"0\">\n",
-      skipped.size());
-  for (const std::string& line : skipped) {
-    out += fmt::format(
-        "    <testcase classname=\"cmapsim\" name=\"{}\">\n      <skipped message=\"{}\"/>\n"
-        "    </testcase>\n",
-        XmlText(std::string_view(line).substr(0, line.find(':'))), XmlText(line));
-  }
-  out += "  </testsuite>\n";
+  const std::chrono::duration<double> time = report.search_time + report.shrink_time;
+  return suite.Text(time.count()) + departures.Text();
 }
 
 }  // namespace
+
+std::string FormatJunit(const CheckResults& check) {
+  std::string suites;
+  for (const TargetReport& report : check.reports) suites += SuitesOf(report, check);
+  JunitSuite not_done("not done", "cmapsim");
+  for (const std::string& line : check.skipped) {
+    not_done.AddCase(line.substr(0, line.find(':')), JunitElement("skipped", {{"message", line}}));
+  }
+  return JunitDocument(suites + not_done.Text());
+}
 
 std::string XmlText(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const size_t size = CharacterSize(text);
+    const size_t escape = kEscaped.find(text.front());
     if (size == 0) {
       out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
     } else {
-      AppendCharacter(text.substr(0, size), out);
+      out += escape == kEscaped.npos ? text.substr(0, size) : kEscapes[escape];
     }
     text.remove_prefix(std::max<size_t>(size, 1));
   }
   return out;
 }
 
-std::string JunitProperty(std::string_view name, std::string_view value) {
-  return fmt::format("      <property name=\"{}\" value=\"{}\"/>\n", name, XmlText(value));
+std::string JunitElement(std::string_view tag, XmlAttributes attributes,
+                         const std::optional<std::string>& text) {
+  return StartOfTag("      ", tag, attributes) +
+         (text ? fmt::format(">{}</{}>\n", XmlText(*text), tag) : "/>\n");
 }
 
-std::string IdentityProperties(const Identity& identity) {
-  std::string text;
+void JunitSuite::AddProperty(std::string_view name, const std::string& value) {
+  properties_ += JunitElement("property", {{"name", std::string(name)}, {"value", value}});
+}
+
+void JunitSuite::AddIdentity(const Identity& identity) {
   for (const FileIdentity& file : identity.files) {
-    text += JunitProperty(
-        file.role, fmt::format("{} {} {}", file.path,
-                               file.version.empty() ? "unknown" : file.version, file.sha256));
+    AddProperty(file.role,
+                fmt::format("{} {} {}", file.path, file.version.empty() ? "unknown" : file.version,
+                            file.sha256));
   }
-  text += JunitProperty("kernel", identity.kernel);
-  text += JunitProperty(
-      "cmapsim", identity.version + (identity.commit.empty() ? "" : " (" + identity.commit + ")"));
-  return text + JunitProperty("command", identity.command);
+  AddProperty("kernel", identity.kernel);
+  AddProperty("cmapsim",
+              identity.version + (identity.commit.empty() ? "" : " (" + identity.commit + ")"));
+  AddProperty("command", identity.command);
 }
 
-std::string FormatJunit(const std::vector<TargetReport>& reports, const JunitOptions& options) {
-  std::string out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"cmapsim\">\n";
-  for (const TargetReport& report : reports) {
-    Suite(report, options, out).Write();
-  }
-  WriteNotDone(options.skipped, out);
-  return out + "</testsuites>\n";
+void JunitSuite::AddCase(const std::string& name, const std::string& elements) {
+  ++tests_;
+  const size_t tag = elements.find('<') + 1;
+  ++by_tag_[elements.substr(tag, elements.find(' ', tag) - tag)];
+  cases_ += StartOfTag("    ", "testcase", {{"classname", class_name_}, {"name", name}});
+  cases_ += elements.empty() ? "/>\n" : ">\n" + elements + "    </testcase>\n";
+}
+
+std::string JunitSuite::Text(std::optional<double> seconds) {
+  if (tests_ == 0 && properties_.empty()) return {};
+  std::string text = fmt::format(
+      "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\" "
+      "time=\"{}\">\n",
+      XmlText(name_), tests_, by_tag_["failure"], by_tag_["error"], by_tag_["skipped"],
+      seconds ? fmt::format("{:.3f}", *seconds) : "0");
+  if (!properties_.empty()) text += "    <properties>\n" + properties_ + "    </properties>\n";
+  return text + cases_ + "  </testsuite>\n";
+}
+
+std::string JunitDocument(const std::string& suites) {
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"cmapsim\">\n" + suites +
+         "</testsuites>\n";
 }
 
 }  // namespace cmapsim::report

@@ -1,7 +1,7 @@
 // Formats reports as JUnit XML, for tools that show test results. Each target is a suite, and each
 // clause is a test case in it.
 //
-//   std::string xml = FormatJunit(reports, {.skipped = {"live: skipped: no corosync found"}});
+//   std::string xml = FormatJunit(check);
 //
 // A case fails if the target does not keep the clause. It has a failure for each failing property,
 // with the evidence: what was seen, the plan, and how to replay it. If another clause failed first,
@@ -17,31 +17,55 @@
 // Bytes that XML does not allow are written \xNN.
 #pragma once
 
+#include <cstdint>
+#include <initializer_list>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
+#include <utility>
 
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
-#include "conformance/search/runner.h"
 
 namespace cmapsim::inline report {
 
-struct JunitOptions {
-  // What was not done, each with the reason: "live: skipped: no corosync found; ..."
-  std::vector<std::string> skipped = {};
-  Asking asking = {};
-  Identity identity = {};
-};
+[[nodiscard]] std::string FormatJunit(const CheckResults& check);
 
-[[nodiscard]] std::string FormatJunit(const std::vector<TargetReport>& reports,
-                                      const JunitOptions& options);
+// The rest is for other results in this format too.
 
 // Escapes a text for an element, or for an attribute between quotation marks.
 [[nodiscard]] std::string XmlText(std::string_view text);
 
-// Returns the properties of a suite that name what was tested, one on each line.
-[[nodiscard]] std::string IdentityProperties(const Identity& identity);
-[[nodiscard]] std::string JunitProperty(std::string_view name, std::string_view value);
+// Returns an element inside a test case, as a line.
+using XmlAttributes = std::initializer_list<std::pair<std::string_view, std::string>>;
+[[nodiscard]] std::string JunitElement(std::string_view tag, XmlAttributes attributes,
+                                       const std::optional<std::string>& text = {});
+
+class JunitSuite {
+ public:
+  JunitSuite(std::string name, std::string class_name)
+      : name_(std::move(name)), class_name_(std::move(class_name)) {}
+
+  void AddProperty(std::string_view name, const std::string& value);
+  // Adds the properties that name what was tested.
+  void AddIdentity(const Identity& identity);
+  // `elements` are of JunitElement. The first decides whether the case fails, is an error, or is
+  // skipped.
+  void AddCase(const std::string& name, const std::string& elements);
+  // Empty: it has neither a case nor a property.
+  [[nodiscard]] std::string Text(std::optional<double> seconds = {});
+
+ private:
+  std::string name_;
+  std::string class_name_;
+  std::string properties_;
+  std::string cases_;
+  int64_t tests_ = 0;
+  std::map<std::string, int64_t> by_tag_;
+};
+
+// Makes a document of the texts of suites.
+[[nodiscard]] std::string JunitDocument(const std::string& suites);
 
 }  // namespace cmapsim::report

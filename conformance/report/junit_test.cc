@@ -5,9 +5,10 @@
 
 #include <map>
 
+#include "conformance/report/made_up_reports.h"
 #include "sim/core/random.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim::inline report::made_up {
 namespace {
 
 // An independent parser: expat, which is installed with git. Its headers are not, so its functions
@@ -76,35 +77,20 @@ Parsed Parse(const std::string& xml) {
   return parsed;
 }
 
-Result Of(std::string clause, std::string property, Verdict documented, Verdict compatible,
-          std::string detail) {
-  return {.clause = std::move(clause),
-          .property = std::move(property),
-          .verdict = documented,
-          .compatible = compatible,
-          .cases = 1,
-          .detail = std::move(detail)};
-}
-
 TargetReport SomeReport() {
-  TargetReport report;
-  report.target = {.name = "libcmap, simulated, shm",
-                   .library = "/lib/libcmap.so.4",
-                   .library_sha256 = "ab12",
-                   .version = "",
-                   .service = "sim"};
+  TargetReport report = Report({});
   report.seed = 7;
   report.results = {
-      Of("a.pass", "one", Verdict::kPass, Verdict::kPass, ""),
-      Of("a.fails", "one", Verdict::kPass, Verdict::kPass, ""),
-      Of("a.fails", "two", Verdict::kFail, Verdict::kPass, "expected <this>, got \"that\" & more"),
-      Of("a.unlike", "one", Verdict::kPass, Verdict::kFail, "not as corosync"),
-      Of("a.known", "one", Verdict::kExpectedFail, Verdict::kPass, "departs"),
-      Of("a.unreached", "one", Verdict::kNotReached, Verdict::kNotReached, "did not arise"),
-      Of("a.unreached", "two", Verdict::kSkipped, Verdict::kSkipped, "needs a daemon"),
+      Of("a.pass", "one", kPass, kPass, ""),
+      Of("a.fails", "one", kPass, kPass, ""),
+      Of("a.fails", "two", kFail, kPass, "expected <this>, got \"that\" & more"),
+      Of("a.unlike", "one", kPass, kFail, "not as corosync"),
+      Of("a.known", "one", kKnown, kPass, "departs"),
+      Of("a.unreached", "one", kNotReached, kNotReached, "did not arise"),
+      Of("a.unreached", "two", kSkipped, kSkipped, "needs a daemon"),
       Of("a.unclear", "one", Verdict::kInconclusive, Verdict::kInconclusive, "several were right"),
-      Of("a.both", "one", Verdict::kNotReached, Verdict::kNotReached, "did not arise"),
-      Of("a.both", "two", Verdict::kPass, Verdict::kPass, ""),
+      Of("a.both", "one", kNotReached, kNotReached, "did not arise"),
+      Of("a.both", "two", kPass, kPass, ""),
   };
   report.results[2].plan = "/findings/a.yaml";
   report.results[4].reason = "it is so";
@@ -119,7 +105,7 @@ class JunitTest : public testing::Test {
 };
 
 TEST_F(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
-  const Parsed xml = Parse(FormatJunit({SomeReport(), SomeReport()}, {}));
+  const Parsed xml = Parse(FormatJunit({{SomeReport(), SomeReport()}}));
   ASSERT_EQ(xml.error, "");
   ASSERT_EQ(xml.Named("testsuite").size(), 4U) << "and one for the known departures of each";
   EXPECT_EQ(xml.Named("testcase").size(), 16U);
@@ -134,14 +120,9 @@ TEST_F(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
 }
 
 TEST_F(JunitTest, AFlakyResultIsAnError) {
-  TargetReport report;
-  report.target.name = "libcmap, live, shm";
-  report.results.push_back({.clause = "cmap_dispatch.all",
-                            .property = "dispatch/all",
-                            .verdict = Verdict::kFlaky,
-                            .compatible = Verdict::kFlaky,
-                            .detail = "blocked"});
-  const std::string xml = FormatJunit({report}, {});
+  const TargetReport report =
+      Report({Of("cmap_dispatch.all", "dispatch/all", kFlaky, kFlaky, "blocked")});
+  const std::string xml = FormatJunit({{report}});
   EXPECT_NE(xml.find("failures=\"0\" errors=\"1\""), std::string::npos) << xml;
   const Parsed parsed = Parse(xml);
   ASSERT_EQ(parsed.Named("error").size(), 1u) << xml;
@@ -151,7 +132,7 @@ TEST_F(JunitTest, AFlakyResultIsAnError) {
 }
 
 TEST_F(JunitTest, AFailureHasItsEvidence) {
-  const Parsed xml = Parse(FormatJunit({SomeReport()}, {}));
+  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
   const auto failures = xml.Named("failure");
   ASSERT_EQ(failures.size(), 2U);
   EXPECT_EQ(failures[0]->attributes.at("message"), "two: expected <this>, got \"that\" & more");
@@ -166,10 +147,10 @@ TEST_F(JunitTest, AFailureHasItsEvidence) {
 
 TEST_F(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
   TargetReport report = SomeReport();
-  report.results = {Of("a.as", "", Verdict::kFail, Verdict::kFail, "as a.fails: it fails"),
-                    Of("a.known_as", "", Verdict::kExpectedFail, Verdict::kPass, "as a.known: so"),
-                    Of("a.not_judged", "", Verdict::kNotReached, Verdict::kNotReached, "advice")};
-  const Parsed xml = Parse(FormatJunit({report}, {}));
+  report.results = {Of("a.as", "", kFail, kFail, "as a.fails: it fails"),
+                    Of("a.known_as", "", kKnown, kPass, "as a.known: so"),
+                    Of("a.not_judged", "", kNotReached, kNotReached, "advice")};
+  const Parsed xml = Parse(FormatJunit({{report}}));
   ASSERT_EQ(xml.Named("testcase").size(), 4U) << "one again, as a known departure";
   ASSERT_EQ(xml.Named("failure").size(), 1U);
   EXPECT_EQ(xml.Named("failure")[0]->attributes.at("message"), "as a.fails: it fails");
@@ -181,11 +162,11 @@ TEST_F(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
 TEST_F(JunitTest, CompatibilityThatIsNotClaimedDoesNotFail) {
   TargetReport report = SomeReport();
   report.claims_compatibility = false;
-  EXPECT_EQ(Parse(FormatJunit({report}, {})).Named("failure").size(), 1U);
+  EXPECT_EQ(Parse(FormatJunit({{report}})).Named("failure").size(), 1U);
 }
 
 TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
-  const Parsed xml = Parse(FormatJunit({SomeReport()}, {}));
+  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
   const auto skipped = xml.Named("skipped");
   ASSERT_EQ(skipped.size(), 3U) << "a.both passed by one of its properties";
   EXPECT_EQ(skipped[0]->attributes.at("message"),
@@ -194,7 +175,7 @@ TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
 }
 
 TEST_F(JunitTest, AKnownDepartureIsTheOutputOfAPassingCase) {
-  const Parsed xml = Parse(FormatJunit({SomeReport()}, {}));
+  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
   const auto output = xml.Named("system-out");
   ASSERT_EQ(output.size(), 1U);
   EXPECT_EQ(output[0]->text, "expected fail: one: departs (known: it is so)\n");
@@ -202,7 +183,7 @@ TEST_F(JunitTest, AKnownDepartureIsTheOutputOfAPassingCase) {
 
 // Tools that show results hide the output of passing cases.
 TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
-  const Parsed xml = Parse(FormatJunit({SomeReport()}, {}));
+  const Parsed xml = Parse(FormatJunit({{SomeReport()}}));
   const Element& suite = *xml.Named("testsuite").back();
   EXPECT_EQ(suite.attributes.at("name"), "libcmap, simulated, shm: known departures");
   EXPECT_EQ(suite.attributes.at("tests"), "1");
@@ -215,9 +196,8 @@ TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
 
 TEST_F(JunitTest, AFailureNamesItsCause) {
   TargetReport report = SomeReport();
-  report.causes = {
-      {.clause = "a.unlike", .situation = {}, .cases = 3, .of = 4, .also = {"a.fails"}}};
-  const Parsed xml = Parse(FormatJunit({report}, {}));
+  report.causes = {{.clause = "a.unlike", .cases = 3, .of = 4, .also = {"a.fails"}}};
+  const Parsed xml = Parse(FormatJunit({{report}}));
   const auto failures = xml.Named("failure");
   ASSERT_EQ(failures.size(), 2U);
   EXPECT_EQ(failures[0]->attributes.at("message"),
@@ -230,14 +210,14 @@ TEST_F(JunitTest, AFailureNamesItsCause) {
 }
 
 TEST_F(JunitTest, ATargetThatWasNotTestedIsSkipped) {
-  const Parsed xml = Parse(FormatJunit({}, {.skipped = {"live: skipped: no corosync found"}}));
+  const Parsed xml = Parse(FormatJunit({.skipped = {"live: skipped: no corosync found"}}));
   ASSERT_EQ(xml.error, "");
   ASSERT_EQ(xml.Named("skipped").size(), 1U);
   EXPECT_EQ(xml.Named("testcase")[0]->attributes.at("name"), "live");
   EXPECT_EQ(xml.Named("skipped")[0]->attributes.at("message"), "live: skipped: no corosync found");
 }
 
-TEST_F(JunitTest, OfNothingIsWellFormed) { EXPECT_EQ(Parse(FormatJunit({}, {})).error, ""); }
+TEST_F(JunitTest, OfNothingIsWellFormed) { EXPECT_EQ(Parse(FormatJunit({})).error, ""); }
 
 TargetReport ReportWith(const std::string& bytes) {
   TargetReport report = SomeReport();
@@ -253,10 +233,10 @@ TEST_F(JunitTest, IsWellFormedWhateverBytesItHolds) {
   std::string all;
   for (int byte = 0; byte < 256; ++byte) {
     const std::string one(1, static_cast<char>(byte));
-    EXPECT_EQ(Parse(FormatJunit({ReportWith(one)}, {.skipped = {one}})).error, "") << byte;
+    EXPECT_EQ(Parse(FormatJunit({{ReportWith(one)}, {one}})).error, "") << byte;
     all += one;
   }
-  EXPECT_EQ(Parse(FormatJunit({ReportWith(all)}, {.skipped = {all}})).error, "");
+  EXPECT_EQ(Parse(FormatJunit({{ReportWith(all)}, {all}})).error, "");
   Random random(1);
   for (int i = 0; i < 2000; ++i) {
     // Mostly bytes that begin or continue a sequence of UTF-8, where mistakes are likely.
@@ -286,4 +266,4 @@ TEST_F(JunitTest, BytesThatXmlForbidsAreEscaped) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace cmapsim::report::made_up

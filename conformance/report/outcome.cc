@@ -7,47 +7,58 @@
 #include <set>
 #include <string_view>
 
-#include "conformance/report/words.h"
 #include "conformance/search/case_budget.h"
+#include "conformance/search/evidence.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/departure_situations.h"
+#include "conformance/spec/situations.h"
 
 namespace cmapsim::inline report {
 namespace {
+
+using Reports = std::span<const TargetReport>;
 
 constexpr size_t kClausesNamed = 3;
 
 // Returns each failing clause once. Clauses that name a cause come first, the likeliest before the
 // others. The rest keeps the order of the reports.
-std::vector<std::string> FailingClauses(const std::vector<TargetReport>& reports) {
+std::vector<std::string> FailingClauses(Reports reports) {
   std::vector<std::string> clauses;
-  const auto add = [&clauses](const std::string& clause) {
-    if (std::find(clauses.begin(), clauses.end(), clause) == clauses.end()) {
-      clauses.push_back(clause);
-    }
-  };
   for (const TargetReport& report : reports) {
-    for (const Cause& cause : report.causes) add(cause.clause);
+    for (const Cause& cause : report.causes) AddIfNew(cause.clause, clauses);
   }
   for (const TargetReport& report : reports) {
     for (const Result& result : report.results) {
-      if (IsBad(report, result)) add(result.clause);
+      if (IsBad(report, result)) AddIfNew(result.clause, clauses);
     }
   }
   return clauses;
 }
 
-size_t CountJudged(const std::vector<TargetReport>& reports) {
-  std::set<std::string_view> judged;
+// Returns the clauses of the results that `fits`. Each is there once, whatever the targets.
+std::set<std::string_view> ClausesWith(Reports reports, const auto& fits) {
+  std::set<std::string_view> clauses;
   for (const TargetReport& report : reports) {
     for (const Result& result : report.results) {
-      if (result.cases > 0) judged.insert(result.clause);
+      if (fits(report, result)) clauses.insert(result.clause);
     }
   }
-  return judged.size();
+  return clauses;
+}
+
+bool IsJudged(const TargetReport& /*report*/, const Result& result) { return result.cases > 0; }
+
+bool IsNotSkipped(const TargetReport& /*report*/, const Result& result) {
+  return result.verdict != Verdict::kSkipped;
+}
+
+bool IsFlaky(const TargetReport& report, const Result& result) {
+  return VerdictFor(report, result) == Verdict::kFlaky;
 }
 
 // Counts the clauses that lack evidence on targets that owe it (`owed`), or on the others.
-size_t CountLacking(const std::vector<TargetReport>& reports, bool owed) {
+size_t CountLacking(Reports reports, bool owed) {
   std::set<std::string_view> lacking;
   for (const TargetReport& report : reports) {
     if (report.evidence_owed != owed) continue;
@@ -56,27 +67,9 @@ size_t CountLacking(const std::vector<TargetReport>& reports, bool owed) {
   return lacking.size();
 }
 
-// Counts the flaky clauses. A clause counts once, even if it is flaky on several targets.
-size_t CountFlaky(const std::vector<TargetReport>& reports) {
-  std::set<std::string_view> flaky;
-  for (const TargetReport& report : reports) {
-    for (const Result& result : report.results) {
-      if (IsFlaky(report, result)) flaky.insert(result.clause);
-    }
-  }
-  return flaky.size();
-}
-
-// Names the clauses for which `leaves_out` is true of all results, grouped by the reason: "cmap_x.y
-// (needs z)".
-template <typename LeavesOut>
-std::string LeftOut(const std::vector<TargetReport>& reports, LeavesOut leaves_out) {
-  std::set<std::string_view> others;
-  for (const TargetReport& report : reports) {
-    for (const Result& result : report.results) {
-      if (!leaves_out(result)) others.insert(result.clause);
-    }
-  }
+// Names the clauses that are not among `others`, behind `title` and grouped by the reason:
+// "cmap_x.y (needs z)". Empty: there are none.
+std::string LeftOut(std::string_view title, Reports reports, std::set<std::string_view> others) {
   std::map<std::string_view, std::vector<std::string>> by_reason;
   for (const TargetReport& report : reports) {
     for (const Result& result : report.results) {
@@ -85,36 +78,25 @@ std::string LeftOut(const std::vector<TargetReport>& reports, LeavesOut leaves_o
   }
   std::string text;
   for (const auto& [reason, clauses] : by_reason) {
-    text += fmt::format("{}{} ({})", text.empty() ? "" : ", ", Few(clauses, kClausesNamed), reason);
+    AddListed(text, fmt::format("{} ({})", Few(clauses, kClausesNamed), reason));
   }
-  return text;
+  return text.empty() ? text : text.insert(0, title);
 }
 
-std::string Skipped(const std::vector<TargetReport>& reports) {
-  const std::string clauses =
-      LeftOut(reports, [](const Result& result) { return result.verdict == Verdict::kSkipped; });
-  return clauses.empty() ? "" : "; skipped: " + clauses;
-}
-
-// Says why a check judged nothing. For example, a clause needs a real daemon, or promises nothing.
-std::string WhyNothing(const std::vector<TargetReport>& reports) {
-  const std::string clauses =
-      LeftOut(reports, [](const Result& result) { return result.cases == 0; });
-  return clauses.empty() ? "" : ": " + clauses;
+std::string Skipped(Reports reports) {
+  return LeftOut("; skipped: ", reports, ClausesWith(reports, IsNotSkipped));
 }
 
 // Returns the options that make the check smaller than usual: "--clause=cmap_set.* --cases=5".
 std::string HowLittle(const Asking& asking) {
   std::string text;
   if (asking.clause_glob != "*") text = "--clause=" + asking.clause_glob;
-  if (asking.few_cases > 0) {
-    text += (text.empty() ? "--cases=" : " --cases=") + std::to_string(asking.few_cases);
-  }
+  if (asking.few_cases > 0) AddListed(text, "--cases=" + std::to_string(asking.few_cases), " ");
   return text;
 }
 
 // Says how many cases were left out after a target broke down too often.
-std::string CasesLeftOut(const std::vector<TargetReport>& reports) {
+std::string CasesLeftOut(Reports reports) {
   int64_t cases = 0;
   for (const TargetReport& report : reports) cases += report.cases_left_out;
   return cases == 0 ? "" : fmt::format("; {} cases {}", cases, kLeftOut);
@@ -128,16 +110,15 @@ Outcome NotComplete(const std::vector<std::string>& failing) {
 }
 
 // The result of a check with fewer cases than evidence needs, because the user asked for few.
-Outcome NoDifference(const std::vector<TargetReport>& reports, const Asking& asking,
-                     size_t lacking) {
-  const auto cases = static_cast<size_t>(asking.few_cases);
+Outcome NoDifference(Reports reports, const Asking& asking, size_t lacking) {
   const std::string_view each = reports.size() > 1 ? " of each target" : "";
-  return {0, fmt::format("no difference in {}{}; {} {} more for evidence{}", Count(cases, "case"),
-                         each, Count(lacking, "clause"), lacking == 1 ? "needs" : "need",
+  return {0, fmt::format("no difference in {}{}; {} {} more for evidence{}",
+                         Count(asking.few_cases, "case"), each, Count(lacking, "clause"),
+                         lacking == 1 ? "needs" : "need",
                          asking.clause_glob == "*" ? "" : " (" + HowLittle(asking) + ")")};
 }
 
-Outcome ResultOf(const std::vector<TargetReport>& reports, const Asking& asking) {
+Outcome ResultOf(Reports reports, const Asking& asking) {
   const std::vector<std::string> failing = FailingClauses(reports);
   if (std::any_of(reports.begin(), reports.end(),
                   [](const TargetReport& report) { return !report.trouble.empty(); })) {
@@ -147,14 +128,15 @@ Outcome ResultOf(const std::vector<TargetReport>& reports, const Asking& asking)
     return {1, fmt::format("does not conform: {}: {}", Count(failing.size(), "clause"),
                            Few(failing, kClausesNamed))};
   }
-  if (const size_t flaky = CountFlaky(reports); flaky > 0) {
+  if (const size_t flaky = ClausesWith(reports, IsFlaky).size(); flaky > 0) {
     return {
         2, fmt::format("flaky: {} did not fail again: {}", Count(flaky, "clause"), kNotTheTargets)};
   }
-  const size_t judged = CountJudged(reports);
+  const size_t judged = ClausesWith(reports, IsJudged).size();
   const std::string few = HowLittle(asking);
   if (judged == 0 && asking.shard.index == 0 && !few.empty()) {
-    return {0, fmt::format("nothing was judged ({}){}", few, WhyNothing(reports))};
+    // For example, a clause needs a real daemon, or promises nothing.
+    return {0, "nothing was judged (" + few + ")" + LeftOut(": ", reports, {})};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/true); lacking > 0) {
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
@@ -178,7 +160,7 @@ Outcome ResultOf(const std::vector<TargetReport>& reports, const Asking& asking)
 
 }  // namespace
 
-Outcome OutcomeOf(const std::vector<TargetReport>& reports, const Asking& asking) {
+Outcome OutcomeOf(Reports reports, const Asking& asking) {
   Outcome outcome = ResultOf(reports, asking);
   outcome.line += CasesLeftOut(reports);
   return outcome;
@@ -186,11 +168,41 @@ Outcome OutcomeOf(const std::vector<TargetReport>& reports, const Asking& asking
 
 std::string DescribeLacking(const Lacking& lacking, size_t parts) {
   if (lacking.parts.empty()) {
-    return fmt::format("{}: {} of {}", lacking.clause,
-                       Count(static_cast<size_t>(lacking.cases), "case"), kCasesWanted);
+    return fmt::format("{}: {} of {}", lacking.clause, Count(lacking.cases, "case"), kCasesWanted);
   }
   return lacking.clause +
          ": seen too rarely: " + Few(lacking.parts, parts == 0 ? lacking.parts.size() : parts);
+}
+
+std::string ListLacking(const TargetReport& report, std::string_view indent, size_t clauses,
+                        size_t parts) {
+  const std::vector<Lacking>& all = report.lacking;
+  std::string text;
+  for (size_t i = 0; i < std::min(all.size(), clauses); ++i) {
+    text += fmt::format("{}{}\n", indent, DescribeLacking(all[i], parts));
+  }
+  if (all.size() > clauses)
+    text += fmt::format("{}and {} more (-v)\n", indent, all.size() - clauses);
+  return text;
+}
+
+SituationCoverage CoverageOf(const std::vector<TargetReport>& reports) {
+  std::set<std::string> met;
+  bool sockets = false;
+  for (const TargetReport& report : reports) {
+    sockets = sockets || report.target.transport == Transport::kSocket;
+    for (const SituationMet& one : report.situations) {
+      met.insert(one.situation.substr(0, one.situation.find('(')));
+    }
+  }
+  SituationCoverage coverage;
+  for (const SituationRow& row : SituationTable()) {
+    if (IsOfDepartures(row.situation)) continue;
+    if (row.situation == SituationId::kServiceGoneOverSockets && !sockets) continue;
+    ++coverage.all;
+    if (!met.contains(std::string(row.id))) coverage.unmet.push_back(row.id);
+  }
+  return coverage;
 }
 
 }  // namespace cmapsim::report

@@ -16,10 +16,14 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "conformance/search/runner.h"
+#include "conformance/report/identity.h"
+#include "conformance/search/search.h"
+#include "conformance/search/target_report.h"
 
 namespace cmapsim::inline report {
 
@@ -32,6 +36,15 @@ struct Asking {
   Shard shard = {};
 };
 
+// A whole check, as the reports get it.
+struct CheckResults {
+  std::vector<TargetReport> reports = {};
+  // What was not done, each with the reason: "live: skipped: no corosync found; ..."
+  std::vector<std::string> skipped = {};
+  Asking asking = {};
+  Identity identity = {};
+};
+
 struct Outcome {
   // 0: the target conforms, at least in what was asked for. 1: it does not. 2: evidence is lacking,
   // a clause is flaky, or the check is not complete.
@@ -39,11 +52,24 @@ struct Outcome {
   std::string line;
 };
 
-[[nodiscard]] Outcome OutcomeOf(const std::vector<TargetReport>& reports, const Asking& asking);
+[[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const Asking& asking);
 
 // One clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: not seen
 // enough: 3 characters". Names at most `parts` of its parts, and then the number of the others; 0:
 // all.
 [[nodiscard]] std::string DescribeLacking(const search::Lacking& lacking, size_t parts);
+
+// A line for each of the first `clauses` that lack evidence, and one that counts the others.
+[[nodiscard]] std::string ListLacking(const TargetReport& report, std::string_view indent,
+                                      size_t clauses, size_t parts);
+
+// A check proves nothing about situations that no case met. Those that only departures name are
+// left out, because a correct library never meets them. A situation with a parameter counts as met
+// if one of its parameters was.
+struct SituationCoverage {
+  size_t all = 0;                            // that the check can meet
+  std::vector<std::string_view> unmet = {};  // ids of situations.inc, in its order
+};
+[[nodiscard]] SituationCoverage CoverageOf(const std::vector<TargetReport>& reports);
 
 }  // namespace cmapsim::report

@@ -2,120 +2,112 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline report {
+#include "conformance/report/made_up_reports.h"
+
+namespace cmapsim::inline report::made_up {
 namespace {
 
-TargetReport Report(Verdict verdict, int64_t cases, std::vector<Lacking> lacking = {}) {
-  TargetReport report;
-  report.target.name = "libcmap, simulated, shm";
-  report.results.push_back({.clause = "cmap_set.stores",
-                            .property = "p/a",
-                            .verdict = verdict,
-                            .compatible = verdict,
-                            .cases = cases});
+TargetReport Judged(Verdict verdict, int64_t cases, std::vector<Lacking> lacking = {}) {
+  TargetReport report = Report({Of("cmap_set.stores", "p/a", verdict, verdict)});
+  report.results[0].cases = cases;
   report.lacking = std::move(lacking);
   return report;
+}
+
+Outcome Sum(const std::vector<TargetReport>& reports, const Asking& asking = {}) {
+  return OutcomeOf(reports, asking);
 }
 
 const Lacking kFew = {"cmap_get.value", 1, {}};
 const Lacking kParts = {"cmap_set.key_limits", 9, {"3 characters", "255 characters"}};
 
 TEST(Outcome, SaysConformsIfEvidenceIsEnough) {
-  const Outcome outcome =
-      OutcomeOf({Report(Verdict::kPass, 9), Report(Verdict::kExpectedFail, 9)}, {});
+  const Outcome outcome = Sum({Judged(kPass, 9), Judged(kKnown, 9)});
   EXPECT_EQ(outcome.line, "conforms");
   EXPECT_EQ(outcome.status, 0);
 }
 
 TEST(Outcome, IsInconclusiveIfATargetLacksEvidence) {
-  const Outcome outcome =
-      OutcomeOf({Report(Verdict::kPass, 9, {kFew, kParts}), Report(Verdict::kPass, 9, {kFew})}, {});
+  const Outcome outcome = Sum({Judged(kPass, 9, {kFew, kParts}), Judged(kPass, 9, {kFew})});
   EXPECT_EQ(outcome.line, "inconclusive: 2 clauses without evidence");
   EXPECT_EQ(outcome.status, 2);
-  const Outcome one = OutcomeOf({Report(Verdict::kPass, 9, {kFew})}, {});
+  const Outcome one = Sum({Judged(kPass, 9, {kFew})});
   EXPECT_EQ(one.line, "inconclusive: 1 clause without evidence");
 }
 
 TEST(Outcome, NamesClausesThatWereSkippedEverywhereWithTheReason) {
-  TargetReport report = Report(Verdict::kPass, 9);
+  TargetReport report = Judged(kPass, 9);
   for (const char* clause : {"cmap_set.stores", "cmap_set.returns", "cmap_get.value"}) {
-    report.results.push_back({.clause = clause,
-                              .property = "p/b",
-                              .verdict = Verdict::kSkipped,
-                              .compatible = Verdict::kSkipped,
-                              .detail = "need x"});
+    report.results.push_back(Of(clause, "p/b", kSkipped, kSkipped, "need x"));
   }
-  EXPECT_EQ(OutcomeOf({report, report}, {}).line,
+  EXPECT_EQ(Sum({report, report}).line,
             "conforms; skipped: cmap_set.returns, cmap_get.value (need x)");
-  const Outcome few = OutcomeOf({report}, {.few_cases = 5});
+  const Outcome few = Sum({report}, {.few_cases = 5});
   EXPECT_TRUE(few.line.ends_with("(--cases=5); skipped: cmap_set.returns, cmap_get.value (need x)"))
       << few.line;
 }
 
 TEST(Outcome, NamesFailuresBeforeLackingEvidence) {
-  const Outcome outcome =
-      OutcomeOf({Report(Verdict::kPass, 9, {kFew}), Report(Verdict::kFail, 9)}, {});
+  const Outcome outcome = Sum({Judged(kPass, 9, {kFew}), Judged(kFail, 9)});
   EXPECT_EQ(outcome.line, "does not conform: 1 clause: cmap_set.stores");
   EXPECT_EQ(outcome.status, 1);
 }
 
 TEST(Outcome, SaysHowManyCasesWereLeftOutOfAllTargets) {
-  TargetReport report = Report(Verdict::kFail, 9);
+  TargetReport report = Judged(kFail, 9);
   report.cases_left_out = 900;
-  EXPECT_EQ(OutcomeOf({report, Report(Verdict::kPass, 9), report}, {}).line,
+  EXPECT_EQ(Sum({report, Judged(kPass, 9), report}).line,
             "does not conform: 1 clause: cmap_set.stores; 1800 cases left out, after others that "
             "crashed, hung, or cost a new daemon");
 }
 
 TEST(Outcome, NeedsNoEvidenceIfFewCasesWereAskedFor) {
-  TargetReport report = Report(Verdict::kPass, 1, {kFew});
+  TargetReport report = Judged(kPass, 1, {kFew});
   report.evidence_owed = false;
-  const Outcome outcome = OutcomeOf({report}, {.few_cases = 5});
+  const Outcome outcome = Sum({report}, {.few_cases = 5});
   EXPECT_EQ(outcome.line, "no difference in 5 cases; 1 clause needs more for evidence");
   EXPECT_EQ(outcome.status, 0);
-  const Outcome both = OutcomeOf({report, report}, {.clause_glob = "cmap_get.*", .few_cases = 1});
+  const Outcome both = Sum({report, report}, {.clause_glob = "cmap_get.*", .few_cases = 1});
   EXPECT_EQ(both.line,
             "no difference in 1 case of each target; 1 clause needs more for evidence "
             "(--clause=cmap_get.* --cases=1)");
 }
 
 TEST(Outcome, IsInconclusiveOnlyForTargetsThatOweEvidence) {
-  TargetReport few = Report(Verdict::kPass, 1, {kFew, kParts});
+  TargetReport few = Judged(kPass, 1, {kFew, kParts});
   few.evidence_owed = false;
-  const Outcome outcome = OutcomeOf({few, Report(Verdict::kPass, 9, {kFew})}, {.few_cases = 2000});
+  const Outcome outcome = Sum({few, Judged(kPass, 9, {kFew})}, {.few_cases = 2000});
   EXPECT_EQ(outcome.line, "inconclusive: 1 clause without evidence");
   EXPECT_EQ(outcome.status, 2);
 }
 
 // The exit status of a check that ended early is 2, whatever it found until then.
 TEST(Outcome, SaysFirstThatACheckIsNotComplete) {
-  TargetReport report = Report(Verdict::kFail, 9);
+  TargetReport report = Judged(kFail, 9);
   report.trouble = "no space left";
-  const Outcome failing = OutcomeOf({report}, {});
+  const Outcome failing = Sum({report});
   EXPECT_EQ(failing.line, "not complete: 1 clause failed until the check ended: cmap_set.stores");
   EXPECT_EQ(failing.status, 2);
-  report.results[0].verdict = report.results[0].compatible = Verdict::kPass;
-  EXPECT_EQ(OutcomeOf({report}, {}).line, "not complete: nothing failed until the check ended");
+  report.results[0].verdict = report.results[0].compatible = kPass;
+  EXPECT_EQ(Sum({report}).line, "not complete: nothing failed until the check ended");
 }
 
 TEST(Outcome, CountsClausesThatWereNotAskedFor) {
-  const Outcome outcome =
-      OutcomeOf({Report(Verdict::kPass, 9)}, {.clause_glob = "cmap_set.stores"});
+  const Outcome outcome = Sum({Judged(kPass, 9)}, {.clause_glob = "cmap_set.stores"});
   EXPECT_TRUE(outcome.line.starts_with("conforms in what was asked: 1 of 1 clause judged, "))
       << outcome.line;
   EXPECT_TRUE(outcome.line.ends_with(" left out (--clause=cmap_set.stores)")) << outcome.line;
   EXPECT_EQ(outcome.status, 0);
-  const Outcome lacking =
-      OutcomeOf({Report(Verdict::kPass, 1, {kFew})}, {.clause_glob = "cmap_get.value"});
+  const Outcome lacking = Sum({Judged(kPass, 1, {kFew})}, {.clause_glob = "cmap_get.value"});
   EXPECT_EQ(lacking.line, "inconclusive: 1 clause without evidence");
   EXPECT_EQ(lacking.status, 2) << "the clause that was asked for is what lacks it";
 }
 
 TEST(Outcome, NeverSaysConformsIfNothingWasJudged) {
-  TargetReport report = Report(Verdict::kNotReached, 0);
+  TargetReport report = Judged(kNotReached, 0);
   report.results[0].clause = "cmap_overview.name";
   report.results[0].detail = "needs a real daemon";
-  const Outcome outcome = OutcomeOf({report, report}, {.clause_glob = "cmap_overview.name"});
+  const Outcome outcome = Sum({report, report}, {.clause_glob = "cmap_overview.name"});
   EXPECT_EQ(outcome.line,
             "nothing was judged (--clause=cmap_overview.name): "
             "cmap_overview.name (needs a real daemon)");
@@ -123,8 +115,7 @@ TEST(Outcome, NeverSaysConformsIfNothingWasJudged) {
 }
 
 TEST(Outcome, OfALaterShardNeedsNoEvidence) {
-  const Outcome outcome =
-      OutcomeOf({Report(Verdict::kPass, 9)}, {.shard = {.index = 2, .total = 4}});
+  const Outcome outcome = Sum({Judged(kPass, 9)}, {.shard = {.index = 2, .total = 4}});
   EXPECT_TRUE(outcome.line.starts_with("conforms in this share of the cases (shard 3 of 4)"))
       << outcome.line;
   EXPECT_EQ(outcome.status, 0);
@@ -139,4 +130,4 @@ TEST(Outcome, DescribesWhatAClauseLacks) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace cmapsim::report::made_up

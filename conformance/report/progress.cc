@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -81,10 +82,7 @@ std::string ProgressLine(const ProgressState& state) {
     line += ", " + std::to_string(static_cast<int64_t>(rate)) + " a second, " +
             std::to_string(left) + " s left";
   }
-  if (state.findings > 0) {
-    line +=
-        ", " + std::to_string(state.findings) + (state.findings == 1 ? " finding" : " findings");
-  }
+  if (state.findings > 0) line += ", " + Count(state.findings, "finding");
   return line;
 }
 

@@ -9,11 +9,10 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/report/counts.h"
-#include "conformance/report/coverage.h"
 #include "conformance/report/error_codes.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/report/words.h"
+#include "conformance/search/case_budget.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -71,11 +70,11 @@ std::string PageOf(const std::string& clause) {
 
 class Summary {
  public:
-  Summary(const std::vector<TargetReport>& reports, const SummaryOptions& options)
-      : reports_(reports), options_(options) {}
+  Summary(const CheckResults& check, const TextOptions& options)
+      : check_(check), reports_(check.reports), options_(options) {}
 
   std::string Text() {
-    if (!options_.identity.files.empty()) out_ += FormatIdentity(options_.identity);
+    if (!check_.identity.files.empty()) out_ += FormatIdentity(check_.identity);
     WriteTargets();
     WriteModes();
     WriteFunctions();
@@ -84,40 +83,20 @@ class Summary {
     WriteMended();
     WriteCauses();
     WriteLacking();
-    for (const std::string& line : options_.skipped) out_ += line + "\n";
+    for (const std::string& line : check_.skipped) out_ += line + "\n";
     for (const TargetReport& report : reports_) {
       if (!report.trouble.empty()) {
         out_ += fmt::format("{}: not complete: {}\n", report.target.name, report.trouble);
       }
     }
-    if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, options_.asking).line + "\n";
+    if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, check_.asking).line + "\n";
     return WrapLines(out_, options_.width);
   }
 
  private:
-  [[nodiscard]] Verdict Both(const TargetReport& report, Verdict documented,
-                             Verdict compatible) const {
-    // A departure that corosync has too counts as known. If the target does not claim
-    // compatibility, only the documented verdict counts.
-    return report.claims_compatibility ? Worse(documented, compatible) : documented;
-  }
-
   [[nodiscard]] std::string Coloured(Verdict verdict, size_t width) const {
     const bool met = verdict != Verdict::kNotReached && verdict != Verdict::kSkipped;
-    const std::string text = fmt::format("{:<{}}", met ? WordOf(verdict) : "-", width);
-    return options_.colour ? fmt::format("{}{}\x1b[0m", ColourOf(verdict), text) : text;
-  }
-
-  // Returns the worst verdicts of each clause over its properties.
-  static std::map<std::string, std::pair<Verdict, Verdict>> ClausesOf(const TargetReport& report) {
-    std::map<std::string, std::pair<Verdict, Verdict>> clauses;
-    for (const Result& result : report.results) {
-      const auto [at, added] =
-          clauses.try_emplace(result.clause, Verdict::kSkipped, Verdict::kSkipped);
-      at->second = {Worse(at->second.first, result.verdict),
-                    Worse(at->second.second, result.compatible)};
-    }
-    return clauses;
+    return Painted(fmt::format("{:<{}}", met ? WordOf(verdict) : "-", width), verdict, options_);
   }
 
   void WriteTargets() {
@@ -128,22 +107,15 @@ class Summary {
     if (!out_.empty() && !reports_.empty()) out_ += "\n";
     for (const TargetReport& report : reports_) {
       VerdictCounts counts;
-      for (const auto& [clause, verdicts] : ClausesOf(report)) {
-        ++counts[Both(report, verdicts.first, verdicts.second)];
-      }
-      std::string text;
-      for (const Verdict verdict : kAllVerdicts) {
-        if (counts[verdict] == 0) continue;
-        text += fmt::format("{}{} {}", text.empty() ? "" : ", ", counts[verdict], WordOf(verdict));
-      }
+      for (const ClauseResults& clause : ClausesOf(report))
+        ++counts[VerdictFor(report, clause.sum)];
+      const std::string text = CountsInWords(counts, &WordOf);
       out_ += fmt::format("{:<{}}  {} cases in {:.1f} s  clauses: {}\n", report.target.name, width,
                           report.cases + report.cases_steered,
                           static_cast<double>(report.search_time.count()) / 1000, text);
       if (report.cases_left_out == 0) continue;
-      out_ += fmt::format(
-          "{:<{}}  {} more cases were left out, after others that crashed, hung, or cost a new "
-          "daemon\n",
-          "", width, report.cases_left_out);
+      out_ += fmt::format("{:<{}}  {} more cases were {}\n", "", width, report.cases_left_out,
+                          kLeftOut);
     }
   }
 
@@ -200,11 +172,11 @@ class Summary {
             std::array<Verdict, kModes.size()>& row) const {
     bool met_any = false;
     for (const SituationMet& met : report.situations) {
-      if (GroupOf(met.tally.situation.Id()) != group) continue;
+      if (GroupOf(met.situation) != group) continue;
       for (size_t i = 0; i < kModes.size(); ++i) {
         const std::string_view clause = kModes[i].clause;
         if (met.clause != clause && !met.clause.starts_with(std::string(clause) + ".")) continue;
-        row[i] = Worse(row[i], Both(report, met.tally.documented, met.tally.compatible));
+        row[i] = Worse(row[i], VerdictFor(report, met));
         met_any = true;
       }
     }
@@ -213,31 +185,23 @@ class Summary {
 
   // Groups the pages by their worst verdict over all targets, with one line for each verdict.
   void WriteFunctions() {
-    std::map<std::string, Verdict> pages;
-    std::map<std::string, std::set<std::string>> worst;  // clauses with the worst verdict
+    std::map<std::string, std::map<Verdict, std::set<std::string>>> pages;  // with their clauses
     for (const TargetReport& report : reports_) {
-      for (const auto& [clause, verdicts] : ClausesOf(report)) {
-        const Verdict verdict = Both(report, verdicts.first, verdicts.second);
-        const std::string page = PageOf(clause);
-        const auto at = pages.try_emplace(page, Verdict::kSkipped).first;
-        if (verdict != at->second && Worse(verdict, at->second) == verdict) {
-          at->second = verdict;
-          worst[page].clear();
-        }
-        if (verdict == at->second) worst[page].insert(clause);
+      for (const ClauseResults& clause : ClausesOf(report)) {
+        const std::string& id = clause.sum.clause;
+        pages[PageOf(id)][VerdictFor(report, clause.sum)].insert(id);
       }
     }
     std::map<Verdict, std::string> lines;
-    for (const auto& [page, verdict] : pages) {
-      std::string& line = lines[verdict];
-      line += (line.empty() ? "" : ", ") + page;
-      if (verdict != Verdict::kPass) line += fmt::format(" ({})", worst[page].size());
+    for (const auto& [page, clauses] : pages) {
+      Verdict worst = Verdict::kSkipped;
+      for (const auto& [verdict, ids] : clauses) worst = Worse(worst, verdict);
+      AddListed(lines[worst], page);
+      if (worst != Verdict::kPass) lines[worst] += fmt::format(" ({})", clauses.at(worst).size());
     }
     if (!lines.empty()) out_ += "\n";
     for (const Verdict verdict : kAllVerdicts) {
-      const auto at = lines.find(verdict);
-      if (at == lines.end()) continue;
-      out_ += fmt::format("{}: {}\n", WordOf(verdict), at->second);
+      if (lines.contains(verdict)) out_ += fmt::format("{}: {}\n", WordOf(verdict), lines[verdict]);
     }
     std::set<std::string> functions;
     std::set<std::string> of_service;
@@ -256,18 +220,10 @@ class Summary {
   }
 
   void WriteErrorCodes() {
-    std::vector<std::pair<std::string, std::string>> counts;  // by what, the targets
+    InOrder<std::string, std::string> counts;  // with the targets that have them
     for (const TargetReport& report : reports_) {
       const std::string count = CountErrorCodes(report.results);
-      if (count.empty()) continue;
-      const std::string target = ShortName(report);
-      const auto at = std::find_if(counts.begin(), counts.end(),
-                                   [&count](const auto& one) { return one.first == count; });
-      if (at == counts.end()) {
-        counts.emplace_back(count, target);
-      } else {
-        at->second += "; " + target;
-      }
+      if (!count.empty()) AddListed(counts[count], ShortName(report), "; ");
     }
     for (const auto& [count, targets] : counts) {
       out_ += counts.size() == 1 ? count + "\n" : fmt::format("{} ({})\n", count, targets);
@@ -275,19 +231,19 @@ class Summary {
   }
 
   void WriteUnmet() {
-    if (options_.asking.clause_glob != "*" || reports_.empty()) return;
+    if (check_.asking.clause_glob != "*" || reports_.empty()) return;
     const SituationCoverage coverage = CoverageOf(reports_);
-    out_ += fmt::format("situations: {} of {} met", coverage.met(), coverage.all);
+    out_ +=
+        fmt::format("situations: {} of {} met", coverage.all - coverage.unmet.size(), coverage.all);
     if (!coverage.unmet.empty() && IsWhole()) {
-      const std::string names = fmt::format("; not met: {}", fmt::join(coverage.unmet, ", "));
-      out_ += options_.colour ? "\x1b[31m" + names + "\x1b[0m" : names;
+      out_ += InRed(fmt::format("; not met: {}", fmt::join(coverage.unmet, ", ")), options_);
     }
     out_ += "\n";
   }
 
   // Tells whether the check had as many cases as usual, and finished.
   [[nodiscard]] bool IsWhole() const {
-    return options_.asking.few_cases == 0 &&
+    return check_.asking.few_cases == 0 &&
            std::all_of(reports_.begin(), reports_.end(),
                        [](const TargetReport& report) { return report.trouble.empty(); });
   }
@@ -297,11 +253,9 @@ class Summary {
     for (const TargetReport& report : reports_) {
       for (const SituationMet& met : report.situations) {
         if (!met.mended) continue;
-        std::string line = fmt::format("fixed: known departure {} [{}] no longer shows", met.clause,
-                                       met.tally.situation.Id());
-        if (std::find(mended.begin(), mended.end(), line) == mended.end()) {
-          mended.push_back(std::move(line));
-        }
+        AddIfNew(fmt::format("fixed: known departure {} [{}] no longer shows", met.clause,
+                             met.situation),
+                 mended);
       }
     }
     for (size_t i = 0; i < std::min(mended.size(), kMendedNamed); ++i) out_ += mended[i] + "\n";
@@ -313,40 +267,31 @@ class Summary {
   // Writes each cause once, even if several targets show it.
   void WriteCauses() {
     struct Told {
-      const Cause* cause;
+      const Cause* cause = nullptr;
       std::string targets;
     };
-    std::vector<Told> told;
+    InOrder<std::string, Told> told;  // by clause
     for (const TargetReport& report : reports_) {
-      const std::string target = ShortName(report);
       for (const Cause& cause : report.causes) {
-        const auto at = std::find_if(told.begin(), told.end(), [&cause](const Told& one) {
-          return one.cause->clause == cause.clause;
-        });
-        if (at == told.end()) {
-          told.push_back({&cause, target});
-        } else {
-          at->targets += "; " + target;
-        }
+        Told& one = told[cause.clause];
+        if (one.cause == nullptr) one.cause = &cause;
+        AddListed(one.targets, ShortName(report), "; ");
       }
     }
     size_t number = 0;
-    for (const auto& [cause, targets] : told) {
+    for (const auto& [clause, one] : told) {
+      const auto& [cause, targets] = one;
       if (number == kCausesShown) {
         out_ += fmt::format("\nand {} more (-v)\n", Count(told.size() - number, "cause"));
         break;
       }
       out_ += fmt::format("\n{}. {}: fails in {} of {} ({})\n", ++number, cause->clause,
-                          cause->cases, Count(static_cast<size_t>(cause->of), "case"), targets);
+                          cause->cases, Count(cause->of, "case"), targets);
       if (!cause->detail.empty()) out_ += fmt::format("   {}\n", cause->detail);
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
-      WriteAlso(*cause);
+      if (!cause->also.empty())
+        out_ += "   by the same cases: " + Few(cause->also, kAlsoNamed) + "\n";
     }
-  }
-
-  void WriteAlso(const Cause& cause) {
-    if (cause.also.empty()) return;
-    out_ += "   by the same cases: " + Few(cause.also, kAlsoNamed) + "\n";
   }
 
   void WriteLacking() {
@@ -354,25 +299,20 @@ class Summary {
       if (report.lacking.empty()) continue;
       out_ += fmt::format("\n{}: without evidence: {}\n", report.target.name,
                           Count(report.lacking.size(), "clause"));
-      const size_t named = std::min(report.lacking.size(), kLackingInSummary);
-      for (size_t i = 0; i < named; ++i) {
-        out_ += "  " + DescribeLacking(report.lacking[i], kPartsInSummary) + "\n";
-      }
-      if (report.lacking.size() > named) {
-        out_ += fmt::format("  and {} more (-v)\n", report.lacking.size() - named);
-      }
+      out_ += ListLacking(report, "  ", kLackingInSummary, kPartsInSummary);
     }
   }
 
+  const CheckResults& check_;
   const std::vector<TargetReport>& reports_;
-  const SummaryOptions& options_;
+  const TextOptions& options_;
   std::string out_;
 };
 
 }  // namespace
 
-std::string FormatSummary(const std::vector<TargetReport>& reports, const SummaryOptions& options) {
-  return Summary(reports, options).Text();
+std::string FormatSummary(const CheckResults& check, const TextOptions& options) {
+  return Summary(check, options).Text();
 }
 
 }  // namespace cmapsim::report

@@ -1,7 +1,7 @@
 // Formats the results of a check for one screen, for people who decide whether a build can be
 // released.
 //
-//   std::cout << FormatSummary(reports, {.width = 80});
+//   std::cout << FormatSummary(check, {.width = 80});
 //
 // It shows the identity, the targets, the dispatch types by groups of situations, the functions,
 // and the failures by cause (conformance/search/tally/causes.h). The last line sums up the check
@@ -9,25 +9,12 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
-#include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
-#include "conformance/search/runner.h"
+#include "conformance/report/words.h"
 
 namespace cmapsim::inline report {
 
-struct SummaryOptions {
-  bool colour = false;
-  // The widest line; longer ones are wrapped between words. 0: no limit.
-  size_t width = 0;
-  // Targets that were skipped, each with the reason.
-  std::vector<std::string> skipped = {};
-  Asking asking = {};
-  Identity identity = {};
-};
-
-[[nodiscard]] std::string FormatSummary(const std::vector<TargetReport>& reports,
-                                        const SummaryOptions& options);
+[[nodiscard]] std::string FormatSummary(const CheckResults& check, const TextOptions& options = {});
 
 }  // namespace cmapsim::report

@@ -4,51 +4,28 @@
 
 #include <algorithm>
 
-#include "conformance/report/coverage.h"
+#include "conformance/report/made_up_reports.h"
 #include "conformance/report/terminal/wrap.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim::inline report::made_up {
 namespace {
 
-Result Of(std::string clause, Verdict documented, Verdict compatible) {
-  Result result;
-  result.clause = std::move(clause);
-  result.property = "p/" + result.clause;
-  result.verdict = documented;
-  result.compatible = compatible;
-  result.cases = 10;
-  return result;
-}
-
-SituationMet Met(std::string clause, Situation situation, Verdict documented) {
-  SituationMet met;
-  met.clause = std::move(clause);
-  met.tally.situation = std::move(situation);
-  met.tally.cases = 10;
-  met.tally.documented = documented;
-  met.tally.compatible = Verdict::kPass;
-  return met;
-}
-
-TargetReport Report(std::string name) {
-  TargetReport report;
+TargetReport Named(std::string name) {
+  TargetReport report = Report(
+      {Of("cmap_dispatch.one", "p/a", kKnown, kPass), Of("cmap_get.value", "p/b", kPass, kPass)},
+      {{"cmap_dispatch.one", "usual", kPass, kPass, 10},
+       {"cmap_dispatch.one", "deleted_tracker.only", kKnown, kPass, 10}});
   report.target.name = std::move(name);
-  report.cases = 100;
-  report.results = {Of("cmap_dispatch.one", Verdict::kExpectedFail, Verdict::kPass),
-                    Of("cmap_get.value", Verdict::kPass, Verdict::kPass)};
-  report.situations = {
-      Met("cmap_dispatch.one", {}, Verdict::kPass),
-      Met("cmap_dispatch.one", SituationId::kOnlyDeletedTrackers, Verdict::kExpectedFail)};
   return report;
 }
 
-bool Has(const std::string& text, std::string_view part) {
-  return text.find(part) != std::string::npos;
+std::string SummaryOf(std::vector<TargetReport> reports) {
+  return FormatSummary({std::move(reports)});
 }
 
 TEST(Summary, ShowsDispatchTypesByGroupsOfSituations) {
   const std::string text =
-      FormatSummary({Report("libcmap, simulated, shm"), Report("libcmap, live, shm")}, {});
+      SummaryOf({Named("libcmap, simulated, shm"), Named("libcmap, live, shm")});
   EXPECT_TRUE(Has(text, "\nusual             pass             -"));
   EXPECT_TRUE(Has(text, "\ndeleted trackers  known departure  -"));
   EXPECT_TRUE(Has(text, "\npass: cmap_get\n"));
@@ -57,37 +34,36 @@ TEST(Summary, ShowsDispatchTypesByGroupsOfSituations) {
 }
 
 TEST(Summary, SaysHowManyCasesWereLeftOut) {
-  TargetReport report = Report("t, live, shm");
-  EXPECT_FALSE(Has(FormatSummary({report}, {}), "left out"));
+  TargetReport report = Named("t, live, shm");
+  EXPECT_FALSE(Has(SummaryOf({report}), "left out"));
   report.cases_left_out = 900;
   EXPECT_TRUE(
-      Has(FormatSummary({report}, {}),
+      Has(SummaryOf({report}),
           "\n              900 more cases were left out, after others that crashed, hung, or "
           "cost a new daemon\n"));
 }
 
 TEST(Summary, NamesFunctionsThatAreNotOffered) {
-  TargetReport report = Report("libcmap, simulated, shm");
+  TargetReport report = Named("libcmap, simulated, shm");
   report.target.not_offered = {"cmap_inc", "cmap_dec"};
-  EXPECT_TRUE(Has(FormatSummary({report}, {}),
+  EXPECT_TRUE(Has(SummaryOf({report}),
                   "\nnot reached: all clauses of functions that are not offered: cmap_dec, "
                   "cmap_inc\n"));
 }
 
 TEST(Summary, SplitsRowsWhereTargetsDiffer) {
-  TargetReport live = Report("libcmap, live, shm");
-  live.situations[1].tally.documented = Verdict::kFail;
-  const std::string text = FormatSummary({Report("libcmap, simulated, shm"), live}, {});
+  TargetReport live = Named("libcmap, live, shm");
+  live.situations[1].verdict = kFail;
+  const std::string text = SummaryOf({Named("libcmap, simulated, shm"), live});
   EXPECT_TRUE(Has(text, "\nusual "));
   EXPECT_TRUE(Has(text, "\ndeleted trackers (simulated, shm)  known departure"));
   EXPECT_TRUE(Has(text, "\ndeleted trackers (live, shm)       fail"));
 }
 
 TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
-  TargetReport report = Report("libcmap, simulated, shm");
-  report.results.push_back(Of("cmap_dec.decreases", Verdict::kFail, Verdict::kFail));
+  TargetReport report = Named("libcmap, simulated, shm");
+  report.results.push_back(Of("cmap_dec.decreases", "p/c", kFail, kFail));
   report.causes = {{.clause = "cmap_dec.decreases",
-                    .situation = {},
                     .cases = 9,
                     .of = 10,
                     .detail = "expected 1, got 2",
@@ -95,7 +71,7 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
                     .also = {"a", "b", "c", "d", "e", "f", "g"}}};
   TargetReport other = report;
   other.target.name = "libcmap, simulated, socket";
-  const std::string text = FormatSummary({report, other}, {});
+  const std::string text = SummaryOf({report, other});
   EXPECT_TRUE(Has(text,
                   "\n1. cmap_dec.decreases: fails in 9 of 10 cases (simulated, shm; simulated, "
                   "socket)\n   expected 1, got 2\n   plan: p.yaml\n"
@@ -106,17 +82,17 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
 }
 
 TEST(Summary, NamesKnownDeparturesThatAreMended) {
-  TargetReport report = Report("libcmap, simulated, shm");
+  TargetReport report = Named("libcmap, simulated, shm");
   report.situations[1].mended = true;
-  EXPECT_TRUE(Has(FormatSummary({report}, {}),
+  EXPECT_TRUE(Has(SummaryOf({report}),
                   "\nfixed: known departure cmap_dispatch.one [deleted_tracker.only] no longer "
                   "shows\n"));
 }
 
 TEST(Summary, BeginsWithTheIdentity) {
   const std::string text = FormatSummary(
-      {Report("t, simulated, shm")},
-      {.identity = {.files = {{.role = "libcmap", .path = "/l", .version = "", .sha256 = "ab"}},
+      {.reports = {Named("t, simulated, shm")},
+       .identity = {.files = {{.role = "libcmap", .path = "/l", .version = "", .sha256 = "ab"}},
                     .kernel = "Linux 6",
                     .version = "1.0",
                     .commit = "abc",
@@ -126,8 +102,8 @@ TEST(Summary, BeginsWithTheIdentity) {
 }
 
 TEST(Summary, NamesSituationsThatNoCaseMet) {
-  const std::vector<TargetReport> reports = {Report("t, simulated, shm")};
-  const std::string text = FormatSummary(reports, {});
+  const std::vector<TargetReport> reports = {Named("t, simulated, shm")};
+  const std::string text = SummaryOf(reports);
   EXPECT_TRUE(Has(text, "\nsituations: 2 of ")) << text;
   EXPECT_TRUE(Has(text, "; not met: ")) << text;
   const auto unmet = CoverageOf(reports).unmet;
@@ -136,18 +112,17 @@ TEST(Summary, NamesSituationsThatNoCaseMet) {
 }
 
 TEST(Summary, IgnoresSituationsThatOnlyDeparturesName) {
-  const auto unmet = CoverageOf({Report("t, simulated, shm")}).unmet;
+  const auto unmet = CoverageOf({Named("t, simulated, shm")}).unmet;
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "search.gave_up"), 0);
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "service.gone_socket"), 0);
 }
 
 TEST(Summary, NamesNoUnmetSituationsIfTheCheckWasCutShort) {
-  TargetReport report = Report("t, simulated, shm");
+  TargetReport report = Named("t, simulated, shm");
   report.trouble = "interrupted";
-  EXPECT_FALSE(Has(FormatSummary({report}, {}), "not met: "));
-  SummaryOptions few;
-  few.asking.few_cases = 20;
-  EXPECT_FALSE(Has(FormatSummary({Report("t, simulated, shm")}, few), "not met: "));
+  EXPECT_FALSE(Has(SummaryOf({report}), "not met: "));
+  const CheckResults few = {.reports = {Named("t, simulated, shm")}, .asking = {.few_cases = 20}};
+  EXPECT_FALSE(Has(FormatSummary(few), "not met: "));
 }
 
 TEST(WrapLines, BreaksBetweenWords) {
@@ -175,9 +150,10 @@ TEST(WrapLines, GivesColoursNoRoom) {
 }
 
 TEST(Summary, FitsANarrowTerminal) {
-  TargetReport other = Report("libcmap, simulated, socket");
+  TargetReport other = Named("libcmap, simulated, socket");
   other.situations.clear();
-  const std::string text = FormatSummary({Report("libcmap, simulated, shm"), other}, {.width = 80});
+  const std::string text =
+      FormatSummary({{Named("libcmap, simulated, shm"), other}}, {.width = 80});
   size_t longest = 0;
   size_t line = 0;
   for (const char c : text) {
@@ -190,4 +166,4 @@ TEST(Summary, FitsANarrowTerminal) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace cmapsim::report::made_up

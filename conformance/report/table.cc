@@ -7,11 +7,10 @@
 #include <map>
 #include <set>
 
-#include "conformance/report/counts.h"
-#include "conformance/report/coverage.h"
 #include "conformance/report/error_codes.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/report/words.h"
+#include "conformance/search/case_budget.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
 namespace cmapsim::inline report {
@@ -28,40 +27,28 @@ constexpr size_t kPartsNamed = 4;
 
 // One row of the matrix: a clause over all properties.
 struct Row {
-  std::string clause;
-  const Result* place = nullptr;  // the first of its results in the report
-  Verdict documented = Verdict::kSkipped;
-  Verdict compatible = Verdict::kSkipped;
-  int64_t cases = 0;
-  bool counted = false;  // the counts of derived clauses have it
-  std::vector<const Result*> results;
-  std::vector<std::string> also;  // clauses that are judged as this one, and have its verdict
+  Result sum;
+  std::vector<const Result*> results;  // in the report
+  bool counted = false;                // the counts of derived clauses have it
+  std::vector<std::string> also = {};  // clauses that are judged as this one, and have its verdict
 };
-
-bool IsPass(const Result& result) {
-  return result.verdict == Verdict::kPass && result.compatible == Verdict::kPass;
-}
 
 // The matrix of error codes shows its results. Those that depart are also shown like other
 // departures.
 bool IsToldInFull(const Result& result) {
   return result.verdict != Verdict::kNotReached && result.verdict != Verdict::kSkipped &&
-         !IsPass(result);
+         !Passes(result);
 }
 
 class Table {
  public:
-  Table(const TargetReport& report, const TableOptions& options)
-      : report_(report),
-        options_(options),
-        colour_(options.colour),
-        error_details_(options.error_details) {
+  Table(const TargetReport& report, const Asking& asking, const TextOptions& options)
+      : report_(report), asking_(asking), options_(options) {
     for (const Result& result : report.results) Enter(result);
     for (const Result& result : report.results) {
       if (result.property.empty() && !IsNotOffered(result)) EnterDerived(result);
     }
-    std::stable_sort(rows_.begin(), rows_.end(),
-                     [](const Row& a, const Row& b) { return a.place < b.place; });
+    std::ranges::stable_sort(rows_, {}, [](const Row& row) { return row.results.front(); });
   }
 
   std::string Text() {
@@ -89,17 +76,11 @@ class Table {
       if (result.verdict == Verdict::kSkipped) skipped_[result.detail].insert(result.property);
       if (!IsToldInFull(result)) return;
     }
-    if (rows_.empty() || rows_.back().clause != result.clause) {
-      rows_.push_back({.clause = result.clause, .place = &result, .results = {}, .also = {}});
+    if (rows_.empty() || rows_.back().sum.clause != result.clause) {
+      return rows_.push_back({result, {&result}});
     }
-    Add(result, rows_.back());
-  }
-
-  static void Add(const Result& result, Row& row) {
-    row.documented = Worse(row.documented, result.verdict);
-    row.compatible = Worse(row.compatible, result.compatible);
-    row.cases += result.cases;
-    row.results.push_back(&result);
+    AddResult(result, rows_.back().sum);
+    rows_.back().results.push_back(&result);
   }
 
   // Adds a clause without a property. If it is judged as another clause, it is listed in that
@@ -113,18 +94,12 @@ class Table {
       }
       return;
     }
-    const auto base = std::find_if(rows_.begin(), rows_.end(), [&result](const Row& row) {
-      return row.clause == result.judged_as;
-    });
-    ++derived_documented_[result.verdict];
-    ++derived_compatible_[result.compatible];
-    if (base != rows_.end()) {
-      base->also.push_back(result.clause);
-      return;
-    }
-    rows_.push_back({.clause = result.clause, .place = &result, .results = {}, .also = {}});
-    Add(result, rows_.back());
-    rows_.back().counted = true;
+    const auto base = std::ranges::find(
+        rows_, result.judged_as, [](const Row& row) -> const auto& { return row.sum.clause; });
+    ++documented_[result.verdict];
+    ++compatible_[result.compatible];
+    if (base != rows_.end()) return base->also.push_back(result.clause);
+    rows_.push_back({result, {&result}, /*counted=*/true});
   }
 
   // Tells whether the library lacks the clause's function. The head names such functions once.
@@ -145,10 +120,8 @@ class Table {
     return {};
   }
 
-  // Pads the word before it adds the colour, because the terminal does not show the codes.
-  [[nodiscard]] std::string Coloured(Verdict verdict, size_t width) const {
-    const std::string text = fmt::format("{:<{}}", VerdictName(verdict), width);
-    return colour_ ? fmt::format("{}{}\x1b[0m", ColourOf(verdict), text) : text;
+  [[nodiscard]] std::string Coloured(Verdict verdict, size_t width = 0) const {
+    return Painted(fmt::format("{:<{}}", VerdictName(verdict), width), verdict, options_);
   }
 
   void WriteHead() {
@@ -165,15 +138,13 @@ class Table {
                           report_.cases_steered);
     }
     if (report_.cases_left_out > 0) {
-      out_ += fmt::format(
-          "  {} more cases were left out, after others that crashed, hung, or cost a new daemon\n",
-          report_.cases_left_out);
+      out_ += fmt::format("  {} more cases were {}\n", report_.cases_left_out, kLeftOut);
     }
     out_ += "\n";
   }
 
   void WriteErrorCodes() {
-    const std::string codes = FormatErrorCodes(report_.results, {.details = error_details_});
+    const std::string codes = FormatErrorCodes(report_.results, options_.error_details);
     if (!codes.empty()) out_ += codes + "\n";
     for (const std::string& table : report_.tables) out_ += table + "\n";
   }
@@ -181,14 +152,14 @@ class Table {
   void WriteMatrix() {
     if (rows_.empty() && !report_.results.empty()) return;
     size_t width = std::string_view("clause").size();
-    for (const Row& row : rows_) width = std::max(width, row.clause.size());
+    for (const Row& row : rows_) width = std::max(width, row.sum.clause.size());
     width = std::min(width, RoomBeside(2 * kVerdictWidth + 13));
     out_ += fmt::format("  {:<{}}  {:<{}}{:<{}}{:>9}\n", "clause", width, "documented",
                         kVerdictWidth, "compatible", kVerdictWidth, "cases");
     for (const Row& row : rows_) {
-      out_ += fmt::format("  {:<{}}  {}{}{:>9}\n", NameIn(width, row.clause), width,
-                          Coloured(row.documented, kVerdictWidth),
-                          Coloured(row.compatible, kVerdictWidth), row.cases);
+      out_ += fmt::format("  {:<{}}  {}{}{:>9}\n", NameIn(width, row.sum.clause), width,
+                          Coloured(row.sum.verdict, kVerdictWidth),
+                          Coloured(row.sum.compatible, kVerdictWidth), row.sum.cases);
     }
     out_ += "\n";
   }
@@ -200,13 +171,12 @@ class Table {
       for (const Result* result : row.results) {
         if (result->verdict == Verdict::kSkipped) {
           skipped_[result->detail].insert(result->property);
-        } else if (!IsPass(*result)) {
+        } else if (!Passes(*result)) {
           groups[{result->verdict, result->compatible}].push_back(result);
         }
       }
-      for (const auto& [verdicts, results] : groups) WriteGroup(row.clause, results);
-      const bool passes = row.documented == Verdict::kPass && row.compatible == Verdict::kPass;
-      if (!groups.empty() && !passes && !row.also.empty()) {
+      for (const auto& [verdicts, results] : groups) WriteGroup(row.sum.clause, results);
+      if (!groups.empty() && !Passes(row.sum) && !row.also.empty()) {
         out_ += fmt::format("    also: {}\n", fmt::join(row.also, ", "));
       }
     }
@@ -214,24 +184,22 @@ class Table {
 
   void WriteGroup(const std::string& clause, const std::vector<const Result*>& results) {
     const Result& first = *results.front();
-    out_ += fmt::format("  {}: {}", clause, Coloured(first.verdict, 0));
+    out_ += fmt::format("  {}: {}", clause, Coloured(first.verdict));
     if (first.compatible != first.verdict) {
-      out_ += fmt::format(", compatible: {}", Coloured(first.compatible, 0));
+      out_ += fmt::format(", compatible: {}", Coloured(first.compatible));
     }
     out_ += "\n";
     std::vector<std::string_view> shown;
     for (const Result* result : results) {
       if (shown.size() == kDetailsShown) break;
-      if (std::find(shown.begin(), shown.end(), result->detail) != shown.end()) continue;
-      shown.push_back(result->detail);
+      if (!AddIfNew(result->detail, shown)) continue;
       if (!result->property.empty()) out_ += fmt::format("    {}\n", result->property);
       if (!result->detail.empty()) out_ += fmt::format("      {}\n", result->detail);
       if (!result->reason.empty()) out_ += fmt::format("      known: {}\n", result->reason);
       if (!result->plan.empty()) out_ += fmt::format("      plan: {}\n", result->plan);
     }
     if (results.size() > shown.size()) {
-      const size_t more = results.size() - shown.size();
-      out_ += fmt::format("    and {} more {}\n", more, more == 1 ? "property" : "properties");
+      out_ += fmt::format("    and {}\n", Count(results.size() - shown.size(), "more property"));
     }
   }
 
@@ -240,38 +208,37 @@ class Table {
     if (!options_.verbose) return;
     constexpr std::string_view kTitle = "situations, by clause";
     const auto name = [](const SituationMet& met) {
-      return met.clause + " [" + met.tally.situation.Id() + "]";
+      return met.clause + " [" + met.situation + "]";
     };
     size_t width = kTitle.size();
     for (const SituationMet& met : report_.situations) width = std::max(width, name(met).size());
     width = std::max(kTitle.size(), std::min(width, RoomBeside(21)));
     out_ += fmt::format("\n  {:<{}}  {:>8}  {:>7}\n", kTitle, width, "cases", "failing");
     for (const SituationMet& met : report_.situations) {
-      out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", NameIn(width, name(met)), width,
-                          met.tally.cases, met.tally.failing,
-                          met.mended ? "  known departure no longer shows" : "");
+      out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", NameIn(width, name(met)), width, met.cases,
+                          met.failing, met.mended ? "  known departure no longer shows" : "");
     }
   }
 
   // Counts properties, not clauses: other properties reach most of their clauses.
   void WriteSkipped() {
     for (const auto& [reason, properties] : skipped_) {
-      out_ += fmt::format("  {}: {} {}: {}\n", Coloured(Verdict::kSkipped, 0), properties.size(),
-                          properties.size() == 1 ? "property" : "properties", reason);
+      out_ += fmt::format("  {}: {}: {}\n", Coloured(Verdict::kSkipped),
+                          Count(properties.size(), "property"), reason);
     }
   }
 
   void WriteOffered() {
     if (offered_.empty()) return;
-    out_ += fmt::format("  {}: {} {} that a function is there\n", Coloured(Verdict::kPass, 0),
+    out_ += fmt::format("  {}: {} {} that a function is there\n", Coloured(Verdict::kPass),
                         offered_.size(), offered_.size() == 1 ? "clause says" : "clauses say");
   }
 
   // Writes the clauses that were not tested, by reason.
   void WriteUntested() {
     for (const auto& [reason, clauses] : untested_) {
-      out_ += fmt::format("  {}: {} {}: {}\n", Coloured(Verdict::kNotReached, 0), clauses.size(),
-                          clauses.size() == 1 ? "clause" : "clauses", reason);
+      out_ += fmt::format("  {}: {}: {}\n", Coloured(Verdict::kNotReached),
+                          Count(clauses.size(), "clause"), reason);
       out_ += "    " + Few(clauses, kUntestedNamed) + "\n";
     }
   }
@@ -279,68 +246,48 @@ class Table {
   void WriteNotOffered() {
     if (not_offered_.empty()) return;
     out_ += fmt::format("  {}: {} clauses of functions that are not offered: {}\n",
-                        Coloured(Verdict::kNotReached, 0), not_offered_.size(),
+                        Coloured(Verdict::kNotReached), not_offered_.size(),
                         fmt::join(report_.target.not_offered, ", "));
   }
 
   void WriteSummary() {
-    VerdictCounts documented = derived_documented_;
-    VerdictCounts compatible = derived_compatible_;
     for (const Row& row : rows_) {
       if (row.counted) continue;
-      ++documented[row.documented];
-      ++compatible[row.compatible];
+      ++documented_[row.sum.verdict];
+      ++compatible_[row.sum.compatible];
     }
-    const auto offered = static_cast<int64_t>(offered_.size());
-    documented[Verdict::kPass] += offered;
-    compatible[Verdict::kPass] += offered;
-    auto untold = static_cast<int64_t>(not_offered_.size());
-    for (const auto& [reason, clauses] : untested_) untold += static_cast<int64_t>(clauses.size());
-    documented[Verdict::kNotReached] += untold;
-    compatible[Verdict::kNotReached] += untold;
-    if (!rows_.empty() || untold > 0 || offered > 0) out_ += "\n";
-    out_ += fmt::format("  clauses, documented: {}\n", Counts(documented));
-    out_ += fmt::format("  clauses, compatible: {}{}\n", Counts(compatible),
+    size_t untold = not_offered_.size();
+    for (const auto& [reason, clauses] : untested_) untold += clauses.size();
+    const auto words = [&](VerdictCounts counts) {
+      counts[Verdict::kPass] += offered_.size();
+      counts[Verdict::kNotReached] += untold;
+      const std::string text = CountsInWords(counts, [this](Verdict one) { return Coloured(one); });
+      return text.empty() ? "none" : text;
+    };
+    if (!rows_.empty() || untold > 0 || !offered_.empty()) out_ += "\n";
+    out_ += fmt::format("  clauses, documented: {}\n", words(documented_));
+    out_ += fmt::format("  clauses, compatible: {}{}\n", words(compatible_),
                         report_.claims_compatibility ? "" : " (not claimed)");
-    WriteLacking();
+    if (!report_.lacking.empty()) {
+      out_ += "  without evidence: " + Count(report_.lacking.size(), "clause") + "\n";
+      out_ += options_.verbose ? ListLacking(report_, "    ", SIZE_MAX, 0)
+                               : ListLacking(report_, "    ", kLackingNamed, kPartsNamed);
+    }
     // The text above and the last line name the clauses that fail.
     const std::string line =
-        IsBad(report_) ? "does not conform" : OutcomeOf({report_}, options_.asking).line;
+        IsBad(report_) ? "does not conform" : OutcomeOf({&report_, 1}, asking_).line;
     out_ += fmt::format("  {}: {}\n", report_.target.name, line);
     if (!report_.trouble.empty()) out_ += "  not complete: " + report_.trouble + "\n";
   }
 
-  void WriteLacking() {
-    const std::vector<Lacking>& all = report_.lacking;
-    if (all.empty()) return;
-    out_ += fmt::format("  without evidence: {} {}\n", all.size(),
-                        all.size() == 1 ? "clause" : "clauses");
-    const size_t named = options_.verbose ? all.size() : std::min(all.size(), kLackingNamed);
-    for (size_t i = 0; i < named; ++i) {
-      out_ += "    " + DescribeLacking(all[i], options_.verbose ? 0 : kPartsNamed) + "\n";
-    }
-    if (all.size() > named) out_ += fmt::format("    and {} more (-v)\n", all.size() - named);
-  }
-
-  [[nodiscard]] std::string Counts(const VerdictCounts& counts) const {
-    std::string text;
-    for (const Verdict verdict : kAllVerdicts) {
-      if (counts[verdict] == 0) continue;
-      if (!text.empty()) text += ", ";
-      text += fmt::format("{} {}", counts[verdict], Coloured(verdict, 0));
-    }
-    return text.empty() ? "none" : text;
-  }
-
   const TargetReport& report_;
-  const TableOptions& options_;
-  bool colour_;
-  bool error_details_;
+  const Asking& asking_;
+  const TextOptions& options_;
   std::vector<Row> rows_;
   std::vector<std::string> offered_;
   std::map<std::string, std::vector<std::string>> untested_;  // by reason
-  VerdictCounts derived_documented_;
-  VerdictCounts derived_compatible_;
+  VerdictCounts documented_;
+  VerdictCounts compatible_;
   std::set<std::string> not_offered_;
   std::map<std::string, std::set<std::string>> skipped_;  // by reason
   std::string out_;
@@ -348,26 +295,18 @@ class Table {
 
 }  // namespace
 
-std::string FormatTable(const std::vector<TargetReport>& reports, const TableOptions& options) {
-  std::string text;
-  if (!options.identity.files.empty()) text = FormatIdentity(options.identity);
+std::string FormatTable(const CheckResults& check, const TextOptions& options) {
+  const auto& [reports, skipped, asking, identity] = check;
+  std::string text = identity.files.empty() ? "" : FormatIdentity(identity);
   for (const TargetReport& report : reports) {
-    if (!text.empty()) text += "\n";
-    text += Table(report, options).Text();
+    AddListed(text, Table(report, asking, options).Text(), "\n");
   }
-  const std::vector<std::string_view> unmet = options.asking.clause_glob == "*"
-                                                  ? CoverageOf(reports).unmet
-                                                  : std::vector<std::string_view>();
-  if (!unmet.empty() && !reports.empty()) {
-    const std::string names = fmt::format("{}", fmt::join(unmet, ", "));
-    text += fmt::format("\nsituations that no case met: {}\n",
-                        options.colour ? "\x1b[31m" + names + "\x1b[0m" : names);
+  const std::string unmet = fmt::format("{}", fmt::join(CoverageOf(reports).unmet, ", "));
+  if (asking.clause_glob == "*" && !unmet.empty() && !reports.empty()) {
+    text += "\nsituations that no case met: " + InRed(unmet, options) + "\n";
   }
-  for (const std::string& line : options.skipped) {
-    if (!text.empty()) text += "\n";
-    text += line + "\n";
-  }
-  if (!reports.empty()) text += "\n" + OutcomeOf(reports, options.asking).line + "\n";
+  for (const std::string& line : skipped) AddListed(text, line + "\n", "\n");
+  if (!reports.empty()) text += "\n" + OutcomeOf(reports, asking).line + "\n";
   return WrapLines(text, options.width);
 }
 

@@ -266,16 +266,6 @@ cc_test(
 )
 
 cc_test(
-    name = "situation_tally_test",
-    size = "small",
-    srcs = ["tally/situation_tally_test.cc"],
-    deps = [
-        ":search",
-        "@system//:gtest_main",
-    ],
-)
-
-cc_test(
     name = "situations_met_test",
     size = "small",
     srcs = ["tally/situations_met_test.cc"],

@@ -1,11 +1,13 @@
 #include "conformance/search/derived_results.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
 namespace cmapsim::inline search {
@@ -17,50 +19,27 @@ constexpr size_t kBasesNamed = 3;
 
 using ByClause = std::map<std::string_view, std::vector<const Result*>>;
 
-bool IsGraver(const Result& a, const Result& b) {
-  const Verdict of_a = Worse(a.verdict, a.compatible);
-  const Verdict of_b = Worse(b.verdict, b.compatible);
-  return of_a != of_b && Worse(of_a, of_b) == of_a;
-}
-
-std::string BaseNames(const std::vector<std::string>& bases) {
-  std::string names;
-  for (size_t i = 0; i < bases.size() && i < kBasesNamed; ++i) {
-    names += (i == 0 ? "" : ", ") + bases[i];
-  }
-  if (bases.size() > kBasesNamed) {
-    names += " and " + std::to_string(bases.size() - kBasesNamed) + " more";
-  }
-  return names;
-}
-
 // Returns the worst result of the clauses in `judged_as`. Nothing if none of them has a result.
 std::optional<Result> ResultOfOthers(const Clause& clause, const ByClause& known) {
-  std::optional<Result> derived;
+  Result derived = {
+      .clause = clause.id, .verdict = Verdict::kSkipped, .compatible = Verdict::kSkipped};
   const Result* gravest = nullptr;
   for (const std::string& base : clause.judged_as) {
     const auto at = known.find(base);
     if (at == known.end()) continue;
     for (const Result* result : at->second) {
-      if (!derived) {
-        derived.emplace().verdict = result->verdict;
-        derived->compatible = result->compatible;
-      }
-      derived->verdict = Worse(derived->verdict, result->verdict);
-      derived->compatible = Worse(derived->compatible, result->compatible);
-      derived->cases += result->cases;
-      if (gravest == nullptr || IsGraver(*result, *gravest)) gravest = result;
+      if (gravest == nullptr || IsGraver(WorstOf(*result), WorstOf(*gravest))) gravest = result;
+      AddResult(*result, derived);
     }
   }
-  if (!derived) return {};
-  derived->clause = clause.id;
-  derived->judged_as = gravest->clause;
-  const bool plain = gravest->detail.empty() || derived->verdict == Verdict::kPass;
-  derived->detail =
-      "as " + (plain ? BaseNames(clause.judged_as) : gravest->clause + ": " + gravest->detail);
-  if (!plain) derived->situation = gravest->situation;
-  derived->reason = gravest->reason;
-  derived->plan = gravest->plan;
+  if (gravest == nullptr) return {};
+  derived.judged_as = gravest->clause;
+  const bool plain = gravest->detail.empty() || derived.verdict == Verdict::kPass;
+  derived.detail = "as " + (plain ? Few(clause.judged_as, kBasesNamed)
+                                  : gravest->clause + ": " + gravest->detail);
+  derived.situation = plain ? kUsualSituation : gravest->situation;
+  derived.plan = gravest->plan;
+  derived.parts.clear();
   return derived;
 }
 
@@ -72,70 +51,70 @@ std::optional<Result> ResultOfCalls(const Clause& clause, const ByClause& known)
     for (const Result* result : results) cases += result->cases;
   }
   if (cases == 0) return {};
-  Result derived;
-  derived.clause = clause.id;
-  derived.verdict = derived.compatible = Verdict::kPass;
-  derived.cases = cases;
-  derived.detail = "the library has " + clause.offered + ", and a case called it";
-  return derived;
+  return Result{.clause = clause.id,
+                .verdict = Verdict::kPass,
+                .compatible = Verdict::kPass,
+                .cases = cases,
+                .detail = "the library has " + clause.offered + ", and a case called it"};
 }
 
-Result NotReached(const Clause& clause, std::string detail) {
-  Result result;
-  result.clause = clause.id;
-  result.detail = std::move(detail);
-  return result;
+std::optional<Result> DerivedResult(const Clause& clause, const ByClause& known) {
+  if (!clause.judged_as.empty()) return ResultOfOthers(clause, known);
+  return clause.offered.empty() ? std::nullopt : ResultOfCalls(clause, known);
 }
 
-class Deriving {
- public:
-  Deriving(const TargetInfo& target, const DeriveOptions& options, ByClause known)
-      : target_(target), options_(options), known_(std::move(known)) {}
+std::string WhyNotDerived(const Clause& clause) {
+  if (!clause.judged_as.empty()) return "no case judged a clause that it is judged as";
+  if (!clause.offered.empty()) return "no case called " + clause.offered;
+  return clause.not_judged.empty() ? "no property of this version exercises it" : clause.not_judged;
+}
 
-  [[nodiscard]] std::optional<Result> Of(const Clause& clause) const {
-    const std::string_view lacking = LackingFunction(target_.not_offered, clause.id);
-    if (!lacking.empty()) return WhereNothing(clause, "not offered: " + std::string(lacking));
-    if (!clause.judged_as.empty()) {
-      if (auto result = ResultOfOthers(clause, known_)) return result;
-      return WhereNothing(clause, "no case judged a clause that it is judged as");
-    }
-    if (!clause.offered.empty()) {
-      if (auto result = ResultOfCalls(clause, known_)) return result;
-      return WhereNothing(clause, "no case called " + clause.offered);
-    }
-    return WhereNothing(clause, clause.not_judged.empty()
-                                    ? "no property of this version exercises it"
-                                    : clause.not_judged);
+// Empty: the library has the function of the clause.
+std::string WhyNotOffered(const TargetInfo& target, std::string_view clause) {
+  const std::string function(LackingFunction(target.not_offered, clause));
+  return function.empty() ? "" : "not offered: " + function;
+}
+
+void SortByClause(std::vector<Result>& results) {
+  std::map<std::string_view, size_t> order;
+  for (const Clause& clause : ClauseRegister::Get().clauses()) {
+    order.emplace(clause.id, order.size());
   }
-
- private:
-  [[nodiscard]] std::optional<Result> WhereNothing(const Clause& clause, std::string detail) const {
-    if (!options_.where_nothing_is_known) return {};
-    return NotReached(clause, std::move(detail));
-  }
-
-  const TargetInfo& target_;
-  const DeriveOptions& options_;
-  ByClause known_;
-};
+  std::ranges::stable_sort(results, {}, [&order](const Result& result) {
+    const auto at = order.find(result.clause);
+    return at == order.end() ? order.size() : at->second;
+  });
+}
 
 }  // namespace
 
-void AddDerivedResults(const TargetInfo& target, const DeriveOptions& options,
-                       std::vector<Result>& results) {
+void CompleteResults(const TargetInfo& target, const ClauseFilter& asked, bool first_shard,
+                     std::vector<Result>& results) {
   ByClause known;
-  for (const Result& result : results) known[result.clause].push_back(&result);
+  for (Result& result : results) {
+    known[result.clause].push_back(&result);
+    const std::string lacking = WhyNotOffered(target, result.clause);
+    if (lacking.empty() || result.cases > 0) continue;
+    result.verdict = result.compatible = Verdict::kNotReached;
+    result.detail = lacking;
+  }
   std::vector<Result> derived;
-  {
-    const Deriving deriving(target, options, known);
-    for (const Clause& clause : ClauseRegister::Get().clauses()) {
-      // Clauses about the harness say nothing about the target.
-      const bool own = clause.id.starts_with("harness.");
-      if (own || known.contains(clause.id) || !options.asked.Fits(clause.id)) continue;
-      if (auto result = deriving.Of(clause)) derived.push_back(std::move(*result));
+  for (const Clause& clause : ClauseRegister::Get().clauses()) {
+    // Clauses about the harness say nothing about the target.
+    const bool own = clause.id.starts_with("harness.");
+    if (own || known.contains(clause.id) || !asked.Fits(clause.id)) continue;
+    const std::string lacking = WhyNotOffered(target, clause.id);
+    if (auto result = lacking.empty() ? DerivedResult(clause, known) : std::nullopt) {
+      derived.push_back(std::move(*result));
+    } else if (first_shard) {
+      derived.push_back(
+          {.clause = clause.id, .detail = lacking.empty() ? WhyNotDerived(clause) : lacking});
     }
   }
-  std::move(derived.begin(), derived.end(), std::back_inserter(results));
+  std::ranges::move(derived, std::back_inserter(results));
+  // Drop results that were computed only to derive a requested clause.
+  std::erase_if(results, [&asked](const Result& result) { return !asked.Fits(result.clause); });
+  SortByClause(results);
 }
 
 }  // namespace cmapsim::search

@@ -1,26 +1,21 @@
-// Derives results for clauses that no property exercises. They come from the clauses that these are
-// judged as, or from whether the target has the function that the clause declares.
+// Completes the results of a check. Clauses that no property exercises get theirs from the clauses
+// that they are judged as, or from whether the target has the function that the clause declares.
 //
-//   AddDerivedResults(target.info(), {.asked = asked, .where_nothing_is_known = true}, results);
+//   CompleteResults(target.info(), asked, /*first_shard=*/true, results);
 #pragma once
 
 #include <vector>
 
-#include "conformance/judge/verdict.h"
+#include "conformance/search/target_report.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/target.h"
 
 namespace cmapsim::inline search {
 
-struct DeriveOptions {
-  const ClauseFilter& asked;
-  // Adds "not reached" for clauses without any case. Only one shard does this.
-  bool where_nothing_is_known = true;
-};
-
-// `results` has the results of all exercised clauses, even if the user did not ask for them. A
-// clause that has a result gets no second one.
-void AddDerivedResults(const TargetInfo& target, const DeriveOptions& options,
-                       std::vector<Result>& results);
+// `results` has the results of all exercised clauses, even if the user did not ask for them.
+// Afterwards it has those that were asked for, in the order of the register. A clause that has a
+// result gets no second one. Only the first shard adds "not reached" for clauses without any case.
+void CompleteResults(const TargetInfo& target, const ClauseFilter& asked, bool first_shard,
+                     std::vector<Result>& results);
 
 }  // namespace cmapsim::search

@@ -13,13 +13,8 @@ namespace cmapsim::inline search {
 namespace {
 
 Result Of(std::string clause, std::string property, Verdict verdict, Verdict compatible) {
-  Result result;
-  result.clause = std::move(clause);
-  result.property = std::move(property);
-  result.verdict = verdict;
-  result.compatible = compatible;
-  result.cases = verdict == Verdict::kNotReached ? 0 : 10;
-  return result;
+  return {std::move(clause), std::move(property), verdict, compatible,
+          verdict == Verdict::kNotReached ? 0 : 10};
 }
 
 constexpr Verdict kPass = Verdict::kPass;
@@ -30,10 +25,9 @@ class DerivedResults : public testing::Test {
   // Returns the derived result of `clause`, which must be the only new one.
   Result Derive(const std::string& clause) {
     std::vector<Result> all = results_;
-    const ClauseFilter asked(clause);
-    AddDerivedResults(target_, {.asked = asked, .where_nothing_is_known = first_shard_}, all);
-    if (all.size() == results_.size()) return {};
-    EXPECT_EQ(all.size(), results_.size() + 1) << clause;
+    CompleteResults(target_, ClauseFilter(clause), first_shard_, all);
+    if (all.empty()) return {};
+    EXPECT_EQ(all.size(), 1U) << clause;
     EXPECT_EQ(all.back().clause, clause);
     EXPECT_EQ(all.back().property, "");
     return all.back();
@@ -50,7 +44,7 @@ TEST_F(DerivedResults, AreTheWorstOfTheirBases) {
               Of("cmap_get.value", "p/b", Verdict::kExpectedFail, kPass),
               Of("cmap_get.no_value", "p/a", kPass, Verdict::kInconclusive)};
   results_[1].detail = "another value";
-  results_[1].situation = SituationId::kEmptyBuffer;
+  results_[1].situation = "buffer.empty";
   results_[1].reason = "it is so";
   results_[1].plan = "evidence.yaml";
   const Result derived = Derive("cmap.h.cmap_get.value");
@@ -59,7 +53,7 @@ TEST_F(DerivedResults, AreTheWorstOfTheirBases) {
   EXPECT_EQ(derived.cases, 30);
   EXPECT_EQ(derived.judged_as, "cmap_get.value");
   EXPECT_EQ(derived.detail, "as cmap_get.value: another value");
-  EXPECT_EQ(derived.situation, SituationId::kEmptyBuffer);
+  EXPECT_EQ(derived.situation, "buffer.empty");
   EXPECT_EQ(derived.reason, "it is so");
   EXPECT_EQ(derived.plan, "evidence.yaml");
 }

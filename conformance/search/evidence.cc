@@ -2,72 +2,148 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
 
 #include "conformance/judge/parts.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
 namespace cmapsim::inline search {
 namespace {
 
-// The evidence of all jobs for one clause.
-struct Sum {
-  int64_t cases = 0;
-  std::vector<int64_t> parts;
-};
-
 // This clause is judged by the last line of the host level, which live traces lack.
 constexpr std::string_view kClauseOnlySimulated = "cmap_finalize.closes";
 
-using Sums = std::map<std::string_view, Sum, std::less<>>;
+using Part = std::optional<size_t>;  // an index of PartsOf; nothing: the clause as a whole
 
-// Counts the evidence for each clause that a job is meant to exercise, even if there is none.
-Sums SumsOf(const std::vector<SearchJob>& jobs) {
-  Sums sums;
-  for (const SearchJob& job : jobs) {
-    for (const std::string& clause : job.property->clauses) sums[clause];
+int64_t EvidenceIn(const ClauseTally& tally, Part part) {
+  if (!part) return tally.telling.count;
+  return *part < tally.result.parts.size() ? tally.result.parts[*part] : 0;
+}
+
+// A clause that needs more evidence, or a part of it.
+struct Want {
+  std::string_view clause;
+  Part part = {};
+  int64_t met = 0;  // by all jobs
+
+  [[nodiscard]] int64_t MetBy(const SearchJob& job) const {
+    const auto at = job.tally.clauses().find(clause);
+    return at == job.tally.clauses().end() ? 0 : EvidenceIn(at->second, part);
   }
-  for (const SearchJob& job : jobs) {
-    for (const auto& [clause, tally] : job.tally.clauses()) {
-      const auto at = sums.find(clause);
-      if (at == sums.end()) continue;
-      Sum& sum = at->second;
-      sum.cases += tally.cases;
-      if (sum.parts.size() < tally.parts.size()) sum.parts.resize(tally.parts.size());
-      for (size_t i = 0; i < tally.parts.size(); ++i) sum.parts[i] += tally.parts[i];
+};
+
+std::vector<Want> WantsOf(const std::vector<Lacking>& lacking, const std::vector<SearchJob>& jobs) {
+  std::vector<Want> wants;
+  for (const Lacking& one : lacking) {
+    if (one.parts.empty()) wants.push_back({one.clause});
+    const std::vector<std::string>& parts = PartsOf(one.clause);
+    for (size_t i = 0; i < parts.size(); ++i) {
+      if (IsListed(parts[i], one.parts)) wants.push_back({one.clause, i});
     }
   }
-  return sums;
+  for (Want& want : wants) {
+    for (const SearchJob& job : jobs) want.met += want.MetBy(job);
+  }
+  std::ranges::stable_sort(wants, {}, &Want::met);
+  return wants;
+}
+
+// Returns the job to draw from. Nothing: no job is meant to meet it. `drawn`: the cases of each job
+// that were drawn after the search.
+std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& jobs,
+                             const std::vector<int64_t>& drawn) {
+  std::optional<size_t> chosen;
+  double best = 0;
+  for (size_t i = 0; i < jobs.size(); ++i) {
+    const SearchJob& job = jobs[i];
+    if (job.property->table > 0) continue;  // it has no more cases
+    const int64_t met = want.MetBy(job);
+    if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
+    const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + drawn[i], 1));
+    const double rate = static_cast<double>(met) / run;
+    if (chosen && (rate < best || (rate == best && drawn[i] >= drawn[*chosen]))) continue;
+    chosen = i;
+    best = rate;
+  }
+  return chosen;
 }
 
 }  // namespace
 
-std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs,
-                                 const EvidenceOptions& options) {
-  const Sums sums = SumsOf(jobs);
+std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs, const ClauseFilter& asked,
+                                 const TargetInfo& target, bool live,
+                                 const std::vector<FixedCase>& fixed) {
+  std::set<std::string_view> exercised;
+  std::map<std::string_view, std::vector<const ClauseTally*>> tallies;
+  for (const SearchJob& job : jobs) {
+    exercised.insert(job.property->clauses.begin(), job.property->clauses.end());
+    for (const auto& [clause, tally] : job.tally.clauses()) tallies[clause].push_back(&tally);
+  }
+  std::set<std::string_view> shown;
+  for (const FixedCase& one : fixed) {
+    if (one.seen) shown.insert(one.clause);
+  }
   std::vector<Lacking> all;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    const auto at = sums.find(clause.id);
-    if (at == sums.end() || !options.asked.Needs(clause.id)) continue;
+    if (!exercised.contains(clause.id) || !asked.Needs(clause.id)) continue;
     if (clause.level == ClauseLevel::kUndocumented) continue;
-    if (options.live && clause.id == kClauseOnlySimulated) continue;
-    if (!LackingFunction(options.not_offered, clause.id).empty()) continue;
-    const Sum& sum = at->second;
-    Lacking lacking = {clause.id, sum.cases, {}};
-    if (sum.cases < kCasesWanted && !options.shown.contains(clause.id)) {
+    if (live && clause.id == kClauseOnlySimulated) continue;
+    if (!LackingFunction(target.not_offered, clause.id).empty()) continue;
+    const auto evidence = [&of_clause = tallies[clause.id]](Part part) {
+      int64_t sum = 0;
+      for (const ClauseTally* tally : of_clause) sum += EvidenceIn(*tally, part);
+      return sum;
+    };
+    Lacking lacking = {clause.id, evidence({}), {}};
+    if (lacking.cases < kCasesWanted && !shown.contains(clause.id)) {
       all.push_back(std::move(lacking));
       continue;
     }
     const std::vector<std::string>& parts = PartsOf(clause.id);
     for (size_t i = 0; i < parts.size(); ++i) {
       // The service may lack the feature that the part is about.
-      const auto& lacks = options.not_offered;
-      if (std::find(lacks.begin(), lacks.end(), parts[i]) != lacks.end()) continue;
-      const int64_t seen = i < sum.parts.size() ? sum.parts[i] : 0;
-      if (seen < kShownWanted) lacking.parts.push_back(parts[i]);
+      if (IsListed(parts[i], target.not_offered)) continue;
+      if (evidence(i) < kShownWanted) lacking.parts.push_back(parts[i]);
     }
     if (!lacking.parts.empty()) all.push_back(std::move(lacking));
   }
   return all;
+}
+
+ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch,
+                       const std::function<std::vector<Lacking>()>& lacking,
+                       const std::function<ErrorOr<void>(std::vector<SearchJob>&)>& run,
+                       const FindingFn& found) {
+  std::vector<int64_t> drawn(jobs.size());
+  for (int64_t cases_run = 0;;) {
+    const std::vector<Lacking> now = lacking();
+    std::vector<SearchJob> round;
+    std::vector<size_t> places;  // of the round's jobs in `jobs`
+    for (const Want& want : WantsOf(now, jobs)) {
+      const std::optional<size_t> place = JobFor(want, jobs, drawn);
+      if (!place || most == 0 || !AddIfNew(*place, places)) continue;
+      const SearchJob& job = jobs[*place];
+      const int64_t count = std::min(batch, most);
+      round.push_back({.property = job.property,
+                       .cases = count,
+                       .begin = job.cases + drawn[*place],
+                       .spread = job.cases,
+                       .tally = {}});
+      drawn[*place] += count;
+      most -= count;
+    }
+    if (round.empty()) return cases_run;
+    if (auto ran = run(round); !ran) return Error(ran.error());
+    for (size_t i = 0; i < round.size(); ++i) {
+      SearchJob& job = jobs[places[i]];
+      cases_run += round[i].cases_run;
+      for (const auto clause : job.tally.Merge(std::move(round[i].tally))) found(job, clause);
+    }
+  }
 }
 
 }  // namespace cmapsim::search

@@ -1,8 +1,8 @@
-// Decides how much evidence a clause needs before a report says "conforms", and finds clauses that
-// have less.
+// Decides how much evidence a clause needs before a report says "conforms". Finds clauses that have
+// less, and draws more cases for them, so that evidence does not depend on luck.
 //
-//   for (const Lacking& l : FindLacking(jobs, {.asked = asked, .not_offered = info.not_offered}))
-//     l.clause, l.cases, l.parts
+//   auto lacking = [&] { return FindLacking(jobs, asked, info, /*live=*/false); };
+//   auto more = Steer(jobs, /*most=*/2000, /*batch=*/8, lacking, run, found);
 //
 // A clause that a property of the check exercises needs cases that tell something about it. Each
 // part of the clause (parts.h) needs observations of its own. A case tells nothing if several
@@ -18,41 +18,36 @@
 #pragma once
 
 #include <cstdint>
-#include <set>
-#include <string>
-#include <string_view>
+#include <functional>
 #include <vector>
 
+#include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
+#include "conformance/search/target_report.h"
 #include "conformance/spec/clause_filter.h"
+#include "sim/core/error_or.h"
 
 namespace cmapsim::inline search {
 
 inline constexpr int64_t kCasesWanted = 3;  // cases that tell something about the clause
 inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 
-// A clause that can be judged and has less evidence than it needs.
-struct Lacking {
-  std::string clause;
-  int64_t cases = 0;               // cases that told something about the clause
-  std::vector<std::string> parts;  // parts with too few observations; empty: the clause lacks cases
-
-  bool operator==(const Lacking&) const = default;
-};
-
-struct EvidenceOptions {
-  const ClauseFilter& asked;
-  const std::vector<std::string>& not_offered;
-  // Clauses for which a fixed case is the evidence.
-  std::set<std::string, std::less<>> shown = {};
-  // The target runs beside a real daemon, where nothing counts what a closed connection leaves
-  // behind.
-  bool live = false;
-};
-
 // Checks the clauses that the user asked for, and those that they are judged as, in the register's
-// order.
+// order. `live`: the target runs beside a real daemon.
 [[nodiscard]] std::vector<Lacking> FindLacking(const std::vector<SearchJob>& jobs,
-                                               const EvidenceOptions& options);
+                                               const ClauseFilter& asked, const TargetInfo& target,
+                                               bool live, const std::vector<FixedCase>& fixed = {});
+
+// Lets `run` search rounds of further cases, until nothing is lacking or `most` were drawn. Adds
+// their tallies to those of `jobs`, and returns the number of cases that ran.
+//
+// For each clause or part that lacks evidence, a round draws `batch` cases of the property that met
+// it most often. If no property met it, the properties that are meant to meet it take turns. The
+// clause or part that was met least comes first. A round depends only on the seed, the target and
+// all earlier cases, never on threads or on time.
+[[nodiscard]] ErrorOr<int64_t> Steer(
+    std::vector<SearchJob>& jobs, int64_t most, int64_t batch,
+    const std::function<std::vector<Lacking>()>& lacking,
+    const std::function<ErrorOr<void>(std::vector<SearchJob>& round)>& run, const FindingFn& found);
 
 }  // namespace cmapsim::search

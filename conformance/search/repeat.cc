@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "conformance/search/lists.h"
+
 namespace cmapsim::inline search {
 namespace {
 
@@ -25,14 +27,11 @@ constexpr int kSimulatedCases = 40;
 struct Sighting {
   SearchJob* job = nullptr;
   Failing failing;
+  size_t turn = 0;  // its place among the cases of its job
 };
 
-std::string Times(int64_t count, std::string_view word) {
-  return std::to_string(count) + " " + std::string(word) + (count == 1 ? "" : "s");
-}
-
 std::string Again(int again, int of) {
-  return "; failed again in " + std::to_string(again) + " of " + Times(of, "repetition");
+  return "; failed again in " + std::to_string(again) + " of " + Count(of, "repetition");
 }
 
 bool Has(const std::vector<Observation>& failing, const Observation& seen) {
@@ -43,23 +42,27 @@ bool Has(const std::vector<Observation>& failing, const Observation& seen) {
 
 class Repeating {
  public:
-  Repeating(std::vector<SearchJob>& jobs, const RerunFn& rerun, const RepeatOptions& options)
-      : jobs_(jobs), rerun_(rerun), options_(options) {}
+  Repeating(std::vector<SearchJob>& jobs, const RerunFn& rerun, const ClauseFilter& asked)
+      : jobs_(jobs), rerun_(rerun), asked_(asked) {}
 
   ErrorOr<void> Live() {
     std::map<std::string_view, std::vector<Sighting>> of_time;
     std::map<std::string_view, Sighting> hard;
     for (SearchJob& job : jobs_) {
       for (const auto& [clause, tally] : job.tally.clauses()) {
-        if (!options_.wanted(clause)) continue;
+        if (!asked_.Needs(clause)) continue;
         if (tally.first_failing) hard.try_emplace(clause, Sighting{&job, *tally.first_failing});
+        size_t turn = 0;
         for (const Failing& failing : tally.to_repeat.first) {
-          of_time[clause].push_back({&job, failing});
+          of_time[clause].push_back({&job, failing, turn++});
         }
       }
     }
     for (auto& [clause, sightings] : of_time) {
-      if (auto tried = TryAgain(clause, InTurn(std::move(sightings))); !tried) return tried;
+      // Takes the first case of each job, then the second of each, and so on, because cases of one
+      // property are similar.
+      std::ranges::stable_sort(sightings, {}, &Sighting::turn);
+      if (auto tried = TryAgain(clause, sightings); !tried) return tried;
     }
     for (const auto& [clause, sighting] : hard) {
       if (auto told = Tell(clause, sighting); !told) return told;
@@ -72,7 +75,7 @@ class Repeating {
     for (SearchJob& job : jobs_) {
       for (const auto& [clause, tally] : job.tally.clauses()) {
         if (!tally.first_failing || tally.first_failing->digest.empty()) continue;
-        if (!options_.wanted(clause) || !done.insert(clause).second) continue;
+        if (!asked_.Needs(clause) || !done.insert(clause).second) continue;
         if (static_cast<int>(done.size()) > kSimulatedCases) return {};
         if (auto compared = Compare(job, clause, *tally.first_failing); !compared) return compared;
       }
@@ -81,24 +84,6 @@ class Repeating {
   }
 
  private:
-  // Takes the first case of each job, then the second of each, and so on, because cases of one
-  // property are similar.
-  static std::vector<Sighting> InTurn(std::vector<Sighting> sightings) {
-    std::map<const SearchJob*, int> seen;
-    std::vector<std::pair<int, Sighting>> ranked;
-    ranked.reserve(sightings.size());
-    for (Sighting& sighting : sightings) {
-      const int rank = seen[sighting.job]++;
-      ranked.emplace_back(rank, std::move(sighting));
-    }
-    std::stable_sort(ranked.begin(), ranked.end(),
-                     [](const auto& a, const auto& b) { return a.first < b.first; });
-    std::vector<Sighting> in_turn;
-    in_turn.reserve(ranked.size());
-    for (auto& [rank, sighting] : ranked) in_turn.push_back(std::move(sighting));
-    return in_turn;
-  }
-
   [[nodiscard]] bool EnoughToTell(const Rerun& last) const {
     return last.costly || runs_ > kRunsToTell;
   }
@@ -152,8 +137,9 @@ class Repeating {
                       Again(again, of) + " by " + shown->job->property->name);
       } else {
         tally.CallFlaky(clause, sighting.failing,
-                        "; seen in " + Times(tally.clauses().at(clause).to_repeat.cases, "case") +
-                            ", and not again in " + Times(of, "repetition"));
+                        "; seen in " +
+                            Count(tally.clauses().at(clause).to_repeat.cases.count, "case") +
+                            ", and not again in " + Count(of, "repetition"));
       }
     }
   }
@@ -190,17 +176,36 @@ class Repeating {
 
   std::vector<SearchJob>& jobs_;
   const RerunFn& rerun_;
-  const RepeatOptions& options_;
+  const ClauseFilter& asked_;
   int runs_ = 0;
   int costly_again_ = 0;
 };
 
+// Each repetition runs all fixed cases of a clause, and a call that never returns takes ten
+// seconds. So after this many cases that failed again, the others count without a repetition.
+constexpr int kMostAgain = 3;
+constexpr int kMostRepeated = 20;
+
+bool IsSuspect(const FixedCase& one, const Weighing& weighing) {
+  if (!one.seen || one.unlike_corosync) return false;
+  const Judgement judgement = weighing.Of(*one.seen);
+  return weighing.live() ? weighing.MustRepeat(*one.seen, judgement) : weighing.Fails(judgement);
+}
+
+bool FailsAgain(const FixedCase& one, const std::vector<FixedCase>& again,
+                const Weighing& weighing) {
+  return std::any_of(again.begin(), again.end(), [&](const FixedCase& other) {
+    return other.property == one.property && other.plan == one.plan && other.seen &&
+           weighing.Fails(weighing.Of(*other.seen));
+  });
+}
+
 }  // namespace
 
-ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
-                             const RepeatOptions& options) {
-  Repeating repeating(jobs, rerun, options);
-  return options.live ? repeating.Live() : repeating.Simulated();
+ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun, bool live,
+                             const ClauseFilter& asked) {
+  Repeating repeating(jobs, rerun, asked);
+  return live ? repeating.Live() : repeating.Simulated();
 }
 
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
@@ -210,6 +215,33 @@ void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
       job.tally.CallFlaky(clause, tally.to_repeat.first.front(), "; could not be run again");
     }
   }
+}
+
+ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases, Target& target,
+                                                     const FixedCasesFn& run,
+                                                     const Weighing& weighing) {
+  std::set<const FixedCase*> flaky;
+  const int most = weighing.live() ? 3 : 1;
+  int repeated = 0;
+  int failed_again = 0;
+  for (FixedCase& one : cases) {
+    if (failed_again == kMostAgain || repeated == kMostRepeated) break;
+    if (!IsSuspect(one, weighing)) continue;
+    ++repeated;
+    bool again = false;
+    for (int of = 0; !again && of < most; ++of) {
+      auto more = run(target, {.clause_glob = one.clause, .live = weighing.live()});
+      if (!more) return Error(more.error());
+      again = FailsAgain(one, more->cases, weighing);
+    }
+    if (again) {
+      ++failed_again;
+      continue;
+    }
+    one.detail += "; not again in " + Count(most, "run");
+    flaky.insert(&one);
+  }
+  return flaky;
 }
 
 }  // namespace cmapsim::search

@@ -1,7 +1,7 @@
 // Runs findings again, after the search and before shrinking, so that no target is blamed by
 // mistake.
 //
-//   auto done = RepeatFindings(jobs, rerun, {.live = true});   // changes the jobs' tallies
+//   auto done = RepeatFindings(jobs, rerun, /*live=*/true, asked);   // changes the jobs' tallies
 //
 // In live runs, evidence that rests on time alone (evidence_kind.h) is a failure only if it is seen
 // again. The cases that showed it are run again in turn, up to 24 times, because a defect may show
@@ -16,11 +16,14 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
+#include "conformance/spec/clause_filter.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline search {
@@ -34,15 +37,18 @@ struct Rerun {
 // An error means that the case could not be run.
 using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_index)>;
 
-struct RepeatOptions {
-  bool live = false;
-  // Tells whether the user asked for a clause. Findings of other clauses are not repeated.
-  std::function<bool(std::string_view clause)> wanted = [](std::string_view) { return true; };
-};
-
+// Findings of clauses that the user did not ask for are not repeated.
 [[nodiscard]] ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
-                                           const RepeatOptions& options);
+                                           bool live, const ClauseFilter& asked);
 // For a check that cannot run more cases. Calls each finding flaky that had to be seen again.
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
+
+// Repeats fixed cases that fail: in live runs those that rest on time, up to three times; in
+// simulated runs each once. Returns the flaky ones, which did not fail again, and notes that in
+// their details. An error means that they could not be run.
+[[nodiscard]] ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases,
+                                                                   Target& target,
+                                                                   const FixedCasesFn& run,
+                                                                   const Weighing& weighing);
 
 }  // namespace cmapsim::search

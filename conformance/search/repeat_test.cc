@@ -9,7 +9,6 @@ namespace cmapsim::inline search {
 namespace {
 
 constexpr std::string_view kClause = "test.clause";
-constexpr std::string_view kOther = "test.other";
 
 Observation Seen(std::string_view clause, std::string outcome) {
   return {.clause = clause,
@@ -32,16 +31,16 @@ class Repeats : public testing::Test {
   }
   // `fails` decides by a run's number whether it fails.
   void Repeat(const std::function<bool(int run)>& fails, bool live = true) {
-    const auto done = RepeatFindings(jobs_,
-                                     [&](const SearchJob&, int64_t index) -> ErrorOr<Rerun> {
-                                       cases_.push_back(index);
-                                       Rerun rerun;
-                                       rerun.digest = "second";
-                                       if (fails(static_cast<int>(cases_.size()) - 1))
-                                         rerun.failing = {seen_};
-                                       return rerun;
-                                     },
-                                     {.live = live});
+    const auto done = RepeatFindings(
+        jobs_,
+        [&](const SearchJob&, int64_t index) -> ErrorOr<Rerun> {
+          cases_.push_back(index);
+          Rerun rerun;
+          rerun.digest = "second";
+          if (fails(static_cast<int>(cases_.size()) - 1)) rerun.failing = {seen_};
+          return rerun;
+        },
+        live, ClauseFilter("*"));
     EXPECT_TRUE(done);
   }
   [[nodiscard]] const ClauseTally& Of(size_t job) const {
@@ -58,8 +57,12 @@ class Repeats : public testing::Test {
 
 TEST_F(Repeats, EvidenceOfTimeCountsOnlyAfterItIsSeenAgain) {
   See(0, 1, seen_);
-  EXPECT_EQ(Of(0).documented, Verdict::kSkipped);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kSkipped);
   EXPECT_FALSE(Of(0).first_failing);
+  EXPECT_EQ(Of(0).situations.at(0).cases.count, 1) << "its situation is met at once";
+  EXPECT_EQ(Of(0).situations.at(0).worst.documented, Verdict::kSkipped);
+  Repeat([](int) { return true; });
+  EXPECT_EQ(Of(0).situations.at(0).worst.documented, Verdict::kFail);
 }
 
 TEST_F(Repeats, AFailureThatIsNeverSeenAgainIsFlaky) {
@@ -68,20 +71,20 @@ TEST_F(Repeats, AFailureThatIsNeverSeenAgainIsFlaky) {
   Repeat([](int) { return false; });
   EXPECT_EQ(cases_.size(), 24u);
   EXPECT_EQ(std::count(cases_.begin(), cases_.end(), 7), 12) << "in turn";
-  EXPECT_EQ(Of(0).documented, Verdict::kFlaky);
-  EXPECT_EQ(Of(0).compatible, Verdict::kFlaky);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFlaky);
+  EXPECT_EQ(Of(0).result.compatible, Verdict::kFlaky);
   EXPECT_FALSE(Of(0).first_failing);
-  EXPECT_EQ(Of(0).detail, "not called; seen in 2 cases, and not again in 24 repetitions");
+  EXPECT_EQ(Of(0).result.detail, "not called; seen in 2 cases, and not again in 24 repetitions");
 }
 
 TEST_F(Repeats, OneFailureInAllRepetitionsIsEnough) {
   See(0, 1, seen_);
   See(0, 7, seen_);
   Repeat([](int run) { return run == 21; });
-  EXPECT_EQ(Of(0).documented, Verdict::kFail);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
   ASSERT_TRUE(Of(0).first_failing);
   EXPECT_EQ(Of(0).first_failing->case_index, 7) << "the one that failed again is shown";
-  EXPECT_EQ(Of(0).detail, "not called; failed again in 1 of 22 repetitions");
+  EXPECT_EQ(Of(0).result.detail, "not called; failed again in 1 of 22 repetitions");
 }
 
 TEST_F(Repeats, ATargetThatFailsInOneRunOfThreeFails) {
@@ -89,42 +92,44 @@ TEST_F(Repeats, ATargetThatFailsInOneRunOfThreeFails) {
     if (index % 3 == 1) See(0, index, seen_);
   }
   Repeat([](int run) { return run % 3 == 2; });
-  EXPECT_EQ(Of(0).documented, Verdict::kFail);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
 }
 
 TEST_F(Repeats, ThreeRepetitionsCountTheFailures) {
   See(0, 1, seen_);
   Repeat([](int) { return true; });
   EXPECT_EQ(cases_.size(), 3u);
-  EXPECT_EQ(Of(0).detail, "not called; failed again in 3 of 3 repetitions");
+  EXPECT_EQ(Of(0).result.detail, "not called; failed again in 3 of 3 repetitions");
 }
 
 TEST_F(Repeats, OneRepeatedCaseConfirmsTheClauseInAllProperties) {
   See(0, 1, seen_);
   See(1, 2, seen_);
   Repeat([](int run) { return run == 0; });
-  EXPECT_EQ(Of(0).documented, Verdict::kFail);
-  EXPECT_EQ(Of(1).documented, Verdict::kFail);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
+  EXPECT_EQ(Of(1).result.verdict, Verdict::kFail);
   ASSERT_TRUE(Of(1).first_failing);
   EXPECT_EQ(Of(1).first_failing->case_index, 2);
 }
 
 TEST_F(Repeats, HardEvidenceFailsAtFirstSight) {
   See(0, 1, Seen(kClause, "crash SIGSEGV"));
-  EXPECT_EQ(Of(0).documented, Verdict::kFail);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
   Repeat([](int) { return false; });
-  EXPECT_EQ(Of(0).documented, Verdict::kFail);
-  EXPECT_EQ(Of(0).detail, "crash SIGSEGV; failed again in 0 of 3 repetitions");
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
+  EXPECT_EQ(Of(0).result.detail, "crash SIGSEGV; failed again in 0 of 3 repetitions");
 }
 
 TEST_F(Repeats, ASimulatedFailureThatIsNotSeenAgainIsFlaky) {
   const Weighing simulated(known_, {});
   jobs_[0].tally.Add(1, seen_, simulated);
-  EXPECT_EQ(Of(0).documented, Verdict::kFail) << "simulated, nothing rests on time";
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail) << "simulated, nothing rests on time";
   jobs_[0].tally.NoteTrace(1, "0 = finished\n", /*live=*/false);
   Repeat([](int) { return false; }, /*live=*/false);
-  EXPECT_EQ(Of(0).documented, Verdict::kFlaky);
-  EXPECT_NE(Of(0).detail.find(", then second"), std::string::npos) << Of(0).detail;
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFlaky);
+  EXPECT_EQ(Of(0).situations.at(0).worst.documented, Verdict::kFlaky);
+  EXPECT_EQ(Of(0).situations.at(0).failing.count, 0);
+  EXPECT_NE(Of(0).result.detail.find(", then second"), std::string::npos) << Of(0).result.detail;
 }
 
 TEST_F(Repeats, ASimulatedFailureThatIsSeenAgainCountsWithAnyTrace) {
@@ -132,13 +137,13 @@ TEST_F(Repeats, ASimulatedFailureThatIsSeenAgainCountsWithAnyTrace) {
   jobs_[0].tally.Add(1, seen_, simulated);
   jobs_[0].tally.NoteTrace(1, "0 = finished\n", /*live=*/false);
   Repeat([](int) { return true; }, /*live=*/false);
-  EXPECT_EQ(Of(0).documented, Verdict::kFail);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
 }
 
 TEST_F(Repeats, FailuresThatCannotBeRepeatedAreFlaky) {
   See(0, 1, seen_);
   CallUnrepeatedFlaky(jobs_);
-  EXPECT_EQ(Of(0).documented, Verdict::kFlaky);
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFlaky);
 }
 
 TEST_F(Repeats, AfterSlowRepetitionsOtherFailuresCountAtOnce) {
@@ -151,16 +156,17 @@ TEST_F(Repeats, AfterSlowRepetitionsOtherFailuresCountAtOnce) {
     See(0, static_cast<int64_t>(i), Seen(clauses[i], "stall"));
   }
   int runs = 0;
-  const auto done = RepeatFindings(jobs_,
-                                   [&](const SearchJob&, int64_t) -> ErrorOr<Rerun> {
-                                     ++runs;
-                                     return Rerun{.failing = {seen_}, .digest = {}, .costly = true};
-                                   },
-                                   {.live = true});
+  const auto done = RepeatFindings(
+      jobs_,
+      [&](const SearchJob&, int64_t) -> ErrorOr<Rerun> {
+        ++runs;
+        return Rerun{.failing = {seen_}, .digest = {}, .costly = true};
+      },
+      /*live=*/true, ClauseFilter("*"));
   EXPECT_TRUE(done);
   EXPECT_EQ(runs, 8);
   for (const std::string& clause : clauses) {
-    EXPECT_EQ(jobs_[0].tally.clauses().at(clause).documented, Verdict::kFail) << clause;
+    EXPECT_EQ(jobs_[0].tally.clauses().at(clause).result.verdict, Verdict::kFail) << clause;
   }
 }
 
@@ -172,7 +178,7 @@ TEST_F(Repeats, ClausesThatWereNotRequestedAreNotRepeated) {
         ADD_FAILURE() << "run again";
         return Rerun{};
       },
-      {.live = true, .wanted = [](std::string_view clause) { return clause == kOther; }});
+      /*live=*/true, ClauseFilter("test.other"));
   EXPECT_TRUE(done);
 }
 

@@ -9,13 +9,16 @@
 #include "conformance/generate/cases.h"
 #include "conformance/search/case_budget.h"
 #include "conformance/search/derived_results.h"
+#include "conformance/search/evidence.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/search/findings/findings.h"
 #include "conformance/search/findings/shrink_findings.h"
 #include "conformance/search/findings/structural.h"
+#include "conformance/search/lists.h"
 #include "conformance/search/repeat.h"
-#include "conformance/search/repeat_fixed.h"
-#include "conformance/search/steering.h"
+#include "conformance/search/tally/causes.h"
+#include "conformance/search/tally/situations_met.h"
+#include "conformance/spec/clause_filter.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/live/live_faults.h"
 #include "conformance/targets/replay_command.h"
@@ -41,24 +44,22 @@ constexpr size_t kLinesShown = 60;
 // One check of one target.
 class CheckRun {
  public:
-  CheckRun(const RunnerOptions& options, const ClauseFilter& asked,
-           const TargetUnderTest& under_test, std::vector<std::unique_ptr<Target>> targets)
+  CheckRun(const RunnerOptions& options, std::vector<std::unique_ptr<Target>> targets)
       : options_(options),
-        asked_(asked),
-        under_test_(under_test),
+        asked_(options.clause_glob),
         targets_(std::move(targets)),
         info_(targets_[0]->info()),
-        weighing_(*under_test.expectations, {info_.version, info_.libqb}, under_test.generate.live),
+        weighing_(*options.expectations, {info_.version, info_.libqb}, options.generate.live),
         folder_(options.findings_folder, info_, options.seed) {}
 
-  TargetReport Run(const std::vector<const Property*>& properties) {
+  TargetReport Run(const std::vector<Property>& properties) {
     TargetReport report;
     report.target = info_;
     report.seed = options_.seed;
-    report.claims_compatibility = under_test_.expectations->compatible;
+    report.claims_compatibility = options_.expectations->compatible;
     const Clock::time_point begin = Clock::now();
     Attempt([&] { return Search(properties); });
-    Attempt([&] { return Steer(); });
+    Attempt([&] { return DrawMore(); });
     Attempt([&] { return Repeat(); });
     if (!trouble_.empty()) CallUnrepeatedFlaky(jobs_);
     AnnounceRepeated();
@@ -87,8 +88,10 @@ class CheckRun {
       flaky_fixed_ = std::move(*flaky);
       return {};
     });
-    if (IsFirstShard() && trouble_.empty()) report.lacking = LackingBeside(fixed.cases);
-    AddResults(properties, fixed.cases, report.results);
+    if (IsFirstShard() && trouble_.empty()) {
+      report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);
+    }
+    AddResults(fixed.cases, report.results);
     report.situations = SituationsMet(jobs_, fixed.cases, weighing_, info_);
     std::erase_if(report.situations,
                   [this](const SituationMet& met) { return !asked_.Fits(met.clause); });
@@ -107,11 +110,11 @@ class CheckRun {
   // Returns why the property cannot run on this target. Empty: it can.
   [[nodiscard]] std::string WhyNotRun(const Property& property) const {
     if (!live()) return {};
-    if (!property.RunsWith(under_test_.generate)) {
+    if (!property.RunsWith(options_.generate)) {
       return property.in_world ? kOnlyVirtual : kOnlySimulated;
     }
     if (info_.no_service_faults.empty() && info_.not_offered.empty()) return {};
-    const auto generate = GeneratorOf(property, under_test_.generate);
+    const auto generate = GeneratorOf(property, options_.generate);
     constexpr int64_t kLooks = 4;
     const auto draw = [&](int64_t i) {
       return PlanOfCase(MakeCase(property, generate, options_.seed, i, kLooks), i);
@@ -130,7 +133,6 @@ class CheckRun {
     }
     return why;
   }
-  [[nodiscard]] bool CanRun(const Property& property) const { return WhyNotRun(property).empty(); }
 
   // Runs no further phase after one that could not be completed.
   template <typename Phase>
@@ -147,12 +149,16 @@ class CheckRun {
     if (unwritten_.empty()) unwritten_ = written.error();
   }
 
-  ErrorOr<void> Search(const std::vector<const Property*>& properties) {
+  ErrorOr<void> Search(const std::vector<Property>& properties) {
     std::vector<const Property*> run;
-    for (const Property* property : properties) {
-      if (!CanRun(*property)) continue;
-      run.push_back(property);
-      jobs_.push_back({.property = property, .tally = {}});
+    for (const Property& property : properties) {
+      if (!asked_.Selects(property.clauses)) continue;
+      if (const std::string why = WhyNotRun(property); !why.empty()) {
+        Skip(property, why);
+        continue;
+      }
+      run.push_back(&property);
+      jobs_.push_back({.property = &property, .tally = {}});
     }
     if (jobs_.empty()) return {};
     const std::vector<int64_t> counts = SpreadCases(options_.cases, run);
@@ -162,43 +168,36 @@ class CheckRun {
       jobs_[i].cases = counts[i];
       first += counts[i];
     }
-    const SearchOptions search = {options_.seed,  options_.shard,    under_test_.generate,
-                                  options_.judge, options_.progress, options_.interrupted};
-    return RunSearch(jobs_, targets_, search, weighing_,
-                     [this](const SearchJob& job, std::string_view clause) {
-                       if (asked_.Needs(clause)) Announce(job, clause);
-                     });
+    return RunSearch(jobs_, targets_, options_, weighing_, announce_);
+  }
+
+  void Skip(const Property& property, const std::string& why) {
+    for (const std::string& clause : property.clauses) {
+      skipped_.push_back({.clause = clause,
+                          .property = property.name,
+                          .verdict = Verdict::kSkipped,
+                          .compatible = Verdict::kSkipped,
+                          .detail = why});
+    }
   }
 
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
-  ErrorOr<void> Steer() {
+  ErrorOr<void> DrawMore() {
     if (options_.steered_cases == 0 || !IsFirstShard() || IsBeyondHelp()) return {};
     // A live case mostly waits, and each thread has a daemon: a batch is small, so that all threads
     // have something to do.
-    Steering steering(jobs_,
-                      {.most = options_.steered_cases, .batch = under_test_.generate.live ? 2 : 8});
-    const SearchOptions search = {options_.seed,  {}, under_test_.generate,
-                                  options_.judge, {}, options_.interrupted};
-    for (;;) {
-      std::vector<SearchJob> round = steering.Next(LackingBeside({}));
-      if (round.empty()) break;
-      auto ran = RunSearch(round, targets_, search, weighing_, [](const auto&, auto) {});
-      if (!ran) return ran;
-      steering.Add(round, [this](const SearchJob& job, std::string_view clause) {
-        if (asked_.Needs(clause)) Announce(job, clause);
-      });
-    }
-    cases_steered_ = steering.cases_run();
+    const int64_t batch = live() ? 2 : 8;
+    SearchOptions search = options_;
+    search.shard = {};
+    search.progress = {};
+    const auto lacking = [this] { return FindLacking(jobs_, asked_, info_, live()); };
+    const auto run = [&](std::vector<SearchJob>& round) {
+      return RunSearch(round, targets_, search, weighing_, [](const auto&, auto) {});
+    };
+    const auto cases = Steer(jobs_, options_.steered_cases, batch, lacking, run, announce_);
+    if (!cases) return Error(cases.error());
+    cases_steered_ = *cases;
     return {};
-  }
-
-  [[nodiscard]] std::vector<Lacking> LackingBeside(const std::vector<FixedCase>& fixed) const {
-    EvidenceOptions evidence = {.asked = asked_, .not_offered = targets_[0]->info().not_offered};
-    evidence.live = under_test_.generate.live;
-    for (const FixedCase& one : fixed) {
-      if (one.seen) evidence.shown.insert(one.clause);
-    }
-    return FindLacking(jobs_, evidence);
   }
 
   // Returns how many of the job's cases belong to this shard.
@@ -208,9 +207,9 @@ class CheckRun {
 
   [[nodiscard]] bool IsFirstShard() const { return options_.shard.index == 0; }
 
-  [[nodiscard]] bool live() const { return under_test_.generate.live; }
+  [[nodiscard]] bool live() const { return options_.generate.live; }
   [[nodiscard]] JudgeOptions judging() const {
-    return {.live = live(), .in_world = under_test_.generate.in_world};
+    return {.live = live(), .in_world = options_.generate.in_world};
   }
 
   // Tells whether to stop drawing live cases: some were left out because they cost too much, and
@@ -227,7 +226,7 @@ class CheckRun {
     return std::any_of(jobs_.begin(), jobs_.end(), [](const SearchJob& job) {
       const auto& clauses = job.tally.clauses();
       return std::any_of(clauses.begin(), clauses.end(), [](const auto& one) {
-        return one.second.first_failing || one.second.to_repeat.cases > 0;
+        return one.second.first_failing || one.second.to_repeat.cases.count > 0;
       });
     });
   }
@@ -238,14 +237,14 @@ class CheckRun {
       if (auto alone = BeAlone(); !alone) return alone;
     }
     return RepeatFindings(
-        jobs_, [this](const SearchJob& job, int64_t index) { return RunAgain(job, index); },
-        {.live = live(), .wanted = [this](std::string_view c) { return asked_.Needs(c); }});
+        jobs_, [this](const SearchJob& job, int64_t index) { return RunAgain(job, index); }, live(),
+        asked_);
   }
 
   // Closes all targets and opens one patient one, so that nothing else of this check runs.
   ErrorOr<void> BeAlone() {
     targets_.clear();
-    auto opened = under_test_.open_patient ? under_test_.open_patient() : under_test_.open();
+    auto opened = options_.open_patient ? options_.open_patient() : options_.open();
     if (!opened) return Error(opened.error());
     targets_.push_back(std::move(*opened));
     return {};
@@ -260,7 +259,7 @@ class CheckRun {
       if (weighing_.Fails(weighing_.Of(seen))) rerun.failing.push_back(std::move(seen));
     }
     if (!live()) rerun.digest = TraceDigest(*trace);
-    CaseBudget patience(live(), under_test_.generate.in_world);
+    CaseBudget patience(live(), options_.generate.in_world);
     patience.After(*trace);
     patience.AfterUpkeep(targets_[0]->AwaitUpkeep());
     rerun.costly = patience.costly() > 0 || patience.cost() > 0 || patience.exhausted();
@@ -308,7 +307,7 @@ class CheckRun {
   }
 
   [[nodiscard]] rc::Shrinkable<Plan> DrawCase(const SearchJob& job, int64_t index) const {
-    return MakeCase(*job.property, GeneratorOf(*job.property, under_test_.generate), options_.seed,
+    return MakeCase(*job.property, GeneratorOf(*job.property, options_.generate), options_.seed,
                     index, job.cases);
   }
 
@@ -419,24 +418,17 @@ class CheckRun {
 
   [[nodiscard]] Result ResultOf(const SearchJob& job, std::string_view clause,
                                 const ClauseTally& tally) const {
-    Result result;
+    Result result = tally.result;
     result.clause = clause;
     result.property = job.property->name;
-    result.verdict = tally.documented;
-    result.compatible = tally.compatible;
-    result.cases = tally.observations;
-    result.parts = tally.parts;
-    result.detail = tally.detail;
-    result.situation = tally.situation;
-    result.reason = tally.reason;
     const auto path = paths_.find({job.property, clause});
     result.plan = path != paths_.end() ? path->second : tally.evidence;
     if (const auto at = examples_.find({job.property, clause}); at != examples_.end()) {
       const auto& [seen, steps] = at->second;
       // Notes on repetitions and on expectations stand behind the words of the first case.
       const std::string first = Describe(tally.first_failing->seen);
-      if (!tally.detail.starts_with(first)) return result;
-      result.detail = Describe(seen) + tally.detail.substr(first.size());
+      if (!result.detail.starts_with(first)) return result;
+      result.detail = Describe(seen) + result.detail.substr(first.size());
       result.outcome = seen.outcome;
       result.steps = steps;
     }
@@ -444,11 +436,10 @@ class CheckRun {
   }
 
   [[nodiscard]] Result ResultOf(const FixedCase& fixed) const {
-    Result result;
-    result.clause = fixed.clause;
-    result.property = fixed.property;
-    result.detail = fixed.detail;
-    result.plan = fixed.plan;
+    Result result = {.clause = fixed.clause,
+                     .property = fixed.property,
+                     .detail = fixed.detail,
+                     .plan = fixed.plan};
     if (fixed.skipped) result.verdict = result.compatible = Verdict::kSkipped;
     if (!fixed.seen) return result;
     Judgement judgement = JudgementOf(fixed, weighing_);
@@ -456,7 +447,7 @@ class CheckRun {
     result.verdict = judgement.documented;
     result.compatible = judgement.compatible;
     result.cases = fixed.cases;
-    result.situation = fixed.seen->situation;
+    result.situation = fixed.seen->situation.Id();
     if (!fixed.plan.empty() || fixed.finding) result.outcome = fixed.seen->outcome;
     if (const Expectation* known = weighing_.ExpectationFor(*fixed.seen)) {
       result.reason = known->reason;
@@ -472,12 +463,10 @@ class CheckRun {
   [[nodiscard]] std::string WhyNotSeen(const SearchJob& job) const {
     if (!trouble_.empty()) return "the check did not complete";
     if (job.cases_run == 0 && CasesOfShard(job) > 0) return std::string(kLeftOut);
-    return "the situation did not arise in " + std::to_string(job.cases_run) +
-           (job.cases_run == 1 ? " case" : " cases");
+    return "the situation did not arise in " + Count(job.cases_run, "case");
   }
 
-  void AddResults(const std::vector<const Property*>& properties,
-                  const std::vector<FixedCase>& fixed_cases, std::vector<Result>& out) const {
+  void AddResults(const std::vector<FixedCase>& fixed_cases, std::vector<Result>& out) const {
     for (const SearchJob& job : jobs_) {
       for (const auto& [clause, tally] : job.tally.clauses()) {
         out.push_back(ResultOf(job, clause, tally));
@@ -490,37 +479,21 @@ class CheckRun {
       }
     }
     for (const FixedCase& fixed : fixed_cases) out.push_back(ResultOf(fixed));
-    if (IsFirstShard()) {
-      for (const Property* property : properties) {
-        if (!CanRun(*property)) AddSkipped(*property, out);
-      }
-    }
-    SayNotOffered(info_.not_offered, out);
-    AddDerivedResults(info_, {.asked = asked_, .where_nothing_is_known = IsFirstShard()}, out);
-    // Drop results that were computed only to derive a requested clause.
-    std::erase_if(out, [this](const Result& result) { return !asked_.Fits(result.clause); });
-    SortByClause(out);
-  }
-
-  void AddSkipped(const Property& property, std::vector<Result>& out) const {
-    const std::string why = WhyNotRun(property);
-    for (const std::string& clause : property.clauses) {
-      out.push_back({.clause = clause,
-                     .property = property.name,
-                     .verdict = Verdict::kSkipped,
-                     .compatible = Verdict::kSkipped,
-                     .detail = why});
-    }
+    if (IsFirstShard()) out.insert(out.end(), skipped_.begin(), skipped_.end());
+    CompleteResults(info_, asked_, IsFirstShard(), out);
   }
 
   const RunnerOptions& options_;
-  const ClauseFilter& asked_;
-  const TargetUnderTest& under_test_;
+  const ClauseFilter asked_;
   std::vector<std::unique_ptr<Target>> targets_;  // one for each thread; after the search only one
   const TargetInfo info_;
   Weighing weighing_;
   FindingFolder folder_;
+  const FindingFn announce_ = [this](const SearchJob& job, std::string_view clause) {
+    if (asked_.Needs(clause)) Announce(job, clause);
+  };
   std::vector<SearchJob> jobs_;
+  std::vector<Result> skipped_;  // of properties that cannot run on this target
   std::map<std::pair<const Property*, std::string_view>, std::string> paths_;
   // What each shrunk plan shows, and its number of steps.
   std::map<std::pair<const Property*, std::string_view>, std::pair<Observation, size_t>> examples_;
@@ -536,21 +509,15 @@ class CheckRun {
 
 }  // namespace
 
-Runner::Runner(const std::vector<Property>& properties, RunnerOptions options)
-    : properties_(properties), options_(std::move(options)), asked_(options_.clause_glob) {
-  for (const Property& property : properties_) {
-    if (asked_.Selects(property.clauses)) selected_.push_back(&property);
-  }
-}
-
-ErrorOr<TargetReport> Runner::Check(const TargetUnderTest& target) const {
+ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
+                                  const RunnerOptions& options) {
   std::vector<std::unique_ptr<Target>> targets;
-  for (int i = 0; i < options_.threads; ++i) {
-    auto opened = target.open();
+  for (int i = 0; i < options.threads; ++i) {
+    auto opened = options.open();
     if (!opened) return Error(opened.error());
     targets.push_back(std::move(*opened));
   }
-  return CheckRun(options_, asked_, target, std::move(targets)).Run(selected_);
+  return CheckRun(options, std::move(targets)).Run(properties);
 }
 
 }  // namespace cmapsim::search

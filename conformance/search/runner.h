@@ -1,8 +1,9 @@
 // Runs the suite against one target: searches, shrinks and reproduces findings, and makes the
 // report.
 //
-//   Runner runner(AllProperties(), {.seed = 1, .cases = 10'000});
-//   auto report = runner.Check(target_under_test);
+//   RunnerOptions options;
+//   options.open = ...;
+//   auto report = CheckTarget(AllProperties(), options);
 //   for (const Result& r : report->results) ...
 //
 // Each shard runs its share of the cases. The first shard also runs the fixed cases, and reports
@@ -11,7 +12,7 @@
 // A check has these phases:
 //   search      runs all cases on several threads. The findings depend on the seed alone; live runs
 //               depend on the daemon too.
-//   steering    draws more cases for clauses that lack evidence (steering.h).
+//   steering    draws more cases for clauses that lack evidence (evidence.h).
 //   repeating   runs failing cases again, while nothing else of the check runs (repeat.h).
 //   shrinking   makes each finding's plan small, within a time limit.
 //   reproducing runs the small plan once more.
@@ -24,32 +25,32 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "conformance/fixed/fixed_case.h"
 #include "conformance/generate/suite.h"
-#include "conformance/judge/verdict.h"
-#include "conformance/search/evidence.h"
 #include "conformance/search/search.h"
-#include "conformance/search/tally/causes.h"
-#include "conformance/search/tally/situations_met.h"
 #include "conformance/search/target_report.h"
-#include "conformance/spec/clause_filter.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline search {
 
-struct RunnerOptions {
-  uint64_t seed = 1;
+// If the check is interrupted, its report has what was found so far, and its trouble is
+// kInterrupted.
+struct RunnerOptions : SearchOptions {
+  using Open = std::function<ErrorOr<std::unique_ptr<Target>>()>;
+  Open open;  // called once for each thread
+  // Opens a target that waits longer before it decides that a client makes no progress. Repeated
+  // cases use it. Empty: they use `open`.
+  Open open_patient;
+  const Expectations* expectations = nullptr;
   int64_t cases = 10'000;  // spread over the properties
   // The maximum number of further cases, for clauses or parts that were seen too rarely
-  // (steering.h). 0: exactly `cases` are run. With several shards only the first one draws them. It
+  // (evidence.h). 0: exactly `cases` are run. With several shards only the first one draws them. It
   // goes by its own evidence, because it does not know that of the others.
   int64_t steered_cases = 0;
-  Shard shard;
   // The glob selects the clauses to report. The check runs the properties that exercise them, or
   // the clauses that they are judged as.
   std::string clause_glob = "*";
@@ -59,7 +60,6 @@ struct RunnerOptions {
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
   std::string findings_folder = "cmapsim-findings";
-  JudgeFn judge = &Judge;
   // Runs after the search, on one target object. Empty: there are no fixed cases.
   FixedCasesFn fixed_cases;
   // Prints findings for the user as soon as they are made.
@@ -67,37 +67,10 @@ struct RunnerOptions {
   // Prints each of the first findings again after shrinking: its plan, its trace and the command
   // that replays it.
   std::function<void(const std::string& text)> show = [](const std::string&) {};
-  std::function<void(int64_t done, int64_t total)> progress;
-  // Tells whether the check must end. Any thread calls it, often. The report then has what was
-  // found so far, and its trouble is kInterrupted.
-  std::function<bool()> interrupted = [] { return false; };
 };
 
-struct TargetUnderTest {
-  // Called once for each thread.
-  using Open = std::function<ErrorOr<std::unique_ptr<Target>>()>;
-  Open open;
-  // Opens a target that waits longer before it decides that a client makes no progress. Repeated
-  // cases use it. Empty: they use `open`.
-  Open open_patient = {};
-  GenerateOptions generate;
-  const Expectations* expectations = nullptr;
-};
-
-class Runner {
- public:
-  Runner(const std::vector<Property>& properties, RunnerOptions options);
-
-  // The properties that the clause glob selects.
-  [[nodiscard]] const std::vector<const Property*>& selected() const { return selected_; }
-  // An error means that a target could not be opened.
-  [[nodiscard]] ErrorOr<TargetReport> Check(const TargetUnderTest& target) const;
-
- private:
-  const std::vector<Property>& properties_;
-  RunnerOptions options_;
-  ClauseFilter asked_;
-  std::vector<const Property*> selected_;
-};
+// An error means that a target could not be opened.
+[[nodiscard]] ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
+                                                const RunnerOptions& options);
 
 }  // namespace cmapsim::search

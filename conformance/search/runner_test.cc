@@ -14,7 +14,8 @@
 #include "conformance/generate/numbers.h"
 #include "conformance/generate/rows.h"
 #include "conformance/generate/steps.h"
-#include "conformance/report/results/json.h"
+#include "conformance/report/results/result_file.h"
+#include "conformance/search/evidence.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 
@@ -136,15 +137,15 @@ class Runs : public testing::Test {
     options_.judge = &JudgeSleeps;
     options_.say = [this](const std::string& line) { said_.push_back(line); };
     known_.target = "fake";
-    under_test_.expectations = &known_;
-    under_test_.open = [this]() -> ErrorOr<std::unique_ptr<Target>> {
+    options_.expectations = &known_;
+    options_.open = [this]() -> ErrorOr<std::unique_ptr<Target>> {
       ++opened_;
       return std::make_unique<FakeTarget>(behaviour_);
     };
   }
 
   TargetReport Check() {
-    auto report = Runner(TestProperties(), options_).Check(under_test_);
+    auto report = CheckTarget(TestProperties(), options_);
     EXPECT_TRUE(report) << report.error();
     return std::move(*report);
   }
@@ -167,7 +168,6 @@ class Runs : public testing::Test {
 
   RunnerOptions options_;
   Expectations known_;
-  TargetUnderTest under_test_;
   std::shared_ptr<FakeTarget::Behaviour> behaviour_ = std::make_shared<FakeTarget::Behaviour>();
   std::vector<std::string> said_;
   int opened_ = 0;
@@ -185,7 +185,7 @@ TEST_F(Runs, GiveTheSameReportForAnyNumberOfThreadsAndAnyTiming) {
     behaviour_->jitter = jitter;
     TargetReport report = Check();
     report.search_time = report.shrink_time = milliseconds{0};
-    return FormatJson({report});
+    return FormatJson(RecordsOf({{report}}));
   };
   const std::string one = report_with(1, false);
   EXPECT_EQ(report_with(2, true), one);
@@ -229,7 +229,7 @@ class Steers : public Runs {
         {"never", {"cmap_get.no_value"}, "", true, &GenSleeps},
         {"rare/a", {std::string(kRare)}, "", true, &GenSleeps},
         {"rare/b", {std::string(kRare)}, "", true, &GenSleeps}};
-    auto report = Runner(properties, options_).Check(under_test_);
+    auto report = CheckTarget(properties, options_);
     EXPECT_TRUE(report) << report.error();
     return std::move(*report);
   }
@@ -273,7 +273,7 @@ TEST_F(Steers, DrawTheSameForAnyNumberOfThreadsAndAnyTiming) {
     behaviour_->jitter = jitter;
     TargetReport report = CheckRare();
     report.search_time = report.shrink_time = milliseconds{0};
-    return FormatJson({report});
+    return FormatJson(RecordsOf({{report}}));
   };
   const std::string one = report_with(1, false);
   EXPECT_EQ(report_with(4, true), one);
@@ -322,7 +322,7 @@ TEST_F(Runs, ReportClausesThatWereNotReached) {
 }
 
 TEST_F(Runs, SkipSimulatedOnlyPropertiesInLiveRuns) {
-  under_test_.generate.live = true;
+  options_.generate.live = true;
   const TargetReport report = Check();
   EXPECT_EQ(Find(report, kRefused, "simulated/only").verdict, Verdict::kSkipped);
   EXPECT_NE(Find(report, kSleeps, "sleeps/a").verdict, Verdict::kSkipped);
@@ -330,10 +330,10 @@ TEST_F(Runs, SkipSimulatedOnlyPropertiesInLiveRuns) {
 
 TEST_F(Runs, LeaveOutPropertiesWithoutARequestedClause) {
   options_.clause_glob = "test.ref*";
-  const Runner runner(TestProperties(), options_);
-  ASSERT_EQ(runner.selected().size(), 1u);
-  EXPECT_EQ(runner.selected()[0]->name, "simulated/only");
-  for (const Result& result : Check().results) EXPECT_EQ(result.clause, kRefused);
+  const TargetReport report = Check();
+  for (const Result& result : report.results) EXPECT_EQ(result.clause, kRefused);
+  EXPECT_EQ(Find(report, kRefused, "simulated/only").detail,
+            "the situation did not arise in 200 cases");
 }
 
 TEST_F(Runs, NameClausesOfTheRegisterThatNothingExercises) {
@@ -351,7 +351,7 @@ TEST_F(Runs, JudgeARequestedClauseByTheOnesItIsJudgedAs) {
   };
   options_.clause_glob = "cmap.h.cmap_get.retrieves";
   const std::vector<Property> properties = {{"p", {"cmap_get.value"}, "", true, &GenSleeps}};
-  const auto report = Runner(properties, options_).Check(under_test_);
+  const auto report = CheckTarget(properties, options_);
   ASSERT_TRUE(report.has_value() && report->results.size() == 1) << "of what is asked for alone";
   EXPECT_EQ(report->results[0].detail, "as cmap_get.value: a value");
   EXPECT_TRUE(fs::exists(report->results[0].plan)) << "which is a finding";
@@ -414,7 +414,7 @@ TEST_F(Runs, TellTheFirstPropertiesThatBreakAClause) {
   for (const char* name : {"a", "b", "c", "d", "e"}) {
     many.push_back({name, {std::string(kSleeps)}, "", true, &GenSleeps});
   }
-  ASSERT_TRUE(Runner(many, options_).Check(under_test_));
+  ASSERT_TRUE(CheckTarget(many, options_));
   ASSERT_EQ(said_.size(), 4U);
   EXPECT_EQ(said_[3].substr(0, 20), "and 2 more findings ");
 }
@@ -445,7 +445,7 @@ TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
 TEST_F(Runs, KeepTheFindingsUntilATargetBreaksDown) {
   options_.threads = 1;  // with more, the target may break down in another property
   behaviour_->runs_until_breakdown = 20;
-  const auto report = Runner(TestProperties(), options_).Check(under_test_);
+  const auto report = CheckTarget(TestProperties(), options_);
   ASSERT_TRUE(report) << report.error();
   EXPECT_NE(report->trouble.find("worn out"), std::string::npos) << report->trouble;
   EXPECT_NE(report->trouble.find("sleeps/a"), std::string::npos) << report->trouble;
@@ -454,15 +454,15 @@ TEST_F(Runs, KeepTheFindingsUntilATargetBreaksDown) {
 }
 
 TEST_F(Runs, EndWithAMessageIfATargetCannotBeOpened) {
-  under_test_.open = []() -> ErrorOr<std::unique_ptr<Target>> { return Error("out of stock"); };
-  const auto report = Runner(TestProperties(), options_).Check(under_test_);
+  options_.open = []() -> ErrorOr<std::unique_ptr<Target>> { return Error("out of stock"); };
+  const auto report = CheckTarget(TestProperties(), options_);
   ASSERT_FALSE(report);
   EXPECT_EQ(report.error(), "out of stock");
 }
 
 TEST_F(Runs, EndWithAMessageIfAGeneratorThrows) {
   const std::vector<Property> broken = {{"broken", {std::string(kSleeps)}, "", true, &GenBroken}};
-  const auto report = Runner(broken, options_).Check(under_test_);
+  const auto report = CheckTarget(broken, options_);
   ASSERT_TRUE(report) << report.error();
   EXPECT_NE(report->trouble.find("no plan today"), std::string::npos) << report->trouble;
 }
@@ -507,7 +507,7 @@ TEST_F(Runs, LeaveNothingOutAfterCrashesThatAnExpectationRecords) {
 TEST_F(Runs, StopTryingADaemonThatKeepsDying) {
   options_.judge = &JudgeLeniently;
   options_.cases = 2 * 640;  // only two properties can be run live
-  under_test_.generate.live = true;
+  options_.generate.live = true;
   behaviour_->ending = "finished service-ended signal SIGABRT";
   TargetReport report = Check();
   EXPECT_EQ(report.cases, 6);
@@ -522,7 +522,7 @@ TEST_F(Runs, StopTryingADaemonThatIsLostBetweenCases) {
   options_.judge = &JudgeLeniently;
   options_.cases = 2 * 640;
   options_.steered_cases = 100;
-  under_test_.generate.live = true;
+  options_.generate.live = true;
   behaviour_->upkeep = {.daemons_stuck = 1};
   const TargetReport report = Check();
   EXPECT_EQ(report.cases, 6) << "three of each property";
@@ -538,14 +538,14 @@ TEST_F(Runs, SkipCasesOfASlowDaemonOnlyAfterAFailure) {
   }
   options_.cases = 10 * 30;
   options_.shrink_limit = milliseconds{0};
-  under_test_.generate.live = true;
+  options_.generate.live = true;
   behaviour_->ending = "finished service-ended signal SIGABRT";  // costs five seconds
   options_.judge = &JudgeLeniently;
-  auto report = Runner(many, options_).Check(under_test_);
+  auto report = CheckTarget(many, options_);
   ASSERT_TRUE(report) << report.error();
   EXPECT_EQ(report->cases, 3 * 30);
   options_.judge = [](auto&&...) { return std::vector{Seen(kSleeps, Conformity::kDeparts, "no")}; };
-  report = Runner(many, options_).Check(under_test_);
+  report = CheckTarget(many, options_);
   ASSERT_TRUE(report) << report.error();
   EXPECT_EQ(report->cases, 12);
 }
@@ -682,14 +682,13 @@ TEST_F(Runs, CallAFixedCaseThatFailsOnceFlaky) {
   const TargetReport report = Check();
   EXPECT_EQ(Find(report, "test.written", "once").verdict, Verdict::kFlaky);
   EXPECT_FALSE(IsBad(report));
-  EXPECT_TRUE(IsFlaky(report));
 }
 
 TEST_F(Runs, ReportFixedCasesThatCannotRun) {
   options_.fixed_cases = [](Target&, const FixedCaseOptions&) {
     return ErrorOr<FixedCases>(Error("worn out"));
   };
-  const auto report = Runner(TestProperties(), options_).Check(under_test_);
+  const auto report = CheckTarget(TestProperties(), options_);
   ASSERT_TRUE(report) << report.error();
   EXPECT_EQ(report->trouble, "worn out");
 }

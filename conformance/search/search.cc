@@ -133,7 +133,7 @@ class Searcher {
         const Step* judged = step < steps.size() ? steps[step] : nullptr;
         if (done.tally.Add(number, seen, weighing_, judged)) findings.push_back(&seen);
       }
-      done.tally.NoteCause(number, findings);
+      done.tally.NoteCause(findings);
       done.tally.NoteTrace(i, *trace, options_.generate.live);
       ++done.run.count;
       done.patience.After(*trace, EndedAsRecorded(observations, *trace));

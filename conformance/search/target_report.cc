@@ -1,51 +1,39 @@
 #include "conformance/search/target_report.h"
 
 #include <algorithm>
-#include <map>
-
-#include "conformance/spec/clause.h"
 
 namespace cmapsim::inline search {
 
-bool IsBad(const TargetReport& report, const Result& result) {
-  return IsFinding(result.verdict) || (report.claims_compatibility && IsFinding(result.compatible));
-}
-
 bool IsBad(const TargetReport& report) {
-  return std::any_of(report.results.begin(), report.results.end(),
-                     [&](const Result& result) { return IsBad(report, result); });
+  return std::ranges::any_of(report.results, [&](const Result& one) { return IsBad(report, one); });
 }
 
-bool IsFlaky(const TargetReport& report, const Result& result) {
-  return result.verdict == Verdict::kFlaky ||
-         (report.claims_compatibility && result.compatible == Verdict::kFlaky);
-}
-
-bool IsFlaky(const TargetReport& report) {
-  return std::any_of(report.results.begin(), report.results.end(),
-                     [&](const Result& result) { return IsFlaky(report, result); });
-}
-
-void SayNotOffered(const std::vector<std::string>& missing, std::vector<Result>& results) {
-  for (Result& result : results) {
-    const std::string function(LackingFunction(missing, result.clause));
-    if (function.empty() || result.cases > 0) continue;
-    result.verdict = result.compatible = Verdict::kNotReached;
-    result.detail = "not offered: " + function;
+void AddResult(const Result& result, Result& sum) {
+  if (IsGraver(WorstOf(result), WorstOf(sum))) {
+    sum.situation = result.situation;
+    sum.detail = result.detail;
+    sum.reason = result.reason;
+    sum.plan = result.plan;
   }
+  sum.verdict = Worse(sum.verdict, result.verdict);
+  sum.compatible = Worse(sum.compatible, result.compatible);
+  sum.cases += result.cases;
+  sum.parts.resize(std::max(sum.parts.size(), result.parts.size()));
+  for (size_t i = 0; i < result.parts.size(); ++i) sum.parts[i] += result.parts[i];
 }
 
-void SortByClause(std::vector<Result>& results) {
-  std::map<std::string_view, size_t> order;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    order.emplace(clause.id, order.size());
+std::vector<ClauseResults> ClausesOf(const TargetReport& report) {
+  std::vector<ClauseResults> clauses;
+  for (const Result& result : report.results) {
+    if (clauses.empty() || clauses.back().sum.clause != result.clause) {
+      clauses.push_back({result, {&result, 1}});
+      continue;
+    }
+    auto& [sum, all] = clauses.back();
+    AddResult(result, sum);
+    all = {all.data(), all.size() + 1};
   }
-  const auto place = [&order](const Result& r) {
-    const auto at = order.find(r.clause);
-    return at == order.end() ? order.size() : at->second;
-  };
-  std::stable_sort(results.begin(), results.end(),
-                   [&](const Result& a, const Result& b) { return place(a) < place(b); });
+  return clauses;
 }
 
 }  // namespace cmapsim::search

@@ -1,23 +1,98 @@
-// The report of a check of one target.
+// What a check of one target found. All reports are made from it, and a result file has the same
+// types (conformance/report/results/result_file.h).
 //
 //   if (IsBad(report)) ...
-//   for (const Result& result : report.results) if (IsBad(report, result)) ...
+//   for (const ClauseResults& clause : ClausesOf(report)) if (IsBad(report, clause.sum)) ...
+//
+// Clauses and situations stand as their ids, because files of other versions have other ones.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
+#include <map>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
+#include "conformance/fixed/plan_traces.h"
 #include "conformance/judge/verdict.h"
-#include "conformance/search/evidence.h"
-#include "conformance/search/tally/causes.h"
-#include "conformance/search/tally/situations_met.h"
 #include "conformance/targets/target.h"
 
 namespace cmapsim::inline search {
+
+using NamedCounts = std::vector<std::pair<std::string, int64_t>>;
+
+inline constexpr char kUsualSituation[] = "usual";
+
+// What one property showed of one clause.
+struct Result {
+  std::string clause = {};
+  std::string property = {};               // empty: no property exercises the clause
+  Verdict verdict = Verdict::kNotReached;  // documented
+  Verdict compatible = Verdict::kNotReached;
+  int64_t cases = 0;  // observations
+  // Of the first observation with the worst verdict, unless it passed.
+  std::string situation = kUsualSituation;
+  std::string detail = {};  // of the same observation: what was expected, and what was seen
+  std::string reason = {};  // why the failure was expected; empty: it was not
+  std::string plan = {};    // path of a plan that shows it; empty: none
+  // For a clause without a property: the clause whose result this is.
+  std::string judged_as = {};
+  // How often each part of the clause was seen (parts.h). Empty: the clause has no parts, or none
+  // was seen.
+  std::vector<int64_t> parts = {};
+  // What came out in `plan`, if `detail` is of this very plan. Otherwise empty.
+  std::string outcome = {};
+  size_t steps = 0;  // of `plan`, if it was made smaller
+};
+
+// What all properties saw of one situation of one clause. Situations are the coverage of a check: a
+// clause with two situations that passes in one of them is only half tested.
+struct SituationMet {
+  // The maximum number of different outcomes that are kept. Later ones are dropped.
+  static constexpr size_t kOutcomes = 8;
+
+  std::string clause;
+  std::string situation = kUsualSituation;
+  Verdict verdict = Verdict::kSkipped;  // documented
+  Verdict compatible = Verdict::kSkipped;
+  int64_t cases = 0;          // a case in which a fault makes several outcomes right counts too
+  int64_t failing = 0;        // cases with a finding
+  NamedCounts outcomes = {};  // the cases of each
+  std::map<std::string, Verdict> findings = {};  // the outcomes that were findings
+  // The reason that an expectation gives. Empty: there is no expectation, or none of its outcomes
+  // was seen.
+  std::string known = {};
+  // An expectation says that the target breaks the clause here, but every case kept it.
+  bool mended = false;
+
+  [[nodiscard]] std::map<std::string, int64_t> CasesByOutcome() const {
+    return {outcomes.begin(), outcomes.end()};
+  }
+};
+
+// Failures that probably have one defect behind them (tally/causes.h).
+struct Cause {
+  std::string clause;  // the clause that failed first
+  std::string situation = kUsualSituation;
+  int64_t cases = 0;  // cases in which it failed first
+  int64_t of = 0;     // cases that judged it in this situation
+  // From a result that fails as the clause mostly does: what was expected and seen, the
+  // plan that shows it, and the property that drew it.
+  std::string detail = {};
+  std::string plan = {};
+  std::string property = {};
+  std::vector<std::string> also = {};  // other clauses that failed in the same cases
+};
+
+// A clause that can be judged and has less evidence than it needs (evidence.h).
+struct Lacking {
+  std::string clause;
+  int64_t cases = 0;               // cases that told something about the clause
+  std::vector<std::string> parts;  // parts with too few observations; empty: the clause lacks cases
+};
 
 struct TargetReport {
   TargetInfo target;
@@ -39,22 +114,40 @@ struct TargetReport {
   std::chrono::milliseconds shrink_time{0};
 };
 
+// In these functions `judged` is a Result or a SituationMet.
+
+[[nodiscard]] Verdict WorstOf(const auto& judged) {
+  return Worse(judged.verdict, judged.compatible);
+}
+[[nodiscard]] bool Passes(const auto& judged) {
+  return judged.verdict == Verdict::kPass && judged.compatible == Verdict::kPass;
+}
+// The verdict that counts: only the documented one, if the target does not claim compatibility.
+[[nodiscard]] Verdict VerdictFor(const TargetReport& report, const auto& judged) {
+  return report.claims_compatibility ? WorstOf(judged) : judged.verdict;
+}
+// Tells whether this alone makes the report bad.
+[[nodiscard]] bool IsBad(const TargetReport& report, const auto& judged) {
+  return IsFinding(VerdictFor(report, judged));
+}
+
 // Tells whether the target does not conform: a clause fails or passes unexpectedly.
 [[nodiscard]] bool IsBad(const TargetReport& report);
-// Tells whether a clause is flaky. The report then says neither that the target conforms nor that
-// it does not.
-[[nodiscard]] bool IsFlaky(const TargetReport& report);
-[[nodiscard]] bool IsFlaky(const TargetReport& report, const Result& result);
+
+[[nodiscard]] inline bool IsGraver(Verdict a, Verdict b) { return a != b && Worse(a, b) == a; }
+
+// Adds a result to a sum of results. The sum has the worst verdicts and all cases, and the words
+// and the plan of the first of the gravest results.
+void AddResult(const Result& result, Result& sum);
+
+struct ClauseResults {
+  Result sum;
+  std::span<const Result> all;  // in the report
+};
+[[nodiscard]] std::vector<ClauseResults> ClausesOf(const TargetReport& report);
+
 // The cause of a flaky finding, for messages.
 inline constexpr std::string_view kNotTheTargets =
     "a defect of cmapsim or of this machine's load, not of the target";
-// Tells whether this result alone makes the report bad.
-[[nodiscard]] bool IsBad(const TargetReport& report, const Result& result);
-
-// Sorts the results in the order of the register.
-void SortByClause(std::vector<Result>& results);
-// For clauses without a case whose function the library lacks: replaces their detail by that
-// reason.
-void SayNotOffered(const std::vector<std::string>& missing, std::vector<Result>& results);
 
 }  // namespace cmapsim::search

@@ -8,16 +8,13 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/fixed_cases.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare.h"
-#include "conformance/report/results/json.h"
+#include "conformance/report/results/result_file.h"
 #include "conformance/report/results/update_expectations.h"
-#include "conformance/report/summary.h"
-#include "conformance/report/table.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/report/words.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/commands.h"
@@ -41,32 +38,13 @@ struct CheckCommandOptions {
 
 std::string Format(const CheckCommandOptions& options, const CheckOutcome& outcome,
                    Progress& progress) {
-  // A user who asks for some clauses wants to see them.
-  const bool all = options.check.clause == "*" && !options.verbose;
-  if (options.format == "table" && all) {
-    return FormatSummary(outcome.reports, {.colour = options.output.empty() && OutputHasColours(),
-                                           .width = options.output.empty() ? OutputWidth() : 0,
-                                           .skipped = outcome.skipped,
-                                           .asking = outcome.asking,
-                                           .identity = outcome.identity});
-  }
   if (options.format == "table") {
-    return FormatTable(outcome.reports, {.colour = options.output.empty() && OutputHasColours(),
-                                         .width = options.output.empty() ? OutputWidth() : 0,
-                                         .error_details = AsksForErrorCodes(options.check.clause),
-                                         .skipped = outcome.skipped,
-                                         .asking = outcome.asking,
-                                         .identity = outcome.identity,
-                                         .verbose = options.verbose});
+    return FormatForPeople(outcome, {.colour = options.output.empty() && OutputHasColours(),
+                                     .width = options.output.empty() ? OutputWidth() : 0,
+                                     .verbose = options.verbose});
   }
   for (const std::string& line : outcome.skipped) progress.Say(line);
-  if (options.format == "junit") {
-    return FormatJunit(
-        outcome.reports,
-        {.skipped = outcome.skipped, .asking = outcome.asking, .identity = outcome.identity});
-  }
-  return FormatJson(outcome.reports, outcome.asking, outcome.identity,
-                    [](const std::string& path) { return ReadFile(path).value_or(""); });
+  return options.format == "junit" ? FormatJunit(outcome) : FormatJson(RecordsWithPlans(outcome));
 }
 
 // The status for `git bisect run`, which then skips a commit that cannot be judged.
@@ -87,10 +65,7 @@ std::string ResultLine(const CheckOutcome& outcome) {
 // Prints what changed since the baseline, and returns the exit status.
 ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const CheckOutcome& outcome,
                          bool to_results) {
-  const auto now =
-      ReadResults(FormatJson(outcome.reports, outcome.asking, outcome.identity), "this check");
-  if (!now) return Error(now.error());
-  const Comparison comparison = Compare(baseline, *now);
+  const Comparison comparison = Compare(baseline, RecordsOf(outcome));
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
   // The last line is the reason for the exit status.
   const bool newly = comparison.Count(Change::Kind::kNewlyFailing) > 0;

@@ -8,7 +8,10 @@
 #include <utility>
 
 #include "conformance/fixed/fixed_cases.h"
+#include "conformance/report/summary.h"
+#include "conformance/report/table.h"
 #include "conformance/search/findings/finding_index.h"
+#include "conformance/search/runner.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/daemon/service_offer.h"
@@ -19,6 +22,7 @@
 #include "sim/core/words.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
+#include "tools/commands/read_file.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/identity.h"
 
@@ -55,12 +59,10 @@ ErrorOr<void> ParseSeed(const std::string& text, uint64_t& seed) {
   return {};
 }
 
-// A target to check, and its number of cases.
+// A target to check.
 struct Planned {
-  TargetUnderTest under_test;
   std::string name;
-  int64_t cases = 0;
-  int64_t steered_cases = 0;
+  RunnerOptions runner;
 };
 
 class Check {
@@ -85,9 +87,8 @@ class Check {
       return Error("--service=" + options_.service + ": " + bench_.no_live);
     }
     const std::vector<Planned> planned = PlanTargets();
-    const bool live = std::any_of(planned.begin(), planned.end(), [](const Planned& target) {
-      return target.under_test.generate.live;
-    });
+    const bool live =
+        std::ranges::any_of(planned, [](const Planned& one) { return one.runner.generate.live; });
     // Runs in the background, because the package manager takes most of a second.
     std::future<Identity> identity =
         std::async(std::launch::async, [&] { return IdentityOf(bench_, live, Command()); });
@@ -175,40 +176,43 @@ class Check {
                              ": skipped: the service does not speak it");
           continue;
         }
-        planned.push_back(PlanTarget(transport, live));
+        planned.push_back({NameOf(transport, live), OptionsFor(transport, live)});
       }
     }
     return planned;
   }
 
-  Planned PlanTarget(Transport transport, bool live) {
-    Planned planned;
-    planned.name = std::string(bench_.driver.empty() ? "libcmap, " : "driver, ") +
-                   (IsOther()       ? "service, "
-                    : bench_.served ? "served, "
-                    : live          ? "live, "
-                                    : "simulated, ") +
-                   (transport == Transport::kShm ? "shm" : "socket");
+  [[nodiscard]] std::string NameOf(Transport transport, bool live) const {
+    return std::string(bench_.driver.empty() ? "libcmap, " : "driver, ") +
+           (IsOther()       ? "service, "
+            : bench_.served ? "served, "
+            : live          ? "live, "
+                            : "simulated, ") +
+           std::string(TransportName(transport));
+  }
+
+  RunnerOptions OptionsFor(Transport transport, bool live) {
+    RunnerOptions runner;
     const int64_t usual = live ? kLiveCases : kSimulatedCases;
-    planned.cases = options_.cases > 0 ? options_.cases : usual;
+    runner.cases = options_.cases > 0 ? options_.cases : usual;
     // If the user asks for fewer cases, none are added.
-    if (planned.cases >= usual) {
-      planned.steered_cases = usual / kSteeredShare;
+    if (runner.cases >= usual) {
+      runner.steered_cases = usual / kSteeredShare;
     } else {
-      few_cases_ = planned.cases;
+      few_cases_ = runner.cases;
     }
-    planned.under_test.generate = {
-        .transport = transport, .live = live, .in_world = live && !bench_.real_time};
-    planned.under_test.expectations = &expectations_;
-    planned.under_test.open = [this, transport, live] {
+    runner.generate = {.transport = transport, .live = live, .in_world = live && !bench_.real_time};
+    runner.expectations = &expectations_;
+    runner.open = [this, transport, live] {
       return live ? bench_.OpenLive(transport) : bench_.OpenSimulated(transport);
     };
     if (live && bench_.real_time) {
-      planned.under_test.open_patient = [this, transport] {
+      runner.threads = kLiveThreads;
+      runner.open_patient = [this, transport] {
         return bench_.OpenLive(transport, /*patient=*/true);
       };
     }
-    return planned;
+    return runner;
   }
 
   CheckOutcome CheckAll(const std::vector<Planned>& planned) {
@@ -223,11 +227,8 @@ class Check {
                                                        "target ended the check"));
         continue;
       }
-      RunnerOptions runner;
+      RunnerOptions runner = target.runner;
       runner.seed = options_.seed;
-      runner.cases = target.cases;
-      runner.steered_cases = target.steered_cases;
-      if (target.under_test.generate.live && bench_.real_time) runner.threads = kLiveThreads;
       runner.clause_glob = options_.clause;
       // Ignores cases that need a feature that the service does not offer.
       runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
@@ -248,14 +249,14 @@ class Check {
       runner.fixed_cases = &RunFixedCases;
       runner.interrupted = &Interrupted;
       progress_.Begin(target.name);
-      auto report = Runner(AllProperties(), runner).Check(target.under_test);
+      auto report = CheckTarget(AllProperties(), runner);
       const std::string& trouble = report ? report->trouble : report.error();
       if (trouble == kInterrupted) {
         outcome.trouble = trouble;
       } else if (!trouble.empty()) {
         outcome.trouble = target.name + ": " + trouble;
       }
-      if (report) report->evidence_owed = target.steered_cases > 0;
+      if (report) report->evidence_owed = runner.steered_cases > 0;
       if (report) outcome.reports.push_back(std::move(*report));
     }
     return outcome;
@@ -327,6 +328,16 @@ int CheckOutcome::status() const {
 
 ErrorOr<CheckOutcome> RunCheck(const CheckOptions& options, Progress& progress) {
   return Check(options, progress).Run();
+}
+
+std::string FormatForPeople(const CheckResults& check, TextOptions options) {
+  if (check.asking.clause_glob == "*" && !options.verbose) return FormatSummary(check, options);
+  options.error_details = AsksForErrorCodes(check.asking.clause_glob);
+  return FormatTable(check, options);
+}
+
+std::vector<RecordedTarget> RecordsWithPlans(const CheckResults& check) {
+  return RecordsOf(check, [](const std::string& path) { return ReadFile(path).value_or(""); });
 }
 
 }  // namespace cmapsim::tools

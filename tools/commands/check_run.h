@@ -5,8 +5,7 @@
 //   ...
 //   Progress progress(stderr);
 //   auto outcome = RunCheck(options, progress);      // or an error
-//   std::cout << FormatTable(outcome->reports,
-//                            {.skipped = outcome->skipped, .asking = outcome->asking});
+//   std::cout << FormatForPeople(*outcome, {});
 //   return outcome->status();
 #pragma once
 
@@ -15,10 +14,10 @@
 #include <string>
 #include <vector>
 
-#include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/report/progress.h"
-#include "conformance/search/runner.h"
+#include "conformance/report/results/result_file.h"
+#include "conformance/report/words.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/target/target_options.h"
 
@@ -43,13 +42,9 @@ struct CheckOptions {
 
 void AddCheckOptions(CommandLine& command, CheckOptions& options);
 
-struct CheckOutcome {
-  std::vector<TargetReport> reports;
-  std::vector<std::string> skipped;  // skipped parts, with the reason
+struct CheckOutcome : CheckResults {
   // Why the check is not complete. Empty if it is. The reports have the results until then.
   std::string trouble;
-  Asking asking;
-  Identity identity;
 
   // The exit status (exit_status.h): kTrouble if the check is not complete, and kInterruptedStatus
   // if the user interrupted it.
@@ -58,5 +53,10 @@ struct CheckOutcome {
 
 // Fails after wrong use, or if something is missing before the first result.
 [[nodiscard]] ErrorOr<CheckOutcome> RunCheck(const CheckOptions& options, Progress& progress);
+
+// Formats one screen. A user who asks for some clauses, or for all details, gets the table.
+[[nodiscard]] std::string FormatForPeople(const CheckResults& check, TextOptions options);
+// Makes the records of a result file, with the plans of the findings.
+[[nodiscard]] std::vector<RecordedTarget> RecordsWithPlans(const CheckResults& check);
 
 }  // namespace cmapsim::tools

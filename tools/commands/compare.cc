@@ -19,14 +19,11 @@ struct CompareOptions {
 };
 
 int Run(const CompareOptions& options) {
-  std::vector<RecordedTarget> targets[2];
-  const std::string* const paths[2] = {&options.before, &options.after};
-  for (size_t i = 0; i < 2; ++i) {
-    auto read = ReadResultFile(*paths[i]);
-    if (!read) return Trouble(read.error());
-    targets[i] = std::move(*read);
-  }
-  const Comparison comparison = Compare(targets[0], targets[1]);
+  const auto before = ReadResultFile(options.before);
+  if (!before) return Trouble(before.error());
+  const auto after = ReadResultFile(options.after);
+  if (!after) return Trouble(after.error());
+  const Comparison comparison = Compare(*before, *after);
   if (auto written = WriteText(FormatComparison(comparison)); !written) {
     return Trouble(written.error());
   }

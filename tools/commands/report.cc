@@ -23,18 +23,6 @@ struct ReportOptions {
   std::string output;
 };
 
-ErrorOr<ResultFile> ReadAnyResults(const std::string& path) {
-  auto text = ReadFile(path);
-  if (!text) return Error("results " + path + ": " + text.error());
-  if (IsOfPrograms(*text)) {
-    if (auto fits = CheckProgramResults(*text, path); !fits) return Error(fits.error());
-    return ResultFile{path, {}, std::move(*text)};
-  }
-  auto targets = ReadResults(*text, path);
-  if (!targets) return Error(targets.error());
-  return ResultFile{path, std::move(*targets)};
-}
-
 std::string Format(const std::vector<ResultFile>& files, const std::string& format) {
   if (format == "markdown") return FormatChecklist(files);
   if (format == "perfetto") return FormatChromeTrace(files);
@@ -57,7 +45,9 @@ int Run(const ReportOptions& options) {
   }
   std::vector<ResultFile> files;
   for (const std::string& path : options.results) {
-    auto file = ReadAnyResults(path);
+    const auto text = ReadFile(path);
+    if (!text) return Trouble("results " + path + ": " + text.error());
+    auto file = ReadAnyResults(*text, path);
     if (!file) return Trouble(file.error());
     files.push_back(std::move(*file));
   }

@@ -1,12 +1,10 @@
 #include "conformance/report/results/checklist.h"
 
 #include <algorithm>
-#include <map>
-#include <nlohmann/json.hpp>
 #include <string_view>
 #include <utility>
 
-#include "conformance/report/counts.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
 namespace cmapsim::inline report {
@@ -40,7 +38,8 @@ std::string Promise(const std::string& id) {
   return "`" + id + "`" + (clause == nullptr ? "." : ": " + Plain(clause->text));
 }
 
-std::string Name(const ResultFile& file, const RecordedTarget& target) {
+std::string Name(const ResultFile& file, const RecordedTarget& report) {
+  const TargetInfo& target = report.target;
   const std::string version = target.version.empty() ? "" : target.version + ", ";
   return Plain(target.name) + " (" + version + Plain(file.path) + ")";
 }
@@ -54,67 +53,49 @@ struct Part {
 std::string Box(bool done) { return done ? "- [x] " : "- [ ] "; }
 
 // Merges lines that differ only in their target.
-class ByTarget {
- public:
-  void Add(std::string begin, std::string target) {
-    const auto at = std::find_if(all_.begin(), all_.end(),
-                                 [&begin](const auto& entry) { return entry.first == begin; });
-    if (at != all_.end()) {
-      ++at->second.second;
-    } else {
-      all_.emplace_back(std::move(begin), std::pair(std::move(target), 0));
-    }
-  }
+using ByTarget = InOrder<std::string, std::vector<std::string>>;
 
-  [[nodiscard]] std::vector<std::string> Lines(bool done) const {
-    std::vector<std::string> lines;
-    for (const auto& [begin, targets] : all_) {
-      const std::string more =
-          targets.second == 0 ? "" : " and " + std::to_string(targets.second) + " more";
-      lines.push_back(Box(done));
-      lines.back().append(begin).append(" In ").append(targets.first).append(more).append(".");
-    }
-    return lines;
+std::vector<std::string> Boxes(const ByTarget& all, bool done) {
+  std::vector<std::string> lines;
+  for (const auto& [begin, targets] : all) {
+    lines.push_back(Box(done) + begin + " In " + Few(targets, 1) + ".");
   }
-
- private:
-  std::vector<std::pair<std::string, std::pair<std::string, size_t>>> all_;
-};
+  return lines;
+}
 
 std::vector<std::string> ToMend(const std::vector<ResultFile>& files) {
   ByTarget lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
-      for (const RecordedCause& cause : target.details->causes) {
-        lines.Add(Promise(cause.clause), Name(file, target) + ": " + Plain(cause.detail));
+      for (const Cause& cause : target.causes) {
+        lines[Promise(cause.clause)].push_back(Name(file, target) + ": " + Plain(cause.detail));
       }
     }
   }
-  return lines.Lines(/*done=*/false);
+  return Boxes(lines, /*done=*/false);
 }
 
 // Lists the clauses with this verdict.
 std::vector<std::string> With(const std::vector<ResultFile>& files, Verdict verdict, bool done) {
-  const std::string_view word = VerdictName(verdict);
   ByTarget lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
-      for (const RecordedClause& clause : target.clauses) {
+      for (const auto& [sum, all] : ClausesOf(target)) {
         // Skip clauses that are judged as others, because those are listed already.
-        if (clause.detail.starts_with("as ")) continue;
-        if (clause.verdict != word && clause.compatible != word) continue;
-        lines.Add(Promise(clause.clause), Name(file, target));
+        if (sum.detail.starts_with("as ")) continue;
+        if (sum.verdict != verdict && sum.compatible != verdict) continue;
+        lines[Promise(sum.clause)].push_back(Name(file, target));
       }
     }
   }
-  return lines.Lines(done);
+  return Boxes(lines, done);
 }
 
 std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
   std::vector<std::string> lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
-      const size_t count = target.details->lacking.size();
+      const size_t count = target.lacking.size();
       if (count == 0) continue;
       lines.push_back(Box(/*done=*/false) + std::to_string(count) + " clauses in " +
                       Name(file, target) + ".");
@@ -130,9 +111,7 @@ size_t HeadOf(const Part& part) { return part.title.empty() ? 1 : 3; }
 // Distributes the lines. Each part gets a few, and the first parts, which matter most, get the
 // rest.
 std::string Fit(const std::string& title, std::vector<Part> parts) {
-  parts.erase(std::remove_if(parts.begin(), parts.end(),
-                             [](const Part& part) { return part.lines.empty(); }),
-              parts.end());
+  std::erase_if(parts, [](const Part& part) { return part.lines.empty(); });
   std::string text = title + "\n";
   size_t left = kMostChecklistLines - 1;
   for (const Part& part : parts) left -= HeadOf(part) + std::min(part.lines.size(), kFewLines);
@@ -149,39 +128,26 @@ std::string Fit(const std::string& title, std::vector<Part> parts) {
   return text;
 }
 
-// Adds a line for each search of a program, and one for each of its new findings. Returns how many
-// searches need a look.
-size_t AddPrograms(const ResultFile& file, Part& searches, Part& findings) {
-  if (file.of_programs.empty()) return 0;
-  size_t bad = 0;
-  for (const nlohmann::json& search : nlohmann::json::parse(file.of_programs)) {
-    const std::string name = Plain(search["program"][0].get<std::string>());
-    const bool good = search["summary"]["status"] == 0;
-    bad += good ? 0 : 1;
-    searches.lines.push_back(Box(good) + name + " (" + Plain(file.path) +
-                             "): " + Plain(search["summary"].value("outcome", "")));
-    for (const nlohmann::json& finding : search["findings"]) {
-      if (finding.contains("known") && !finding["known"].is_null()) continue;
-      findings.lines.push_back(Box(/*done=*/false) + Plain(finding.value("kind", "")) + " in " +
-                               name + ": " + Plain(finding.value("detail", "")) + ".");
-    }
-  }
-  return bad;
-}
-
 }  // namespace
 
 std::string FormatChecklist(const std::vector<ResultFile>& files) {
   Part targets;
   Part to_mend = {"To mend", ToMend(files)};
   size_t bad = 0;
+  const auto add = [&](const std::string& name, const Outcome& outcome) {
+    bad += outcome.status == 0 ? 0 : 1;
+    targets.lines.push_back(Box(outcome.status == 0) + name + ": " + Plain(outcome.line));
+  };
   for (const ResultFile& file : files) {
-    bad += AddPrograms(file, targets, to_mend);
-    for (const RecordedTarget& target : file.targets) {
-      const bool good = target.details->status == 0;
-      bad += good ? 0 : 1;
-      targets.lines.push_back(Box(good) + Name(file, target) + ": " +
-                              Plain(target.details->outcome));
+    for (const RecordedTarget& target : file.targets) add(Name(file, target), target.outcome);
+    for (const RecordedSearch& search : file.searches) {
+      const std::string name = Plain(search.program.front());
+      add(name + " (" + Plain(file.path) + ")", search.outcome);
+      for (const RecordedFinding& finding : search.findings) {
+        if (!finding.known.empty()) continue;
+        to_mend.lines.push_back(Box(/*done=*/false) + Plain(finding.cause.kind) + " in " + name +
+                                ": " + Plain(finding.cause.detail) + ".");
+      }
     }
   }
   const size_t all = targets.lines.size();

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "conformance/search/lists.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline report {
@@ -112,22 +113,11 @@ class Process {
   std::map<int64_t, bool> named_;
 };
 
-const std::vector<std::string>* TraceOf(const RecordedTarget& target, const RecordedPlan& plan) {
-  if (!plan.trace.empty()) return &plan.trace;
-  for (const RecordedTrace& trace : target.traces) {
-    if (trace.plan == plan.plan) return &trace.lines;
-  }
-  return nullptr;
-}
-
 // Tells whether the plan shows a clause that is no pass.
-bool IsOfInterest(const RecordedTarget& target, const RecordedPlan& plan) {
-  return std::any_of(target.clauses.begin(), target.clauses.end(),
-                     [&plan](const RecordedClause& clause) {
-                       if (clause.verdict == "pass" && clause.compatible == "pass") return false;
-                       return std::find(plan.clauses.begin(), plan.clauses.end(), clause.clause) !=
-                              plan.clauses.end();
-                     });
+bool IsOfInterest(const std::vector<ClauseResults>& clauses, const ShownPlan& plan) {
+  return std::ranges::any_of(clauses, [&plan](const ClauseResults& clause) {
+    return !Passes(clause.sum) && IsListed(clause.sum.clause, plan.clauses);
+  });
 }
 
 }  // namespace
@@ -137,11 +127,12 @@ std::string FormatChromeTrace(const std::vector<ResultFile>& files) {
   int64_t pid = 0;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
-      for (const RecordedPlan& plan : target.details->plans) {
-        const std::vector<std::string>* const trace = TraceOf(target, plan);
-        if (trace == nullptr || !IsOfInterest(target, plan)) continue;
+      const std::vector<ClauseResults> clauses = ClausesOf(target);
+      for (const ShownPlan& plan : target.plans) {
+        const std::vector<std::string>* const trace = target.TraceOf(plan);
+        if (trace == nullptr || !IsOfInterest(clauses, plan)) continue;
         const std::string name =
-            plan.clauses.front() + ", " + target.name + ", " + file.path + ": " + plan.plan;
+            plan.clauses.front() + ", " + target.target.name + ", " + file.path + ": " + plan.plan;
         Process(++pid, name, events).Add(*trace);
       }
     }

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/report/results/report_data.h"
+#include "conformance/report/results/result_file.h"
 
 namespace cmapsim::inline report {
 

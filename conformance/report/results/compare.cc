@@ -4,12 +4,10 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string_view>
 #include <utility>
 
-#include "conformance/judge/verdict.h"
-#include "conformance/search/tally/situation_tally.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -33,7 +31,7 @@ constexpr KindWords kKinds[] = {
     {Kind::kByDraw, "perhaps by the draw"},
 };
 
-std::string Cases(int64_t cases) { return fmt::format("{} case{}", cases, cases == 1 ? "" : "s"); }
+std::string Cases(int64_t cases) { return Count(cases, "case"); }
 
 // An event occurred in `seen` of `of` cases, and in none of `others` cases of another check. Tells
 // whether this is more than chance, by Fisher's exact test.
@@ -45,8 +43,6 @@ bool IsMissed(int64_t seen, int64_t of, int64_t others) {
   return chance < kByChance;
 }
 
-using Key = std::pair<std::string_view, std::string_view>;
-
 // Compares one target's two records.
 class Pair {
  public:
@@ -56,92 +52,81 @@ class Pair {
         out_(out),
         whole_(before.trouble.empty() && after.trouble.empty()),
         same_draw_(whole_ && before.seed == after.seed && before.cases == after.cases),
-        old_fails_(FailsAnywhere(before)),
-        new_fails_(FailsAnywhere(after)) {}
+        old_fails_(IsBad(before)),
+        new_fails_(IsBad(after)),
+        clauses_(ClausesOf(after)) {}
 
   void Run() {
     if (!before_.has_situations || !after_.has_situations) {
-      out_.notes.push_back(after_.name + ": " + (before_.has_situations ? "the new" : "the old") +
+      out_.notes.push_back(after_.target.name + ": " +
+                           (before_.has_situations ? "the new" : "the old") +
                            " file has no situations; compared by clause");
       return CompareClauses();
     }
-    for (const RecordedSituation& met : before_.situations) Enter(met, old_);
-    for (const RecordedSituation& met : after_.situations) Enter(met, new_);
-    for (const RecordedSituation& met : after_.situations) CompareMet(met);
+    for (const SituationMet& met : before_.situations) old_[{met.clause, met.situation}] = &met;
+    for (const SituationMet& met : after_.situations) new_[{met.clause, met.situation}] = &met;
+    for (const SituationMet& met : after_.situations) CompareMet(met);
     if (!whole_) return;
-    for (const RecordedSituation& met : before_.situations) CompareUnmet(met);
+    for (const SituationMet& met : before_.situations) CompareUnmet(met);
   }
 
  private:
-  using Index = std::map<Key, const RecordedSituation*>;
+  using Index = std::map<std::pair<std::string_view, std::string_view>, const SituationMet*>;
 
-  static void Enter(const RecordedSituation& met, Index& index) {
-    index.emplace(Key{met.clause, met.situation}, &met);
-  }
-
-  static const RecordedSituation* Find(const Index& index, const RecordedSituation& met) {
-    const auto at = index.find(Key{met.clause, met.situation});
+  static const SituationMet* Find(const Index& index, const SituationMet& met) {
+    const auto at = index.find({met.clause, met.situation});
     return at == index.end() ? nullptr : at->second;
   }
 
-  [[nodiscard]] static bool Fails(const RecordedTarget& target, const RecordedSituation& met) {
-    return target.Fails(met.verdict, met.compatible);
-  }
-
-  [[nodiscard]] static bool FailsAnywhere(const RecordedTarget& target) {
-    return std::any_of(target.clauses.begin(), target.clauses.end(), [&](const auto& clause) {
-      return target.Fails(clause.verdict, clause.compatible);
-    });
+  // Null: the check was not asked for the clause.
+  static const Result* Find(const std::vector<ClauseResults>& clauses, const std::string& clause) {
+    const auto at = std::ranges::find_if(
+        clauses, [&clause](const ClauseResults& one) { return one.sum.clause == clause; });
+    return at == clauses.end() ? nullptr : &at->sum;
   }
 
   [[nodiscard]] static bool FailsIn(const RecordedTarget& target, std::string_view clause) {
-    return std::any_of(target.situations.begin(), target.situations.end(),
-                       [&](const auto& met) { return met.clause == clause && Fails(target, met); });
+    return std::ranges::any_of(target.situations, [&](const SituationMet& met) {
+      return met.clause == clause && IsBad(target, met);
+    });
   }
 
-  static std::string Words(const RecordedTarget& target, const RecordedSituation* met) {
+  static std::string Words(const RecordedTarget& target, const SituationMet* met) {
     if (met == nullptr) return "not met";
-    const std::string& word =
-        target.Fails(met->verdict, "pass") || !target.Fails("pass", met->compatible)
-            ? met->verdict
-            : met->compatible;
-    if (!Fails(target, *met)) return fmt::format("{} in {}", word, Cases(met->cases));
-    return fmt::format("{} in {} of {}", word, met->failing, Cases(met->cases));
+    if (!IsBad(target, *met))
+      return fmt::format("{} in {}", VerdictName(met->verdict), Cases(met->cases));
+    const Verdict verdict = IsFinding(met->verdict) ? met->verdict : met->compatible;
+    return fmt::format("{} in {} of {}", VerdictName(verdict), met->failing, Cases(met->cases));
   }
 
-  void Add(Kind kind, const RecordedSituation& met, std::string before, std::string after) {
-    Change change = {.kind = kind,
-                     .target = after_.name,
-                     .clause = met.clause,
-                     .situation = met.situation,
-                     .before = std::move(before),
-                     .after = std::move(after)};
-    const auto clause =
-        std::find_if(after_.clauses.begin(), after_.clauses.end(),
-                     [&met](const RecordedClause& one) { return one.clause == met.clause; });
-    if (kind == Kind::kNewlyFailing && clause != after_.clauses.end()) {
-      change.detail = clause->detail;
-      change.plan = clause->plan;
+  void Add(Kind kind, const std::string& clause, const std::string& situation, std::string before,
+           std::string after) {
+    Change change = {kind,      after_.target.name, clause,
+                     situation, std::move(before),  std::move(after)};
+    if (const Result* now = kind == Kind::kNewlyFailing ? Find(clauses_, clause) : nullptr) {
+      change.detail = now->detail;
+      change.plan = now->plan;
     }
     out_.changes.push_back(std::move(change));
   }
 
-  void AddVerdicts(Kind kind, const RecordedSituation& met) {
-    Add(kind, met, Words(before_, Find(old_, met)), Words(after_, Find(new_, met)));
+  void AddVerdicts(Kind kind, const SituationMet& met) {
+    Add(kind, met.clause, met.situation, Words(before_, Find(old_, met)),
+        Words(after_, Find(new_, met)));
   }
 
   // Tells whether a failure counts that one check shows (`seen`) and the other does not (`unseen`;
   // null if it did not meet the situation). `other_fails`: the other check has some failure.
-  [[nodiscard]] bool Counts(bool other_fails, const RecordedSituation& seen,
-                            const RecordedSituation* unseen) const {
+  [[nodiscard]] bool Counts(bool other_fails, const SituationMet& seen,
+                            const SituationMet* unseen) const {
     if (same_draw_ || !other_fails) return true;
     return unseen != nullptr && IsMissed(seen.failing, seen.cases, unseen->cases);
   }
 
-  void CompareMet(const RecordedSituation& now) {
-    const RecordedSituation* before = Find(old_, now);
-    const bool fails = Fails(after_, now);
-    const bool failed = before != nullptr && Fails(before_, *before);
+  void CompareMet(const SituationMet& now) {
+    const SituationMet* before = Find(old_, now);
+    const bool fails = IsBad(after_, now);
+    const bool failed = before != nullptr && IsBad(before_, *before);
     if (fails && !failed) {
       // The clause failed before too, in a situation that the old draw met.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
@@ -156,74 +141,61 @@ class Pair {
     if (whole_) CompareOutcomes(*before, now);
   }
 
-  void CompareDepartures(const RecordedSituation& before, const RecordedSituation& now) {
-    const std::string_view known = VerdictName(Verdict::kExpectedFail);
+  void CompareDepartures(const SituationMet& before, const SituationMet& now) {
+    const Verdict known = Verdict::kExpectedFail;
     if (before.verdict == known && now.mended) AddVerdicts(Kind::kDepartureGone, now);
     if (now.verdict == known && before.mended) AddVerdicts(Kind::kNewDeparture, now);
   }
 
-  void CompareOutcomes(const RecordedSituation& before, const RecordedSituation& now) {
+  void CompareOutcomes(const SituationMet& before, const SituationMet& now) {
     if (before.verdict != now.verdict) return;
-    const auto missing = [this](const RecordedSituation& from, const RecordedSituation& in) {
+    const auto missing = [this](const SituationMet& from, const SituationMet& in) {
       std::string words;
-      if (in.outcomes.size() >= SituationTally::kOutcomes) return words;
-      for (const auto& [outcome, cases] : from.outcomes) {
-        if (in.outcomes.contains(outcome)) continue;
+      if (in.outcomes.size() >= SituationMet::kOutcomes) return words;
+      const std::map<std::string, int64_t> others = in.CasesByOutcome();
+      for (const auto& [outcome, cases] : from.CasesByOutcome()) {
+        if (others.contains(outcome)) continue;
         if (!same_draw_ && !IsMissed(cases, from.cases, in.cases)) continue;
-        words += (words.empty() ? "" : "; ") + fmt::format("{} in {}", outcome, Cases(cases));
+        AddListed(words, outcome + " in " + Cases(cases), "; ");
       }
       return words;
     };
     std::string gone = missing(before, now);
     std::string come = missing(now, before);
     if (gone.empty() && come.empty()) return;
-    Add(Kind::kOutcomeChanged, now, gone.empty() ? "never so" : std::move(gone),
-        come.empty() ? "never so" : std::move(come));
+    Add(Kind::kOutcomeChanged, now.clause, now.situation,
+        gone.empty() ? "never so" : std::move(gone), come.empty() ? "never so" : std::move(come));
   }
 
-  // Tells whether the new check was asked for the clause.
-  [[nodiscard]] bool IsAsked(std::string_view clause) const {
-    return std::any_of(after_.clauses.begin(), after_.clauses.end(),
-                       [clause](const RecordedClause& one) { return one.clause == clause; });
-  }
-
-  void CompareUnmet(const RecordedSituation& before) {
-    if (Find(new_, before) != nullptr || !IsAsked(before.clause)) return;
-    const bool failed = Fails(before_, before);
+  void CompareUnmet(const SituationMet& before) {
+    if (Find(new_, before) != nullptr || Find(clauses_, before.clause) == nullptr) return;
+    const bool failed = IsBad(before_, before);
     if (failed && !FailsIn(after_, before.clause)) return AddVerdicts(Kind::kByDraw, before);
     if (same_draw_ || before.cases >= kMetForSure) AddVerdicts(Kind::kNotReached, before);
   }
 
   void CompareClauses() {
-    for (const RecordedClause& now : after_.clauses) {
-      const auto at =
-          std::find_if(before_.clauses.begin(), before_.clauses.end(),
-                       [&now](const RecordedClause& one) { return one.clause == now.clause; });
-      if (at == before_.clauses.end()) continue;
-      const bool fails = after_.Fails(now.verdict, now.compatible);
-      const bool failed = before_.Fails(at->verdict, at->compatible);
-      if (fails != failed) {
+    const std::vector<ClauseResults> old = ClausesOf(before_);
+    for (const auto& [now, all] : clauses_) {
+      const Result* const before = Find(old, now.clause);
+      if (before == nullptr) continue;
+      const bool fails = IsBad(after_, now);
+      if (fails != IsBad(before_, *before)) {
         const bool counts = same_draw_ || !(fails ? old_fails_ : new_fails_);
-        AddClause(!counts ? Kind::kByDraw : (fails ? Kind::kNewlyFailing : Kind::kFixed), *at, now);
-      } else if (now.cases == 0 && at->cases >= kJudgedForSure) {
-        AddClause(Kind::kNotReached, *at, now);
+        AddClause(!counts ? Kind::kByDraw : (fails ? Kind::kNewlyFailing : Kind::kFixed), *before,
+                  now);
+      } else if (now.cases == 0 && before->cases >= kJudgedForSure) {
+        AddClause(Kind::kNotReached, *before, now);
       }
     }
   }
 
-  void AddClause(Kind kind, const RecordedClause& before, const RecordedClause& now) {
-    const auto words = [](const RecordedClause& clause) {
-      return fmt::format("{}, compatible {}", clause.verdict, clause.compatible);
+  void AddClause(Kind kind, const Result& before, const Result& now) {
+    const auto words = [](const Result& one) {
+      return fmt::format("{}, compatible {}", VerdictName(one.verdict),
+                         VerdictName(one.compatible));
     };
-    const bool fails = kind == Kind::kNewlyFailing;
-    out_.changes.push_back({.kind = kind,
-                            .target = after_.name,
-                            .clause = now.clause,
-                            .situation = {},
-                            .before = words(before),
-                            .after = words(now),
-                            .detail = fails ? now.detail : std::string(),
-                            .plan = fails ? now.plan : std::string()});
+    Add(kind, now.clause, {}, words(before), words(now));
   }
 
   const RecordedTarget& before_;
@@ -233,64 +205,126 @@ class Pair {
   const bool same_draw_;
   const bool old_fails_;  // the old check has a failure
   const bool new_fails_;
+  const std::vector<ClauseResults> clauses_;  // of the new check
   Index old_;
   Index new_;
 };
 
 const RecordedTarget* FindTarget(const std::vector<RecordedTarget>& targets,
                                  const std::string& name) {
-  const auto at = std::find_if(targets.begin(), targets.end(),
-                               [&name](const RecordedTarget& one) { return one.name == name; });
+  const auto at = std::find_if(targets.begin(), targets.end(), [&name](const RecordedTarget& one) {
+    return one.target.name == name;
+  });
   return at == targets.end() ? nullptr : &*at;
 }
 
-std::string Named(const RecordedFile& file) {
+std::string Named(const FileIdentity& file) {
   return fmt::format("{}{} (sha256 {})", file.path,
                      file.version.empty() ? "" : ", version " + file.version,
                      file.sha256.substr(0, 12));
 }
 
 // Returns the tested files. Results of an earlier version name only the library.
-std::vector<RecordedFile> FilesOf(const RecordedTarget& target) {
-  if (target.details && !target.details->files.empty()) return target.details->files;
-  return {{"libcmap", target.library, target.version, target.sha256}};
+std::vector<FileIdentity> FilesOf(const RecordedTarget& report) {
+  if (!report.identity.files.empty()) return report.identity.files;
+  return {{"libcmap", report.target.library, report.target.version, report.target.library_sha256}};
 }
 
 void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
-  const auto note = [&out](std::string text) {
-    if (std::find(out.notes.begin(), out.notes.end(), text) == out.notes.end()) {
-      out.notes.push_back(std::move(text));
-    }
-  };
-  const std::vector<RecordedFile> old_files = FilesOf(before);
+  const auto note = [&out](const std::string& text) { AddIfNew(text, out.notes); };
+  const std::vector<FileIdentity> old_files = FilesOf(before);
   bool differ = false;
-  for (const RecordedFile& file : FilesOf(after)) {
-    const auto old = std::find_if(old_files.begin(), old_files.end(),
-                                  [&](const RecordedFile& one) { return one.role == file.role; });
+  for (const FileIdentity& file : FilesOf(after)) {
+    const auto old = std::ranges::find(old_files, file.role, &FileIdentity::role);
     if (old == old_files.end() || old->sha256 == file.sha256) continue;
     differ = true;
     note(file.role + ": " + Named(*old) + ", now " + Named(file));
   }
-  const std::string tested = after.name == "cluster" ? "corosync: " : "libcmap: ";
+  const std::string tested = after.target.name == "cluster" ? "corosync: " : "libcmap: ";
   if (!differ) note(tested + Named(FilesOf(after).front()) + ", the same in both");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {
-    note(fmt::format("{}: {}, now {}", after.name, Cases(before.cases), after.cases));
+    note(fmt::format("{}: {}, now {}", after.target.name, Cases(before.cases), after.cases));
   }
   const auto incomplete = [&](std::string_view which, const std::string& trouble) {
     if (trouble.empty()) return;
-    note(fmt::format("{}: the {} check is not complete: {}; only verdicts are compared", after.name,
-                     which, trouble));
+    note(fmt::format("{}: the {} check is not complete: {}; only verdicts are compared",
+                     after.target.name, which, trouble));
   };
   incomplete("old", before.trouble);
   incomplete("new", after.trouble);
 }
 
+constexpr size_t kRows = 6;
+constexpr size_t kWidest = 72;
+// One changed behaviour shows in many plans, so only the first ones are shown.
+constexpr size_t kShown = 20;
+
+std::string LineAt(const PlanTrace& trace, size_t index) {
+  return index < trace.lines.size() ? trace.lines[index] : std::string();
+}
+
+TraceChange ChangeOf(const std::string& target, const PlanTrace& before, const PlanTrace& after) {
+  const size_t common = std::min(before.lines.size(), after.lines.size());
+  size_t first = 0;
+  while (first < common && before.lines[first] == after.lines[first]) ++first;
+  TraceChange change = {.target = target, .plan = after.plan, .line = first + 1, .rows = {}};
+  const size_t end = std::min(std::max(before.lines.size(), after.lines.size()), first + kRows);
+  for (size_t i = first == 0 ? 0 : first - 1; i < end; ++i) {
+    change.rows.emplace_back(LineAt(before, i), LineAt(after, i));
+  }
+  return change;
+}
+
+std::string Cut(const std::string& line) {
+  return line.size() <= kWidest ? line : line.substr(0, kWidest - 3) + "...";
+}
+
+void CompareTraces(const RecordedTarget& before, const RecordedTarget& after,
+                   std::vector<TraceChange>& out) {
+  std::map<std::string_view, const PlanTrace*> old;
+  for (const PlanTrace& trace : before.traces) old.emplace(trace.plan, &trace);
+  for (const PlanTrace& trace : after.traces) {
+    const auto at = old.find(trace.plan);
+    if (at == old.end() || at->second->digest == trace.digest) continue;
+    out.push_back(ChangeOf(after.target.name, *at->second, trace));
+  }
+}
+
+//   fixtures/plans/expectations/one-deleted-tracker.yaml, from line 9
+//     0 > 5 dispatch connection=0 mode=ONE    0 > 5 dispatch connection=0 mode=ONE
+//     0 < 5 CS_ERR_BAD_HANDLE               | 0 < 5 CS_OK
+std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
+  std::string text;
+  std::string_view target;
+  size_t shown = 0;
+  size_t left_out = 0;
+  for (const TraceChange& change : changes) {
+    if (change.target != target) {
+      target = change.target;
+      shown = 0;
+      text += fmt::format("\n{}: plans that run otherwise, before and now\n", target);
+    }
+    if (++shown > kShown) {
+      ++left_out;
+      continue;
+    }
+    text += fmt::format("  {}, from line {}\n", change.plan, change.line);
+    size_t width = 0;
+    for (const auto& [before, now] : change.rows) width = std::max(width, Cut(before).size());
+    for (const auto& [before, now] : change.rows) {
+      text +=
+          fmt::format("    {:{}} {} {}\n", Cut(before), width, before == now ? ' ' : '|', Cut(now));
+    }
+  }
+  if (left_out > 0) text += fmt::format("  and {} more plans\n", left_out);
+  return text;
+}
+
 }  // namespace
 
 int64_t Comparison::Count(Kind kind) const {
-  return std::count_if(changes.begin(), changes.end(),
-                       [kind](const Change& change) { return change.kind == kind; });
+  return std::ranges::count(changes, kind, &Change::kind);
 }
 
 Comparison Compare(const std::vector<RecordedTarget>& before,
@@ -299,9 +333,9 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
   comparison.trouble = "no target is in both files: nothing was compared";
   bool whole = true;
   for (const RecordedTarget& target : after) {
-    const RecordedTarget* old = FindTarget(before, target.name);
+    const RecordedTarget* old = FindTarget(before, target.target.name);
     if (old == nullptr) {
-      comparison.notes.push_back(target.name + ": only in the new file; not compared");
+      comparison.notes.push_back(target.target.name + ": only in the new file; not compared");
       continue;
     }
     whole = whole && target.trouble.empty();
@@ -311,8 +345,8 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
     CompareTraces(*old, target, comparison.traces);
   }
   for (const RecordedTarget& target : before) {
-    if (FindTarget(after, target.name) == nullptr) {
-      comparison.notes.push_back(target.name + ": only in the old file; not compared");
+    if (FindTarget(after, target.target.name) == nullptr) {
+      comparison.notes.push_back(target.target.name + ": only in the old file; not compared");
     }
   }
   return comparison;
@@ -322,11 +356,7 @@ std::string FormatComparison(const Comparison& comparison) {
   std::string text;
   for (const std::string& note : comparison.notes) text += note + "\n";
   std::vector<std::string_view> targets;
-  for (const Change& change : comparison.changes) {
-    if (std::find(targets.begin(), targets.end(), change.target) == targets.end()) {
-      targets.push_back(change.target);
-    }
-  }
+  for (const Change& change : comparison.changes) AddIfNew(change.target, targets);
   for (const std::string_view target : targets) {
     text += fmt::format("\n{}\n", target);
     for (const KindWords& words : kKinds) {
@@ -347,7 +377,7 @@ std::string FormatComparison(const Comparison& comparison) {
   for (const KindWords& words : kKinds) {
     const int64_t count = comparison.Count(words.kind);
     if (words.kind == Kind::kByDraw && count == 0) continue;
-    counts += fmt::format("{}{} {}", counts.empty() ? "" : ", ", count, words.title);
+    AddListed(counts, fmt::format("{} {}", count, words.title));
   }
   if (!comparison.traces.empty()) {
     counts += fmt::format(", {} changed traces", comparison.traces.size());

@@ -18,9 +18,9 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "conformance/report/results/compare_traces.h"
 #include "conformance/report/results/result_file.h"
 
 namespace cmapsim::inline report {
@@ -43,6 +43,16 @@ struct Change {
   std::string after;      // "fail in 156 of 160 cases"
   std::string detail = {};
   std::string plan = {};
+};
+
+// One of the project's plans that both checks ran, with different traces.
+struct TraceChange {
+  std::string target;
+  std::string plan;
+  size_t line = 0;  // the first different line, from 1
+  // The line before the difference and the lines after it, in pairs: old and new. An empty text:
+  // that trace has ended.
+  std::vector<std::pair<std::string, std::string>> rows;
 };
 
 struct Comparison {

@@ -2,40 +2,27 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline report {
+#include "conformance/report/made_up_reports.h"
+
+namespace cmapsim::inline report::made_up {
 namespace {
 
 using Kind = Change::Kind;
 
-RecordedTarget Target(std::vector<RecordedSituation> situations, uint64_t seed = 1) {
-  RecordedTarget target;
-  target.name = "libcmap, simulated, shm";
-  target.library = "/lib/libcmap.so.4";
-  target.sha256 = "ab12";
+RecordedTarget Target(const std::vector<SituationMet>& situations, uint64_t seed = 1) {
+  RecordedTarget target = {Report({}, situations)};
   target.seed = seed;
-  target.cases = 1000;
-  target.has_situations = true;
-  for (const RecordedSituation& met : situations) {
-    target.clauses.push_back({.clause = met.clause,
-                              .verdict = met.verdict,
-                              .compatible = met.compatible,
-                              .cases = met.cases,
-                              .detail = "expected, got",
-                              .plan = "p.yaml"});
+  for (const SituationMet& met : situations) {
+    target.results.push_back(
+        Of(met.clause, "p", met.verdict, met.compatible, "expected, got", "p.yaml"));
   }
-  target.situations = std::move(situations);
   return target;
 }
 
-RecordedSituation Met(std::string clause, const std::string& verdict, int64_t cases,
-                      int64_t failing = 0, std::map<std::string, int64_t> outcomes = {}) {
-  return {.clause = std::move(clause),
-          .situation = "usual",
-          .verdict = verdict,
-          .compatible = verdict == "expected fail" ? "pass" : verdict,
-          .cases = cases,
-          .failing = failing,
-          .outcomes = std::move(outcomes)};
+SituationMet Met(std::string clause, Verdict verdict, int64_t cases, int64_t failing = 0,
+                 NamedCounts outcomes = {}) {
+  const Verdict compatible = verdict == kKnown ? kPass : verdict;
+  return {std::move(clause), "usual", verdict, compatible, cases, failing, std::move(outcomes)};
 }
 
 std::vector<Kind> Kinds(const Comparison& comparison) {
@@ -73,13 +60,13 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
 }
 
 TEST(Compare, FindsNoChangeInEqualResults) {
-  const RecordedTarget target = Target({Met("a", "pass", 100), Met("b", "fail", 100, 3)});
+  const RecordedTarget target = Target({Met("a", kPass, 100), Met("b", kFail, 100, 3)});
   EXPECT_EQ(Changes(target, target), List{});
 }
 
 TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
   const Comparison comparison =
-      Compare({Target({Met("a", "pass", 100)}, 1)}, {Target({Met("a", "fail", 100, 1)}, 2)});
+      Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)});
   ASSERT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
   const Change& change = comparison.changes[0];
   EXPECT_EQ(change.before, "pass in 100 cases");
@@ -89,56 +76,56 @@ TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
 }
 
 TEST(Compare, ShowsFixedClauses) {
-  EXPECT_EQ(Changes(Target({Met("a", "fail", 100, 1)}), Target({Met("a", "pass", 100)}, 2)),
+  EXPECT_EQ(Changes(Target({Met("a", kFail, 100, 1)}), Target({Met("a", kPass, 100)}, 2)),
             List{Kind::kFixed});
 }
 
 // If a build has a rare defect, another draw may miss it, or show it in another clause.
 TEST(Compare, DoesNotCountDifferencesThatTheDrawExplains) {
-  const RecordedTarget one = Target({Met("a", "fail", 100, 90), Met("b", "fail", 100, 2)}, 1);
-  const RecordedTarget two = Target({Met("a", "fail", 100, 91), Met("b", "pass", 100)}, 2);
+  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)}, 1);
+  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
   EXPECT_EQ(Changes(one, two), List{Kind::kByDraw});
   EXPECT_EQ(Changes(two, one), List{Kind::kByDraw});
 }
 
 TEST(Compare, CountsDifferencesThatTheDrawDoesNotExplain) {
-  const RecordedTarget one = Target({Met("a", "fail", 100, 90), Met("b", "fail", 100, 60)}, 1);
-  const RecordedTarget two = Target({Met("a", "fail", 100, 91), Met("b", "pass", 100)}, 2);
+  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 60)}, 1);
+  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
   EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
   EXPECT_EQ(Changes(two, one), List{Kind::kNewlyFailing});
 }
 
 TEST(Compare, CountsEveryDifferenceInTheSameCases) {
-  const RecordedTarget one = Target({Met("a", "fail", 100, 90), Met("b", "fail", 100, 2)});
-  const RecordedTarget two = Target({Met("a", "fail", 100, 91), Met("b", "pass", 100)});
+  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)});
+  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)});
   EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
 }
 
 TEST(Compare, ShowsKnownDeparturesThatCameOrWent) {
-  RecordedSituation mended = Met("a", "pass", 100);
+  SituationMet mended = Met("a", kPass, 100);
   mended.mended = true;
-  const RecordedTarget known = Target({Met("a", "expected fail", 100)});
+  const RecordedTarget known = Target({Met("a", kKnown, 100)});
   EXPECT_EQ(Changes(known, Target({mended}, 2)), List{Kind::kDepartureGone});
   EXPECT_EQ(Changes(Target({mended}, 2), known), List{Kind::kNewDeparture});
   // Two cases are too few to say that the departure is gone.
-  EXPECT_EQ(Changes(known, Target({Met("a", "pass", 2)}, 2)), List{});
+  EXPECT_EQ(Changes(known, Target({Met("a", kPass, 2)}, 2)), List{});
 }
 
 TEST(Compare, ShowsClausesThatAreNoLongerReached) {
-  RecordedTarget after = Target({Met("a", "pass", 100)}, 2);
+  RecordedTarget after = Target({Met("a", kPass, 100)}, 2);
   const auto before = [](int64_t cases) {
-    return Target({Met("a", "pass", 100), Met("b", "pass", cases)});
+    return Target({Met("a", kPass, 100), Met("b", kPass, cases)});
   };
   // The new check was not asked for clause b.
   EXPECT_EQ(Changes(before(100), after), List{});
-  after.clauses.push_back({.clause = "b", .verdict = "not reached", .compatible = "not reached"});
+  after.results.push_back({.clause = "b"});
   EXPECT_EQ(Changes(before(100), after), List{Kind::kNotReached});
   EXPECT_EQ(Changes(before(3), after), List{});
 }
 
 TEST(Compare, ShowsChangedOutcomes) {
-  const auto with = [](std::map<std::string, int64_t> outcomes, uint64_t seed) {
-    return Target({Met("undocumented.order", "pass", 100, 0, std::move(outcomes))}, seed);
+  const auto with = [](NamedCounts outcomes, uint64_t seed) {
+    return Target({Met("undocumented.order", kPass, 100, 0, std::move(outcomes))}, seed);
   };
   const Comparison comparison =
       Compare({with({{"in order", 100}}, 1)}, {with({{"by key", 100}}, 2)});
@@ -151,11 +138,11 @@ TEST(Compare, ShowsChangedOutcomes) {
 }
 
 TEST(Compare, MatchesByClauseIfAFileHasNoSituations) {
-  RecordedTarget old = Target({Met("a", "pass", 100), Met("b", "pass", 100)});
+  RecordedTarget old = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
   old.has_situations = false;
   old.situations.clear();
   const Comparison comparison =
-      Compare({old}, {Target({Met("a", "fail", 100, 4), Met("b", "pass", 100)}, 2)});
+      Compare({old}, {Target({Met("a", kFail, 100, 4), Met("b", kPass, 100)}, 2)});
   EXPECT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
   EXPECT_NE(FormatComparison(comparison).find("has no situations; compared by clause"),
             std::string::npos);
@@ -177,8 +164,8 @@ TEST(Compare, SaysThatNoTargetIsInBoth) {
 // An interrupted check drew only the first properties. The clauses that it did not reach prove
 // nothing.
 TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
-  const RecordedTarget whole = Target({Met("a", "pass", 100), Met("b", "pass", 100)});
-  RecordedTarget half = Target({Met("a", "fail", 100, 1), Met("b", "not reached", 0)});
+  const RecordedTarget whole = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
+  RecordedTarget half = Target({Met("a", kFail, 100, 1), Met("b", kNotReached, 0)});
   half.situations.pop_back();
   half.trouble = "interrupted";
   const Comparison comparison = Compare({whole}, {half});
@@ -190,11 +177,10 @@ TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
 
 TEST(Compare, NamesEachFileThatDiffers) {
   RecordedTarget before = Target({});
-  before.details.emplace();
-  before.details->files = {{"libcmap", "/lib/libcmap.so.4", "3.1.7", "ab12"},
+  before.identity.files = {{"libcmap", "/lib/libcmap.so.4", "3.1.7", "ab12"},
                            {"corosync", "/sbin/corosync", "3.1.7", "cd34"}};
   RecordedTarget after = before;
-  after.details->files[1] = {"corosync", "/new/corosync", "3.1.8", "ef56"};
+  after.identity.files[1] = {"corosync", "/new/corosync", "3.1.8", "ef56"};
   const std::string text = FormatComparison(Compare({before}, {after}));
   EXPECT_TRUE(
       text.starts_with("corosync: /sbin/corosync, version 3.1.7 (sha256 cd34), now "
@@ -203,71 +189,22 @@ TEST(Compare, NamesEachFileThatDiffers) {
 }
 
 TEST(Compare, IgnoresCompatibilityThatIsNotClaimed) {
-  RecordedSituation met = Met("a", "pass", 100);
-  met.compatible = "fail";
+  SituationMet met = Met("a", kPass, 100);
+  met.compatible = kFail;
   RecordedTarget after = Target({met}, 2);
-  EXPECT_EQ(Changes(Target({Met("a", "pass", 100)}), after), List{Kind::kNewlyFailing});
+  EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{Kind::kNewlyFailing});
   after.claims_compatibility = false;
-  EXPECT_EQ(Changes(Target({Met("a", "pass", 100)}), after), List{});
+  EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{});
 }
 
 TEST(Compare, EndsWithTheCounts) {
   const std::string text = FormatComparison(
-      Compare({Target({Met("a", "pass", 100)}, 1)}, {Target({Met("a", "fail", 100, 1)}, 2)}));
+      Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)}));
   EXPECT_TRUE(
       text.ends_with("\n1 newly failing, 0 fixed, 0 known departures gone, 0 known "
                      "departures new, 0 newly not reached, 0 changed outcomes\n"))
       << text;
 }
 
-// --- files
-
-constexpr std::string_view kFile = R"([{
-  "target": {"name": "t", "library": "/l", "sha256": "ab", "version": ""},
-  "seed": 3, "cases": 10, "trouble": null,
-  "results": [
-    {"clause": "a", "property": "p/1", "verdict": "pass", "compatible": "pass", "cases": 2,
-     "detail": "", "plan": null},
-    {"clause": "a", "property": "p/2", "verdict": "fail", "compatible": "fail", "cases": 3,
-     "detail": "wrong", "plan": "x.yaml"}]
-}])";
-
-TEST(ReadResults, AddsUpTheResultsOfAClause) {
-  const auto targets = ReadResults(kFile, "old.json");
-  ASSERT_TRUE(targets) << targets.error();
-  ASSERT_EQ(targets->size(), 1u);
-  const RecordedTarget& target = targets->front();
-  EXPECT_EQ(target.seed, 3u);
-  EXPECT_FALSE(target.has_situations);
-  ASSERT_EQ(target.clauses.size(), 1u);
-  EXPECT_EQ(target.clauses[0].verdict, "fail");
-  EXPECT_EQ(target.clauses[0].cases, 5);
-  EXPECT_EQ(target.clauses[0].detail, "wrong");
-  EXPECT_EQ(target.clauses[0].plan, "x.yaml");
-}
-
-std::string ErrorOf(const std::string& text) {
-  const auto targets = ReadResults(text, "old.json");
-  return targets ? "none" : targets.error();
-}
-
-std::string Replaced(std::string_view from, std::string_view to) {
-  std::string text(kFile);
-  text.replace(text.find(from), from.size(), to);
-  return text;
-}
-
-TEST(ReadResults, SaysWhatIsWrongAndWhere) {
-  EXPECT_TRUE(ErrorOf(std::string(kFile.substr(0, 100))).starts_with("old.json:3: is no JSON"));
-  EXPECT_TRUE(ErrorOf("{}").starts_with("old.json: it is no list of targets"));
-  EXPECT_TRUE(
-      ErrorOf(Replaced("\"seed\": 3,", "")).starts_with("old.json: target 1: seed is missing"));
-  EXPECT_TRUE(ErrorOf(Replaced("\"cases\": 3", "\"cases\": \"3\""))
-                  .starts_with("old.json: target 1.results[1].cases: expected a number"));
-  EXPECT_TRUE(ErrorOf(Replaced("\"fail\"", "\"fails\"")).find("fails is no verdict") !=
-              std::string::npos);
-  EXPECT_TRUE(ErrorOf("").starts_with("old.json:1: is no JSON"));
-}
-
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace cmapsim::report::made_up

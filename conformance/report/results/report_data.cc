@@ -19,7 +19,6 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr size_t kMostDetail = 600;
-constexpr std::string_view kPass = "pass";
 
 // Shortens a text. The result file has the rest.
 std::string Short(const std::string& text) {
@@ -30,10 +29,9 @@ std::string Short(const std::string& text) {
 enum class Need : uint8_t { kFails, kDeparts, kPasses };
 constexpr Need kNeeds[] = {Need::kFails, Need::kDeparts, Need::kPasses};
 
-Need NeedOf(const RecordedTarget& target, const RecordedClause& clause) {
-  if (target.Fails(clause.verdict, clause.compatible)) return Need::kFails;
-  const bool passes = clause.verdict == kPass && clause.compatible == kPass;
-  return passes ? Need::kPasses : Need::kDeparts;
+Need NeedOf(const RecordedTarget& target, const Result& clause) {
+  if (IsBad(target, clause)) return Need::kFails;
+  return Passes(clause) ? Need::kPasses : Need::kDeparts;
 }
 
 // Stores each text once, because several clauses and targets share it.
@@ -64,11 +62,12 @@ class Data {
  public:
   explicit Data(const std::vector<ResultFile>& files) {
     for (const ResultFile& file : files) {
-      if (!file.of_programs.empty()) {
-        for (Json& search : Json::parse(file.of_programs)) programs_.push_back(std::move(search));
+      if (!file.searches.empty()) {
+        for (Json& search : Json::parse(file.text_of_searches))
+          programs_.push_back(std::move(search));
       }
       for (const RecordedTarget& target : file.targets) {
-        columns_.push_back({&file, &target});
+        columns_.push_back({&file, &target, ClausesOf(target)});
       }
     }
   }
@@ -91,7 +90,8 @@ class Data {
  private:
   struct Column {
     const ResultFile* file;
-    const RecordedTarget* target;
+    const RecordedTarget* report;
+    std::vector<ClauseResults> clauses;
   };
 
   // Lists the operations that are no calls of libcmap, and who carries them out.
@@ -113,17 +113,17 @@ class Data {
   }
 
   static Json JsonOf(const Column& column) {
-    const RecordedTarget& target = *column.target;
-    const RecordedDetails& details = *target.details;
+    const RecordedTarget& report = *column.report;
+    const TargetInfo& target = report.target;
     Json files = Json::array();
-    for (const RecordedFile& file : details.files) {
+    for (const FileIdentity& file : report.identity.files) {
       files.push_back({{"role", file.role},
                        {"path", file.path},
                        {"version", file.version},
                        {"sha256", file.sha256}});
     }
     Json causes = Json::array();
-    for (const RecordedCause& cause : details.causes) {
+    for (const Cause& cause : report.causes) {
       causes.push_back({{"clause", cause.clause},
                         {"situation", cause.situation},
                         {"cases", cause.cases},
@@ -131,24 +131,26 @@ class Data {
                         {"detail", Short(cause.detail)},
                         {"also", cause.also}});
     }
+    Json lacking = Json::array();
+    for (const search::Lacking& one : report.lacking) lacking.push_back(one.clause);
     return {{"name", target.name},
             {"file", column.file->path},
             {"library", target.library},
             {"version", target.version},
-            {"service", details.service},
-            {"transport", details.transport},
+            {"service", target.service},
+            {"transport", TransportName(target.transport)},
             // As text, because numbers in JavaScript are exact only up to 2^53.
-            {"seed", std::to_string(target.seed)},
-            {"cases", target.cases},
-            {"outcome", details.outcome},
-            {"status", details.status},
-            {"compatible", target.claims_compatibility},
-            {"cmapsim", details.cmapsim},
-            {"kernel", details.kernel},
-            {"command", details.command},
+            {"seed", std::to_string(report.seed)},
+            {"cases", report.cases},
+            {"outcome", report.outcome.line},
+            {"status", report.outcome.status},
+            {"compatible", report.claims_compatibility},
+            {"cmapsim", report.identity.version},
+            {"kernel", report.identity.kernel},
+            {"command", report.identity.command},
             {"files", std::move(files)},
             {"causes", std::move(causes)},
-            {"lacking", details.lacking}};
+            {"lacking", std::move(lacking)}};
   }
 
   Json& ClauseOf(const std::string& id) {
@@ -194,24 +196,27 @@ class Data {
 
   void EnterClauses() {
     for (size_t i = 0; i < columns_.size(); ++i) {
-      for (const RecordedClause& clause : columns_[i].target->clauses) {
-        ClauseOf(clause.clause)["cells"][i] = {{"documented", clause.verdict},
-                                               {"compatible", clause.compatible},
-                                               {"cases", clause.cases},
-                                               {"detail", Short(clause.detail)}};
+      for (const auto& [sum, all] : columns_[i].clauses) {
+        ClauseOf(sum.clause)["cells"][i] = {{"documented", VerdictName(sum.verdict)},
+                                            {"compatible", VerdictName(sum.compatible)},
+                                            {"cases", sum.cases},
+                                            {"detail", Short(sum.detail)}};
       }
     }
   }
 
   void EnterSituations() {
     for (size_t i = 0; i < columns_.size(); ++i) {
-      for (const RecordedSituation& met : columns_[i].target->situations) {
+      for (const SituationMet& met : columns_[i].report->situations) {
         Json& cell = ClauseOf(met.clause)["cells"][i];
         if (cell.is_null()) continue;
         situations_.insert(met.situation);
-        Json row = {{"id", met.situation},          {"documented", met.verdict},
-                    {"compatible", met.compatible}, {"cases", met.cases},
-                    {"failing", met.failing},       {"outcomes", met.outcomes}};
+        Json row = {{"id", met.situation},
+                    {"documented", VerdictName(met.verdict)},
+                    {"compatible", VerdictName(met.compatible)},
+                    {"cases", met.cases},
+                    {"failing", met.failing},
+                    {"outcomes", met.CasesByOutcome()}};
         if (!met.known.empty()) row["known"] = met.known;
         if (met.mended) row["mended"] = true;
         cell["met"].push_back(std::move(row));
@@ -221,50 +226,42 @@ class Data {
 
   void EnterPlans(Need need) {
     for (size_t i = 0; i < columns_.size(); ++i) {
-      std::map<std::string, const RecordedPlan*> plans;
-      for (const RecordedPlan& plan : columns_[i].target->details->plans) {
+      std::map<std::string, const ShownPlan*> plans;
+      for (const ShownPlan& plan : columns_[i].report->plans) {
         for (const std::string& clause : plan.clauses) plans[clause] = &plan;
       }
-      for (const RecordedClause& clause : columns_[i].target->clauses) {
-        const auto plan = plans.find(clause.clause);
-        if (plan == plans.end() || NeedOf(*columns_[i].target, clause) != need) continue;
-        Json& cell = ClauseOf(clause.clause)["cells"][i];
-        EnterPlan(*plan->second, need, i, cell);
-        const auto seen = clause.seen_in.find(plan->second->plan);
-        if (seen != clause.seen_in.end()) cell["seen"] = Short(seen->second);
+      for (const auto& [sum, all] : columns_[i].clauses) {
+        const ShownPlan* const plan = plans[sum.clause];
+        if (plan == nullptr || NeedOf(*columns_[i].report, sum) != need) continue;
+        Json& cell = ClauseOf(sum.clause)["cells"][i];
+        EnterPlan(*plan, need, i, cell);
+        const auto seen = std::find_if(all.begin(), all.end(), [plan](const Result& result) {
+          return result.plan == plan->plan && !result.outcome.empty();
+        });
+        if (seen != all.end()) cell["seen"] = Short(seen->detail);
       }
     }
   }
 
-  void EnterPlan(const RecordedPlan& plan, Need need, size_t column, Json& cell) {
+  void EnterPlan(const ShownPlan& plan, Need need, size_t column, Json& cell) {
     cell["plan"] = plan.plan;
     cell["replay"] = plan.replay;
     cell["text"] = texts_.Add(plan.text);
     if (need == Need::kPasses) return;
     cell["program"] = texts_.Add(plan.c_program);
-    if (!plan.trace.empty()) {
-      cell["trace"] = texts_.Add(plan.trace);
-      return;
-    }
     // Live checks keep no traces of the project's plans. The trace of a simulated target with the
     // same library shows the same behaviour.
     size_t from = column;
-    const RecordedTrace* trace = TraceIn(column, plan.plan);
+    const std::vector<std::string>* trace = columns_[column].report->TraceOf(plan);
+    const std::string& library = columns_[column].report->target.library_sha256;
     for (size_t i = 0; trace == nullptr && i < columns_.size(); ++i) {
-      if (columns_[i].target->sha256 != columns_[column].target->sha256) continue;
-      trace = TraceIn(i, plan.plan);
+      if (columns_[i].report->target.library_sha256 != library) continue;
+      trace = columns_[i].report->TraceOf(plan);
       from = i;
     }
     if (trace == nullptr) return;
-    cell["trace"] = texts_.Add(trace->lines);
+    cell["trace"] = texts_.Add(*trace);
     if (from != column) cell["trace_of"] = from;
-  }
-
-  [[nodiscard]] const RecordedTrace* TraceIn(size_t column, const std::string& plan) const {
-    for (const RecordedTrace& trace : columns_[column].target->traces) {
-      if (trace.plan == plan) return &trace;
-    }
-    return nullptr;
   }
 
   std::vector<Column> columns_;
@@ -280,12 +277,12 @@ class Data {
 ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files) {
   size_t targets = 0;
   for (const ResultFile& file : files) {
-    if (file.targets.empty() && file.of_programs.empty()) {
+    if (file.targets.empty() && file.searches.empty()) {
       return Error(file.path + ": has no results of any target");
     }
     targets += file.targets.size();
     for (const RecordedTarget& target : file.targets) {
-      if (target.details) continue;
+      if (target.format > 0) continue;
       return Error(file.path +
                    ": an earlier version of cmapsim wrote it, without what a report "
                    "shows; check again with this one");

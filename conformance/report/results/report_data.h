@@ -25,12 +25,6 @@
 
 namespace cmapsim::inline report {
 
-struct ResultFile {
-  std::string path;
-  std::vector<RecordedTarget> targets;  // with details
-  std::string of_programs = {};         // in their place: JSON that has passed CheckProgramResults
-};
-
 // A table with more columns would be too wide to read.
 inline constexpr size_t kMostReportTargets = 32;
 

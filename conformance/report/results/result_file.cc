@@ -1,231 +1,238 @@
 #include "conformance/report/results/result_file.h"
 
 #include <algorithm>
+#include <limits>
 #include <nlohmann/json.hpp>
-#include <stdexcept>
 #include <utility>
 
-#include "conformance/judge/verdict.h"
-#include "conformance/report/counts.h"
-#include "conformance/report/results/result_format.h"
+#include "conformance/judge/parts.h"
+#include "conformance/report/results/fields.h"
+#include "conformance/report/words.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
 namespace cmapsim::inline report {
 namespace {
 
-using ReadJson = nlohmann::json;
+Word<Verdict> AsWord(Verdict& verdict) { return {verdict, kAllVerdicts, &VerdictName, "verdict"}; }
 
-// Only this file throws and catches this. It keeps the many small steps of the reader short.
-struct Wrong : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-
-const ReadJson& FieldOf(const ReadJson& object, const char* name, const std::string& place) {
-  if (!object.is_object()) throw Wrong(place + ": expected an object");
-  const auto at = object.find(name);
-  if (at == object.end()) throw Wrong(place + ": " + name + " is missing");
-  return *at;
+Word<Transport> AsWord(Transport& transport) {
+  static constexpr Transport kAll[] = {Transport::kShm, Transport::kSocket};
+  return {transport, kAll, &TransportName, "transport"};
 }
 
-std::string TextOf(const ReadJson& object, const char* name, const std::string& place) {
-  const ReadJson& field = FieldOf(object, name, place);
-  if (!field.is_string()) throw Wrong(place + "." + name + ": expected a text");
-  return field.get<std::string>();
-}
-
-template <typename Number>
-Number NumberOf(const ReadJson& object, const char* name, const std::string& place) {
-  const ReadJson& field = FieldOf(object, name, place);
-  if (!field.is_number_integer()) throw Wrong(place + "." + name + ": expected a number");
-  return field.get<Number>();
-}
-
-const ReadJson& ArrayOf(const ReadJson& object, const char* name, const std::string& place) {
-  const ReadJson& field = FieldOf(object, name, place);
-  if (!field.is_array()) throw Wrong(place + "." + name + ": expected a list");
-  return field;
-}
-
-Verdict VerdictOf(const std::string& word, const std::string& place) {
-  for (const Verdict verdict : kAllVerdicts) {
-    if (VerdictName(verdict) == word) return verdict;
+// Empty: the clause has no parts (conformance/judge/parts.h), or no property exercises it.
+NamedCounts PartsSeen(const Result& result) {
+  NamedCounts counts;
+  if (result.property.empty()) return counts;
+  for (const std::string& part : PartsOf(result.clause)) {
+    const size_t i = counts.size();
+    counts.emplace_back(part, i < result.parts.size() ? result.parts[i] : 0);
   }
-  throw Wrong(place + ": " + word + " is no verdict");
+  return counts;
 }
 
-RecordedSituation SituationOf(const ReadJson& json, const std::string& place) {
-  RecordedSituation met = {.clause = TextOf(json, "clause", place),
-                           .situation = TextOf(json, "situation", place),
-                           .verdict = TextOf(json, "verdict", place),
-                           .compatible = TextOf(json, "compatible", place),
-                           .cases = NumberOf<int64_t>(json, "cases", place),
-                           .failing = NumberOf<int64_t>(json, "failing", place)};
-  static_cast<void>(VerdictOf(met.verdict, place));
-  static_cast<void>(VerdictOf(met.compatible, place));
-  const ReadJson& outcomes = FieldOf(json, "outcomes", place);
-  if (!outcomes.is_object()) throw Wrong(place + ".outcomes: expected an object");
-  for (const auto& [outcome, cases] : outcomes.items()) {
-    if (!cases.is_number_integer()) throw Wrong(place + ".outcomes: expected numbers");
-    met.outcomes[outcome] = cases.get<int64_t>();
-  }
-  if (json.contains("known")) met.known = TextOf(json, "known", place);
-  met.mended = json.value("mended", false);
-  return met;
-}
-
-std::vector<std::string> TextsOf(const ReadJson& object, const char* name,
-                                 const std::string& place) {
-  std::vector<std::string> texts;
-  for (const ReadJson& text : ArrayOf(object, name, place)) {
-    if (!text.is_string()) throw Wrong(place + "." + name + ": expected texts");
-    texts.push_back(text.get<std::string>());
-  }
-  return texts;
-}
-
-// Reads a text or null. Null gives an empty text.
-std::string TextOrNull(const ReadJson& object, const char* name, const std::string& place) {
-  return FieldOf(object, name, place).is_null() ? "" : TextOf(object, name, place);
-}
-
-// Reads each element of a list with `read`, which gets the element and its place.
-template <typename Read>
-auto ReadList(const ReadJson& object, const char* name, const std::string& place, Read read) {
-  std::vector<decltype(read(object, place))> list;
-  for (const ReadJson& one : ArrayOf(object, name, place)) {
-    list.push_back(read(one, place + "." + name + "[" + std::to_string(list.size()) + "]"));
-  }
-  return list;
-}
-
-RecordedTrace ReadTrace(const ReadJson& json, const std::string& place) {
-  return {.plan = TextOf(json, "plan", place),
-          .digest = TextOf(json, "digest", place),
-          .lines = TextsOf(json, "trace", place)};
-}
-
-RecordedFile FileOf(const ReadJson& json, const std::string& place) {
-  return {.role = TextOf(json, "role", place),
-          .path = TextOf(json, "path", place),
-          .version = TextOf(json, "version", place),
-          .sha256 = TextOf(json, "sha256", place)};
-}
-
-RecordedCause CauseOf(const ReadJson& json, const std::string& place) {
-  return {.clause = TextOf(json, "clause", place),
-          .situation = TextOf(json, "situation", place),
-          .cases = NumberOf<int64_t>(json, "cases", place),
-          .of = NumberOf<int64_t>(json, "of", place),
-          .detail = TextOf(json, "detail", place),
-          .also = TextsOf(json, "also", place)};
-}
-
-RecordedPlan PlanOf(const ReadJson& json, const std::string& place) {
-  return {.plan = TextOf(json, "plan", place),
-          .clauses = TextsOf(json, "clauses", place),
-          .text = TextOf(json, "text", place),
-          .replay = TextOf(json, "replay", place),
-          .trace = TextsOf(json, "trace", place),
-          .c_program = TextOrNull(json, "c_program", place)};
-}
-
-RecordedDetails DetailsOf(const ReadJson& json, const std::string& place) {
-  const ReadJson& head = FieldOf(json, "target", place);
-  const ReadJson& identity = FieldOf(json, "identity", place);
-  const ReadJson& summary = FieldOf(json, "summary", place);
-  const std::string in_identity = place + ".identity";
-  return {
-      .service = TextOf(head, "service", place + ".target"),
-      .transport = TextOf(head, "transport", place + ".target"),
-      .outcome = TextOf(summary, "outcome", place + ".summary"),
-      .status = NumberOf<int64_t>(summary, "status", place + ".summary"),
-      .cmapsim = TextOf(identity, "cmapsim", in_identity),
-      .kernel = TextOf(identity, "kernel", in_identity),
-      .command = TextOf(identity, "command", in_identity),
-      .files = ReadList(identity, "files", in_identity, FileOf),
-      .causes = ReadList(json, "causes", place, CauseOf),
-      .plans = ReadList(json, "plans", place, PlanOf),
-      .lacking = ReadList(json, "lacking", place, [](const ReadJson& one, const std::string& at) {
-        return TextOf(one, "clause", at);
-      })};
-}
-
-// Adds a result to its clause. The results of one clause follow each other.
-void Enter(const ReadJson& json, const std::string& place, std::vector<RecordedClause>& clauses) {
-  const std::string clause = TextOf(json, "clause", place);
-  const std::string verdict = TextOf(json, "verdict", place);
-  const std::string compatible = TextOf(json, "compatible", place);
-  const Verdict now = Worse(VerdictOf(verdict, place), VerdictOf(compatible, place));
-  const auto cases = NumberOf<int64_t>(json, "cases", place);
-  const std::string detail = TextOf(json, "detail", place);
-  const ReadJson& plan = FieldOf(json, "plan", place);
-  const std::string path = plan.is_string() ? plan.get<std::string>() : std::string();
-  const bool is_new = clauses.empty() || clauses.back().clause != clause;
-  if (is_new) clauses.push_back({clause, verdict, compatible, cases, detail, path});
-  RecordedClause& known = clauses.back();
-  if (json.contains("outcome")) known.seen_in.emplace(path, detail);
-  if (is_new) return;
-  const Verdict before = Worse(VerdictOf(known.verdict, place), VerdictOf(known.compatible, place));
-  known.verdict = VerdictName(Worse(VerdictOf(known.verdict, place), VerdictOf(verdict, place)));
-  known.compatible =
-      VerdictName(Worse(VerdictOf(known.compatible, place), VerdictOf(compatible, place)));
-  known.cases += cases;
-  if (now == before || Worse(now, before) != now) return;
-  known.detail = detail;
-  known.plan = path;
-}
-
-void CheckFormat(const ReadJson& json, const std::string& place) {
-  if (!json.is_object() || !json.contains("format")) return;
-  const auto format = NumberOf<int64_t>(json, "format", place);
-  if (format <= kResultFormat) return;
-  throw Wrong("a later version of cmapsim wrote it, in format " + std::to_string(format) +
-              ", and this one reads up to " + std::to_string(kResultFormat));
-}
-
-RecordedTarget TargetOf(const ReadJson& json, const std::string& place) {
-  CheckFormat(json, place);
-  if (json.is_object() && json.contains("search")) {
-    throw Wrong("these are results of a program, which only `cmapsim report` reads");
-  }
-  RecordedTarget target;
-  const ReadJson& head = FieldOf(json, "target", place);
-  target.name = TextOf(head, "name", place + ".target");
-  target.library = TextOf(head, "library", place + ".target");
-  target.sha256 = TextOf(head, "sha256", place + ".target");
-  target.version = TextOf(head, "version", place + ".target");
-  target.seed = NumberOf<uint64_t>(json, "seed", place);
-  target.cases = json.value("cases", int64_t{0});
-  if (json.contains("trouble")) target.trouble = TextOrNull(json, "trouble", place);
-  target.claims_compatibility = json.value("claims_compatibility", true);
-  size_t number = 0;
-  for (const ReadJson& result : ArrayOf(json, "results", place)) {
-    Enter(result, place + ".results[" + std::to_string(number++) + "]", target.clauses);
-  }
-  if (json.contains("traces")) target.traces = ReadList(json, "traces", place, ReadTrace);
-  target.has_situations = json.contains("situations");
-  if (target.has_situations) target.situations = ReadList(json, "situations", place, SituationOf);
-  if (json.contains("format")) target.details = DetailsOf(json, place);
-  return target;
-}
-
-void CheckSearch(const ReadJson& json, const std::string& place) {
-  const auto check_cause = [](const ReadJson& cause, const std::string& at) {
-    if (!FieldOf(cause, "faults", at).is_object()) throw Wrong(at + ".faults: expected an object");
-    if (cause.contains("trace")) static_cast<void>(TextsOf(cause, "trace", at));
-    return TextOf(cause, "kind", at) + TextOf(cause, "detail", at);
+auto CountsOf(const std::vector<Result>& results, Verdict Result::*which) {
+  return [&results, which](auto& field) {
+    for (const Verdict verdict : kAllVerdicts) {
+      field(VerdictName(verdict), std::ranges::count(results, verdict, which), Key::kSpare);
+    }
   };
-  if (TextsOf(json, "program", place).empty()) throw Wrong(place + ".program: expected a program");
-  const ReadJson& identity = FieldOf(json, "identity", place);
-  static_cast<void>(TextOf(json, "search", place));
-  static_cast<void>(TextOf(identity, "command", place + ".identity"));
-  static_cast<void>(ReadList(identity, "files", place + ".identity", FileOf));
-  static_cast<void>(NumberOf<int64_t>(FieldOf(json, "summary", place), "status", place));
-  static_cast<void>(NumberOf<int64_t>(FieldOf(json, "counts", place), "runs", place + ".counts"));
-  static_cast<void>(TextsOf(json, "notes", place));
-  static_cast<void>(ReadList(json, "findings", place, check_cause));
-  static_cast<void>(ReadList(json, "of_libraries", place, check_cause));
+}
+
+}  // namespace
+
+// The keys of the files, in their order. Results of clusters lack many of the spare ones.
+
+void Fields(auto& field, FileIdentity& file) {
+  field("role", file.role);
+  field("path", file.path);
+  field("version", file.version);
+  field("sha256", file.sha256);
+}
+
+void Fields(auto& field, Identity& identity) {
+  field("files", identity.files);
+  field("kernel", identity.kernel);
+  field("cmapsim", identity.version);
+  field("commit", identity.commit, Key::kSpare);
+  field("command", identity.command);
+}
+
+void Fields(auto& field, Result& result) {
+  field("clause", result.clause);
+  field("property", result.property, Key::kSpare);
+  field("verdict", AsWord(result.verdict));
+  field("compatible", AsWord(result.compatible));
+  field("cases", result.cases);
+  field("situation", result.situation, Key::kSpare);
+  field("detail", result.detail);
+  field("plan", OrNull{result.plan});
+  field("outcome", result.outcome, Key::kIfSet);
+  field("parts", PartsSeen(result), Key::kIfSet);
+}
+
+void Fields(auto& field, SituationMet& met) {
+  field("clause", met.clause);
+  field("situation", met.situation);
+  field("verdict", AsWord(met.verdict));
+  field("compatible", AsWord(met.compatible));
+  field("cases", met.cases);
+  field("failing", met.failing);
+  field("outcomes", met.outcomes);
+  field("known", met.known, Key::kIfSet);
+  field("mended", met.mended, Key::kIfSet);
+}
+
+void Fields(auto& field, Cause& cause) {
+  field("clause", cause.clause);
+  field("situation", cause.situation);
+  field("cases", cause.cases);
+  field("of", cause.of);
+  field("detail", cause.detail);
+  field("plan", OrNull{cause.plan}, Key::kSpare);
+  field("property", cause.property, Key::kSpare);
+  field("also", cause.also);
+}
+
+void Fields(auto& field, search::Lacking& lacking) {
+  field("clause", lacking.clause);
+  field("cases", lacking.cases, Key::kSpare);
+  field("parts", lacking.parts, Key::kSpare);
+}
+
+void Fields(auto& field, PlanTrace& trace) {
+  field("plan", trace.plan);
+  field("digest", trace.digest);
+  field("trace", trace.lines);
+}
+
+void Fields(auto& field, ShownPlan& plan) {
+  field("plan", plan.plan);
+  field("clauses", plan.clauses);
+  field("text", plan.text);
+  field("replay", plan.replay);
+  field("trace", plan.trace);
+  field("c_program", OrNull{plan.c_program});
+}
+
+void Fields(auto& field, RecordedTarget& report) {
+  field("format", report.format, Key::kSpare);
+  const bool whole = report.format > 0;
+  if (whole) {
+    field("identity", report.identity);
+    field("summary", [&report](auto& inner) {
+      inner("outcome", report.outcome.line);
+      inner("status", report.outcome.status);
+      inner("failing", report.causes.size(), Key::kSpare);
+      inner("cases", int64_t{report.cases}, Key::kSpare);
+    });
+  }
+  field("target", [&target = report.target, whole](auto& inner) {
+    inner("name", target.name);
+    inner("library", target.library);
+    inner("sha256", target.library_sha256);
+    inner("version", target.version);
+    if (!whole) return;
+    inner("service", target.service);
+    inner("transport", AsWord(target.transport));
+    inner("calls_without_row", target.calls_without_row, Key::kLater);
+    inner("not_offered", target.not_offered, Key::kLater);
+  });
+  field("seed", report.seed);
+  field("claims_compatibility", report.claims_compatibility, Key::kLater);
+  field("outcome", std::string(report.outcome.line), Key::kLater);
+  if (whole) field("lacking", report.lacking);
+  field("cases", report.cases, Key::kSpare);
+  field("cases_steered", report.cases_steered, Key::kLater);
+  field("cases_left_out", report.cases_left_out, Key::kLater);
+  field("trouble", OrNull{report.trouble}, Key::kSpare);
+  field("results", report.results);
+  field("situations", report.situations, Key::kSpare);
+  if (whole) field("causes", report.causes);
+  field("traces", report.traces, Key::kSpare);
+  if (!whole) return;
+  field("plans", report.plans);
+  field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);
+  field("compatible_counts", CountsOf(report.results, &Result::compatible), Key::kSpare);
+  field("wall",
+        NamedCounts{{"search_ms", report.search_time.count()},
+                    {"shrink_ms", report.shrink_time.count()}},
+        Key::kSpare);
+}
+
+void Fields(auto& field, RecordedCause& cause) {
+  field("kind", cause.kind);
+  field("detail", cause.detail);
+  field("call", OrNull{cause.call}, Key::kSpare);
+  field("from", OrNull{cause.from}, Key::kSpare);
+  field("faults", cause.faults);
+  field("runs", cause.runs, Key::kSpare);
+  field("repeated", cause.repeated, Key::kSpare);
+}
+
+void Fields(auto& field, RecordedFinding& finding) {
+  field("id", finding.id, Key::kSpare);
+  Fields(field, finding.cause);
+  field("known", OrNull{finding.known}, Key::kSpare);
+  field("folder", OrNull{finding.folder}, Key::kSpare);
+  field("sentence", finding.sentence, Key::kLater);
+  field("plan", finding.plan, Key::kLater);
+  field("again", finding.again, Key::kLater);
+  field("output", finding.output, Key::kLater);
+  field("trace", finding.trace, Key::kLater);
+}
+
+void Fields(auto& field, RecordedDefect& defect) {
+  Fields(field, defect.cause);
+  field("reason", defect.reason, Key::kSpare);
+}
+
+void Fields(auto& field, RecordedSearch& search) {
+  field("identity", search.identity);
+  field("summary", [&search](auto& inner) {
+    const auto fresh = [&search] {
+      return std::ranges::count(search.findings, "", &RecordedFinding::known);
+    };
+    inner("outcome", search.outcome.line, Key::kSpare);
+    inner("status", search.outcome.status);
+    inner("findings", fresh(), Key::kSpare);
+    inner("known", std::ssize(search.findings) - fresh(), Key::kSpare);
+  });
+  field("search", search.search);
+  field("program", search.program);
+  field("counts", search.counts);
+  field("notes", search.notes);
+  field("trouble", OrNull{search.trouble}, Key::kSpare);
+  field("findings", search.findings);
+  field("of_libraries", search.of_libraries);
+  field("wall", NamedCounts{{"search_ms", search.search_ms}}, Key::kSpare);
+}
+
+namespace {
+
+// Bytes that are not UTF-8, for example in a path, must not spoil a report.
+std::string TextOfFile(const JsonWriter::Json& json) {
+  return json.dump(2, ' ', false, JsonWriter::Json::error_handler_t::replace) + "\n";
+}
+
+void ReadTarget(const nlohmann::json& json, const std::string& place, RecordedTarget& target) {
+  if (json.contains("format") && json["format"].is_number() && json["format"] > kResultFormat) {
+    throw WrongJson("a later version of cmapsim wrote it, in format " + json["format"].dump() +
+                    ", and this one reads up to " + std::to_string(kResultFormat));
+  }
+  if (json.contains("search")) {
+    throw WrongJson("these are results of a program, which only `cmapsim report` reads");
+  }
+  target.format = 0;
+  target.has_situations = json.contains("situations");
+  JsonReader::ReadAt(json, target, [&place] { return place; });
+}
+
+void ReadSearch(const nlohmann::json& json, const std::string& place, RecordedSearch& search) {
+  JsonReader::ReadAt(json, search, [&place] { return place; });
+  if (search.program.empty()) throw WrongJson(place + ".program: expected a program");
+  if (!json["counts"].contains("runs")) throw WrongJson(place + ".counts: runs is missing");
 }
 
 // What stands where the parser stopped.
@@ -239,58 +246,95 @@ std::string WhyNoJson(std::string_view text, size_t stop) {
   return Quoted(TakeTo(line, "\r\n")) + " cannot stand there";
 }
 
-// Calls `read` with each element of the list in `text`, and with its number.
-template <typename Read>
-ErrorOr<void> ReadEach(std::string_view text, const std::string& file_name,
-                       const std::string& writer, Read read) {
-  const std::string expected = "; expected what `cmapsim " + writer + "` writes";
+ErrorOr<ResultFile> ParseResults(std::string_view text, const std::string& path,
+                                 bool programs_too) {
+  ResultFile file = {path};
+  const auto refused = [&file](const std::string& why) {
+    const char* const writer = file.text_of_searches.empty() ? "check --format=json --output=PATH"
+                                                             : "sweep --json=PATH -- PROGRAM";
+    return Error(file.path + why + "; expected what `cmapsim " + writer + "` writes");
+  };
   try {
-    const ReadJson json = ReadJson::parse(text);
-    if (!json.is_array()) throw Wrong("it is no list of targets");
-    for (size_t i = 0; i < json.size(); ++i) read(json[i], std::to_string(i + 1));
-  } catch (const ReadJson::parse_error& e) {
+    const nlohmann::json json = nlohmann::json::parse(text);
+    if (!json.is_array()) return refused(": it is no list of targets");
+    if (programs_too && !json.empty() && json[0].contains("search")) file.text_of_searches = text;
+    for (size_t i = 0; i < json.size(); ++i) {
+      if (file.text_of_searches.empty()) {
+        ReadTarget(json[i], "target " + std::to_string(i + 1), file.targets.emplace_back());
+      } else {
+        ReadSearch(json[i], "search " + std::to_string(i + 1), file.searches.emplace_back());
+      }
+    }
+  } catch (const nlohmann::json::parse_error& e) {
     const size_t stop = std::min(std::max<size_t>(e.byte, 1) - 1, text.size());
     const auto line = 1 + std::ranges::count(text.substr(0, stop), '\n');
-    return Error(file_name + ":" + std::to_string(line) + ": is no JSON: " + WhyNoJson(text, stop) +
-                 expected);
-  } catch (const std::exception& e) {
-    return Error(file_name + ": " + e.what() + expected);
+    return refused(":" + std::to_string(line) + ": is no JSON: " + WhyNoJson(text, stop));
+  } catch (const nlohmann::json::exception& e) {
+    return refused(std::string(": ") + e.what());
+  } catch (const WrongJson& wrong) {
+    return refused((wrong.place.empty() ? ": " : ": " + wrong.place + ": ") + wrong.problem);
   }
-  return {};
+  return file;
 }
 
 }  // namespace
 
-bool RecordedTarget::Fails(std::string_view verdict, std::string_view compatible) const {
-  const auto bad = [](std::string_view word) {
-    return word == VerdictName(Verdict::kFail) || word == VerdictName(Verdict::kUnexpectedPass);
-  };
-  return bad(verdict) || (claims_compatibility && bad(compatible));
+const std::vector<std::string>* RecordedTarget::TraceOf(const ShownPlan& plan) const {
+  if (!plan.trace.empty()) return &plan.trace;
+  const auto at = std::ranges::find(traces, plan.plan, &PlanTrace::plan);
+  return at == traces.end() ? nullptr : &at->lines;
 }
 
-ErrorOr<std::vector<RecordedTarget>> ReadResults(std::string_view text,
-                                                 const std::string& file_name) {
+std::vector<RecordedTarget> RecordsOf(const CheckResults& check, const ReadTextFn& read) {
   std::vector<RecordedTarget> targets;
-  const auto read = ReadEach(text, file_name, "check --format=json --output=PATH",
-                             [&targets](const ReadJson& json, const std::string& number) {
-                               targets.push_back(TargetOf(json, "target " + number));
-                             });
-  if (!read) return Error(read.error());
+  for (const TargetReport& report : check.reports) {
+    RecordedTarget& target = targets.emplace_back(RecordedTarget{report});
+    target.identity = check.identity;
+    target.outcome = OutcomeOf({&report, 1}, check.asking);
+    target.plans = ShownPlans(report, read);
+    for (Result& result : target.results) {
+      if (result.reason.empty()) continue;
+      result.detail += " (known: " + std::exchange(result.reason, {}) + ")";
+    }
+  }
   return targets;
 }
 
-bool IsOfPrograms(std::string_view text) {
-  // Results of checks are long, and the search is quicker than the parser.
-  if (text.find("\"search\"") == text.npos) return false;
-  const ReadJson json = ReadJson::parse(text, nullptr, /*allow_exceptions=*/false);
-  return json.is_array() && !json.empty() && json[0].contains("search");
+std::string FormatJson(const std::vector<RecordedTarget>& targets) {
+  return TextOfFile(JsonWriter::Of(targets));
 }
 
-ErrorOr<void> CheckProgramResults(std::string_view text, const std::string& file_name) {
-  return ReadEach(text, file_name, "sweep --json=PATH -- PROGRAM",
-                  [](const ReadJson& json, const std::string& number) {
-                    CheckSearch(json, "search " + number);
-                  });
+std::string FormatJson(const RecordedSearch& search) {
+  return TextOfFile(JsonWriter::Of(std::vector{search}));
+}
+
+ErrorOr<ResultFile> ReadAnyResults(std::string_view text, const std::string& path) {
+  return ParseResults(text, path, /*programs_too=*/true);
+}
+
+ErrorOr<std::vector<RecordedTarget>> ReadResults(std::string_view text, const std::string& path) {
+  auto file = ParseResults(text, path, /*programs_too=*/false);
+  if (!file) return Error(file.error());
+  return std::move(file->targets);
+}
+
+nlohmann::ordered_json SchemaOfTarget() {
+  auto schema = JsonDescriber::Of(RecordedTarget());
+  auto& keys = schema["properties"];
+  keys["format"].update({{"minimum", 1}, {"maximum", kResultFormat}});
+  keys["seed"]["maximum"] = std::numeric_limits<uint64_t>::max();
+  return schema;
+}
+
+nlohmann::ordered_json SchemaOfSearch() {
+  auto schema = JsonDescriber::Of(RecordedSearch());
+  auto& keys = schema["properties"];
+  keys["search"] = {{"enum", {"sweep", "fuzz"}}};
+  for (const char* const list : {"findings", "of_libraries"}) {
+    keys[list]["items"]["properties"]["faults"]["description"] =
+        "In how many runs each came to it.";
+  }
+  return schema;
 }
 
 }  // namespace cmapsim::report

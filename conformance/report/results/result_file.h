@@ -1,121 +1,111 @@
-// Reads a result file that `cmapsim check --format=json` wrote.
+// Result files: what `check --format=json` writes, and `sweep` and `fuzz` of a program.
 //
+//   std::string text = FormatJson(RecordsOf(check, read));
 //   auto targets = ReadResults(text, "OLD.json");     // the error names the place
-//   for (const RecordedTarget& target : *targets) ...
 //
-// Files of earlier versions have no situations: `situations` is then empty, and `clauses` has the
-// verdicts of clauses alone. Those without a format have no `details` either.
+// result_file.cc has one list of keys for each type, which serves the writer, the reader and the
+// schemas of docs/schemas. A file is a list, so that users can join several. Two files of one seed
+// differ only in "wall", and in "plans" if the time for shrinking was up.
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <optional>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/report/identity.h"
+#include "conformance/report/outcome.h"
+#include "conformance/report/results/shown_plans.h"
+#include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline report {
 
-// Verdicts stand as words, as in the file: "pass", "expected fail".
-struct RecordedSituation {
-  std::string clause;
-  std::string situation;
-  std::string verdict;
-  std::string compatible;
-  int64_t cases = 0;
-  int64_t failing = 0;
-  std::map<std::string, int64_t> outcomes = {};  // cases by outcome
-  std::string known = {};                        // why the outcome was expected
-  bool mended = false;
+// It grows only for changes that would mislead a reader of the earlier format. New keys do not
+// change it.
+inline constexpr int64_t kResultFormat = 1;
+
+// A target's report, with what its file adds. The detail of a result ends with its reason here.
+struct RecordedTarget : TargetReport {
+  // 0: an earlier version wrote it. It then lacks causes and lacking clauses, and what stands below.
+  int64_t format = kResultFormat;
+  bool has_situations = true;  // files of still earlier versions have none
+  Identity identity = {};
+  Outcome outcome = {};
+  std::vector<ShownPlan> plans = {};
+
+  // Null: the file has no trace of the plan.
+  [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;
 };
 
-struct RecordedClause {
-  std::string clause;
-  std::string verdict;  // the worst verdict of its properties
-  std::string compatible;
-  int64_t cases = 0;
-  std::string detail = {};                          // the detail of the worst result
-  std::string plan = {};                            // the plan of the worst result; empty: none
-  std::map<std::string, std::string> seen_in = {};  // by plan: the details that are of this plan
-};
-
-struct RecordedTrace {
-  std::string plan;
-  std::string digest;
-  std::vector<std::string> lines;  // the first lines of the trace
-};
-
-// A file that the check loaded or ran.
-struct RecordedFile {
-  std::string role;
-  std::string path;
-  std::string version;
-  std::string sha256;
-};
-
+// What goes wrong in a program.
 struct RecordedCause {
-  std::string clause;
-  std::string situation;
-  int64_t cases = 0;
-  int64_t of = 0;
+  std::string kind;
   std::string detail;
-  std::vector<std::string> also;
+  std::string call;  // the function of libcmap; empty: unknown
+  std::string from;  // the place in the program; empty: unknown
+  NamedCounts faults;
+  int64_t runs = 0;
+  bool repeated = false;
 };
 
-struct RecordedPlan {
+struct RecordedFinding {
+  std::string id;
+  RecordedCause cause;
+  std::string known;  // empty: it is new
+  std::string folder;
+  std::string sentence;
   std::string plan;
-  std::vector<std::string> clauses;
-  std::string text;
-  std::string replay;
+  std::string again;   // the command that shows it
+  std::string output;  // how it differs from that without a fault
   std::vector<std::string> trace;
-  std::string c_program;
 };
 
-// Other data for readers, beside the verdicts.
-struct RecordedDetails {
-  std::string service;
-  std::string transport;
-  std::string outcome;
-  int64_t status = 0;
-  std::string cmapsim;  // the version that checked
-  std::string kernel;
-  std::string command;
-  std::vector<RecordedFile> files;
-  std::vector<RecordedCause> causes;
-  std::vector<RecordedPlan> plans;
-  std::vector<std::string> lacking;  // clauses
+// A defect of the client libraries, which does not count.
+struct RecordedDefect {
+  RecordedCause cause;
+  std::string reason;
 };
 
-struct RecordedTarget {
-  std::string name;
-  std::string library;
-  std::string sha256;
-  std::string version;
-  uint64_t seed = 0;
-  int64_t cases = 0;
-  std::string trouble = {};  // why the check is not complete; empty: it is
-  bool claims_compatibility = true;
-  std::vector<RecordedClause> clauses;  // in the file's order
-  std::vector<RecordedSituation> situations;
-  bool has_situations = false;
-  std::vector<RecordedTrace> traces = {};  // of the project's plans; none live
-  std::optional<RecordedDetails> details = {};
-
-  // Tells whether these verdicts are a failure of this target.
-  [[nodiscard]] bool Fails(std::string_view verdict, std::string_view compatible) const;
+// A sweep or a fuzzing of a program.
+struct RecordedSearch {
+  Identity identity;
+  Outcome outcome;
+  std::string search;
+  std::vector<std::string> program;
+  NamedCounts counts;
+  std::vector<std::string> notes;
+  std::string trouble;
+  std::vector<RecordedFinding> findings = {};
+  std::vector<RecordedDefect> of_libraries = {};
+  int64_t search_ms = 0;
 };
 
-// Tells whether `sweep` or `fuzz` of a program wrote the text. The other reader refuses it.
-[[nodiscard]] bool IsOfPrograms(std::string_view text);
-// Checks such a text for what reports need. The error is like that of ReadResults.
-[[nodiscard]] ErrorOr<void> CheckProgramResults(std::string_view text,
-                                                const std::string& file_name);
+// It has targets or searches.
+struct ResultFile {
+  std::string path;
+  std::vector<RecordedTarget> targets = {};
+  std::vector<RecordedSearch> searches = {};
+  std::string text_of_searches = {};  // the page takes them as they were written
+};
+
+// `read` reads the plans of findings.
+[[nodiscard]] std::vector<RecordedTarget> RecordsOf(const CheckResults& check,
+                                                    const ReadTextFn& read = {});
+
+[[nodiscard]] std::string FormatJson(const std::vector<RecordedTarget>& targets);
+[[nodiscard]] std::string FormatJson(const RecordedSearch& search);
 
 // The error names the file. It also names the line that is not valid JSON, or the field that is
 // missing or has the wrong type.
+[[nodiscard]] ErrorOr<ResultFile> ReadAnyResults(std::string_view text, const std::string& path);
+// Likewise, but it refuses the results of programs.
 [[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadResults(std::string_view text,
-                                                               const std::string& file_name);
+                                                               const std::string& path);
+
+// The schemas of the elements of files.
+[[nodiscard]] nlohmann::ordered_json SchemaOfTarget();
+[[nodiscard]] nlohmann::ordered_json SchemaOfSearch();
 
 }  // namespace cmapsim::report

@@ -8,9 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/judge/verdict.h"
-#include "conformance/report/counts.h"
-#include "conformance/report/results/result_format.h"
+#include "conformance/report/results/result_file.h"
 #include "conformance/spec/situations.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
@@ -360,126 +358,17 @@ std::string ExpectationsSchema() {
   return schema.dump(1) + "\n";
 }
 
-namespace {
-
-const Json kTextOrNull = {{"type", {"string", "null"}}};
-
-// An object that has these fields, and may have more.
-Json Open(Json properties) {
-  std::vector<std::string> required;
-  for (const auto& [name, schema] : properties.items()) required.push_back(name);
-  return {{"type", "object"}, {"properties", std::move(properties)}, {"required", required}};
-}
-
-Json IdentitySchema() {
-  const Json file = Open({{"role", kText}, {"path", kText}, {"version", kText}, {"sha256", kText}});
-  return Open({{"files", ArrayOf(file)},
-               {"kernel", kText},
-               {"cmapsim", kText},
-               {"commit", kText},
-               {"command", kText}});
-}
-
-}  // namespace
-
 std::string ProgramsSchema() {
-  const Json numbers = {{"type", "object"}, {"additionalProperties", kCount}};
-  const Json cause = {{"kind", kText},
-                      {"detail", kText},
-                      {"call", kTextOrNull},
-                      {"from", kTextOrNull},
-                      {"faults", Described(numbers, "In how many runs each came to it.")},
-                      {"runs", kCount},
-                      {"repeated", {{"type", "boolean"}}}};
-  Json finding = cause;
-  finding.update({{"id", kText}, {"known", kTextOrNull}, {"folder", kTextOrNull}});
-  Json of_library = cause;
-  of_library["reason"] = kText;
-  const Json summary =
-      Open({{"outcome", kText}, {"status", kCount}, {"findings", kCount}, {"known", kCount}});
   Json schema = Head("programs",
                      "What `cmapsim sweep -- PROGRAM` and `cmapsim fuzz -- PROGRAM` write with "
                      "--format=json. More keys may come.");
-  schema.update(ArrayOf(Open({{"identity", IdentitySchema()},
-                              {"summary", summary},
-                              {"search", {{"enum", {"sweep", "fuzz"}}}},
-                              {"program", ArrayOf(kText)},
-                              {"counts", numbers},
-                              {"notes", ArrayOf(kText)},
-                              {"trouble", kTextOrNull},
-                              {"findings", ArrayOf(Open(finding))},
-                              {"of_libraries", ArrayOf(Open(of_library))},
-                              {"wall", numbers}})));
+  schema.update(ArrayOf(SchemaOfSearch()));
   return schema.dump(1) + "\n";
 }
 
 std::string ResultsSchema() {
-  Json verdict = Json::array();
-  Json counts = Json::object();
-  for (const Verdict one : kAllVerdicts) {
-    verdict.push_back(VerdictName(one));
-    counts[std::string(VerdictName(one))] = kCount;
-  }
-  verdict = {{"enum", std::move(verdict)}};
-  const Json texts = ArrayOf(kText);
-  const Json numbers = {{"type", "object"}, {"additionalProperties", kCount}};
-  const Json target = Open({{"name", kText},
-                            {"library", kText},
-                            {"sha256", kText},
-                            {"version", kText},
-                            {"service", kText},
-                            {"transport", {{"enum", {"shm", "socket"}}}}});
-  const Json result = Open({{"clause", kText},
-                            {"property", kText},
-                            {"verdict", verdict},
-                            {"compatible", verdict},
-                            {"cases", kCount},
-                            {"situation", kText},
-                            {"detail", kText},
-                            {"plan", kTextOrNull}});
-  const Json situation = Open({{"clause", kText},
-                               {"situation", kText},
-                               {"verdict", verdict},
-                               {"compatible", verdict},
-                               {"cases", kCount},
-                               {"failing", kCount},
-                               {"outcomes", numbers}});
-  const Json cause = Open({{"clause", kText},
-                           {"situation", kText},
-                           {"cases", kCount},
-                           {"of", kCount},
-                           {"detail", kText},
-                           {"plan", kTextOrNull},
-                           {"property", kText},
-                           {"also", texts}});
-  const Json trace = Open({{"plan", kText}, {"digest", kText}, {"trace", texts}});
-  const Json plan = Open({{"plan", kText},
-                          {"clauses", texts},
-                          {"text", kText},
-                          {"replay", kText},
-                          {"trace", texts},
-                          {"c_program", kTextOrNull}});
-  const Json lacking = Open({{"clause", kText}, {"cases", kCount}, {"parts", texts}});
-  const Json summary =
-      Open({{"outcome", kText}, {"status", kCount}, {"failing", kCount}, {"cases", kCount}});
-
   Json schema = Head("results", "What `cmapsim check --format=json` writes. More keys may come.");
-  schema.update(ArrayOf(Open({{"format", Integer(1, kResultFormat)},
-                              {"identity", IdentitySchema()},
-                              {"summary", summary},
-                              {"target", target},
-                              {"seed", Integer(0, std::numeric_limits<uint64_t>::max())},
-                              {"cases", kCount},
-                              {"trouble", kTextOrNull},
-                              {"results", ArrayOf(result)},
-                              {"situations", ArrayOf(situation)},
-                              {"causes", ArrayOf(cause)},
-                              {"traces", ArrayOf(trace)},
-                              {"plans", ArrayOf(plan)},
-                              {"lacking", ArrayOf(lacking)},
-                              {"counts", Open(counts)},
-                              {"compatible_counts", Open(counts)},
-                              {"wall", numbers}})));
+  schema.update(ArrayOf(SchemaOfTarget()));
   return schema.dump(1) + "\n";
 }
 

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "conformance/fixed/project_plans.h"
-#include "conformance/judge/verdict.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
@@ -24,17 +23,11 @@ class Shower {
   Shower(const TargetReport& report, const ReadTextFn& read) : report_(report), read_(read) {}
 
   std::vector<ShownPlan> Run() {
-    size_t begin = 0;
-    // The results of one clause follow each other.
-    while (begin < report_.results.size()) {
-      const std::string& clause = report_.results[begin].clause;
-      size_t end = begin;
-      while (end < report_.results.size() && report_.results[end].clause == clause) ++end;
-      const auto cause = std::ranges::find(report_.causes, clause, &Cause::clause);
+    for (const ClauseResults& clause : ClausesOf(report_)) {
+      const auto cause = std::ranges::find(report_.causes, clause.sum.clause, &Cause::clause);
       const bool has_example = cause != report_.causes.end() && !cause->plan.empty();
-      const std::string plan = has_example ? cause->plan : Shortest(begin, end);
-      if (!plan.empty()) Enter(clause, plan);
-      begin = end;
+      const std::string plan = has_example ? cause->plan : Shortest(clause);
+      if (!plan.empty()) Enter(clause.sum.clause, plan);
     }
     return std::move(shown_);
   }
@@ -63,22 +56,16 @@ class Shower {
   }
 
   // The shortest plan that shows the clause's worst verdict.
-  std::string Shortest(size_t begin, size_t end) {
-    const auto verdict = [this](size_t i) {
-      return Worse(report_.results[i].verdict, report_.results[i].compatible);
-    };
-    Verdict worst = Verdict::kSkipped;
-    for (size_t i = begin; i < end; ++i) worst = Worse(worst, verdict(i));
+  std::string Shortest(const ClauseResults& clause) {
     std::string shortest;
     size_t least = SIZE_MAX;
-    for (size_t i = begin; i < end; ++i) {
-      const std::string& path = report_.results[i].plan;
-      if (path.empty() || verdict(i) != worst) continue;
-      const std::string& text = TextOf(path);
+    for (const Result& result : clause.all) {
+      if (result.plan.empty() || WorstOf(result) != WorstOf(clause.sum)) continue;
+      const std::string& text = TextOf(result.plan);
       const size_t length = text.empty() ? SIZE_MAX - 1 : LengthOf(text);
       if (length >= least) continue;
       least = length;
-      shortest = path;
+      shortest = result.plan;
     }
     return shortest;
   }

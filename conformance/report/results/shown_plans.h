@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/search/runner.h"
+#include "conformance/search/target_report.h"
 
 namespace cmapsim::inline report {
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "conformance/judge/verdict.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/versions.h"
 
@@ -16,7 +17,6 @@ constexpr std::string_view kList = "expectations:";
 
 // The outcomes of all targets for one situation of one clause.
 struct Shown {
-  Situation situation;
   std::vector<std::string> outcomes;  // all that were seen
   std::vector<std::string> failures;  // those that break the clause, or are unlike corosync
   std::vector<std::string> passes;    // those that keep it, against an expectation
@@ -26,28 +26,23 @@ struct Shown {
   std::string version;
 };
 
-using ByPlace = std::map<std::pair<std::string, std::string>, Shown>;  // clause, situation id
-
-void AddNew(const std::string& text, std::vector<std::string>& texts) {
-  if (std::find(texts.begin(), texts.end(), text) == texts.end()) texts.push_back(text);
-}
+using Place = std::pair<std::string, std::string>;  // a clause and a situation
+using ByPlace = std::map<Place, Shown>;
 
 void Enter(const TargetReport& report, const SituationMet& met, Shown& shown) {
-  const bool documented = IsFinding(met.tally.documented);
-  const bool finding =
-      documented || (report.claims_compatibility && IsFinding(met.tally.compatible));
-  shown.situation = met.tally.situation;
+  const bool finding = IsBad(report, met);
   shown.mended = shown.mended || met.mended;
-  for (const OutcomeTally& one : met.tally.outcomes) {
-    AddNew(one.outcome, shown.outcomes);
-    if (!finding || !IsFinding(one.finding)) continue;
-    AddNew(one.outcome, one.finding == Verdict::kFail ? shown.failures : shown.passes);
+  for (const auto& [outcome, cases] : met.outcomes) {
+    AddIfNew(outcome, shown.outcomes);
+    const auto at = met.findings.find(outcome);
+    if (!finding || at == met.findings.end()) continue;
+    AddIfNew(outcome, at->second == Verdict::kFail ? shown.failures : shown.passes);
   }
   if (!finding || !shown.plan.empty()) return;
   shown.version = report.target.version;
   for (const Result& result : report.results) {
-    if (result.clause != met.clause || !IsBad(report, result)) continue;
-    if (!(result.situation == met.tally.situation)) continue;
+    if (result.clause != met.clause || result.situation != met.situation) continue;
+    if (!IsBad(report, result)) continue;
     if (shown.detail.empty()) shown.detail = result.detail;
     if (shown.plan.empty()) shown.plan = result.plan;
   }
@@ -57,7 +52,7 @@ ByPlace WhatWasShown(const std::vector<TargetReport>& reports) {
   ByPlace all;
   for (const TargetReport& report : reports) {
     for (const SituationMet& met : report.situations) {
-      Enter(report, met, all[{met.clause, met.tally.situation.Id()}]);
+      Enter(report, met, all[{met.clause, met.situation}]);
     }
   }
   return all;
@@ -70,19 +65,20 @@ std::string InQuotes(const std::string& text) {
 
 std::string ListOf(const std::vector<std::string>& texts) {
   std::string list;
-  for (const std::string& text : texts) list += (list.empty() ? "" : ", ") + InQuotes(text);
+  for (const std::string& text : texts) AddListed(list, InQuotes(text));
   return "[" + list + "]";
 }
 
-std::string PlaceWords(const std::string& clause, const Situation& situation) {
-  return clause + (situation.IsUsual() ? "" : " (" + situation.Id() + ")") + ": ";
+std::string PlaceWords(const Place& place) {
+  return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
-std::string EntryOf(const std::string& indent, const std::string& clause, const Shown& shown,
+std::string EntryOf(const std::string& indent, const Place& place, const Shown& shown,
                     const std::string& command) {
+  const auto& [clause, situation] = place;
   const std::string field = indent + "  ";
   std::string entry = indent + "- clause: " + clause + "\n";
-  if (!shown.situation.IsUsual()) entry += field + "situation: " + shown.situation.Id() + "\n";
+  if (situation != kUsualSituation) entry += field + "situation: " + situation + "\n";
   entry += field + "accept: " + ListOf(shown.failures) + "\n";
   if (IsVersion(shown.version)) entry += field + "versions: " + InQuotes(shown.version) + "\n";
   entry += field + "reason: " + InQuotes("Not explained yet. " + shown.detail) + "\n";
@@ -151,9 +147,8 @@ class Updating {
     }
     for (const auto& [place, shown] : shown_) {
       if (shown.failures.empty()) continue;
-      added_ += EntryOf(indent_, place.first, shown, command);
-      update_.changes.push_back("added: " + PlaceWords(place.first, shown.situation) +
-                                ListOf(shown.failures));
+      added_ += EntryOf(indent_, place, shown, command);
+      update_.changes.push_back("added: " + PlaceWords(place) + ListOf(shown.failures));
       ++left_;
     }
     Join();
@@ -169,7 +164,7 @@ class Updating {
     if (at == shown_.end()) return true;
     const bool holds = std::any_of(at->second.outcomes.begin(), at->second.outcomes.end(),
                                    [&e](const std::string& outcome) { return e.Accepts(outcome); });
-    const std::string place = PlaceWords(e.clause, e.situation);
+    const std::string place = PlaceWords(at->first);
     if (!holds && (at->second.mended || !at->second.passes.empty())) {
       // Other failures in this situation are new.
       for (size_t i = line; i < next && IsEntrysOwn(lines_[i]); ++i) lines_[i].clear();

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/search/runner.h"
+#include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline report {

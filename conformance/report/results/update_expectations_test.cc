@@ -2,7 +2,10 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline report {
+#include "conformance/report/made_up_reports.h"
+#include "conformance/spec/expectations.h"
+
+namespace cmapsim::inline report::made_up {
 namespace {
 
 constexpr char kHead[] = "# mine\ntarget: mine\nexpectations:\n";
@@ -13,29 +16,25 @@ constexpr char kOne[] =
     "  - {clause: cmap_dispatch.one, accept: [\"a, ]b\"], reason: b, evidence: c}\n";
 
 SituationMet Met(const std::string& clause, const std::string& outcome, Verdict finding) {
-  SituationMet met = {.clause = clause, .tally = {}};
-  met.tally.documented = finding;
-  met.tally.outcomes.push_back({.outcome = outcome, .finding = finding});
-  return met;
+  return {.clause = clause,
+          .verdict = finding,
+          .outcomes = {{outcome, 1}},
+          .findings = {{outcome, finding}}};
 }
 
-TargetReport Report(std::vector<SituationMet> met) {
-  TargetReport report;
+TargetReport ReportOf(const std::vector<SituationMet>& met) {
+  TargetReport report = Report({}, met);
   report.target.version = "1.4.2";
   for (const SituationMet& one : met) {
-    report.results.push_back({.clause = one.clause,
-                              .property = "p",
-                              .verdict = one.tally.documented,
-                              .detail = "it \"fails\"",
-                              .plan = "found/" + one.clause + ".yaml"});
+    report.results.push_back(
+        Of(one.clause, "p", one.verdict, kPass, "it \"fails\"", "found/" + one.clause + ".yaml"));
   }
-  report.situations = std::move(met);
   return report;
 }
 
-std::string Updated(const std::string& text, std::vector<SituationMet> met,
+std::string Updated(const std::string& text, const std::vector<SituationMet>& met,
                     std::string* said = nullptr) {
-  const auto update = UpdateExpectations(text, {Report(std::move(met))}, "cmapsim check");
+  const auto update = UpdateExpectations(text, {ReportOf(met)}, "cmapsim check");
   if (!update) return update.error();
   if (said != nullptr) {
     said->clear();
@@ -49,7 +48,7 @@ std::string Updated(const std::string& text, std::vector<SituationMet> met,
 TEST(UpdateExpectationsTest, KeepsEntriesThatHoldOrWereNotMet) {
   const std::string text = std::string(kHead) + kAll + kOne;
   EXPECT_EQ(Updated(text, {}), text);
-  EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", Verdict::kExpectedFail)}), text);
+  EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", kKnown)}), text);
 }
 
 TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {
@@ -68,7 +67,7 @@ TEST(UpdateExpectationsTest, AddsNewDeparturesWithTheirEvidence) {
       "  - clause: cmap_get.value\n    accept: [\"wrong\"]\n    versions: \"1.4.2\"\n"
       "    reason: \"Not explained yet. it \\\"fails\\\"\"\n"
       "    evidence: \"found/cmap_get.value.yaml\"\n";
-  const auto fails = Met("cmap_get.value", "wrong", Verdict::kFail);
+  const auto fails = Met("cmap_get.value", "wrong", kFail);
   EXPECT_EQ(Updated(std::string(kHead) + kAll, {fails}, &said), std::string(kHead) + kAll + entry);
   EXPECT_EQ(said, "added: cmap_get.value: [\"wrong\"]\n");
   EXPECT_EQ(Updated("target: mine\nexpectations: []\n", {fails}),
@@ -78,7 +77,7 @@ TEST(UpdateExpectationsTest, AddsNewDeparturesWithTheirEvidence) {
 
 TEST(UpdateExpectationsTest, AcceptsAnotherOutcomeAndSaysSo) {
   std::string said;
-  const auto fails = Met("cmap_dispatch.one", "blocked", Verdict::kFail);
+  const auto fails = Met("cmap_dispatch.one", "blocked", kFail);
   EXPECT_EQ(Updated(std::string(kHead) + kOne, {fails}, &said),
             std::string(kHead) +
                 "  - {clause: cmap_dispatch.one, accept: [\"a, ]b\", \"blocked\"], "
@@ -89,11 +88,11 @@ TEST(UpdateExpectationsTest, AcceptsAnotherOutcomeAndSaysSo) {
 TEST(UpdateExpectationsTest, AMendedDepartureIsNotExcusedAgain) {
   std::string said;
   const std::string text = std::string(kHead) + kAll + "    mended: 1.4.0\n";
-  EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", Verdict::kFail)}, &said), text);
+  EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", kFail)}, &said), text);
   EXPECT_EQ(
       said,
       "left as it is: cmap_dispatch.all: [\"waited\"] shows again, and fails: it was mended\n");
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace cmapsim::report::made_up

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/departure_situations.h"
 
@@ -47,11 +48,10 @@ class Met {
   // there. For them all cases of the clause count.
   [[nodiscard]] int64_t CasesOf(std::string_view clause, const Situation& situation) const {
     const bool any = IsOfDepartures(situation.id());
+    const std::string id = situation.Id();
     int64_t cases = 0;
     for (const SituationMet& met : situations_) {
-      if (met.clause == clause && (any || met.tally.situation == situation)) {
-        cases += met.tally.cases;
-      }
+      if (met.clause == clause && (any || met.situation == id)) cases += met.cases;
     }
     return cases;
   }
@@ -59,9 +59,9 @@ class Met {
   // Returns the number of cases with the result's clause, situation and outcome.
   [[nodiscard]] int64_t CasesLike(const Result& result) const {
     for (const SituationMet& met : situations_) {
-      if (met.clause != result.clause || met.tally.situation != result.situation) continue;
-      for (const OutcomeTally& one : met.tally.outcomes) {
-        if (one.outcome == result.outcome) return one.cases;
+      if (met.clause != result.clause || met.situation != result.situation) continue;
+      for (const auto& [outcome, cases] : met.outcomes) {
+        if (outcome == result.outcome) return cases;
       }
     }
     return 0;
@@ -73,28 +73,25 @@ class Met {
     int64_t cases = 0;
     for (const SituationMet& met : situations_) {
       if (met.clause != clause) continue;
-      failing += met.tally.failing;
-      cases += met.tally.cases;
+      failing += met.failing;
+      cases += met.cases;
     }
     return cases == 0 ? 0.0 : static_cast<double>(failing) / static_cast<double>(cases);
   }
 
   // Returns the function for which the clause fails, if it holds for all others. Otherwise empty.
-  [[nodiscard]] std::string_view OnlyFunction(std::string_view clause) const {
-    std::string_view only;
+  [[nodiscard]] std::string OnlyFunction(std::string_view clause) const {
+    std::string only;
     bool holds = false;
     for (const SituationMet& met : situations_) {
       if (met.clause != clause) continue;
-      const Situation& situation = met.tally.situation;
-      if (met.tally.failing == 0) {
-        holds = true;
-      } else if (situation.id() != SituationId::kFunction || !only.empty()) {
-        return {};
-      } else {
-        only = situation.parameter();
-      }
+      holds = holds || met.failing == 0;
+      if (met.failing == 0) continue;
+      const Situation situation = ParseSituation(met.situation).value_or(Situation());
+      if (situation.id() != SituationId::kFunction || !only.empty()) return {};
+      only = situation.parameter();
     }
-    return holds ? only : std::string_view();
+    return holds ? only : "";
   }
 
  private:
@@ -146,20 +143,14 @@ std::vector<Cause> OneOfEachClause(std::vector<Cause> causes) {
   std::stable_sort(causes.begin(), causes.end(), IsLikelier);
   std::vector<Cause> merged;
   for (Cause& cause : causes) {
-    const auto same = std::find_if(merged.begin(), merged.end(), [&cause](const Cause& other) {
-      return other.clause == cause.clause;
-    });
+    const auto same = std::ranges::find(merged, cause.clause, &Cause::clause);
     if (same == merged.end()) {
       merged.push_back(std::move(cause));
       continue;
     }
     same->cases += cause.cases;
     same->of += cause.of;
-    for (std::string& clause : cause.also) {
-      if (std::find(same->also.begin(), same->also.end(), clause) == same->also.end()) {
-        same->also.push_back(std::move(clause));
-      }
-    }
+    for (const std::string& clause : cause.also) AddIfNew(clause, same->also);
   }
   return merged;
 }
@@ -167,11 +158,10 @@ std::vector<Cause> OneOfEachClause(std::vector<Cause> causes) {
 // If only one function accepts a finalized handle, that function is wrong, not cmap_finalize.
 void PutItsFunctionFirst(const Met& met, std::vector<Cause>& causes) {
   if (causes.empty()) return;
-  const std::string_view function = met.OnlyFunction(causes.front().clause);
+  const std::string function = met.OnlyFunction(causes.front().clause);
   if (function.empty()) return;
-  const auto its = std::find_if(causes.begin(), causes.end(), [function](const Cause& cause) {
-    return cause.clause.starts_with(std::string(function) + ".");
-  });
+  const auto its = std::ranges::find_if(
+      causes, [&function](const Cause& cause) { return cause.clause.starts_with(function + "."); });
   if (its != causes.end()) std::rotate(causes.begin(), its, its + 1);
 }
 
@@ -181,16 +171,18 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
                             const std::vector<const Result*>& failing,
                             const std::vector<SituationMet>& situations) {
   const Met met(situations);
-  CauseTallies tallies;
-  for (const SearchJob& job : jobs) tallies.Merge(job.tally.causes());
+  std::vector<CauseTally> tallies;
+  for (const SearchJob& job : jobs) {
+    for (const CauseTally& cause : job.tally.causes()) AddCause(cause, tallies);
+  }
   std::set<std::string_view> asked;
   for (const Result* result : failing) asked.insert(result->clause);
   std::vector<Cause> causes;
   std::set<std::string_view> told;
-  for (const CauseTally& tally : tallies.all()) {
+  for (const CauseTally& tally : tallies) {
     if (!asked.contains(tally.clause)) continue;
     const std::string_view name = NameOf(tally, asked, met);
-    Cause cause = {.clause = std::string(name), .situation = tally.situation, .cases = tally.cases};
+    Cause cause = {std::string(name), tally.situation.Id(), tally.cases};
     cause.of = std::max(met.CasesOf(name, tally.situation), cause.cases);
     for (const auto& [clause, cases] : tally.clauses) {
       if (!asked.contains(clause)) continue;
@@ -210,8 +202,7 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
                       .of = result->cases,
                       .detail = result->detail,
                       .plan = result->plan,
-                      .property = result->property,
-                      .also = {}});
+                      .property = result->property});
   }
   std::stable_sort(merged.begin(), merged.end(), IsLikelier);
   PutItsFunctionFirst(met, merged);

@@ -7,28 +7,12 @@
 // now and then. Documented clauses come before undocumented ones.
 #pragma once
 
-#include <cstdint>
-#include <string>
 #include <vector>
 
-#include "conformance/judge/verdict.h"
 #include "conformance/search/search.h"
-#include "conformance/search/tally/situations_met.h"
+#include "conformance/search/target_report.h"
 
 namespace cmapsim::inline search {
-
-struct Cause {
-  std::string clause;  // the clause that failed first
-  Situation situation;
-  int64_t cases = 0;  // cases in which it failed first
-  int64_t of = 0;     // cases that judged it in this situation
-  // From a result that fails as the clause mostly does: what was expected and seen, the
-  // plan that shows it, and the property that drew it.
-  std::string detail = {};
-  std::string plan = {};
-  std::string property = {};
-  std::vector<std::string> also = {};  // other clauses that failed in the same cases
-};
 
 // `failing` and `situations` are those of the report. A failing result without a case, which is
 // derived or comes from a fixed case, joins the cause of its clause or gets one of its own.

@@ -14,21 +14,13 @@ Observation Departs(std::string_view clause) {
           .detail = ""};
 }
 
-Result Failing(std::string clause) {
-  Result result;
-  result.clause = std::move(clause);
-  result.property = "property/of/" + result.clause;
-  result.verdict = result.compatible = Verdict::kFail;
-  result.cases = 1;
-  result.detail = "expected this, got that";
-  return result;
+Result Failing(const std::string& clause) {
+  return {clause,  "property/of/" + clause,  Verdict::kFail, Verdict::kFail, 1,
+          "usual", "expected this, got that"};
 }
 
 SituationMet Met(std::string clause, int64_t cases) {
-  SituationMet met;
-  met.clause = std::move(clause);
-  met.tally.cases = cases;
-  return met;
+  return {.clause = std::move(clause), .cases = cases};
 }
 
 class Causes : public testing::Test {
@@ -44,7 +36,8 @@ class Causes : public testing::Test {
     for (const Observation& one : seen) {
       if (job_.tally.Add(next_, one, weighing_)) findings.push_back(&one);
     }
-    job_.tally.NoteCause(next_++, findings);
+    job_.tally.NoteCause(findings);
+    ++next_;
   }
 
   std::vector<Cause> Of(const std::vector<Result>& failing,
@@ -65,7 +58,7 @@ class Causes : public testing::Test {
 TEST_F(Causes, HaveTheUsualOutcomeAsTheirExample) {
   Case({"cmap_dispatch.all"});
   SituationMet met = Met("cmap_dispatch.all", 100);
-  met.tally.outcomes = {{"rare", 3}, {"usual", 40}};
+  met.outcomes = {{"rare", 3}, {"usual", 40}};
   std::vector<Result> failing;
   for (const auto& [outcome, steps] : {std::pair("rare", 2), {"usual", 9}, {"usual", 5}}) {
     Result& result = failing.emplace_back(Failing("cmap_dispatch.all"));
@@ -127,7 +120,7 @@ TEST_F(Causes, AreNamedByTheSuspectThatNearlyAlwaysFails) {
   const auto named = [&](int64_t gets, int64_t sets) {
     std::vector<SituationMet> met = {Met("cmap_get.types.int8", gets),
                                      Met("cmap_set.types.int8", sets)};
-    for (SituationMet& one : met) one.tally.failing = 4;
+    for (SituationMet& one : met) one.failing = 4;
     return Of(failing, met).at(0).clause;
   };
   EXPECT_EQ(named(40, 4), "cmap_set.types.int8");
@@ -153,7 +146,7 @@ TEST_F(Causes, InASituationThatOnlyDeparturesNameAreWeighedByAllCases) {
   std::vector<SituationMet> met = {Met("cmap_track_add.notify_fn", 8),
                                    Met("cmap_track_add.notify_fn", 900),
                                    Met("cmap_dec.decreases", 24)};
-  met[0].tally.situation = SituationId::kSeveralTasks;
+  met[0].situation = Situation(SituationId::kSeveralTasks).Id();
   EXPECT_EQ(
       Of({Failing("cmap_track_add.notify_fn"), Failing("cmap_dec.decreases")}, met).at(0).clause,
       "cmap_dec.decreases");
@@ -167,11 +160,11 @@ TEST_F(Causes, OfOneFunctionAreNamedByIt) {
   const std::vector<Result> failing = {Failing(reused), Failing("cmap_context_get.returns")};
   std::vector<SituationMet> met = {Met(reused, 3), Met(reused, 50),
                                    Met("cmap_context_get.returns", 100)};
-  met[0].tally.situation = {SituationId::kFunction, "cmap_context_get"};
-  met[0].tally.failing = 3;
-  met[1].tally.situation = {SituationId::kFunction, "cmap_get"};
+  met[0].situation = Situation(SituationId::kFunction, "cmap_context_get").Id();
+  met[0].failing = 3;
+  met[1].situation = Situation(SituationId::kFunction, "cmap_get").Id();
   EXPECT_EQ(Of(failing, met).at(0).clause, "cmap_context_get.returns");
-  met[1].tally.failing = 50;
+  met[1].failing = 50;
   EXPECT_EQ(Of(failing, met).at(0).clause, reused);
 }
 

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
 namespace cmapsim::inline search {
@@ -18,18 +19,33 @@ bool ShownBy(const Expectation& known, const TargetInfo& target) {
   if (known.shows.empty()) return true;
   const std::string place =
       std::string(target.live() ? "live " : "") + std::string(TransportName(target.transport));
-  return std::find(known.shows.begin(), known.shows.end(), place) != known.shows.end();
+  return IsListed(place, known.shows);
 }
 
-bool IsMended(const SituationMet& met, const Expectation& known, const TargetInfo& target) {
-  if (met.tally.documented != Verdict::kPass || met.tally.kept < kKeptWanted) return false;
+bool IsMended(const SituationTally& tally, const Expectation& known) {
+  if (tally.worst.documented != Verdict::kPass || tally.kept < kKeptWanted) return false;
   // A departure that shows only sometimes also has outcomes that keep the promise. They do not
   // prove that it was mended.
-  const auto& outcomes = met.tally.outcomes;
-  const auto known_too = [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); };
-  if (std::any_of(outcomes.begin(), outcomes.end(), known_too)) return false;
-  const Clause* clause = ClauseRegister::Get().Find(met.clause);
-  return clause != nullptr && clause->level != ClauseLevel::kUndocumented && ShownBy(known, target);
+  return std::ranges::none_of(
+      tally.outcomes, [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); });
+}
+
+SituationMet MetOf(const Clause& clause, const SituationTally& tally, const Weighing& weighing,
+                   const TargetInfo& target) {
+  SituationMet met = {
+      clause.id,         tally.situation.Id(), tally.worst.documented, tally.worst.compatible,
+      tally.cases.count, tally.failing.count};
+  for (const OutcomeTally& one : tally.outcomes) {
+    met.outcomes.emplace_back(one.outcome, one.cases.count);
+    if (IsFinding(one.finding)) met.findings[one.outcome] = one.finding;
+  }
+  if (const Expectation* known = weighing.KnownOf(clause.id, tally.situation)) {
+    if (met.verdict == Verdict::kExpectedFail) met.known = known->reason;
+    // If this version is known to have mended the departure, that is no news.
+    met.mended = !known->IsMendedIn(weighing.build()) && IsMended(tally, *known) &&
+                 clause.level != ClauseLevel::kUndocumented && ShownBy(*known, target);
+  }
+  return met;
 }
 
 }  // namespace
@@ -44,36 +60,29 @@ Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing) {
 std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
                                         const std::vector<FixedCase>& fixed,
                                         const Weighing& weighing, const TargetInfo& target) {
-  std::map<std::string_view, SituationTallies> by_clause;
+  std::map<std::string_view, std::vector<SituationTally>> by_clause;
   for (const SearchJob& job : jobs) {
     for (const auto& [clause, tally] : job.tally.clauses()) {
-      by_clause[clause].Merge(tally.situations);
+      for (const SituationTally& one : tally.situations) {
+        TallyOf(one.situation, by_clause[clause]).Merge(one);
+      }
     }
   }
+  int64_t number = 0;
   for (const FixedCase& one : fixed) {
     if (!one.seen) continue;
     const Judgement judgement = JudgementOf(one, weighing);
-    SituationTallies met;
-    met.Add(0, *one.seen, judgement, weighing.Fails(judgement));
-    by_clause[one.clause].Merge(met);
+    TallyOf(one.seen->situation, by_clause[one.clause])
+        .Add(number++, *one.seen, judgement, weighing.Fails(judgement));
   }
   std::vector<SituationMet> all;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    const auto at = by_clause.find(clause.id);
-    if (at == by_clause.end()) continue;
-    const auto first = static_cast<std::ptrdiff_t>(all.size());
-    for (const SituationTally& tally : at->second.all()) {
-      SituationMet met = {.clause = clause.id, .tally = tally};
-      if (const Expectation* known = weighing.KnownOf(clause.id, tally.situation)) {
-        if (tally.documented == Verdict::kExpectedFail) met.known = known->reason;
-        // If this version is known to have mended the departure, that is no news.
-        met.mended = !known->IsMendedIn(weighing.build()) && IsMended(met, *known, target);
-      }
-      all.push_back(std::move(met));
+    const std::ptrdiff_t first = std::ssize(all);
+    for (const SituationTally& tally : by_clause[clause.id]) {
+      all.push_back(MetOf(clause, tally, weighing, target));
     }
-    std::sort(all.begin() + first, all.end(), [](const SituationMet& a, const SituationMet& b) {
-      return a.tally.situation.Id() < b.tally.situation.Id();
-    });
+    std::sort(all.begin() + first, all.end(),
+              [](const auto& a, const auto& b) { return a.situation < b.situation; });
   }
   return all;
 }

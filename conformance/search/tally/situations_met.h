@@ -3,25 +3,14 @@
 //   for (const SituationMet& met : SituationsMet(jobs, fixed, weighing, info)) ...
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
-#include "conformance/search/tally/situation_tally.h"
+#include "conformance/search/target_report.h"
 #include "conformance/targets/target.h"
 
 namespace cmapsim::inline search {
-
-struct SituationMet {
-  std::string clause;
-  SituationTally tally;
-  // The reason that an expectation gives. Empty: there is no expectation, or none of its outcomes
-  // was seen.
-  std::string known = {};
-  // An expectation says that the target breaks the clause here, but every case kept it.
-  bool mended = false;
-};
 
 // Returns the verdicts of a fixed case that has an observation.
 [[nodiscard]] Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing);

@@ -1,7 +1,6 @@
 #include "conformance/search/tally/tally.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "conformance/judge/evidence_kind.h"
@@ -13,38 +12,47 @@ namespace cmapsim::inline search {
 namespace {
 
 // Adds the observation to the evidence for its clause.
-void Count(int64_t case_index, const Observation& seen, const Step* step, ClauseTally& tally) {
+void AddEvidence(int64_t case_index, const Observation& seen, const Step* step,
+                 ClauseTally& tally) {
   if (seen.conformity == Conformity::kUnknown) return;
-  if (tally.last_case != case_index) ++tally.cases;
-  tally.last_case = case_index;
+  tally.telling.Add(case_index);
   const size_t count = PartsOf(seen.clause).size();
   if (count == 0) return;
   std::vector<size_t> shown;
   AddShownParts(seen, step, shown);
-  if (!shown.empty()) tally.parts.resize(count);
-  for (const size_t part : shown) ++tally.parts[part];
+  if (!shown.empty()) tally.result.parts.resize(count);
+  for (const size_t part : shown) ++tally.result.parts[part];
 }
 
-bool IsGraver(Verdict a, Verdict b) { return a != b && Worse(a, b) == a; }
-
-void Enter(int64_t case_index, const Observation& seen, const Judgement& judgement,
-           ToRepeat& findings) {
-  findings.documented = Worse(findings.documented, judgement.documented);
-  findings.compatible = Worse(findings.compatible, judgement.compatible);
-  if (findings.last_case == case_index) return;
-  findings.last_case = case_index;
-  ++findings.cases;
-  if (findings.first.size() < ToRepeat::kKept) findings.first.push_back({case_index, seen});
+void Worsen(Judgement& worst, const Judgement& by) {
+  worst = {Worse(worst.documented, by.documented), Worse(worst.compatible, by.compatible)};
 }
 
-void Merge(ToRepeat later, ToRepeat& into) {
-  into.documented = Worse(into.documented, later.documented);
-  into.compatible = Worse(into.compatible, later.compatible);
-  into.cases += later.cases;
-  const size_t room = ToRepeat::kKept - std::min(ToRepeat::kKept, into.first.size());
-  const size_t taken = std::min(room, later.first.size());
-  std::move(later.first.begin(), later.first.begin() + static_cast<std::ptrdiff_t>(taken),
-            std::back_inserter(into.first));
+Judgement AsFlaky(const Judgement& judgement) {
+  return {FlakyIfFinding(judgement.documented), FlakyIfFinding(judgement.compatible)};
+}
+
+// Enters the verdicts. Tells whether they are graver than those before.
+bool Worsen(Result& result, const Judgement& by) {
+  const Verdict before = WorstOf(result);
+  result.verdict = Worse(result.verdict, by.documented);
+  result.compatible = Worse(result.compatible, by.compatible);
+  return WorstOf(result) != before;
+}
+
+// Makes the observation the one that the result tells of.
+void TellOf(const Observation& seen, const std::string& note, Result& result) {
+  result.situation = seen.situation.Id();
+  result.detail = Describe(seen) + note;
+  result.reason.clear();
+}
+
+// Returns null if there is no room for another outcome.
+OutcomeTally* RoomFor(const std::string& outcome, std::vector<OutcomeTally>& outcomes) {
+  const auto at = std::ranges::find(outcomes, outcome, &OutcomeTally::outcome);
+  if (at != outcomes.end()) return &*at;
+  if (outcomes.size() >= SituationMet::kOutcomes) return nullptr;
+  return &outcomes.emplace_back(OutcomeTally{outcome});
 }
 
 }  // namespace
@@ -88,38 +96,85 @@ std::string Weighing::NoteOn(const Observation& seen) const {
          " is known to depart: the expectation no longer holds)";
 }
 
+SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>& tallies) {
+  const auto at = std::ranges::find(tallies, situation, &SituationTally::situation);
+  return at != tallies.end() ? *at : tallies.emplace_back(SituationTally{situation});
+}
+
+void SituationTally::Meet(int64_t case_index, const Observation& seen) {
+  cases.Add(case_index);
+  if (seen.conformity == Conformity::kConforms) ++kept;
+  if (OutcomeTally* one = RoomFor(seen.outcome, outcomes)) one->cases.Add(case_index);
+}
+
+void SituationTally::Weigh(const std::string& outcome, const Judgement& judgement, bool fails) {
+  Worsen(worst, judgement);
+  if (OutcomeTally* one = fails ? RoomFor(outcome, outcomes) : nullptr) {
+    one->finding = Worse(one->finding, Worse(judgement.documented, judgement.compatible));
+  }
+}
+
+void SituationTally::Add(int64_t case_index, const Observation& seen, const Judgement& judgement,
+                         bool fails) {
+  Meet(case_index, seen);
+  Weigh(seen.outcome, judgement, fails);
+  if (fails) failing.Add(case_index);
+}
+
+void SituationTally::Merge(const SituationTally& later) {
+  cases.count += later.cases.count;
+  failing.count += later.failing.count;
+  kept += later.kept;
+  Worsen(worst, later.worst);
+  for (const OutcomeTally& from : later.outcomes) {
+    OutcomeTally* one = RoomFor(from.outcome, outcomes);
+    if (one == nullptr) continue;
+    one->cases.count += from.cases.count;
+    one->finding = Worse(one->finding, from.finding);
+  }
+}
+
+void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes) {
+  const auto at = std::ranges::find_if(causes, [&cause](const CauseTally& one) {
+    return one.clause == cause.clause && one.situation == cause.situation;
+  });
+  if (at == causes.end()) return causes.push_back(cause);
+  at->cases += cause.cases;
+  for (const auto& [clause, cases] : cause.clauses) at->clauses[clause] += cases;
+}
+
 bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& weighing,
                 const Step* step) {
   ClauseTally& tally = clauses_[seen.clause];
-  ++tally.observations;
-  Count(case_index, seen, step, tally);
+  ++tally.result.cases;
+  AddEvidence(case_index, seen, step, tally);
   const Judgement judgement = weighing.Of(seen);
+  SituationTally& situation = TallyOf(seen.situation, tally.situations);
   if (weighing.MustRepeat(seen, judgement)) {
-    tally.situations.Meet(case_index, seen);
-    Enter(case_index, seen, judgement, tally.to_repeat);
+    situation.Meet(case_index, seen);
+    ToRepeat& findings = tally.to_repeat;
+    Worsen(findings.worst, judgement);
+    if (findings.cases.Add(case_index) && findings.first.size() < ToRepeat::kKept) {
+      findings.first.push_back({case_index, seen});
+    }
     return false;
   }
   const bool fails = weighing.Fails(judgement);
-  tally.situations.Add(case_index, seen, judgement, fails);
-  tally.documented = Worse(tally.documented, judgement.documented);
-  tally.compatible = Worse(tally.compatible, judgement.compatible);
+  situation.Add(case_index, seen, judgement, fails);
   const Verdict gravity = Worse(judgement.documented, judgement.compatible);
-  const bool expected = gravity == Verdict::kExpectedFail;
-  const Expectation* known =
-      expected && (tally.evidence.empty() || IsGraver(gravity, tally.gravest))
-          ? weighing.ExpectationFor(seen)
-          : nullptr;
-  if (known != nullptr && tally.evidence.empty()) tally.evidence = known->evidence;
-  if (IsGraver(gravity, tally.gravest)) {
-    tally.gravest = gravity;
-    tally.detail = gravity == Verdict::kPass ? std::string() : Describe(seen);
-    if (fails) tally.detail += weighing.NoteOn(seen);
-    tally.situation = gravity == Verdict::kPass ? Situation() : seen.situation;
-    tally.reason = known == nullptr ? std::string() : known->reason;
+  const bool graver = Worsen(tally.result, judgement);
+  if (graver && gravity == Verdict::kPass) {
+    tally.result.situation = kUsualSituation;
+    tally.result.detail.clear();
+  } else if (graver) {
+    TellOf(seen, fails ? weighing.NoteOn(seen) : "", tally.result);
   }
-  if (!tally.first_failing && fails) {
-    tally.first_failing = Failing{case_index, seen};
+  const bool wanted = gravity == Verdict::kExpectedFail && (graver || tally.evidence.empty());
+  if (const Expectation* known = wanted ? weighing.ExpectationFor(seen) : nullptr) {
+    if (tally.evidence.empty()) tally.evidence = known->evidence;
+    if (graver) tally.result.reason = known->reason;
   }
+  if (fails && !tally.first_failing) tally.first_failing = Failing{case_index, seen};
   return fails;
 }
 
@@ -128,28 +183,32 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
   std::vector<std::string_view> first_failures;
   for (auto& [clause, from] : later.clauses_) {
     ClauseTally& into = clauses_[clause];
-    into.observations += from.observations;
-    into.cases += from.cases;
-    if (into.parts.size() < from.parts.size()) into.parts.resize(from.parts.size());
-    for (size_t i = 0; i < from.parts.size(); ++i) into.parts[i] += from.parts[i];
-    into.documented = Worse(into.documented, from.documented);
-    into.compatible = Worse(into.compatible, from.compatible);
-    if (IsGraver(from.gravest, into.gravest)) {
-      into.gravest = from.gravest;
-      into.detail = std::move(from.detail);
-      into.situation = std::move(from.situation);
-      into.reason = std::move(from.reason);
-    }
+    AddResult(from.result, into.result);
+    into.telling.count += from.telling.count;
     if (into.evidence.empty()) into.evidence = std::move(from.evidence);
-    cmapsim::Merge(std::move(from.to_repeat), into.to_repeat);
-    into.situations.Merge(from.situations);
+    ToRepeat& findings = into.to_repeat;
+    Worsen(findings.worst, from.to_repeat.worst);
+    findings.cases.count += from.to_repeat.cases.count;
+    for (Failing& failing : from.to_repeat.first) {
+      if (findings.first.size() < ToRepeat::kKept) findings.first.push_back(std::move(failing));
+    }
+    for (const SituationTally& one : from.situations) {
+      TallyOf(one.situation, into.situations).Merge(one);
+    }
     if (!into.first_failing && from.first_failing) {
       into.first_failing = std::move(from.first_failing);
       first_failures.push_back(clause);
     }
   }
-  causes_.Merge(later.causes_);
+  for (const CauseTally& cause : later.causes_) AddCause(cause, causes_);
   return first_failures;
+}
+
+void Tally::NoteCause(const std::vector<const Observation*>& findings) {
+  if (findings.empty()) return;
+  CauseTally cause = {findings.front()->clause, findings.front()->situation, 1};
+  for (const Observation* seen : findings) cause.clauses[seen->clause] = 1;
+  AddCause(cause, causes_);
 }
 
 void Tally::NoteTrace(int64_t case_index, std::string_view trace, bool live) {
@@ -169,47 +228,38 @@ void Tally::NoteTrace(int64_t case_index, std::string_view trace, bool live) {
 
 void Tally::Confirm(std::string_view clause, const Failing& shown, const std::string& note) {
   ClauseTally& tally = clauses_.at(clause);
-  ToRepeat& found = tally.to_repeat;
-  found.settled = true;
-  tally.documented = Worse(tally.documented, found.documented);
-  tally.compatible = Worse(tally.compatible, found.compatible);
-  tally.situations.Enter(shown.seen, {found.documented, found.compatible});
-  causes_.Add(shown.case_index, {&shown.seen});
+  tally.to_repeat.settled = true;
+  const Judgement& found = tally.to_repeat.worst;
+  Worsen(tally.result, found);
+  TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, found, true);
+  NoteCause({&shown.seen});
   if (tally.first_failing) return;
   tally.first_failing = shown;
-  tally.gravest = Worse(found.documented, found.compatible);
-  tally.detail = Describe(shown.seen) + note;
-  tally.situation = shown.seen.situation;
-  tally.reason.clear();
+  TellOf(shown.seen, note, tally.result);
 }
 
 void Tally::CallFlaky(std::string_view clause, const Failing& shown, const std::string& note) {
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
-  const Verdict documented = FlakyIfFinding(tally.to_repeat.documented);
-  const Verdict compatible = FlakyIfFinding(tally.to_repeat.compatible);
-  tally.documented = Worse(tally.documented, documented);
-  tally.compatible = Worse(tally.compatible, compatible);
-  tally.situations.Enter(shown.seen, {documented, compatible});
-  if (!IsGraver(Worse(documented, compatible), tally.gravest)) return;
-  tally.gravest = Worse(documented, compatible);
-  tally.detail = Describe(shown.seen) + note;
-  tally.situation = shown.seen.situation;
-  tally.reason.clear();
+  const Judgement flaky = AsFlaky(tally.to_repeat.worst);
+  TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, flaky, false);
+  if (Worsen(tally.result, flaky)) TellOf(shown.seen, note, tally.result);
 }
 
 void Tally::TakeBack(std::string_view clause, const std::string& note) {
   ClauseTally& tally = clauses_.at(clause);
-  tally.documented = FlakyIfFinding(tally.documented);
-  tally.compatible = FlakyIfFinding(tally.compatible);
-  tally.gravest = Verdict::kFlaky;
-  tally.situations.TakeBack();
-  causes_.Clear();
+  tally.result.verdict = FlakyIfFinding(tally.result.verdict);
+  tally.result.compatible = FlakyIfFinding(tally.result.compatible);
+  for (SituationTally& situation : tally.situations) {
+    situation.worst = AsFlaky(situation.worst);
+    situation.failing = {};
+  }
+  causes_.clear();
   AddNote(clause, note);
 }
 
 void Tally::AddNote(std::string_view clause, const std::string& note) {
-  clauses_.at(clause).detail += note;
+  clauses_.at(clause).result.detail += note;
 }
 
 }  // namespace cmapsim::search

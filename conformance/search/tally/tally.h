@@ -18,8 +18,7 @@
 
 #include "conformance/judge/judge.h"
 #include "conformance/judge/verdict.h"
-#include "conformance/search/tally/cause_tally.h"
-#include "conformance/search/tally/situation_tally.h"
+#include "conformance/search/target_report.h"
 #include "conformance/spec/expectations.h"
 
 namespace cmapsim::inline search {
@@ -68,37 +67,80 @@ struct Failing {
   std::string trace = {};
 };
 
+// Counts cases, however many observations each has.
+struct CaseCount {
+  int64_t count = 0;
+  int64_t last = -1;
+
+  // Tells whether the case is a new one.
+  bool Add(int64_t case_index) {
+    const bool is_new = std::exchange(last, case_index) != case_index;
+    count += is_new ? 1 : 0;
+    return is_new;
+  }
+};
+
 // Findings of a clause that must be seen again. Until their cases are repeated, they count in no
 // verdict.
 struct ToRepeat {
   static constexpr size_t kKept = 6;
 
   std::vector<Failing> first;  // one for each case, at most kKept
-  int64_t cases = 0;
-  int64_t last_case = -1;
-  Verdict documented = Verdict::kSkipped;
-  Verdict compatible = Verdict::kSkipped;
+  CaseCount cases;
+  Judgement worst = {Verdict::kSkipped, Verdict::kSkipped};
   bool settled = false;  // the cases were repeated, and the verdicts are updated
 };
 
-struct ClauseTally {
-  int64_t observations = 0;
-  // Cases, and observations of each part of the clause (parts.h). Only those count that tell
-  // something, not those where several outcomes are right. `parts` is empty if the clause has no
-  // parts, or none was seen.
+struct OutcomeTally {
+  std::string outcome;
+  CaseCount cases = {};
+  Verdict finding = Verdict::kPass;  // the worst verdict of its findings; kPass: it was never one
+};
+
+// What becomes a SituationMet.
+struct SituationTally {
+  Situation situation;
+  CaseCount cases = {};
+  CaseCount failing = {};
+  int64_t kept = 0;  // observations that keep the clause
+  Judgement worst = {Verdict::kSkipped, Verdict::kSkipped};
+  std::vector<OutcomeTally> outcomes = {};
+
+  // Counts the situation as met. That is all for a finding that must be seen again.
+  void Meet(int64_t case_index, const Observation& seen);
+  // Enters the verdicts of an outcome. `fails`: it is a finding.
+  void Weigh(const std::string& outcome, const Judgement& judgement, bool fails);
+  // Does both.
+  void Add(int64_t case_index, const Observation& seen, const Judgement& judgement, bool fails);
+  // `later` has cases that come after these.
+  void Merge(const SituationTally& later);
+};
+// Adds the situation if it is new. A clause has few situations, so a linear search is enough.
+SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>& tallies);
+
+// The cases in which one clause, in one situation, went wrong first. One defect breaks many
+// clauses. The first wrong observation is nearest to the defect, and the later ones are mostly
+// consequences.
+struct CauseTally {
+  std::string_view clause;
+  Situation situation;
   int64_t cases = 0;
-  std::vector<int64_t> parts;
-  int64_t last_case = -1;  // that was counted
-  Verdict documented = Verdict::kSkipped;
-  Verdict compatible = Verdict::kSkipped;
-  Verdict gravest = Verdict::kSkipped;  // the verdict that `detail` describes
-  std::string detail;
-  Situation situation;   // likewise
-  std::string reason;    // likewise, if the failure was expected
+  // Clauses that failed in these cases, this one among them, with the number of cases.
+  std::map<std::string_view, int64_t> clauses = {};
+};
+// Causes keep the order in which they first occurred.
+void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes);
+
+struct ClauseTally {
+  // Without its clause, its property and its plan.
+  Result result = {.verdict = Verdict::kSkipped, .compatible = Verdict::kSkipped};
+  // The cases that tell something, not those where several outcomes are right. Only these count for
+  // the parts of the result too.
+  CaseCount telling;
   std::string evidence;  // the evidence of the first expected failure
   std::optional<Failing> first_failing;
   ToRepeat to_repeat;
-  SituationTallies situations;
+  std::vector<SituationTally> situations;  // in the order in which they were first met
 };
 
 class Tally {
@@ -110,9 +152,7 @@ class Tally {
   // `later` has cases that come after these. Returns the clauses that fail for the first time.
   std::vector<std::string_view> Merge(Tally later);
   // `findings` are those of one case in the order of its trace. The first one is the cause.
-  void NoteCause(int64_t case_index, const std::vector<const Observation*>& findings) {
-    causes_.Add(case_index, findings);
-  }
+  void NoteCause(const std::vector<const Observation*>& findings);
   // Keeps the trace or its digest with the findings of this case.
   void NoteTrace(int64_t case_index, std::string_view trace, bool live);
   // Enter the result of repeating a clause's findings (conformance/search/repeat.h). Confirm: they
@@ -124,11 +164,11 @@ class Tally {
   void TakeBack(std::string_view clause, const std::string& note);
   void AddNote(std::string_view clause, const std::string& note);
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
-  [[nodiscard]] const CauseTallies& causes() const { return causes_; }
+  [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }
 
  private:
   std::map<std::string_view, ClauseTally> clauses_;
-  CauseTallies causes_;
+  std::vector<CauseTally> causes_;
 };
 
 // What was seen, in words.

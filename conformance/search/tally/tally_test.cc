@@ -48,8 +48,8 @@ class Tallies : public testing::Test {
 TEST_F(Tallies, CountObservationsAndKeepTheWorstVerdict) {
   const Tally tally = Of(0, {pass_, expected_, pass_});
   const ClauseTally& clause = tally.clauses().at(kClause);
-  EXPECT_EQ(clause.observations, 3);
-  EXPECT_EQ(clause.documented, Verdict::kExpectedFail);
+  EXPECT_EQ(clause.result.cases, 3);
+  EXPECT_EQ(clause.result.verdict, Verdict::kExpectedFail);
   EXPECT_FALSE(clause.first_failing);
 }
 
@@ -57,9 +57,10 @@ TEST_F(Tallies, CarryReasonAndEvidenceOfExpectedFailures) {
   const Tally tally = Of(0, {pass_, expected_});
   const ClauseTally& clause = tally.clauses().at(kClause);
   EXPECT_EQ(clause.evidence, "fixtures/plans/busy.yaml");
-  EXPECT_NE(clause.detail.find("after a fault: "), std::string::npos) << clause.detail;
-  EXPECT_EQ(clause.situation, SituationId::kAfterFault);
-  EXPECT_EQ(clause.reason, "it is busy");
+  EXPECT_NE(clause.result.detail.find("after a fault: "), std::string::npos)
+      << clause.result.detail;
+  EXPECT_EQ(clause.result.situation, Situation(SituationId::kAfterFault).Id());
+  EXPECT_EQ(clause.result.reason, "it is busy");
 }
 
 TEST_F(Tallies, RememberTheFirstFailure) {
@@ -68,7 +69,7 @@ TEST_F(Tallies, RememberTheFirstFailure) {
   ASSERT_TRUE(clause.first_failing);
   EXPECT_EQ(clause.first_failing->case_index, 11);
   EXPECT_EQ(clause.first_failing->seen.outcome, "CS_ERR_LIBRARY");
-  EXPECT_EQ(clause.detail, "CS_ERR_LIBRARY");
+  EXPECT_EQ(clause.result.detail, "CS_ERR_LIBRARY");
 }
 
 TEST_F(Tallies, MergedEqualOneTallyOfAllCases) {
@@ -80,14 +81,41 @@ TEST_F(Tallies, MergedEqualOneTallyOfAllCases) {
     merged.Merge(Of(static_cast<int64_t>(cut), {middle, all.end()}));
     const ClauseTally& a = whole.clauses().at(kClause);
     const ClauseTally& b = merged.clauses().at(kClause);
-    EXPECT_EQ(a.observations, b.observations);
-    EXPECT_EQ(a.documented, b.documented);
-    EXPECT_EQ(a.compatible, b.compatible);
-    EXPECT_EQ(a.detail, b.detail);
-    EXPECT_EQ(a.reason, b.reason);
+    EXPECT_EQ(a.result.cases, b.result.cases);
+    EXPECT_EQ(a.result.verdict, b.result.verdict);
+    EXPECT_EQ(a.result.compatible, b.result.compatible);
+    EXPECT_EQ(a.result.detail, b.result.detail);
+    EXPECT_EQ(a.result.reason, b.result.reason);
     EXPECT_EQ(a.evidence, b.evidence);
     EXPECT_EQ(a.first_failing->case_index, b.first_failing->case_index);
   }
+}
+
+TEST_F(Tallies, CountTheCasesOfEachSituationAndNotItsObservations) {
+  Tally tally;
+  for (const Observation& seen : {pass_, pass_, expected_}) tally.Add(1, seen, weighing_);
+  Tally later;
+  for (const Observation& seen : {fail_, fail_, pass_}) later.Add(2, seen, weighing_);
+  tally.Merge(later);
+  const std::vector<SituationTally>& met = tally.clauses().at(kClause).situations;
+  ASSERT_EQ(met.size(), 2U);
+  EXPECT_EQ(met[0].cases.count, 2);
+  EXPECT_EQ(met[0].failing.count, 1);
+  EXPECT_EQ(met[0].worst.documented, Verdict::kFail);
+  EXPECT_EQ(met[1].worst.documented, Verdict::kExpectedFail);
+  ASSERT_EQ(met[0].outcomes.size(), 2U);
+  EXPECT_EQ(met[0].outcomes[0].outcome, "CS_OK");
+  EXPECT_EQ(met[0].outcomes[0].cases.count, 2);
+}
+
+TEST_F(Tallies, KeepTheFirstOutcomesOnly) {
+  Tally tally;
+  for (int i = 0; i < 100; ++i)
+    tally.Add(i, Seen(Conformity::kConforms, std::to_string(i)), weighing_);
+  const SituationTally& met = tally.clauses().at(kClause).situations.at(0);
+  EXPECT_EQ(met.outcomes.size(), SituationMet::kOutcomes);
+  EXPECT_EQ(met.outcomes.front().outcome, "0");
+  EXPECT_EQ(met.cases.count, 100);
 }
 
 TEST_F(Tallies, MergingSaysWhichClausesFailForTheFirstTime) {

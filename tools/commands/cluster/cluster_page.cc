@@ -22,11 +22,12 @@ bool AddShown(const std::string& path, std::vector<std::string>& remarks,
   }
   const auto targets = ReadResults(text, path);
   if (!targets || targets->size() != 1) return false;
-  const RecordedTarget& target = targets->front();
-  if (!target.details || target.details->service != "cluster") return false;
+  const RecordedTarget& report = targets->front();
+  const TargetInfo& target = report.target;
+  if (target.service != "cluster") return false;
   remarks.push_back("corosync " + target.version + ", " + target.library + ": " +
-                    target.details->outcome);
-  for (const RecordedPlan& plan : target.details->plans) {
+                    report.outcome.line);
+  for (const ShownPlan& plan : report.plans) {
     std::string lines;
     for (const std::string& line : plan.trace) lines += line + "\n";
     auto trace = ParseClusterTrace(lines);

@@ -1,0 +1,48 @@
+// Reports for the tests of this folder.
+//
+//   Report({Of("c.one", "p/a", kFail, kPass, "why")})
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "conformance/search/target_report.h"
+
+namespace cmapsim::inline report::made_up {
+
+inline constexpr Verdict kPass = Verdict::kPass;
+inline constexpr Verdict kFail = Verdict::kFail;
+inline constexpr Verdict kKnown = Verdict::kExpectedFail;
+inline constexpr Verdict kFlaky = Verdict::kFlaky;
+inline constexpr Verdict kNotReached = Verdict::kNotReached;
+inline constexpr Verdict kSkipped = Verdict::kSkipped;
+
+inline Result Of(std::string clause, std::string property, Verdict documented, Verdict compatible,
+                 std::string detail = "", std::string plan = "") {
+  return {.clause = std::move(clause),
+          .property = std::move(property),
+          .verdict = documented,
+          .compatible = compatible,
+          .cases = 10,
+          .detail = std::move(detail),
+          .plan = std::move(plan)};
+}
+
+inline TargetReport Report(std::vector<Result> results, std::vector<SituationMet> situations = {}) {
+  TargetReport report;
+  report.target.name = "libcmap, simulated, shm";
+  report.target.library = "/lib/libcmap.so.4";
+  report.target.library_sha256 = "ab12";
+  report.target.service = "sim";
+  report.results = std::move(results);
+  report.situations = std::move(situations);
+  return report;
+}
+
+inline bool Has(const std::string& text, std::string_view part) {
+  return text.find(part) != std::string::npos;
+}
+
+}  // namespace cmapsim::report::made_up

@@ -1,0 +1,61 @@
+// Short lists, and their words in reports.
+//
+//   Count(1, "clause")                  // "1 clause"
+//   Few({"a", "b", "c"}, 2)             // "a, b and 1 more"
+//   AddListed(text, "a");               // behind a comma, unless it is the first
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace cmapsim::inline search {
+
+[[nodiscard]] std::string Count(auto number, std::string_view what) {
+  std::string text = (std::to_string(number) + " ").append(what);
+  if (number == 1) return text;
+  return what.ends_with("ty") ? text.replace(text.size() - 1, 1, "ies") : text + "s";
+}
+
+inline void AddListed(std::string& list, std::string_view item, std::string_view between = ", ") {
+  list.append(list.empty() ? "" : between).append(item);
+}
+
+// Returns the first `most` names, and the number of the others.
+[[nodiscard]] inline std::string Few(const std::vector<std::string>& names, size_t most) {
+  std::string text;
+  for (size_t i = 0; i < std::min(names.size(), most); ++i) AddListed(text, names[i]);
+  if (names.size() > most) text += " and " + std::to_string(names.size() - most) + " more";
+  return text;
+}
+
+[[nodiscard]] bool IsListed(const auto& item, const auto& list) {
+  return std::find(std::begin(list), std::end(list), item) != std::end(list);
+}
+
+// Adds the item unless the list has it. Tells whether it did.
+template <typename Item>
+bool AddIfNew(const auto& item, std::vector<Item>& list) {
+  if (IsListed(item, list)) return false;
+  list.emplace_back(item);
+  return true;
+}
+
+// Values by key, in the order in which the keys came.
+template <typename Key, typename Value>
+struct InOrder : std::vector<std::pair<Key, Value>> {
+  using std::vector<std::pair<Key, Value>>::vector;
+
+  // Adds the key if it is new.
+  Value& operator[](const Key& key) {
+    for (auto& [known, value] : *this) {
+      if (known == key) return value;
+    }
+    return this->emplace_back(key, Value()).second;
+  }
+};
+
+}  // namespace cmapsim::search
