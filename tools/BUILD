@@ -37,8 +37,8 @@ cc_binary(
 
 cc_library(
     name = "bazel_test",
-    srcs = ["bazel_test.cc"],
-    hdrs = ["bazel_test.h"],
+    srcs = ["bazel_variables.cc"],
+    hdrs = ["bazel_variables.h"],
     deps = [
         "//sim/core:error_or",
         "//sim/core:text",
@@ -56,9 +56,9 @@ cc_library(
 )
 
 cc_test(
-    name = "bazel_test_test",
+    name = "bazel_variables_test",
     size = "small",
-    srcs = ["bazel_test_test.cc"],
+    srcs = ["bazel_variables_test.cc"],
     # RapidCheck, in whose terms properties are declared, is an archive.
     linkstatic = 1,
     deps = [
@@ -70,7 +70,7 @@ cc_test(
 
 cc_binary(
     name = "conformance_test",
-    srcs = ["conformance_test.cc"],
+    srcs = ["conformance_test_main.cc"],
     data = [
         "//conformance/targets:live_worker",
         "//sim/driver:libcmapsim_driver.so",
@@ -93,7 +93,7 @@ cc_binary(
 
 cc_binary(
     name = "client_test",
-    srcs = ["client_test.cc"],
+    srcs = ["client_test_main.cc"],
     data = ["//sim/host:libcmapsim_preload.so"],
     deps = [
         ":bazel_test",

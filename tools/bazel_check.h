@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-#include "tools/bazel_test.h"
+#include "tools/bazel_variables.h"
 #include "tools/commands/check_run.h"
 
 namespace cmapsim::inline tools {

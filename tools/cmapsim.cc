@@ -14,7 +14,7 @@
 
 #include "conformance/targets/replay_command.h"
 #include "sim/core/words.h"
-#include "tools/bazel_test.h"
+#include "tools/bazel_variables.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"

@@ -80,7 +80,7 @@ for index in 0 1 2; do
 done
 ((sum == 1000)) || fail "the shards ran $sum cases together"
 
-# For a failure, the XML has the evidence, and the outputs have plan and trace. bazel_test_test
+# For a failure, the XML has the evidence, and the outputs have plan and trace. bazel_variables_test
 # shows that shrinking keeps to Bazel's time limit; here a clock would decide.
 run 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
 says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'

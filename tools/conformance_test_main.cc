@@ -18,7 +18,7 @@
 #include "conformance/report/results/report_data.h"
 #include "conformance/report/results/result_file.h"
 #include "tools/bazel_check.h"
-#include "tools/bazel_test.h"
+#include "tools/bazel_variables.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/exit_status.h"

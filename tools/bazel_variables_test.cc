@@ -1,4 +1,4 @@
-#include "tools/bazel_test.h"
+#include "tools/bazel_variables.h"
 
 #include <gtest/gtest.h>
 

@@ -18,7 +18,7 @@
 
 #include "conformance/report/page/page.h"
 #include "conformance/report/results/report_data.h"
-#include "tools/bazel_test.h"
+#include "tools/bazel_variables.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
