@@ -17,6 +17,8 @@ namespace {
 
 constexpr std::string_view kHeader = "cmap.h.";
 constexpr std::string_view kShortcuts = ".shortcuts.";
+constexpr std::string_view kSharedFile = "shared.yaml";
+constexpr size_t kDepthOfRows = 6;  // a list in a row of an entry
 
 std::optional<ClauseLevel> ParseLevel(std::string_view name) {
   for (const ClauseLevel level :
@@ -39,14 +41,56 @@ int WaysOf(const Clause& clause) {
          (clause.not_judged.empty() ? 0 : 1);
 }
 
-ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page, std::string_view file) {
+// Replaces `word` in all texts below `node`.
+void FillIn(YamlNode& node, std::string_view word, std::string_view value) {
+  for (size_t at = 0; (at = node.text.find(word, at)) != std::string::npos; at += value.size()) {
+    node.text.replace(at, word.size(), value);
+  }
+  for (YamlNode& child : node.children) FillIn(child, word, value);
+}
+
+// Returns the fields of an entry and of one of its rows, with the row's words filled in.
+YamlNode WithRow(const YamlNode& entry, const YamlNode& row, const std::string& page) {
+  YamlNode clause = {YamlNode::Kind::kMap, entry.line, entry.column, {}, {}};
+  std::vector<std::pair<std::string, std::string>> words = {{"$page", BareName(page)}};
+  for (const YamlNode* map : {&entry, &row}) {
+    for (size_t i = 0; i + 1 < map->children.size(); i += 2) {
+      const YamlNode& name = map->children[i];
+      const YamlNode& value = map->children[i + 1];
+      if (name.text.starts_with('$')) {
+        words.emplace_back(name.text, value.text);
+      } else if (name.text != "each" && name.text != "shared") {
+        clause.children.insert(clause.children.end(), {name, value});
+      }
+    }
+  }
+  for (const auto& [word, value] : words) FillIn(clause, word, value);
+  return clause;
+}
+
+// Returns the clauses that an entry stands for. None: it names rows that do not exist.
+std::vector<YamlNode> ClausesOf(const YamlNode& entry, const YamlNode& shared,
+                                const std::string& page) {
+  FieldReader fields(entry, "");
+  const std::string list = fields.TextOr("shared", "");
+  if (list.empty() && fields.Find("each") == nullptr) return {entry};
+  std::vector<YamlNode> clauses;
+  for (const YamlNode* row :
+       list.empty() ? fields.Maps("each") : FieldReader(shared, kSharedFile).Maps(list)) {
+    clauses.push_back(WithRow(entry, *row, page));
+  }
+  return clauses;
+}
+
+ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
+                           std::string_view usual_level, std::string_view file) {
   FieldReader fields(node, file);
   Clause clause;
   clause.id = fields.Text("id");
   clause.page = fields.TextOr("page", page);
   clause.place = fields.Text("place");
   clause.text = fields.Text("text");
-  const auto level = ParseLevel(fields.Text("level"));
+  const auto level = ParseLevel(fields.TextOr("level", usual_level));
   if (!level) fields.Refuse("level", "expected one of must, should, undocumented");
   if (level) clause.level = *level;
   clause.sentence = fields.TextOr("sentence", "");
@@ -59,6 +103,9 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page, std::s
   clause.judged_as = fields.TextsOrNone("judged_as");
   clause.offered = fields.TextOr("offered", "");
   clause.not_judged = fields.TextOr("not_judged", "");
+  if ((clause.id + clause.place + clause.text).find('$') != std::string::npos) {
+    fields.Refuse("id", "the clause has a word with $ that its row does not define");
+  }
   if (WaysOf(clause) > 1) {
     fields.Refuse("id", "at most one of judged_as, offered and not_judged may be there");
   }
@@ -93,16 +140,27 @@ std::string_view ClauseLevelName(ClauseLevel level) {
 
 ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& files) {
   ClauseRegister all;
+  const auto lists = std::find_if(files.begin(), files.end(), [](const EmbeddedText& file) {
+    return file.name == kSharedFile;
+  });
+  const auto shared = lists == files.end() ? YamlNode() : ReadYaml(lists->text, lists->name);
+  if (!shared) return Error(shared.error());
   for (const EmbeddedText& file : files) {
-    const auto root = ReadYaml(file.text, file.name);
+    if (file.name == kSharedFile) continue;
+    const auto root = ReadYaml(file.text, file.name, kDepthOfRows);
     if (!root) return Error(root.error());
     FieldReader fields(*root, file.name);
     const std::string page = fields.TextOr("page", "");
-    for (const YamlNode* node : fields.Maps("clauses")) {
-      auto clause = ReadClause(*node, page, file.name);
-      if (!clause) return Error(clause.error());
-      if (all.Find(clause->id) != nullptr) return Error(clause->id + " is there twice");
-      all.clauses_.push_back(std::move(*clause));
+    const std::string level = fields.TextOr("level", "must");
+    for (const YamlNode* entry : fields.Maps("clauses")) {
+      const std::vector<YamlNode> nodes = ClausesOf(*entry, *shared, page);
+      if (nodes.empty()) fields.RefuseAt(*entry, "expected rows, or a list of shared.yaml");
+      for (const YamlNode& node : nodes) {
+        auto clause = ReadClause(node, page, level, file.name);
+        if (!clause) return Error(clause.error());
+        if (all.Find(clause->id) != nullptr) return Error(clause->id + " is there twice");
+        all.clauses_.push_back(std::move(*clause));
+      }
     }
     if (auto error = fields.Finish()) return Error(*error);
   }

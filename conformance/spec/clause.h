@@ -13,6 +13,13 @@
 //   judged_as: [cmap_set.stores]     # it has the same promise as these clauses together
 //   offered: cmap_set                # it promises that this function exists
 //   not_judged: 'Advice to programs' # why no run can show whether it is kept
+//
+// A clause without `level` has the level of its file, or else "must". `sentences.py PAGE` prints
+// the hashes. An entry with rows stands for one clause a row, with the fields of both:
+//   - id: cmap_get.shortcuts.$type   # $page is the page's name, and rows define other words
+//     each:
+//       - {$type: int8, sha256: ...}
+//   - shared: errors                 # the rows are this list of clauses/shared.yaml
 #pragma once
 
 #include <string>
@@ -37,7 +44,7 @@ struct Clause {
   std::string place;  // section and where in it: "DESCRIPTION, CS_DISPATCH_ONE"
   std::string
       sentence;  // its first and last words, to find it: "Dispatch at least ... is dispatched."
-  std::string sha256;  // of the normalised sentence (manual_page.h); empty for undocumented
+  std::string sha256;  // of the normalised sentence (sentences.py); empty for undocumented
   ClauseLevel level = ClauseLevel::kMust;
   std::string text;                    // in our own words
   std::vector<std::string> judged_as;  // clauses that are exercised themselves

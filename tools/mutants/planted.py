@@ -8,6 +8,9 @@ Counts only clauses that a run judges directly, and not those that the register 
 """
 
 import fnmatch
+import pathlib
+import string
+from collections.abc import Iterator
 
 import yaml
 
@@ -18,19 +21,28 @@ def load(path):
 
 def wrong_libraries(root):
     """The rows of wrong.bzl. Starlark is a subset of Python, so Python can run the file."""
-    names = {'load': lambda *_, **__: None, 'struct': lambda **row: row}
+    names = {'struct': lambda **row: row}
     exec((root / 'fixtures/wrong/wrong.bzl').read_text(), names)  # pylint: disable=exec-used
     return names['WRONG_LIBRARIES']
+
+
+def judged_clauses(folder: pathlib.Path) -> Iterator[str]:
+    """The ids of the clauses that a run judges. conformance/spec/clause.h describes the files."""
+    shared = load(folder / 'shared.yaml')
+    for path in sorted(folder.glob('*.yaml')):
+        for entry in load(path).get('clauses', []):
+            for row in shared[entry['shared']] if 'shared' in entry else entry.get('each', [{}]):
+                clause = {**entry, **row}
+                words = {name[1:]: word for name, word in clause.items() if name.startswith('$')}
+                if not clause.keys() & {'judged_as', 'offered', 'not_judged'}:
+                    yield string.Template(clause['id']).substitute(words, page=path.stem)
 
 
 class Planted:
     """The clauses of the register: with a wrong library, without one, and those that no run can reach."""
 
     def __init__(self, root):
-        derived = ('judged_as', 'offered', 'not_judged')
-        judged = [clause['id']
-                  for path in sorted((root / 'conformance/spec/clauses').glob('*.yaml'))
-                  for clause in load(path)['clauses'] if not any(way in clause for way in derived)]
+        judged = list(judged_clauses(root / 'conformance/spec/clauses'))
         rows = wrong_libraries(root)
         # If a row has a glob, one of its clauses fails, but it is not known which.
         named = {clause for row in rows for clause in [row['clause'], *row['also']]}

@@ -1,12 +1,10 @@
 # The promises in the comments of corosync/cmap.h on connections and keys, sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 page: corosync/cmap.h
 clauses:
   - id: cmap.h.cmap_initialize.creates
     place: 'comment on cmap_initialize'
     sentence: 'Create a ... connection'
     sha256: c91da4ba4e1ac7d5dafc435ec76829dd1287e5266762397ecc3bd71ae45ebc06
-    level: must
     judged_as: [cmap_initialize.connects]
     text: >-
       Each call makes a connection of its own.
@@ -14,7 +12,6 @@ clauses:
     place: 'comment on cmap_initialize'
     sentence: '@param handle will ... operations with cht.'
     sha256: 58ef60a2aea539258db7bdd736eabc723b71e295ff877c01ff3bb3a5470af3c2
-    level: must
     judged_as: [cmap_initialize.handle_identifies]
     text: >-
       It stores the new connection's handle where the argument points. All other functions
@@ -23,7 +20,6 @@ clauses:
     place: 'comment on cmap_initialize_map'
     sentence: 'Create a new ... a specified map'
     sha256: 42748a72fe193232c96e6da8f732df0eafba17d66383f5927d6d8a9e9d0b5eac
-    level: must
     judged_as: [cmap_initialize_map.connects]
     text: >-
       Each call makes a connection of its own to the map that the caller asks for.
@@ -31,7 +27,6 @@ clauses:
     place: 'comment on cmap_initialize_map'
     sentence: '@param map is ... for this connection'
     sha256: 27469acae571d0032c77af99c1b546ec871907af6678ba7953e801dfcaaffc47
-    level: must
     judged_as: [cmap_initialize_map.map]
     text: >-
       The second argument says which map the connection is for.
@@ -39,7 +34,6 @@ clauses:
     place: 'comment on cmap_finalize'
     sentence: 'Close the cmap handle'
     sha256: 56094b72eba3ca8a43f31db655dc3dcddf26e0036a83b94aa1107bc68673eaed
-    level: must
     judged_as: [cmap_finalize.closes]
     text: >-
       It closes the connection that the handle stands for.
@@ -47,7 +41,6 @@ clauses:
     place: 'comment on cmap_finalize'
     sentence: '@param handle cmap handle'
     sha256: aa483b4095b7a845418092605850872da0a492aeb6e1dd148239b0e73d9065dc
-    level: must
     judged_as: [cmap_set.handle, cmap_delete.handle, cmap_get.handle, cmap_inc.handle,
       cmap_dec.handle, cmap_iter_init.handle, cmap_iter_next.handle, cmap_iter_finalize.handle,
       cmap_track_add.handle, cmap_track_delete.handle]
@@ -57,7 +50,6 @@ clauses:
     place: 'comment on cmap_fd_get'
     sentence: 'Get a file ... which to poll.'
     sha256: 158b13857b64f31ec0fd2142f594460cb1572b85c6b74794edbf37b9d1d3998f
-    level: must
     judged_as: [cmap_fd_get.poll]
     text: >-
       It returns a file descriptor on which a program can wait.
@@ -65,7 +57,6 @@ clauses:
     place: 'comment on cmap_fd_get'
     sentence: 'cmap_handle_t is NOT ... be used directly.'
     sha256: b2b921935eb84af6b942daa7b3c85fac417c40ceb0122d1c7a933ec7cdc6a6dc
-    level: must
     not_judged: 'It forbids programs to poll a handle. A library cannot break it.'
     text: >-
       The handle itself is not a file descriptor.
@@ -73,7 +64,6 @@ clauses:
     place: 'comment on cmap_fd_get'
     sentence: '@param handle ... cmap_initialize'
     sha256: f3955bdcee7d630626c08b5b4b4a5e1985dd8a5c40f93de1c89ec95b588a89bd
-    level: must
     judged_as: [cmap_set.handle, cmap_delete.handle, cmap_get.handle, cmap_inc.handle,
       cmap_dec.handle, cmap_iter_init.handle, cmap_iter_next.handle, cmap_iter_finalize.handle,
       cmap_track_add.handle, cmap_track_delete.handle]
@@ -83,7 +73,6 @@ clauses:
     place: 'comment on cmap_fd_get'
     sentence: '@param fd ... poll'
     sha256: 129814bcf313f412f010e771cf9149d22f17e291be93728b30b4f197a7dafa9b
-    level: must
     judged_as: [cmap_fd_get.poll]
     text: >-
       It stores the descriptor where the second argument points.
@@ -91,7 +80,6 @@ clauses:
     place: 'comment on cmap_dispatch'
     sentence: 'Dispatch data from service.'
     sha256: beeb96b6fde0a129539389e07d845b6fe6bd2d2d0054ccb62d71e0b353550b36
-    level: must
     judged_as: [cmap_dispatch.dispatches]
     text: >-
       It dispatches what the service has sent.
@@ -99,7 +87,6 @@ clauses:
     place: 'comment on cmap_dispatch'
     sentence: '@param dispatch_types one ... corosync dispatch values'
     sha256: 51ab358f1056d8eec23905cc605ecf75272f1f72b0f0567076726c77519c1136
-    level: must
     judged_as: [cmap_dispatch.possible_types]
     text: >-
       The dispatch type is one of those that all of corosync's libraries share.
@@ -111,30 +98,27 @@ clauses:
     judged_as: [cmap_context_get.returns_context]
     text: >-
       The comment says no more than the function's name.
-  - id: cmap.h.handle_named
-    place: 'comment on cmap_context_get'
-    sentence: '@param handle'
-    sha256: 2e5d6aacc5f0d6b4c6c8fd6e8f4846169af9c68594d7ed9ffb6598345b34534d
-    level: should
+  - place: 'comment on cmap_context_get'
     not_judged: 'The comment names it and says nothing about it.'
-    text: >-
-      The comment names an argument, the handle, and says nothing about it.
-  - id: cmap.h.context_named
-    place: 'comment on cmap_context_get'
-    sentence: '@param context'
-    sha256: ecd02afcfaeb848fa0edcf2dfaeea266a6dd3293a4b9fc68864f29c604352c7a
-    level: should
-    not_judged: 'The comment names it and says nothing about it.'
-    text: >-
-      The comment names an argument, the context, and says nothing about it.
-  - id: cmap.h.return_named
-    place: 'comment on cmap_context_get'
-    sentence: '@return'
-    sha256: 78870db026d5c5d59aa4df393b4254d4e588314968e21a5c17cb834deac10a04
-    level: should
-    not_judged: 'The comment names it and says nothing about it.'
-    text: >-
-      The comment has a place for the return value and says nothing about it.
+    each:
+      - id: cmap.h.handle_named
+        sentence: '@param handle'
+        sha256: 2e5d6aacc5f0d6b4c6c8fd6e8f4846169af9c68594d7ed9ffb6598345b34534d
+        level: should
+        text: >-
+          The comment names an argument, the handle, and says nothing about it.
+      - id: cmap.h.context_named
+        sentence: '@param context'
+        sha256: ecd02afcfaeb848fa0edcf2dfaeea266a6dd3293a4b9fc68864f29c604352c7a
+        level: should
+        text: >-
+          The comment names an argument, the context, and says nothing about it.
+      - id: cmap.h.return_named
+        sentence: '@return'
+        sha256: 78870db026d5c5d59aa4df393b4254d4e588314968e21a5c17cb834deac10a04
+        level: should
+        text: >-
+          The comment has a place for the return value and says nothing about it.
   - id: cmap.h.cmap_context_set.brief
     place: 'comment on cmap_context_set'
     sentence: '@brief cmap_context_set'
@@ -147,7 +131,6 @@ clauses:
     place: 'comment on cmap_set'
     sentence: 'Store value in cmap'
     sha256: 5590d4191295a0d2bdfce6846e79a2026b33d0bcccf3b4b086b346e4d63fef2d
-    level: must
     judged_as: [cmap_set.stores]
     text: >-
       It stores a value in the map.
@@ -155,39 +138,31 @@ clauses:
     place: 'comment on cmap_set'
     sentence: '@param key_name name ... to store value'
     sha256: 384b837ec37eaf019d9aebdbdd1498e12f47fd38933cffc68b2d12d9a6ebe01c
-    level: must
     judged_as: [cmap_set.stores, cmap_get.not_exist]
     text: >-
       The key says where cmap_set stores the value.
-  - id: cmap.h.cmap_set.value
-    place: 'comment on cmap_set'
-    sentence: '@param value ... store'
-    sha256: 8e509f5fe56fc9a83c9a2dcc212a81d0197cb617cb2ac507a54ebdfe72d2dd71
-    level: must
+  - place: 'comment on cmap_set'
     judged_as: [cmap_set.stores]
-    text: >-
-      The value is what cmap_set stores.
-  - id: cmap.h.cmap_set.value_len
-    place: 'comment on cmap_set'
-    sentence: '@param value_len ... store'
-    sha256: cd1c48a2c9839bbc941d31ad7709a31970d39a2e163c1d499a3a5d5f5b5a9ab8
-    level: must
-    judged_as: [cmap_set.stores]
-    text: >-
-      The length says how many bytes of the value cmap_set stores.
-  - id: cmap.h.cmap_set.type
-    place: 'comment on cmap_set'
-    sentence: '@param type ... store'
-    sha256: dbcb66f13c5c9a7f2870b1e4d7774923c6efc42d2a63143cc1179de831df4450
-    level: must
-    judged_as: [cmap_set.stores]
-    text: >-
-      It stores the value with the given type.
+    each:
+      - id: cmap.h.cmap_set.value
+        sentence: '@param value ... store'
+        sha256: 8e509f5fe56fc9a83c9a2dcc212a81d0197cb617cb2ac507a54ebdfe72d2dd71
+        text: >-
+          The value is what cmap_set stores.
+      - id: cmap.h.cmap_set.value_len
+        sentence: '@param value_len ... store'
+        sha256: cd1c48a2c9839bbc941d31ad7709a31970d39a2e163c1d499a3a5d5f5b5a9ab8
+        text: >-
+          The length says how many bytes of the value cmap_set stores.
+      - id: cmap.h.cmap_set.type
+        sentence: '@param type ... store'
+        sha256: dbcb66f13c5c9a7f2870b1e4d7774923c6efc42d2a63143cc1179de831df4450
+        text: >-
+          It stores the value with the given type.
   - id: cmap.h.cmap_set.shortcuts
     place: 'comment on cmap_set_int8'
     sentence: 'Shortcuts for ... type'
     sha256: b401de9ba2bf769eed24e66d18e403c21a0587b846d681afe368084ac09f15e5
-    level: must
     judged_as: [cmap_set.shortcuts.int8, cmap_set.shortcuts.uint8, cmap_set.shortcuts.int16,
       cmap_set.shortcuts.uint16, cmap_set.shortcuts.int32, cmap_set.shortcuts.uint32,
       cmap_set.shortcuts.int64, cmap_set.shortcuts.uint64, cmap_set.shortcuts.float,
@@ -198,7 +173,6 @@ clauses:
     place: 'comment on cmap_delete'
     sentence: 'Deletes key ... database'
     sha256: 3429a400215f59be91fa6ef7dcdbee173c659fb5931193caaab02ab504b2bec8
-    level: must
     judged_as: [cmap_delete.deletes]
     text: >-
       It removes a key from the map.
@@ -206,7 +180,6 @@ clauses:
     place: 'comment on cmap_delete'
     sentence: '@param key_name ... delete'
     sha256: daee8e655e029ca9fbac98eb5ad823becfd11e73a303c55fe70086012c7d9f9b
-    level: must
     judged_as: [cmap_delete.deletes, cmap_set.stores]
     text: >-
       The key says what cmap_delete deletes.
@@ -214,7 +187,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: '@brief Retrieve value ... preallocated value pointer.'
     sha256: 1421e95278243f6c2360bc78908d1891cca4f70fd0a17ae76c7a8a649700aadb
-    level: must
     judged_as: [cmap_get.value]
     text: >-
       It writes the value of a key into the caller's own buffer.
@@ -222,7 +194,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: 'value can be ... also be NULL).'
     sha256: 6c8afb4f01a4c7534344a56547e40046c5c168741060777956cbee04994d00ff
-    level: must
     judged_as: [cmap_get.no_value]
     text: >-
       The buffer and the places for length and type may be null. cmap_get fills those that
@@ -231,7 +202,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: 'If value is ... checked against value_len.'
     sha256: c009a63642daf3dd4c4d0cdab7deecce1ee06e6ad819acd5a29362787e77c1fe
-    level: must
     judged_as: [cmap_get.short_buffer]
     text: >-
       If there is a buffer, cmap_get compares the length that the caller states with the
@@ -240,7 +210,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: 'If *value_len is ... CS_ERR_INVALID_PARAM is returned.'
     sha256: c75e6b213ecb7e494f63370bc956ea67570d84be992752c41256592fb469e25b
-    level: must
     judged_as: [cmap_get.short_buffer]
     text: >-
       It refuses a buffer that is too short with CS_ERR_INVALID_PARAM.
@@ -248,7 +217,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: 'After successful copy ... value in map.'
     sha256: 112186524d5348246f0947b5997bbd55d1605dcb77c5b3c2e0abefece656bc0a
-    level: must
     judged_as: [cmap_get.value]
     text: >-
       After it has copied the value, it stores the value's length in the map where
@@ -257,7 +225,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: '@param key_name name ... to get value'
     sha256: c6bce97252ce1b964a01e4dc684a4062d0f01832063885a2921ff790105fe036
-    level: must
     judged_as: [cmap_get.value, cmap_get.not_exist]
     text: >-
       The key says whose value the function returns.
@@ -265,7 +232,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: '@param value pointer ... data (or NULL)'
     sha256: bfb3387ce2eabbd944e7583a420c052f9d9bc9dd553e839a01fbd3d704ea8382
-    level: must
     judged_as: [cmap_get.value, cmap_get.no_value]
     text: >-
       The buffer is the caller's, or null.
@@ -273,7 +239,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: '@param value_len pointer ... NULL) or NULL.'
     sha256: 1ba8d291bb4522fcea93237df66cfdd1304b29a75ea04287b8680357b523c31f
-    level: must
     judged_as: [cmap_get.value, cmap_get.no_value, cmap_get.short_buffer]
     text: >-
       If there is a buffer, value_len points to the buffer's length. If there is none,
@@ -282,7 +247,6 @@ clauses:
     place: 'comment on cmap_get'
     sentence: '@param type ... cmap'
     sha256: a7260aede7db5a61225e029de2b7471df6e9fa76a75aa02258671eb9b8f3bb22
-    level: must
     judged_as: [cmap_get.value]
     text: >-
       It stores the value's type in the map where the pointer points.
@@ -290,7 +254,6 @@ clauses:
     place: 'comment on cmap_get_int8'
     sentence: 'Shortcuts for cmap_get.'
     sha256: bb23973d207a297edc8a28112eaa781618c92184ed828895d96b8ae9383bb705
-    level: must
     judged_as: [cmap_get.shortcuts.int8, cmap_get.shortcuts.uint8, cmap_get.shortcuts.int16,
       cmap_get.shortcuts.uint16, cmap_get.shortcuts.int32, cmap_get.shortcuts.uint32,
       cmap_get.shortcuts.int64, cmap_get.shortcuts.uint64, cmap_get.shortcuts.float,
@@ -301,7 +264,6 @@ clauses:
     place: 'comment on cmap_get_string'
     sentence: '@brief Shortcut ... type.'
     sha256: 389ff2ded435b384de80c199918f1d2b8522399e3efdea45396fe7c7cd4a3cd9
-    level: must
     judged_as: [cmap_get.shortcuts.string]
     text: >-
       It is cmap_get for strings.
@@ -309,7 +271,6 @@ clauses:
     place: 'comment on cmap_get_string'
     sentence: 'Returned string is ... for freeing memory'
     sha256: f922c0523d879b1795b9baed55f0837321c6fec590777a44eb1c7ff128c60168
-    level: must
     judged_as: [cmap_get.shortcuts.string.allocated]
     text: >-
       Each call allocates a string, and the caller frees it.
@@ -317,7 +278,6 @@ clauses:
     place: 'comment on cmap_get_string'
     sentence: '@param key_name name ... get value from'
     sha256: f5b0b9af86ae3c176e46ab3ae6a3adec8f4e538bb79b4431b5e5b43716e579b8
-    level: must
     judged_as: [cmap_get.shortcuts.string, cmap_get.not_exist]
     text: >-
       The key says whose value the function returns.
@@ -325,7 +285,6 @@ clauses:
     place: 'comment on cmap_get_string'
     sentence: '@param str pointer ... will be stored'
     sha256: 82e3702be1a76edfe5fb7265b3c5f1b40ed89b90ca2f11eefb20be684b5026da
-    level: must
     judged_as: [cmap_get.shortcuts.string.allocated]
     text: >-
       It stores the pointer to the string where the argument points.
@@ -333,7 +292,6 @@ clauses:
     place: 'comment on cmap_inc'
     sentence: '@brief Increment value ... is [u]int* type'
     sha256: 669f6c5f4d38fef2ee8eaeedefcbdf7da3bb0f448fc343ec9e8cdf08c217193a
-    level: must
     judged_as: [cmap_inc.increases, cmap_inc.types]
     text: >-
       It counts up a value of one of the integer types, and no other.
@@ -341,7 +299,6 @@ clauses:
     place: 'comment on cmap_inc'
     sentence: '@param key_name key name'
     sha256: 887fc288169c130d52fd0c2fc3b3cb7142fa765449ddb7d6d26b8c3d4a9c45d6
-    level: must
     judged_as: [cmap_inc.increases, cmap_dec.decreases, cmap_get.value]
     text: >-
       The second argument is the name of the key that the function counts up or down.
@@ -349,7 +306,6 @@ clauses:
     place: 'comment on cmap_dec'
     sentence: '@brief Decrement value ... is [u]int* type'
     sha256: a95e6624b37ad15a737efbec9b915572cb887696f1f1cead621c02396fe34ab8
-    level: must
     judged_as: [cmap_dec.decreases, cmap_dec.types]
     text: >-
       It counts down a value of one of the integer types, and no other.

@@ -1,12 +1,10 @@
 # The promises of corosync/cmap.h on types and numbers, sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 page: corosync/cmap.h
 clauses:
   - id: cmap.h.cmap_handle_t
     place: 'comment on cmap_handle_t'
     sentence: 'Handle for ... connection'
     sha256: 850ea53e169c4e130825fd119b3d31ee51d1ac24c8d8739e2784bbf2df59605c
-    level: must
     not_judged: 'A compiler sees how a C type is defined. A run does not.'
     text: >-
       A connection has a handle of this type.
@@ -14,7 +12,6 @@ clauses:
     place: 'declaration of cmap_handle_t'
     sentence: 'typedef uint64_t cmap_handle_t;'
     sha256: 727dd95051852d2908281b3b66d6da6137a17dfa3ace4dcf3c13223e229e18c2
-    level: must
     not_judged: 'A compiler sees how a C type is defined. A run does not.'
     text: >-
       It is an unsigned integer of 64 bits.
@@ -22,7 +19,6 @@ clauses:
     place: 'comment on cmap_iter_handle_t'
     sentence: 'Handle for cmap iterator'
     sha256: 77444bd73ed14c45dda01cd050daa389846e0552ba60c6d9e37841d54266b2be
-    level: must
     not_judged: 'A compiler sees how a C type is defined. A run does not.'
     text: >-
       An iterator has a handle of this type.
@@ -30,7 +26,6 @@ clauses:
     place: 'declaration of cmap_iter_handle_t'
     sentence: 'typedef uint64_t cmap_iter_handle_t;'
     sha256: 7e201067f7e70b841c5fe9a3982a34340273dd81c9e40d0fc0ebf302d208a58e
-    level: must
     not_judged: 'A compiler sees how a C type is defined. A run does not.'
     text: >-
       It is an unsigned integer of 64 bits.
@@ -38,7 +33,6 @@ clauses:
     place: 'comment on cmap_track_handle_t'
     sentence: 'Handle for ... function'
     sha256: c82d1f078070a3b99261ad99d23c6960fdd742d5db2f2f9bab172c0d76bc8e6f
-    level: must
     not_judged: 'A compiler sees how a C type is defined. A run does not.'
     text: >-
       A tracker has a handle of this type.
@@ -46,7 +40,6 @@ clauses:
     place: 'declaration of cmap_track_handle_t'
     sentence: 'typedef uint64_t cmap_track_handle_t;'
     sha256: 92fafa510eb758cc2c9e33d08424d93b11c2ad6d9f3ae8091d46232b2bd3289e
-    level: must
     not_judged: 'A compiler sees how a C type is defined. A run does not.'
     text: >-
       It is an unsigned integer of 64 bits.
@@ -54,7 +47,6 @@ clauses:
     place: 'comment on CMAP_KEYNAME_MAXLEN'
     sentence: 'Maximum length ... cmap'
     sha256: f0f465730cfed1a3bb5faef17c5b723b7ed96d3f716b5e4f1caaae20917b3caf
-    level: must
     judged_as: [cmap_set.key_length]
     text: >-
       No key of the map is longer than this.
@@ -62,7 +54,6 @@ clauses:
     place: 'declaration of CMAP_KEYNAME_MAXLEN'
     sentence: '#define CMAP_KEYNAME_MAXLEN 255'
     sha256: a36282ab62f799e0fce9b22e12f71da794f5f89a53f984ad4f067b7b70dec6e9
-    level: must
     judged_as: [cmap_set.key_length, cmap_set.key_limits]
     text: >-
       It is 255.
@@ -70,7 +61,6 @@ clauses:
     place: 'comment on CMAP_KEYNAME_MINLEN'
     sentence: 'Minumum length ... cmap'
     sha256: 2b15d448ff40e89d51ec57e55f736e6e7c15e0119bcaccc26f3c639f359ba980
-    level: must
     judged_as: [cmap_set.key_length]
     text: >-
       No key of the map is shorter than this.
@@ -78,7 +68,6 @@ clauses:
     place: 'declaration of CMAP_KEYNAME_MINLEN'
     sentence: '#define CMAP_KEYNAME_MINLEN 3'
     sha256: 44a930785c091629dbb7a0ae0c3337a807de21026656b28a95f2940adfeb6f0c
-    level: must
     judged_as: [cmap_set.key_length, cmap_set.key_limits]
     text: >-
       It is 3.
@@ -95,7 +84,6 @@ clauses:
     place: 'declaration of CMAP_TRACK_ADD'
     sentence: '#define CMAP_TRACK_ADD 4'
     sha256: ab5f132ce95b5492ebc1b068f1c202184ba62918c590c2f77b8d8ee804e9cd83
-    level: must
     judged_as: [cmap_track_add.track_type.add, cmap_track_add.callback.event]
     text: >-
       The bit for additions is 4.
@@ -103,7 +91,6 @@ clauses:
     place: 'declaration of CMAP_TRACK_DELETE'
     sentence: '#define CMAP_TRACK_DELETE 1'
     sha256: d534d22ed70c3b7bd67cc2939f64eda04aaf580658f415b260b21af0d1f4f164
-    level: must
     judged_as: [cmap_track_add.track_type.delete, cmap_track_add.callback.event]
     text: >-
       The bit for deletions is 1.
@@ -111,7 +98,6 @@ clauses:
     place: 'declaration of CMAP_TRACK_MODIFY'
     sentence: '#define CMAP_TRACK_MODIFY 2'
     sha256: 4d41e9ce84aa4fcba7e3e31018064e66e0a44fe6306b59dce2d023d077a4d74e
-    level: must
     judged_as: [cmap_track_add.track_type.modify, cmap_track_add.callback.event]
     text: >-
       The bit for modifications is 2.
@@ -119,7 +105,6 @@ clauses:
     place: 'comment on CMAP_TRACK_PREFIX'
     sentence: 'Whole prefix is ... "totem.version", ... applies).'
     sha256: 649c2327bea2e370214dd63bcb4173fd499db8c508cee55cbff3191113f05343
-    level: must
     judged_as: [cmap_track_add.track_type.prefix]
     text: >-
       With this bit the tracker tracks all keys that begin with the name, and not only the
@@ -128,7 +113,6 @@ clauses:
     place: 'comment on CMAP_TRACK_PREFIX'
     sentence: 'This value is ... in adding track'
     sha256: b987b55e3cbf84e14ca1fcd7eadefdce1bb091ec0f6ad0fca57b87f38949a413
-    level: must
     judged_as: [cmap_track_add.track_type.prefix_never_returned]
     text: >-
       A callback never gets this bit. Only cmap_track_add takes it.
@@ -136,7 +120,6 @@ clauses:
     place: 'declaration of CMAP_TRACK_PREFIX'
     sentence: '#define CMAP_TRACK_PREFIX 8'
     sha256: c29aa3d55fc0ca457a09136f456e238d075b087a7e60a685d30fdb351e330a22
-    level: must
     judged_as: [cmap_track_add.track_type.prefix]
     text: >-
       The bit is 8.
@@ -144,7 +127,6 @@ clauses:
     place: 'comment on cmap_value_types_t'
     sentence: 'Possible types of value.'
     sha256: 1be31b7c5fce2e1f29412e1ae4dc1031f738cff242e518127593449d2a58c663
-    level: must
     judged_as: [cmap_get.types.int8, cmap_get.types.uint8, cmap_get.types.int16,
       cmap_get.types.uint16, cmap_get.types.int32, cmap_get.types.uint32, cmap_get.types.int64,
       cmap_get.types.uint64, cmap_get.types.float, cmap_get.types.double, cmap_get.types.string,
@@ -155,7 +137,6 @@ clauses:
     place: 'comment on cmap_value_types_t'
     sentence: 'Binary is raw ... with given length'
     sha256: 188033c4ac365b0ebf6eddb65e1ff5690db50157bc2064dd9affe4198418820d
-    level: must
     judged_as: [cmap_get.types.binary, cmap_set.types.binary]
     text: >-
       A binary value is its bytes, as many as its length says. No zero byte follows them.
@@ -163,7 +144,6 @@ clauses:
     place: 'declaration of cmap_value_types_t'
     sentence: 'typedef enum { ... 12, } cmap_value_types_t;'
     sha256: 421ac5e37e74d44e76cf8a03796cab7c7b34a270f08d4239c20894da31103950
-    level: must
     judged_as: [cmap_get.types.int8, cmap_get.types.uint8, cmap_get.types.int16,
       cmap_get.types.uint16, cmap_get.types.int32, cmap_get.types.uint32, cmap_get.types.int64,
       cmap_get.types.uint64, cmap_get.types.float, cmap_get.types.double, cmap_get.types.string,
@@ -174,7 +154,6 @@ clauses:
     place: 'declaration of cmap_map_t'
     sentence: 'typedef enum { ... 1, } cmap_map_t;'
     sha256: 3519ba8cd0e66d6cfa8a1e14df680a24785da87d43d129c329e3f122f7a1a37a
-    level: must
     judged_as: [cmap_initialize_map.icmap, cmap_initialize_map.stats]
     text: >-
       The configuration map is 0, which is also the default; the statistics map is 1.
@@ -182,7 +161,6 @@ clauses:
     place: 'comment on cmap_notify_value'
     sentence: 'Structure passed as ... in change callback.'
     sha256: 3f5e652e966acc769cd4342df062754049d8022b25c2d5ecd0aaa60ff7209d20
-    level: must
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
       A callback gets the new and the old value in this structure.
@@ -190,7 +168,6 @@ clauses:
     place: 'comment on cmap_notify_value'
     sentence: 'It contains type ... value of key'
     sha256: d8dee875323105309bf418d80cfbc20bcf4e784cce44d40cedf2ce992371e1b2
-    level: must
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
       It holds the value's type and length and a pointer to the value.
@@ -198,7 +175,6 @@ clauses:
     place: 'declaration of cmap_notify_value'
     sentence: 'struct cmap_notify_value { ... void *data; };'
     sha256: c49c6abbf5c5dd4ee6eb9de80e895e9b5dd3700cfac8e8217133e602b2262777
-    level: must
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
       Its fields are the type, the length as a size_t and a pointer to const, in this order.
@@ -206,7 +182,6 @@ clauses:
     place: 'comment on cmap_notify_fn_t'
     sentence: 'Prototype for ... function.'
     sha256: 37b2253067ed38f7889495e062aa21b9694461f0cb4326ea0e5821e9688cb80b
-    level: must
     judged_as: [cmap_track_add.callback.cmap_handle, cmap_track_add.callback.cmap_track_handle,
       cmap_track_add.callback.event, cmap_track_add.callback.key_name,
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
@@ -217,7 +192,6 @@ clauses:
     place: 'comment on cmap_notify_fn_t'
     sentence: 'Even is one ... of key) value.'
     sha256: c7c405779e544b57a96ce961202d3b0c9b6a31b1b64e3430b321be9d950901d9
-    level: must
     judged_as: [cmap_track_add.callback.event, cmap_track_add.callback.key_name,
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
       cmap_track_add.callback.unset_fields]
@@ -229,7 +203,6 @@ clauses:
     place: 'comment on cmap_notify_fn_t'
     sentence: 'user_data are ... tracking.'
     sha256: 0e388c1f524df69b9548b9751dfa545505303f5f722296eb1c3d607310d98f79
-    level: must
     judged_as: [cmap_track_add.user_data]
     text: >-
       The user data are those that the caller gave to cmap_track_add.
@@ -237,7 +210,6 @@ clauses:
     place: 'declaration of cmap_notify_fn_t'
     sentence: 'typedef void (*cmap_notify_fn_t) ... old_value, void *user_data);'
     sha256: 8f6931b1201f0afbdf3eaf93b09bc56c1a49dd04dc8f743538b7c2061bc066e4
-    level: must
     judged_as: [cmap_track_add.callback.cmap_handle, cmap_track_add.callback.cmap_track_handle,
       cmap_track_add.callback.event, cmap_track_add.callback.key_name,
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,

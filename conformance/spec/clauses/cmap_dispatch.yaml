@@ -1,5 +1,4 @@
 # The promises of cmap_dispatch(3), sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 page: cmap_dispatch(3)
 clauses:
   - id: cmap_dispatch.name
@@ -10,19 +9,11 @@ clauses:
     judged_as: [cmap_dispatch.dispatches]
     text: >-
       The function runs callbacks for the events that the CMAP service sends.
-  - id: cmap_dispatch.header
-    place: 'SYNOPSIS'
-    sentence: '#include <corosync/cmap.h>'
-    sha256: 55dc975d7c502f3da42fe93fe4c592385a5785f076bb19d6bd51d25203709693
-    level: must
-    not_judged: 'A compiler sees whether a header declares it. A run does not.'
-    text: >-
-      The function is declared in corosync/cmap.h.
+  - shared: header
   - id: cmap_dispatch.signature
     place: 'SYNOPSIS'
     sentence: 'cs_error_t cmap_dispatch ... dispatch_types);'
     sha256: 3844aae60c7322cfa5cd893f717b8d1c50445db7a72ea4e5f26496e67ce685bd
-    level: must
     offered: cmap_dispatch
     text: >-
       It takes a handle and a dispatch type and returns a cs_error_t.
@@ -30,14 +21,12 @@ clauses:
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_dispatch function ... dispatch configuration changes.'
     sha256: 2d7b5bb1a81efa10b5c47eabfac2dcdc3646b7b71c964f45548661010b7b6bf7
-    level: must
     text: >-
       Callbacks for changed keys run within this function and within no other.
   - id: cmap_dispatch.several_connections
     place: 'DESCRIPTION'
     sentence: 'Each application may ... the CMAP API.'
     sha256: 4746363ffc3846268062359860ab4cb86cd0a7d96504b001b5c24805b6b30c56
-    level: must
     judged_as: [cmap_initialize.several]
     text: >-
       A process may hold more than one connection at a time.
@@ -45,7 +34,6 @@ clauses:
     place: 'DESCRIPTION, handle'
     sentence: 'Each application uses ... identify the connection.'
     sha256: 1c0eed9ee5f5203b2cd9f2dcba1aaaf6cee470cc0236780e525d6489b5cddc7d
-    level: must
     judged_as: [cmap_initialize.handle_identifies]
     text: >-
       The handle says whose callbacks run. Those of other connections stay pending.
@@ -53,7 +41,6 @@ clauses:
     place: 'DESCRIPTION, dispatch_types'
     sentence: 'The dispatch_types argument ... dispatch to execute.'
     sha256: b099786f494076ef6d1c595f83f7f50152ddd55052f7c02129f106b994a04963
-    level: must
     judged_as: [cmap_dispatch.one, cmap_dispatch.all, cmap_dispatch.blocking,
       cmap_dispatch.one_nonblocking]
     text: >-
@@ -62,7 +49,6 @@ clauses:
     place: 'DESCRIPTION, dispatch_types'
     sentence: 'The possible types ... CS_DISPATCH_ALL and CS_DISPATCH_BLOCKING.'
     sha256: 95121167f26ac0841d8dd2bb01986705cf84cf5f2871cea89caefe73db58a944
-    level: must
     text: >-
       The types are one, all, blocking, and, as the page says later, one without blocking.
       It refuses any other number as an invalid argument.
@@ -70,7 +56,6 @@ clauses:
     place: 'DESCRIPTION, dispatch_types'
     sentence: 'The dispatch ... meanings:'
     sha256: 8bca557c3dfc4ad9f715c00b45614d6aac2d6419d80d3cbc11a75b427d0e62ad
-    level: must
     judged_as: [cmap_dispatch.one, cmap_dispatch.all, cmap_dispatch.blocking,
       cmap_dispatch.one_nonblocking]
     text: >-
@@ -79,14 +64,12 @@ clauses:
     place: 'DESCRIPTION, CS_DISPATCH_ONE'
     sentence: 'CS_DISPATCH_ONE Dispatch at ... callback is dispatched.'
     sha256: d7d10e2d5aa9200f2abd64afef93be046cca1792e984210221ee9b180f9850d2
-    level: must
     text: >-
       One or more callbacks run, then the call succeeds. While there is none to run, it waits.
   - id: cmap_dispatch.all
     place: 'DESCRIPTION, CS_DISPATCH_ALL'
     sentence: 'CS_DISPATCH_ALL Dispatch all ... for any callbacks.'
     sha256: d725f19191dd223d1d70ec28dd06a9e274e2d76c24fb0aaa6b95307fe0fbb5a9
-    level: must
     text: >-
       Every callback that is pending at the call runs. The call succeeds and never waits
       for another callback.
@@ -94,7 +77,6 @@ clauses:
     place: 'DESCRIPTION, CS_DISPATCH_BLOCKING'
     sentence: 'CS_DISPATCH_BLOCKING Dispatch ... indefinitely.'
     sha256: 874bddc2c245ae2317198ea5d5a35d3b539dfcf74537d73d9f49faba63642cc3
-    level: must
     text: >-
       The call runs callbacks and waits for more. It does not return while the connection
       lasts.
@@ -110,83 +92,19 @@ clauses:
     place: 'DESCRIPTION, CS_DISPATCH_ONE_NONBLOCKING'
     sentence: 'CS_DISPATCH_ONE_NONBLOCKING Dispatch ... callback.'
     sha256: 5a632133b1d48da45cf82c30833ab668f6cd4060a91dfadd530fd6691e8f8264
-    level: must
     text: >-
       If a callback is pending, one runs and the call succeeds. Never more than one runs.
   - id: cmap_dispatch.one_nonblocking.try_again
     place: 'DESCRIPTION, CS_DISPATCH_ONE_NONBLOCKING'
     sentence: 'If there is ... CS_ERR_TRY_AGAIN is returned.'
     sha256: 2977f732a0d1bdb290ff93a6cfcf88b3015f782bb9f110bad1dab41f1c935545
-    level: must
     text: >-
       If no callback is pending, the call returns CS_ERR_TRY_AGAIN at once.
   - id: cmap_dispatch.tracking_needed
     place: 'DESCRIPTION, last sentence'
     sentence: 'It''s needed to ... and receive callbacks.'
     sha256: c14c06d3370a73a288c3a2527ef59109ed0ac814197469165519b246dd6f4ed1
-    level: must
     text: >-
       Only keys that cmap_track_add tracks cause callbacks.
-  - id: cmap_dispatch.returns
-    place: 'RETURN VALUE'
-    sentence: 'This call returns ... error is returned.'
-    sha256: 51dba53f789761dadb83900ceadea4adb587951bf2e062aac2c4ceeb27028983
-    level: must
-    text: >-
-      It returns CS_OK if it succeeds, and an error if it fails.
-  - id: cmap_dispatch.errors.CS_ERR_TRY_AGAIN
-    place: 'list of errors, CS_ERR_TRY_AGAIN'
-    sentence: 'CS_ERR_TRY_AGAIN Resource ... unavailable'
-    sha256: d779507a48d155ccb9a8d682fc30215e2545440bb39f28b85541d2495a6e818e
-    level: must
-    text: >-
-      A resource is not available just now. The same call may succeed later.
-  - id: cmap_dispatch.errors.CS_ERR_INVALID_PARAM
-    place: 'list of errors, CS_ERR_INVALID_PARAM'
-    sentence: 'CS_ERR_INVALID_PARAM Invalid argument'
-    sha256: 73d19a76a97dba55d934c17cd2b1f5922af2bc1717586e0346598135a380c6f7
-    level: must
-    text: >-
-      An argument is invalid.
-  - id: cmap_dispatch.errors.CS_ERR_ACCESS
-    place: 'list of errors, CS_ERR_ACCESS'
-    sentence: 'CS_ERR_ACCESS Permission denied'
-    sha256: 6fd47852e179f406aa05085b1e00d5e28ee40d20aedfbbc1073c6f87d8515bd9
-    level: must
-    text: >-
-      The service does not permit the call.
-  - id: cmap_dispatch.errors.CS_ERR_LIBRARY
-    place: 'list of errors, CS_ERR_LIBRARY'
-    sentence: 'CS_ERR_LIBRARY The ... failed'
-    sha256: 0d9e63c1fb7c1d7b7c91f150bbb51f96170d2e737aa8c8b1f55499264ba7dc0b
-    level: must
-    text: >-
-      The connection is broken because the service is gone, or the library cannot make it.
-  - id: cmap_dispatch.errors.CS_ERR_INTERRUPT
-    place: 'list of errors, CS_ERR_INTERRUPT'
-    sentence: 'CS_ERR_INTERRUPT System ... signal'
-    sha256: 0e80c25abc1f89cf6c28a4a5758df08ad153e6d169b48bad4d64be9d046812fc
-    level: must
-    text: >-
-      A signal interrupted a system call.
-  - id: cmap_dispatch.errors.CS_ERR_NOT_SUPPORTED
-    place: 'list of errors, CS_ERR_NOT_SUPPORTED'
-    sentence: 'CS_ERR_NOT_SUPPORTED The ... supported'
-    sha256: 226377f8cc0e89975293460b0897fecf82b4d75960322d2ea8c875288d4fee83
-    level: must
-    text: >-
-      The service or the library does not support the protocol or the function.
-  - id: cmap_dispatch.errors.CS_ERR_MESSAGE_ERROR
-    place: 'list of errors, CS_ERR_MESSAGE_ERROR'
-    sentence: 'CS_ERR_MESSAGE_ERROR Incorrect ... received'
-    sha256: 0721a478970825ac3f199be8beb3e4a424a3e672e5f2e4bed002a0d4e7fcc07c
-    level: must
-    text: >-
-      The library received a wrong message as the reply to its authentication.
-  - id: cmap_dispatch.errors.CS_ERR_NO_MEMORY
-    place: 'list of errors, CS_ERR_NO_MEMORY'
-    sentence: 'CS_ERR_NO_MEMORY Not enough ... the requested task'
-    sha256: a361327e8ec9c83b7a0c7b1e790b7f46506f37a03e19fc2058324bca6999ed97
-    level: must
-    text: >-
-      There is not enough memory for the call.
+  - shared: returns_or_error
+  - shared: errors

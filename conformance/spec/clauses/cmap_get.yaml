@@ -1,5 +1,4 @@
 # The promises of cmap_get(3), sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 page: cmap_get(3)
 clauses:
   - id: cmap_get.name
@@ -10,119 +9,66 @@ clauses:
     judged_as: [cmap_get.value]
     text: >-
       The function returns the value of a key.
-  - id: cmap_get.header
-    place: 'SYNOPSIS'
-    sentence: '#include <corosync/cmap.h>'
-    sha256: 55dc975d7c502f3da42fe93fe4c592385a5785f076bb19d6bd51d25203709693
-    level: must
-    not_judged: 'A compiler sees whether a header declares it. A run does not.'
-    text: >-
-      The function is declared in corosync/cmap.h.
+  - shared: header
   - id: cmap_get.signature
     place: 'SYNOPSIS'
     sentence: 'cs_error_t cmap_get (cmap_handle_t ... *value_len, cmap_value_types_t *type);'
     sha256: d786a7c9497e5ac05bd9997bc965d837544890572dc94f3c0922a4fa1a775e14
-    level: must
     offered: cmap_get
     text: >-
       It takes a handle, a key, a buffer and places for the length and the type, and returns a
       cs_error_t.
-  - id: cmap_get.shortcuts
-    place: 'SYNOPSIS'
-    sentence: 'Also shortcuts ... defined'
-    sha256: 3dfd9b790e7c9948177d972dcfa4acda15554feaac993f24ad3f3375332c3751
-    level: must
-    judged_as: [cmap_get.shortcuts.int8, cmap_get.shortcuts.uint8, cmap_get.shortcuts.int16,
-      cmap_get.shortcuts.uint16, cmap_get.shortcuts.int32, cmap_get.shortcuts.uint32,
-      cmap_get.shortcuts.int64, cmap_get.shortcuts.uint64, cmap_get.shortcuts.float,
-      cmap_get.shortcuts.double, cmap_get.shortcuts.string]
+  - shared: shortcuts
+  - id: cmap_get.shortcuts.$type
+    place: 'SYNOPSIS, cmap_get_$type'
     text: >-
-      For each of these types there is a function of its own, named after the type.
-  - id: cmap_get.shortcuts.int8
-    place: 'SYNOPSIS, cmap_get_int8'
-    sentence: 'cs_error_t cmap_get_int8 (cmap_handle_t ... *key_name, int8_t *i8);'
-    sha256: 765143d3b27083c96ae3b73c90c4fe294b2f54148025a3ca9ff0096958fe7759
-    level: must
-    text: >-
-      cmap_get_int8 returns the value of a key of type CMAP_VALUETYPE_INT8, as cmap_get
-      does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.uint8
-    place: 'SYNOPSIS, cmap_get_uint8'
-    sentence: 'cs_error_t cmap_get_uint8 (cmap_handle_t ... *key_name, uint8_t *u8);'
-    sha256: 6559f8ecbd73fda11990501cd6f28e6fa39f15dc6269ba12498106b7a98a0bb3
-    level: must
-    text: >-
-      cmap_get_uint8 returns the value of a key of type CMAP_VALUETYPE_UINT8, as cmap_get
-      does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.int16
-    place: 'SYNOPSIS, cmap_get_int16'
-    sentence: 'cs_error_t cmap_get_int16 (cmap_handle_t ... *key_name, int16_t *i16);'
-    sha256: ccca68295e17be33f1371b611fd70f86def324462386d05cef29cf1aad3e0084
-    level: must
-    text: >-
-      cmap_get_int16 returns the value of a key of type CMAP_VALUETYPE_INT16, as cmap_get
-      does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.uint16
-    place: 'SYNOPSIS, cmap_get_uint16'
-    sentence: 'cs_error_t cmap_get_uint16 (cmap_handle_t ... *key_name, uint16_t *u16);'
-    sha256: c56236743525de82b2d74db07d1318e9aed98f0e43f30b588a80187eed434c6f
-    level: must
-    text: >-
-      cmap_get_uint16 returns the value of a key of type CMAP_VALUETYPE_UINT16, as
-      cmap_get does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.int32
-    place: 'SYNOPSIS, cmap_get_int32'
-    sentence: 'cs_error_t cmap_get_int32 (cmap_handle_t ... *key_name, int32_t *i32);'
-    sha256: b2ad006fe1437747ec03f8995489cdd2440b3421dbc45a4f785d061126c3a7f8
-    level: must
-    text: >-
-      cmap_get_int32 returns the value of a key of type CMAP_VALUETYPE_INT32, as cmap_get
-      does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.uint32
-    place: 'SYNOPSIS, cmap_get_uint32'
-    sentence: 'cs_error_t cmap_get_uint32 (cmap_handle_t ... *key_name, uint32_t *u32);'
-    sha256: 6587745dd184655c38545b1b8418d4cbcb408810876d214dd1f842206f53f73a
-    level: must
-    text: >-
-      cmap_get_uint32 returns the value of a key of type CMAP_VALUETYPE_UINT32, as
-      cmap_get does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.int64
-    place: 'SYNOPSIS, cmap_get_int64'
-    sentence: 'cs_error_t cmap_get_int64 (cmap_handle_t ... *key_name, int64_t *i64);'
-    sha256: 5adaa834de24eb7bfa9ae9a7dee94aa027447928aa33482ec8999e74fc38229d
-    level: must
-    text: >-
-      cmap_get_int64 returns the value of a key of type CMAP_VALUETYPE_INT64, as cmap_get
-      does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.uint64
-    place: 'SYNOPSIS, cmap_get_uint64'
-    sentence: 'cs_error_t cmap_get_uint64 (cmap_handle_t ... *key_name, uint64_t *u64);'
-    sha256: deedefc8f55f571e05a20a7c73c184a7cb0dafe481d5d480cdff6d16be31dff1
-    level: must
-    text: >-
-      cmap_get_uint64 returns the value of a key of type CMAP_VALUETYPE_UINT64, as
-      cmap_get does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.float
-    place: 'SYNOPSIS, cmap_get_float'
-    sentence: 'cs_error_t cmap_get_float (cmap_handle_t ... *key_name, float *flt);'
-    sha256: bfcb2f27fbeb85577f89c78ad0c24b408aef0b9fa67d42adbb32e1deb25a5e66
-    level: must
-    text: >-
-      cmap_get_float returns the value of a key of type CMAP_VALUETYPE_FLOAT, as cmap_get
-      does. It refuses a key of any other type, as DESCRIPTION says.
-  - id: cmap_get.shortcuts.double
-    place: 'SYNOPSIS, cmap_get_double'
-    sentence: 'cs_error_t cmap_get_double (cmap_handle_t ... *key_name, double *dbl);'
-    sha256: c82c405627c29f317d42eb28343ec268ee8e51ec9210b72378886cf90fe6e4e0
-    level: must
-    text: >-
-      cmap_get_double returns the value of a key of type CMAP_VALUETYPE_DOUBLE, as
-      cmap_get does. It refuses a key of any other type, as DESCRIPTION says.
+      cmap_get_$type returns the value of a key of type CMAP_VALUETYPE_$TYPE, as cmap_get does. It
+      refuses a key of any other type, as DESCRIPTION says.
+    each:
+      - $type: int8
+        $TYPE: INT8
+        sentence: 'cs_error_t cmap_get_int8 (cmap_handle_t ... *key_name, int8_t *i8);'
+        sha256: 765143d3b27083c96ae3b73c90c4fe294b2f54148025a3ca9ff0096958fe7759
+      - $type: uint8
+        $TYPE: UINT8
+        sentence: 'cs_error_t cmap_get_uint8 (cmap_handle_t ... *key_name, uint8_t *u8);'
+        sha256: 6559f8ecbd73fda11990501cd6f28e6fa39f15dc6269ba12498106b7a98a0bb3
+      - $type: int16
+        $TYPE: INT16
+        sentence: 'cs_error_t cmap_get_int16 (cmap_handle_t ... *key_name, int16_t *i16);'
+        sha256: ccca68295e17be33f1371b611fd70f86def324462386d05cef29cf1aad3e0084
+      - $type: uint16
+        $TYPE: UINT16
+        sentence: 'cs_error_t cmap_get_uint16 (cmap_handle_t ... *key_name, uint16_t *u16);'
+        sha256: c56236743525de82b2d74db07d1318e9aed98f0e43f30b588a80187eed434c6f
+      - $type: int32
+        $TYPE: INT32
+        sentence: 'cs_error_t cmap_get_int32 (cmap_handle_t ... *key_name, int32_t *i32);'
+        sha256: b2ad006fe1437747ec03f8995489cdd2440b3421dbc45a4f785d061126c3a7f8
+      - $type: uint32
+        $TYPE: UINT32
+        sentence: 'cs_error_t cmap_get_uint32 (cmap_handle_t ... *key_name, uint32_t *u32);'
+        sha256: 6587745dd184655c38545b1b8418d4cbcb408810876d214dd1f842206f53f73a
+      - $type: int64
+        $TYPE: INT64
+        sentence: 'cs_error_t cmap_get_int64 (cmap_handle_t ... *key_name, int64_t *i64);'
+        sha256: 5adaa834de24eb7bfa9ae9a7dee94aa027447928aa33482ec8999e74fc38229d
+      - $type: uint64
+        $TYPE: UINT64
+        sentence: 'cs_error_t cmap_get_uint64 (cmap_handle_t ... *key_name, uint64_t *u64);'
+        sha256: deedefc8f55f571e05a20a7c73c184a7cb0dafe481d5d480cdff6d16be31dff1
+      - $type: float
+        $TYPE: FLOAT
+        sentence: 'cs_error_t cmap_get_float (cmap_handle_t ... *key_name, float *flt);'
+        sha256: bfcb2f27fbeb85577f89c78ad0c24b408aef0b9fa67d42adbb32e1deb25a5e66
+      - $type: double
+        $TYPE: DOUBLE
+        sentence: 'cs_error_t cmap_get_double (cmap_handle_t ... *key_name, double *dbl);'
+        sha256: c82c405627c29f317d42eb28343ec268ee8e51ec9210b72378886cf90fe6e4e0
   - id: cmap_get.shortcuts.string
     place: 'SYNOPSIS, cmap_get_string'
     sentence: 'cs_error_t cmap_get_string (cmap_handle_t ... *key_name, char **str);'
     sha256: 9ca64a7afcf57e20ec9a67774d4aa41a83758cd735a56a12473135623874490b
-    level: must
     text: >-
       cmap_get_string returns the text of a key of type CMAP_VALUETYPE_STRING with a zero
       byte at its end. It refuses a key of any other type, as DESCRIPTION says.
@@ -130,22 +76,14 @@ clauses:
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_get function ... by cmap_set(3) function.'
     sha256: 5a0351451aa46daa656e13da7d49ff398722538fa0a2fe5febc5e81d9718fd37
-    level: must
     judged_as: [cmap_get.value, cmap_set.stores]
     text: >-
       It returns the value that cmap_set stored last.
-  - id: cmap_get.handle
-    place: 'DESCRIPTION, handle'
-    sentence: 'The handle argument ... calling cmap_initialize(3) function.'
-    sha256: 1c0073b0ae90f5bc8ae55527d847e6fae5c84a19073d2afca972b369b960fd34
-    level: must
-    text: >-
-      The handle is one that cmap_initialize returned.
+  - shared: handle
   - id: cmap_get.key_name
     place: 'DESCRIPTION, key_name'
     sentence: 'key_name is name ... get value from.'
     sha256: 42beb2d6318480d1bf8c92ca34065f0bb353c2f5ac71cd4f2b1b98bb13df09c7
-    level: must
     judged_as: [cmap_get.value, cmap_get.not_exist]
     text: >-
       It returns the value of the key of exactly this name.
@@ -153,7 +91,6 @@ clauses:
     place: 'DESCRIPTION, value'
     sentence: 'value is pointer ... existence of key).'
     sha256: 710de858d00939c656e6a0f5d9338effbab892ae40f670463925fbec2a66e412
-    level: must
     text: >-
       The buffer may be null. Then cmap_get stores length and type alone, each only if
       there is a place for it. With all three null the call only says whether the key
@@ -162,7 +99,6 @@ clauses:
     place: 'DESCRIPTION, value'
     sentence: 'If value is ... checked against *value_len.'
     sha256: 51a60f4b928aeee4d57e1338ad5b50850a2f49d17b6b1d63a2fdb613f5036397
-    level: must
     text: >-
       If there is a buffer, value_len points to its length. cmap_get never writes more
       bytes than that.
@@ -170,21 +106,18 @@ clauses:
     place: 'DESCRIPTION, value_len; RETURN VALUE'
     sentence: 'If *value_len is ... CS_ERR_INVALID_PARAM is returned.'
     sha256: c75e6b213ecb7e494f63370bc956ea67570d84be992752c41256592fb469e25b
-    level: must
     text: >-
       It refuses a buffer that is shorter than the value with CS_ERR_INVALID_PARAM.
   - id: cmap_get.value
     place: 'DESCRIPTION, value, value_len, type'
     sentence: 'After successful copy ... value in map.'
     sha256: f8994ca5ee2077fd48278167848fea6c46febb8bb6169a7306b25b4361ecb8d6
-    level: must
     text: >-
       It returns the type, length and bytes that the key has in the map.
   - id: cmap_get.type
     place: 'DESCRIPTION, type'
     sentence: 'Parameter type is ... after successful return.'
     sha256: 0945a7c5086bc000ab5b74602f6a9a2b2fa33768aeb44d4ee9655799717d2e9a
-    level: must
     judged_as: [cmap_get.value]
     text: >-
       It stores the type of the value where the pointer to a type points.
@@ -192,117 +125,49 @@ clauses:
     place: 'DESCRIPTION, type'
     sentence: 'Pointer can also ... nothing is stored.'
     sha256: 085b7992fe0cac7103a30be5d7774758f68e35f895d41e7c06a6a827436b1469
-    level: must
     text: >-
       The pointer to a type may be null. Nothing else changes then.
   - id: cmap_get.types
     place: 'DESCRIPTION, type'
     sentence: 'Type can ... of:'
     sha256: 639cc09f6635ae1cd8d2d29f424be8f5af2baa34ae996b4048c6730f0c416859
-    level: must
     judged_as: [cmap_get.types.int8, cmap_get.types.uint8, cmap_get.types.int16,
       cmap_get.types.uint16, cmap_get.types.int32, cmap_get.types.uint32, cmap_get.types.int64,
       cmap_get.types.uint64, cmap_get.types.float, cmap_get.types.double, cmap_get.types.string,
       cmap_get.types.binary]
     text: >-
       It returns one of the twelve types that the page lists.
-  - id: cmap_get.types.int8
-    place: 'DESCRIPTION, CMAP_VALUETYPE_INT8'
-    sentence: 'CMAP_VALUETYPE_INT8 - ... integer'
-    sha256: ebe7bd97dad282c14448770e6ca31c1bdae6470f6791cf7544490fb224de407b
-    level: must
+  - shared: integer_types
     text: >-
-      It returns one byte, a signed integer of 8 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.uint8
-    place: 'DESCRIPTION, CMAP_VALUETYPE_UINT8'
-    sentence: 'CMAP_VALUETYPE_UINT8 - ... integer'
-    sha256: ed45139cbbc0d3b089dfcfd9f45d2c539dd3e37fdd473bc3a6ba7fa921617647
-    level: must
-    text: >-
-      It returns one byte, an unsigned integer of 8 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.int16
-    place: 'DESCRIPTION, CMAP_VALUETYPE_INT16'
-    sentence: 'CMAP_VALUETYPE_INT16 - ... integer'
-    sha256: 079ea2a6e40ba38a6fb4b259bbd58c78335917483293fca30fe30c11305e5f44
-    level: must
-    text: >-
-      It returns 2 bytes, a signed integer of 16 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.uint16
-    place: 'DESCRIPTION, CMAP_VALUETYPE_UINT16'
-    sentence: 'CMAP_VALUETYPE_UINT16 - ... integer'
-    sha256: a787d3215b4e9d565e8dade377aa79c4a5d8d23f2a0c86f7fea4330f02514986
-    level: must
-    text: >-
-      It returns 2 bytes, an unsigned integer of 16 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.int32
-    place: 'DESCRIPTION, CMAP_VALUETYPE_INT32'
-    sentence: 'CMAP_VALUETYPE_INT32 - ... integer'
-    sha256: 7e80ee84f5a870f95f87b684d8648ac9045e558719d0c1d7fc2b7a0839fa4471
-    level: must
-    text: >-
-      It returns 4 bytes, a signed integer of 32 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.uint32
-    place: 'DESCRIPTION, CMAP_VALUETYPE_UINT32'
-    sentence: 'CMAP_VALUETYPE_UINT32 - ... integer'
-    sha256: 91891a11f0fe5ee30aa7c783dc90c6aed2765c264be824df2dd20debea2beda8
-    level: must
-    text: >-
-      It returns 4 bytes, an unsigned integer of 32 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.int64
-    place: 'DESCRIPTION, CMAP_VALUETYPE_INT64'
-    sentence: 'CMAP_VALUETYPE_INT64 - ... integer'
-    sha256: d65497ba8822188ebf3fc02744a04afb8e01ec186d1bcf5650d0857ef1d7624f
-    level: must
-    text: >-
-      It returns 8 bytes, a signed integer of 64 bits, for a key that was set with this
-      type.
-  - id: cmap_get.types.uint64
-    place: 'DESCRIPTION, CMAP_VALUETYPE_UINT64'
-    sentence: 'CMAP_VALUETYPE_UINT64 - ... integer'
-    sha256: e6a744a23de8d0cb295ff3ecfe2aca46649efe48096a91a2aeeaafe808d279af
-    level: must
-    text: >-
-      It returns 8 bytes, an unsigned integer of 64 bits, for a key that was set with this
-      type.
+      It returns $size, $integer, for a key that was set with this type.
   - id: cmap_get.types.float
     place: 'DESCRIPTION, CMAP_VALUETYPE_FLOAT'
     sentence: 'CMAP_VALUETYPE_FLOAT - Float value'
     sha256: 8b9e6633cc8d46b7b6181c1c252e49666d321a66fb010528470a38e968a9b016
-    level: must
     text: >-
       It returns a float for a key that was set with this type.
   - id: cmap_get.types.double
     place: 'DESCRIPTION, CMAP_VALUETYPE_DOUBLE'
     sentence: 'CMAP_VALUETYPE_DOUBLE - Double value'
     sha256: 7a1c1bfca82f3fc9f687595fd7e1153a5d5eef5333d73b78fefc674a586df9f6
-    level: must
     text: >-
       It returns a double for a key that was set with this type.
   - id: cmap_get.types.string
     place: 'DESCRIPTION, CMAP_VALUETYPE_STRING'
     sentence: 'CMAP_VALUETYPE_STRING - C-style string'
     sha256: 07cafb1fea095405354013dab461e6775982ce7f8e72b055cc8ccd6586ac0e55
-    level: must
     text: >-
       It returns a C string for a key that was set with this type.
   - id: cmap_get.types.binary
     place: 'DESCRIPTION, CMAP_VALUETYPE_BINARY'
     sentence: 'CMAP_VALUETYPE_BINARY - Binary ... no special meaning'
     sha256: 0edd9d9690834bf35795276ed60d58397a2e01e369b9f1c1660eb981b6005119
-    level: must
     text: >-
       It returns all bytes as they were set, also those after a zero byte.
   - id: cmap_get.shortcuts.type
     place: 'DESCRIPTION, shortcut functions'
     sentence: 'Shortcut functions tests ... it''s own type.'
     sha256: 92050f2cc3a01eca9fbc8fdf09b4c030a6e7c7dfc9dbb1951961a3825239b68a
-    level: must
     judged_as: [cmap_get.shortcuts.other_type]
     text: >-
       Each function for one type checks whether the key has that type.
@@ -310,14 +175,12 @@ clauses:
     place: 'DESCRIPTION, shortcut functions'
     sentence: 'If type didn''t ... error is returned.'
     sha256: 77ab7f04e5055d64d659e15da68bc74c3b42f189976933a865c1e6183c336500
-    level: must
     text: >-
       Each of these functions returns CS_ERR_INVALID_PARAM for a key of another type.
   - id: cmap_get.shortcuts.no_conversion
     place: 'DESCRIPTION, shortcut functions'
     sentence: 'No conversions are ... with CMAP_VALUETYPE_INT8 type.'
     sha256: d54747ee93152673b0e5138dd29d209700ddf288db22f5f64bd5376216512d5d
-    level: must
     judged_as: [cmap_get.shortcuts.other_type]
     text: >-
       No function converts one type to another, not even to a wider one.
@@ -325,29 +188,20 @@ clauses:
     place: 'DESCRIPTION, shortcut functions'
     sentence: 'String shortcut function ... for freeing that.'
     sha256: 9654c3ccfd673f2ca64f4eeba8cfbd08431fbf3c7cbe5ee3c1b6c1926d59f54d
-    level: must
     text: >-
       Each call of cmap_get_string allocates the text that it returns. The caller owns the
       text and frees it.
-  - id: cmap_get.returns
-    place: 'RETURN VALUE'
-    sentence: 'This call returns ... value if successful.'
-    sha256: 79643172da8a30815e2506ef55a12da2a60f19412ede310a644387f0edc2dc80
-    level: must
-    text: >-
-      It returns CS_OK if it succeeds, and an error if it fails.
+  - shared: returns
   - id: cmap_get.unspecified
     place: 'RETURN VALUE'
     sentence: 'If value or ... CS_ERR_INVALID_PARAM is returned.'
     sha256: 918b17114e8c27037a349e95bae87422eedc4d387d19fee025b6aae6d9cad8f1
-    level: must
     text: >-
       It refuses a null key with CS_ERR_INVALID_PARAM. (DESCRIPTION allows a null value.)
   - id: cmap_get.short_buffer.error
     place: 'RETURN VALUE'
     sentence: 'Same error is ... store of data.'
     sha256: 84530aadec3c63e5234fb1adf99e73cdc93a23d45280a807ad476c470345d65c
-    level: must
     judged_as: [cmap_get.short_buffer]
     text: >-
       It returns CS_ERR_INVALID_PARAM for a buffer that is too short for the value.
@@ -355,77 +209,19 @@ clauses:
     place: 'RETURN VALUE'
     sentence: 'If key doesn''t ... error is returned.'
     sha256: 2a599a02947846f84138b6e5d87695ef3de8af4830a41481a8bbe7dea5e91a6c
-    level: must
     text: >-
       It returns CS_ERR_NOT_EXIST for a key that does not exist.
   - id: cmap_get.shortcuts.other_type.error
     place: 'RETURN VALUE'
     sentence: 'For helper functions, ... of helper function.'
     sha256: 40287afe7649ebb404d1ac7ef77b43ab46975649131ebf84d26098410ffab4f5
-    level: must
     judged_as: [cmap_get.shortcuts.other_type]
     text: >-
       A function for one type returns CS_ERR_INVALID_PARAM if the key has another type.
-  - id: cmap_get.errors.CS_ERR_TRY_AGAIN
-    place: 'list of errors, CS_ERR_TRY_AGAIN'
-    sentence: 'CS_ERR_TRY_AGAIN Resource ... unavailable'
-    sha256: d779507a48d155ccb9a8d682fc30215e2545440bb39f28b85541d2495a6e818e
-    level: must
-    text: >-
-      A resource is not available just now. The same call may succeed later.
-  - id: cmap_get.errors.CS_ERR_INVALID_PARAM
-    place: 'list of errors, CS_ERR_INVALID_PARAM'
-    sentence: 'CS_ERR_INVALID_PARAM Invalid argument'
-    sha256: 73d19a76a97dba55d934c17cd2b1f5922af2bc1717586e0346598135a380c6f7
-    level: must
-    text: >-
-      An argument is invalid.
-  - id: cmap_get.errors.CS_ERR_ACCESS
-    place: 'list of errors, CS_ERR_ACCESS'
-    sentence: 'CS_ERR_ACCESS Permission denied'
-    sha256: 6fd47852e179f406aa05085b1e00d5e28ee40d20aedfbbc1073c6f87d8515bd9
-    level: must
-    text: >-
-      The service does not permit the call.
-  - id: cmap_get.errors.CS_ERR_LIBRARY
-    place: 'list of errors, CS_ERR_LIBRARY'
-    sentence: 'CS_ERR_LIBRARY The ... failed'
-    sha256: 0d9e63c1fb7c1d7b7c91f150bbb51f96170d2e737aa8c8b1f55499264ba7dc0b
-    level: must
-    text: >-
-      The connection is broken because the service is gone, or the library cannot make it.
-  - id: cmap_get.errors.CS_ERR_INTERRUPT
-    place: 'list of errors, CS_ERR_INTERRUPT'
-    sentence: 'CS_ERR_INTERRUPT System ... signal'
-    sha256: 0e80c25abc1f89cf6c28a4a5758df08ad153e6d169b48bad4d64be9d046812fc
-    level: must
-    text: >-
-      A signal interrupted a system call.
-  - id: cmap_get.errors.CS_ERR_NOT_SUPPORTED
-    place: 'list of errors, CS_ERR_NOT_SUPPORTED'
-    sentence: 'CS_ERR_NOT_SUPPORTED The ... supported'
-    sha256: 226377f8cc0e89975293460b0897fecf82b4d75960322d2ea8c875288d4fee83
-    level: must
-    text: >-
-      The service or the library does not support the protocol or the function.
-  - id: cmap_get.errors.CS_ERR_MESSAGE_ERROR
-    place: 'list of errors, CS_ERR_MESSAGE_ERROR'
-    sentence: 'CS_ERR_MESSAGE_ERROR Incorrect ... received'
-    sha256: 0721a478970825ac3f199be8beb3e4a424a3e672e5f2e4bed002a0d4e7fcc07c
-    level: must
-    text: >-
-      The library received a wrong message as the reply to its authentication.
-  - id: cmap_get.errors.CS_ERR_NO_MEMORY
-    place: 'list of errors, CS_ERR_NO_MEMORY'
-    sentence: 'CS_ERR_NO_MEMORY Not enough ... the requested task'
-    sha256: a361327e8ec9c83b7a0c7b1e790b7f46506f37a03e19fc2058324bca6999ed97
-    level: must
-    text: >-
-      There is not enough memory for the call.
+  - shared: errors
   - id: cmap_get.errors.CS_ERR_NOT_EXIST
     place: 'RETURN VALUE'
     sentence: 'If key doesn''t ... error is returned.'
     sha256: 2a599a02947846f84138b6e5d87695ef3de8af4830a41481a8bbe7dea5e91a6c
-    level: must
     text: >-
       The key does not exist.

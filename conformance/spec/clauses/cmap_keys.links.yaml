@@ -5,38 +5,27 @@ clauses:
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
     sentence: 'stats.knet.nodeX.linkY.* Statistics about ... tke kronosnet transport'
     sha256: 4fc6c5c0e0b35f97bccd3905692818af486c258c6edaf4bc4c6eb099b873eeee
-    level: must
     text: >-
       There are statistics of each link to each node. The keys that the page lists are there.
-  - id: cmap_keys.stats.knet.connected
+  - id: cmap_keys.stats.knet.$key
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'connected Whether the ... connected or not'
-    sha256: cf4a16105b1044971b4354843969c2ba7f244339d4da04637c17dbb33aee3bc0
-    level: must
     judged_as: [cmap_keys.stats.knet]
     text: >-
-      There is the key connected.
-  - id: cmap_keys.stats.knet.up_count
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'up_count Number of ... state to UP'
-    sha256: b551bfc5dfa72640902e720020c5b02d48a1c58ff1d94c9440a3a68e035f743a
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There is the key up_count.
-  - id: cmap_keys.stats.knet.down_count
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'down_count Number of ... state to DOWN'
-    sha256: aee4ebd30bd7bcb095913088e000ce5f8505af3c6671f1988d8f984051a29537
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There is the key down_count.
+      There is the key $key.
+    each:
+      - $key: connected
+        sentence: 'connected Whether the ... connected or not'
+        sha256: cf4a16105b1044971b4354843969c2ba7f244339d4da04637c17dbb33aee3bc0
+      - $key: up_count
+        sentence: 'up_count Number of ... state to UP'
+        sha256: b551bfc5dfa72640902e720020c5b02d48a1c58ff1d94c9440a3a68e035f743a
+      - $key: down_count
+        sentence: 'down_count Number of ... state to DOWN'
+        sha256: aee4ebd30bd7bcb095913088e000ce5f8505af3c6671f1988d8f984051a29537
   - id: cmap_keys.stats.knet.latency
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
     sentence: 'latency_ave / latency_max ... of this link.'
     sha256: 51c700dec784f8446b87c18c8a23388acff917051f32748b90136e961c3a7563
-    level: must
     judged_as: [cmap_keys.stats.knet]
     text: >-
       There are the keys latency_ave and latency_max.
@@ -48,91 +37,63 @@ clauses:
     not_judged: 'Whether there was traffic cannot be known from outside.'
     text: >-
       Without traffic the lowest latency is a very large number.
-  - id: cmap_keys.stats.knet.latency_samples
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'latency_samples The number ... of their precision.'
-    sha256: ff478c20f98f419390624884b719eb4387248c0a6255b12d0f4d9a3c808f5f67
-    level: must
+  - place: 'STATS KEYS, stats.knet.nodeX.linkY'
     judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There is the key latency_samples.
-  - id: cmap_keys.stats.knet.data_packets
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_data_packets / tx_data_packets ... on this link'
-    sha256: 988ddbe90e4096f02e367878ef1605c3513a48be4ed881c8436d6fae0ac01042
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_data_packets and tx_data_packets.
-  - id: cmap_keys.stats.knet.data_bytes
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_data_bytes / tx_data_bytes ... on this link'
-    sha256: 75bfe0ee757e851aa7cc663c7a7487d5b4db1fc090f9540d772b124f8b96e271
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_data_bytes and tx_data_bytes.
-  - id: cmap_keys.stats.knet.pmtu_packets
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_pmtu_packets / tx_pmtu_packets ... the PMTUd subsystem'
-    sha256: 626f3d926838c69555ca4ac9724ed339cd956bf5aa52d80b7cdcec5b9433b08d
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_pmtu_packets and tx_pmtu_packets.
-  - id: cmap_keys.stats.knet.pmtu_bytes
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_pmtu_bytes / tx_pmtu_bytes ... the PMTUd subsystem'
-    sha256: 85c9b88decc65200deca073c4f05f9728d3bd6e6b5e1e88dc55ced930b1bd1d0
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_pmtu_bytes and tx_pmtu_bytes.
-  - id: cmap_keys.stats.knet.ping_packets
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_ping_packets / tx_ping_packets ... sent/received as pings'
-    sha256: 5f99c1f226da556b0053156281cd19aab4f3485ecba1ed38d0d414774e78fb5a
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_ping_packets and tx_ping_packets.
-  - id: cmap_keys.stats.knet.ping_bytes
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_ping_bytes / tx_ping_bytes ... sent/received as pings'
-    sha256: 7bb594b2ecd5927670d000ccbfb72dea877ad6b8877950d5a59d8d1abf4d146d
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_ping_bytes and tx_ping_bytes.
-  - id: cmap_keys.stats.knet.pong_packets
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_pong_packets / tx_pong_packets ... sent/received as pongs'
-    sha256: b489927cf75eaf5ea39bf6ef18a3a90c17e6d5a172ebd49c66a372e88781f3b9
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_pong_packets and tx_pong_packets.
-  - id: cmap_keys.stats.knet.pong_bytes
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_pong_bytes / tx_pong_bytes ... sent/received as pongs'
-    sha256: 783d900b9a879bc19b9745988ad21babe5659f41a8d8de627a5730877b677033
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_pong_bytes and tx_pong_bytes.
-  - id: cmap_keys.stats.knet.total_packets
-    place: 'STATS KEYS, stats.knet.nodeX.linkY'
-    sentence: 'rx_total_packets / tx_total_packets ... of packets sent/received.'
-    sha256: a9cfd34bb399c6c72a059ddb60dbe2e88b1308354beb0f8791b3d452766f0bb1
-    level: must
-    judged_as: [cmap_keys.stats.knet]
-    text: >-
-      There are the keys rx_total_packets and tx_total_packets.
+    each:
+      - id: cmap_keys.stats.knet.latency_samples
+        sentence: 'latency_samples The number ... of their precision.'
+        sha256: ff478c20f98f419390624884b719eb4387248c0a6255b12d0f4d9a3c808f5f67
+        text: >-
+          There is the key latency_samples.
+      - id: cmap_keys.stats.knet.data_packets
+        sentence: 'rx_data_packets / tx_data_packets ... on this link'
+        sha256: 988ddbe90e4096f02e367878ef1605c3513a48be4ed881c8436d6fae0ac01042
+        text: >-
+          There are the keys rx_data_packets and tx_data_packets.
+      - id: cmap_keys.stats.knet.data_bytes
+        sentence: 'rx_data_bytes / tx_data_bytes ... on this link'
+        sha256: 75bfe0ee757e851aa7cc663c7a7487d5b4db1fc090f9540d772b124f8b96e271
+        text: >-
+          There are the keys rx_data_bytes and tx_data_bytes.
+      - id: cmap_keys.stats.knet.pmtu_packets
+        sentence: 'rx_pmtu_packets / tx_pmtu_packets ... the PMTUd subsystem'
+        sha256: 626f3d926838c69555ca4ac9724ed339cd956bf5aa52d80b7cdcec5b9433b08d
+        text: >-
+          There are the keys rx_pmtu_packets and tx_pmtu_packets.
+      - id: cmap_keys.stats.knet.pmtu_bytes
+        sentence: 'rx_pmtu_bytes / tx_pmtu_bytes ... the PMTUd subsystem'
+        sha256: 85c9b88decc65200deca073c4f05f9728d3bd6e6b5e1e88dc55ced930b1bd1d0
+        text: >-
+          There are the keys rx_pmtu_bytes and tx_pmtu_bytes.
+      - id: cmap_keys.stats.knet.ping_packets
+        sentence: 'rx_ping_packets / tx_ping_packets ... sent/received as pings'
+        sha256: 5f99c1f226da556b0053156281cd19aab4f3485ecba1ed38d0d414774e78fb5a
+        text: >-
+          There are the keys rx_ping_packets and tx_ping_packets.
+      - id: cmap_keys.stats.knet.ping_bytes
+        sentence: 'rx_ping_bytes / tx_ping_bytes ... sent/received as pings'
+        sha256: 7bb594b2ecd5927670d000ccbfb72dea877ad6b8877950d5a59d8d1abf4d146d
+        text: >-
+          There are the keys rx_ping_bytes and tx_ping_bytes.
+      - id: cmap_keys.stats.knet.pong_packets
+        sentence: 'rx_pong_packets / tx_pong_packets ... sent/received as pongs'
+        sha256: b489927cf75eaf5ea39bf6ef18a3a90c17e6d5a172ebd49c66a372e88781f3b9
+        text: >-
+          There are the keys rx_pong_packets and tx_pong_packets.
+      - id: cmap_keys.stats.knet.pong_bytes
+        sentence: 'rx_pong_bytes / tx_pong_bytes ... sent/received as pongs'
+        sha256: 783d900b9a879bc19b9745988ad21babe5659f41a8d8de627a5730877b677033
+        text: >-
+          There are the keys rx_pong_bytes and tx_pong_bytes.
+      - id: cmap_keys.stats.knet.total_packets
+        sentence: 'rx_total_packets / tx_total_packets ... of packets sent/received.'
+        sha256: a9cfd34bb399c6c72a059ddb60dbe2e88b1308354beb0f8791b3d452766f0bb1
+        text: >-
+          There are the keys rx_total_packets and tx_total_packets.
   - id: cmap_keys.stats.knet.total_packets.aggregate
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
     sentence: 'The aggregate of ... above packet stats'
     sha256: 6b1899baedb06380479e7b8901ceecb2c41d94d2bfd6bd3ff675adbaca29ac5a
-    level: must
     not_judged: 'The counts go on between two requests, so that no sum can be compared.'
     text: >-
       The total of packets is the sum of the others.
@@ -140,7 +101,6 @@ clauses:
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
     sentence: 'rx_total_bytes / tx_total_bytes ... of bytes sent/received.'
     sha256: 616c78843c46f4715a6b77998f853a2357c1c496c6ebd964809669d7dd455b75
-    level: must
     judged_as: [cmap_keys.stats.knet]
     text: >-
       There are the keys rx_total_bytes and tx_total_bytes.
@@ -148,7 +108,6 @@ clauses:
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
     sentence: 'The aggregate of ... above bytes stats'
     sha256: af50536597cd69facd602b02cb7f29191c9fb8f2803e588c41eb462e32af863d
-    level: must
     not_judged: 'The counts go on between two requests, so that no sum can be compared.'
     text: >-
       The total of bytes is the sum of the others.
@@ -156,21 +115,18 @@ clauses:
     place: 'STATS KEYS, stats.knet.nodeX.linkY'
     sentence: 'tx_data_retries / tx_pmtu_retries ... socket returning EAGAIN'
     sha256: 8bb060a5791b64c28e66069cdcdabcc978ea12c106f39eb0444e9bcba1992302
-    level: must
     text: >-
       There are counts of how often a transmission had to be repeated.
   - id: cmap_keys.stats.ipcs
     place: 'STATS KEYS, stats.ipcs'
     sentence: 'stats.ipcs.* There is ... request was made.'
     sha256: 69ad60c65201023299b7f38c192bac2aee231306b2fdb6afb7f6b8e6bac8be04
-    level: must
     text: >-
       There are counts of the connections that are open and that were closed.
   - id: cmap_keys.stats.ipcs.closed
     place: 'STATS KEYS, stats.ipcs'
     sentence: 'active number of ... corosync was started'
     sha256: e29c0ed60cc6f08ec6b9cc0194a0199a7663eaafffb21ffeaa68dc9b20c6c801
-    level: must
     judged_as: [cmap_keys.stats.ipcs]
     text: >-
       One key counts the open connections, and one the closed ones.
@@ -178,14 +134,12 @@ clauses:
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'stats.ipcs.ID.* Each IPC ... a unique ID.'
     sha256: 496073fc92392df24269474f670767c20dfd166dbe8cc5b0d6f7f0d3df37880d
-    level: must
     text: >-
       Each connection has statistics of its own, under a name of its own.
   - id: cmap_keys.stats.connection.id
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'This is in the form [[serviceX:][PID:]internal_id.'
     sha256: 75749bedb3a84db4105c349bc8e305ab1648f3a117867f508805861fe9808aa0
-    level: must
     judged_as: [cmap_keys.stats.connection]
     text: >-
       The name has the number of the service and of the process.
@@ -205,22 +159,18 @@ clauses:
     not_judged: 'The key may be missing, the page says.'
     text: >-
       There may be the name of the process.
-  - id: cmap_keys.stats.connection.dispatched
+  - id: cmap_keys.stats.connection.$key
     place: 'STATS KEYS, stats.ipcs.ID'
-    sentence: 'dispatched number of dispatched messages.'
-    sha256: 480476c7d1cc1c3ceba9a10c1f749d2e5ace110e0cd569b85510733256098fbe
-    level: must
     judged_as: [cmap_keys.stats.connection]
     text: >-
-      There is the key dispatched.
-  - id: cmap_keys.stats.connection.invalid_request
-    place: 'STATS KEYS, stats.ipcs.ID'
-    sentence: 'invalid_request number of ... non-existing call, ...).'
-    sha256: bbdbca458323c846e7173f1e56e3b712ad3afcd90fd712d171cf983fdd4d3fbc
-    level: must
-    judged_as: [cmap_keys.stats.connection]
-    text: >-
-      There is the key invalid_request.
+      There is the key $key.
+    each:
+      - $key: dispatched
+        sentence: 'dispatched number of dispatched messages.'
+        sha256: 480476c7d1cc1c3ceba9a10c1f749d2e5ace110e0cd569b85510733256098fbe
+      - $key: invalid_request
+        sentence: 'invalid_request number of ... non-existing call, ...).'
+        sha256: bbdbca458323c846e7173f1e56e3b712ad3afcd90fd712d171cf983fdd4d3fbc
   - id: cmap_keys.stats.connection.name
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'name contains short ... on some platforms).'
@@ -233,7 +183,6 @@ clauses:
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'overload is number ... because of overload.'
     sha256: babc9f804a6befbab0981ea17f24099eb97585ba97689e6f58b9ea0d3537b0f3
-    level: must
     judged_as: [cmap_keys.stats.connection]
     text: >-
       There is the key overload.
@@ -241,45 +190,29 @@ clauses:
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'queue_size contains the ... waiting for send.'
     sha256: 8072cb9f789635da45911a238e8553be5f839fb05421167a48712379d532078f
-    level: must
     text: >-
       There is the number of messages that wait to be sent.
-  - id: cmap_keys.stats.connection.recv_retries
+  - id: cmap_keys.stats.connection.$key
     place: 'STATS KEYS, stats.ipcs.ID'
-    sentence: 'recv_retries is the ... of interrupted receives.'
-    sha256: b50c136a61726b575b4a986a64f41e85552591ef255e48629832e86cd137bb0d
-    level: must
     judged_as: [cmap_keys.stats.connection]
     text: >-
-      There is the key recv_retries.
-  - id: cmap_keys.stats.connection.requests
-    place: 'STATS KEYS, stats.ipcs.ID'
-    sentence: 'requests contains the ... made by IPC.'
-    sha256: 781e0eee43a393a242662c88212e9ebc6f411ce98f5a2063e11218c19404f7c7
-    level: must
-    judged_as: [cmap_keys.stats.connection]
-    text: >-
-      There is the key requests.
-  - id: cmap_keys.stats.connection.responses
-    place: 'STATS KEYS, stats.ipcs.ID'
-    sentence: 'responses is the ... the IPC client.'
-    sha256: b45153bfed4e54c262f013e1773fab87fdfefa489e65b4444859f6237474e9c7
-    level: must
-    judged_as: [cmap_keys.stats.connection]
-    text: >-
-      There is the key responses.
-  - id: cmap_keys.stats.connection.send_retries
-    place: 'STATS KEYS, stats.ipcs.ID'
-    sentence: 'send_retries contains the ... of interrupted sends.'
-    sha256: 1f11b0174b7be749ffc4954a10a700192e7c1ea1c723a5a095f5df1fdb27b1e3
-    level: must
-    judged_as: [cmap_keys.stats.connection]
-    text: >-
-      There is the key send_retries.
+      There is the key $key.
+    each:
+      - $key: recv_retries
+        sentence: 'recv_retries is the ... of interrupted receives.'
+        sha256: b50c136a61726b575b4a986a64f41e85552591ef255e48629832e86cd137bb0d
+      - $key: requests
+        sentence: 'requests contains the ... made by IPC.'
+        sha256: 781e0eee43a393a242662c88212e9ebc6f411ce98f5a2063e11218c19404f7c7
+      - $key: responses
+        sentence: 'responses is the ... the IPC client.'
+        sha256: b45153bfed4e54c262f013e1773fab87fdfefa489e65b4444859f6237474e9c7
+      - $key: send_retries
+        sentence: 'send_retries contains the ... of interrupted sends.'
+        sha256: 1f11b0174b7be749ffc4954a10a700192e7c1ea1c723a5a095f5df1fdb27b1e3
   - id: cmap_keys.stats.connection.service_id
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'service_id contains the ... is connected to.'
     sha256: 3af3ce3543089c9e414bc40349ed15acbb73e521733eae1ec36b996304267012
-    level: must
     text: >-
       There is the number of the service.

@@ -1,5 +1,4 @@
 # The promises of cmap_keys(7) on the statistics map, sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 # Sentences about the configuration's keys are left out: they are about corosync, not about the map.
 page: cmap_keys(7)
 clauses:
@@ -7,7 +6,6 @@ clauses:
     place: 'STATS KEYS'
     sentence: 'These keys are in the stats map.'
     sha256: 5d3d0aa1bc4ccd89af269ee181e628b0625c0a6266c8303b2deb1bbb97b9666b
-    level: must
     judged_as: [cmap_keys.stats.srp, cmap_keys.stats.knet, cmap_keys.stats.ipcs]
     text: >-
       These keys are in the map that CMAP_MAP_STATS names.
@@ -15,78 +13,60 @@ clauses:
     place: 'STATS KEYS'
     sentence: 'All keys in this map are read-only.'
     sha256: 1ae76dfa8ebe1c14c5e932dd17c550d1335d7ba76cf5789a333d6fa053f66587
-    level: must
     text: >-
       A client can neither set nor delete a statistic, nor count it up or down.
   - id: cmap_keys.stats.tracked_key
     place: 'STATS KEYS'
     sentence: 'Modification tracking of ... but not prefixes.'
     sha256: b460f9f57166313ada9e74d3877571f059d4de33ed5d7e4b0576709710d59ba6
-    level: must
     text: >-
       A tracker of one statistic is told when its value changes.
   - id: cmap_keys.stats.tracked_prefix
     place: 'STATS KEYS'
     sentence: 'Add/Delete operations are ... or knet interfaces.'
     sha256: 86ed30e9eaefb1e581312c1a9912323bcc45f53d31057f8d67bc0c6014bb09d1
-    level: must
     text: >-
       A tracker of a prefix is told of connections that come and go.
   - id: cmap_keys.stats.srp
     place: 'STATS KEYS, stats.srp'
     sentence: 'stats.srp.* Prefix containing statistics about totem.'
     sha256: d39794857ad3736876de39787aec41e6139377cab19243867931428e70700e9e
-    level: must
     text: >-
       There are statistics of totem. The keys that the page lists are there.
-  - id: cmap_keys.stats.srp.typical
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'Typical key prefixes:'
-    sha256: bd54227b556f6a930982dcb7bbd51ac19dba8f4872208218492c24017276989a
-    level: should
+  - place: 'STATS KEYS, stats.srp'
     judged_as: [cmap_keys.stats.srp]
-    text: >-
-      The page lists what is usually there.
-  - id: cmap_keys.stats.srp.commit_entered
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'commit_entered Number of ... entered COMMIT state.'
-    sha256: 7449cd03788c30c72ef03be858f55bde8bbb1dd42da8bef414d4ebba263c7b03
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key commit_entered.
-  - id: cmap_keys.stats.srp.commit_token_lost
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'commit_token_lost Number of ... in COMMIT state.'
-    sha256: ae5b4a3d22eb816e859d0b3a692198adf6438ec21850f314c2d0a1f66be11af8
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key commit_token_lost.
-  - id: cmap_keys.stats.srp.consensus_timeouts
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'consensus_timeouts How many ... consensus about membership.'
-    sha256: 949798e50ca7ca9a7b51e0a8f572c6a7a509db728894b6663706690482cde901
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key consensus_timeouts.
-  - id: cmap_keys.stats.srp.continuous_gather
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'continuous_gather How many ... to reach consensus.'
-    sha256: f9b2c0aa77031678fa70241f05ee1b57ca0ae470e2812aeaf8c183b2b40d1f3d
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key continuous_gather.
-  - id: cmap_keys.stats.srp.firewall_enabled_or_nic_failure
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'firewall_enabled_or_nic_failure Set to ... for long time.'
-    sha256: e07e9bec7491616df6eb803f97619fb729792e535072cad2ab66fbdf92dd740f
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key firewall_enabled_or_nic_failure.
+    each:
+      - id: cmap_keys.stats.srp.typical
+        sentence: 'Typical key prefixes:'
+        sha256: bd54227b556f6a930982dcb7bbd51ac19dba8f4872208218492c24017276989a
+        level: should
+        text: >-
+          The page lists what is usually there.
+      - id: cmap_keys.stats.srp.commit_entered
+        sentence: 'commit_entered Number of ... entered COMMIT state.'
+        sha256: 7449cd03788c30c72ef03be858f55bde8bbb1dd42da8bef414d4ebba263c7b03
+        text: >-
+          There is the key commit_entered.
+      - id: cmap_keys.stats.srp.commit_token_lost
+        sentence: 'commit_token_lost Number of ... in COMMIT state.'
+        sha256: ae5b4a3d22eb816e859d0b3a692198adf6438ec21850f314c2d0a1f66be11af8
+        text: >-
+          There is the key commit_token_lost.
+      - id: cmap_keys.stats.srp.consensus_timeouts
+        sentence: 'consensus_timeouts How many ... consensus about membership.'
+        sha256: 949798e50ca7ca9a7b51e0a8f572c6a7a509db728894b6663706690482cde901
+        text: >-
+          There is the key consensus_timeouts.
+      - id: cmap_keys.stats.srp.continuous_gather
+        sentence: 'continuous_gather How many ... to reach consensus.'
+        sha256: f9b2c0aa77031678fa70241f05ee1b57ca0ae470e2812aeaf8c183b2b40d1f3d
+        text: >-
+          There is the key continuous_gather.
+      - id: cmap_keys.stats.srp.firewall_enabled_or_nic_failure
+        sentence: 'firewall_enabled_or_nic_failure Set to ... for long time.'
+        sha256: e07e9bec7491616df6eb803f97619fb729792e535072cad2ab66fbdf92dd740f
+        text: >-
+          There is the key firewall_enabled_or_nic_failure.
   - id: cmap_keys.stats.srp.firewall_reason
     place: 'STATS KEYS, stats.srp'
     sentence: 'The usual reason ... or connection failure.'
@@ -95,274 +75,152 @@ clauses:
     not_judged: 'It gives a reason, and promises nothing.'
     text: >-
       A wrong firewall or a broken connection sets it.
-  - id: cmap_keys.stats.srp.gather_entered
+  - id: cmap_keys.stats.srp.$key
     place: 'STATS KEYS, stats.srp'
-    sentence: 'gather_entered Number of ... entered GATHER state.'
-    sha256: 9fe038f276cefd77c7667de4cca8406e0d13aad151998679c8362783986ae6a2
-    level: must
     judged_as: [cmap_keys.stats.srp]
     text: >-
-      There is the key gather_entered.
-  - id: cmap_keys.stats.srp.gather_token_lost
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'gather_token_lost Number of ... in GATHER state.'
-    sha256: b8416aa1ea5be5661dec99163378087b89259ce2f65116cf1964ef871b09a4ed
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key gather_token_lost.
-  - id: cmap_keys.stats.srp.mcast_retx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'mcast_retx Number of retransmitted messages.'
-    sha256: 2d562e089ac71b15f7c2b768887e79722fc9dab285a2d246be9de5ed746fee9f
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key mcast_retx.
-  - id: cmap_keys.stats.srp.mcast_rx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'mcast_rx Number of received multicast messages.'
-    sha256: 412a8f015e6aea55fdb630b0071d8061b6ad9fb1dcfe9593bf23623c268dd206
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key mcast_rx.
-  - id: cmap_keys.stats.srp.mcast_tx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'mcast_tx Number of transmitted multicast messages.'
-    sha256: d72fa450fc54596060f0939dd99496260bec73480ea053f89eaf7121162a2cd7
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key mcast_tx.
-  - id: cmap_keys.stats.srp.memb_commit_token_rx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'memb_commit_token_rx Number of received commit tokens.'
-    sha256: fe3c42865f13ebd33311c10519a534e4660392078e8f871c61c91c38e50e67cd
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key memb_commit_token_rx.
-  - id: cmap_keys.stats.srp.memb_commit_token_tx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'memb_commit_token_tx Number of transmitted commit tokens.'
-    sha256: 60b8b4c1830e11144a7b0ba03ce5769b357c3c72788b1551a15d49552f4a7018
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key memb_commit_token_tx.
-  - id: cmap_keys.stats.srp.memb_join_rx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'memb_join_rx Number of received join messages.'
-    sha256: 4b92e1020ebaab71fe674727f28fa03808c558689d9222e050e62e897dcc4f38
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key memb_join_rx.
-  - id: cmap_keys.stats.srp.memb_join_tx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'memb_join_tx Number of transmitted join messages.'
-    sha256: 89d0d4a7b8fd2fd50e4f7ce20a00724acee010d8657effdeebabf493a6855360
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key memb_join_tx.
-  - id: cmap_keys.stats.srp.memb_merge_detect_rx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'memb_merge_detect_rx Number of received member merge messages.'
-    sha256: 13b208ef505da4432aa86924180112fdc8a8d9301d6995cad5f8471358dfea3c
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key memb_merge_detect_rx.
-  - id: cmap_keys.stats.srp.memb_merge_detect_tx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'memb_merge_detect_tx Number of transmitted member merge messages.'
-    sha256: e05fff621f478b6b765252a42ff3255b47489fe628194403b127fe1f4262a1c2
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key memb_merge_detect_tx.
-  - id: cmap_keys.stats.srp.orf_token_rx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'orf_token_rx Number of received orf tokens.'
-    sha256: 8919a8718f65fbf7465cad783ad42b718eaffe25ead85ac5c902d6be12870237
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key orf_token_rx.
-  - id: cmap_keys.stats.srp.orf_token_tx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'orf_token_tx Number of transmitted orf tokens.'
-    sha256: 8c923eefe036dca5d4a97d91b4b07d0f4be6aaf07d1ddbc93036920874999cd5
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key orf_token_tx.
-  - id: cmap_keys.stats.srp.recovery_entered
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'recovery_entered Number of ... processor entered recovery.'
-    sha256: 25a3bfe4fc25759dc539b126062d5d587c1dfc0ba3696ed456433a5a75394e94
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key recovery_entered.
-  - id: cmap_keys.stats.srp.recovery_token_lost
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'recovery_token_lost Number of ... in recovery state.'
-    sha256: b6352c7ddd896adcd7c0e9e8e9e7cd5cf9911cc1a377de3176b038b98edbd6dd
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key recovery_token_lost.
-  - id: cmap_keys.stats.srp.rx_msg_dropped
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'rx_msg_dropped Number of ... in commit state).'
-    sha256: 0edffa732ee68ddbae33fe0a7de007ef02a6f18fe29eecf3bee54b56a50e9d01
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key rx_msg_dropped.
-  - id: cmap_keys.stats.srp.token_hold_cancel_rx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'token_hold_cancel_rx Number of ... hold cancel messages.'
-    sha256: 4e75947ccfa5124fb89d4006cdfdc2e933026d44619953b921369e3c44288224
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key token_hold_cancel_rx.
-  - id: cmap_keys.stats.srp.token_hold_cancel_tx
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'token_hold_cancel_tx Number of ... hold cancel messages.'
-    sha256: e9ae949a86fe48ee2f61c3144c34cb99f0d2cb2d68fe744848ae3e2c0ece3798
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key token_hold_cancel_tx.
-  - id: cmap_keys.stats.srp.mtt_rx_token
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'mtt_rx_token Mean transit ... token in milliseconds.'
-    sha256: 0c3536b80542ddeabdf47a7da336a9c4a3375ec8df383929ccf670fe176fd9a0
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key mtt_rx_token.
+      There is the key $key.
+    each:
+      - $key: gather_entered
+        sentence: 'gather_entered Number of ... entered GATHER state.'
+        sha256: 9fe038f276cefd77c7667de4cca8406e0d13aad151998679c8362783986ae6a2
+      - $key: gather_token_lost
+        sentence: 'gather_token_lost Number of ... in GATHER state.'
+        sha256: b8416aa1ea5be5661dec99163378087b89259ce2f65116cf1964ef871b09a4ed
+      - $key: mcast_retx
+        sentence: 'mcast_retx Number of retransmitted messages.'
+        sha256: 2d562e089ac71b15f7c2b768887e79722fc9dab285a2d246be9de5ed746fee9f
+      - $key: mcast_rx
+        sentence: 'mcast_rx Number of received multicast messages.'
+        sha256: 412a8f015e6aea55fdb630b0071d8061b6ad9fb1dcfe9593bf23623c268dd206
+      - $key: mcast_tx
+        sentence: 'mcast_tx Number of transmitted multicast messages.'
+        sha256: d72fa450fc54596060f0939dd99496260bec73480ea053f89eaf7121162a2cd7
+      - $key: memb_commit_token_rx
+        sentence: 'memb_commit_token_rx Number of received commit tokens.'
+        sha256: fe3c42865f13ebd33311c10519a534e4660392078e8f871c61c91c38e50e67cd
+      - $key: memb_commit_token_tx
+        sentence: 'memb_commit_token_tx Number of transmitted commit tokens.'
+        sha256: 60b8b4c1830e11144a7b0ba03ce5769b357c3c72788b1551a15d49552f4a7018
+      - $key: memb_join_rx
+        sentence: 'memb_join_rx Number of received join messages.'
+        sha256: 4b92e1020ebaab71fe674727f28fa03808c558689d9222e050e62e897dcc4f38
+      - $key: memb_join_tx
+        sentence: 'memb_join_tx Number of transmitted join messages.'
+        sha256: 89d0d4a7b8fd2fd50e4f7ce20a00724acee010d8657effdeebabf493a6855360
+      - $key: memb_merge_detect_rx
+        sentence: 'memb_merge_detect_rx Number of received member merge messages.'
+        sha256: 13b208ef505da4432aa86924180112fdc8a8d9301d6995cad5f8471358dfea3c
+      - $key: memb_merge_detect_tx
+        sentence: 'memb_merge_detect_tx Number of transmitted member merge messages.'
+        sha256: e05fff621f478b6b765252a42ff3255b47489fe628194403b127fe1f4262a1c2
+      - $key: orf_token_rx
+        sentence: 'orf_token_rx Number of received orf tokens.'
+        sha256: 8919a8718f65fbf7465cad783ad42b718eaffe25ead85ac5c902d6be12870237
+      - $key: orf_token_tx
+        sentence: 'orf_token_tx Number of transmitted orf tokens.'
+        sha256: 8c923eefe036dca5d4a97d91b4b07d0f4be6aaf07d1ddbc93036920874999cd5
+      - $key: recovery_entered
+        sentence: 'recovery_entered Number of ... processor entered recovery.'
+        sha256: 25a3bfe4fc25759dc539b126062d5d587c1dfc0ba3696ed456433a5a75394e94
+      - $key: recovery_token_lost
+        sentence: 'recovery_token_lost Number of ... in recovery state.'
+        sha256: b6352c7ddd896adcd7c0e9e8e9e7cd5cf9911cc1a377de3176b038b98edbd6dd
+      - $key: rx_msg_dropped
+        sentence: 'rx_msg_dropped Number of ... in commit state).'
+        sha256: 0edffa732ee68ddbae33fe0a7de007ef02a6f18fe29eecf3bee54b56a50e9d01
+      - $key: token_hold_cancel_rx
+        sentence: 'token_hold_cancel_rx Number of ... hold cancel messages.'
+        sha256: 4e75947ccfa5124fb89d4006cdfdc2e933026d44619953b921369e3c44288224
+      - $key: token_hold_cancel_tx
+        sentence: 'token_hold_cancel_tx Number of ... hold cancel messages.'
+        sha256: e9ae949a86fe48ee2f61c3144c34cb99f0d2cb2d68fe744848ae3e2c0ece3798
+      - $key: mtt_rx_token
+        sentence: 'mtt_rx_token Mean transit ... token in milliseconds.'
+        sha256: 0c3536b80542ddeabdf47a7da336a9c4a3375ec8df383929ccf670fe176fd9a0
   - id: cmap_keys.stats.srp.mtt_rx_token.words
     place: 'STATS KEYS, stats.srp'
     sentence: 'In other words, ... consecutive token receives.'
     sha256: 620eeed2f5a518319a402120b50c8ad900df89c3c562bddce1c45ae57fb32d7f
-    level: must
     not_judged: 'What the daemon measures cannot be known from outside.'
     text: >-
       It is the time from one token to the next.
-  - id: cmap_keys.stats.srp.avg_token_workload
+  - id: cmap_keys.stats.srp.$key
     place: 'STATS KEYS, stats.srp'
-    sentence: 'avg_token_workload Average time ... the current processor.'
-    sha256: fb41b8d1310715c1b5f463051738d5d00077510f1a177325a23c909ae55d865f
-    level: must
     judged_as: [cmap_keys.stats.srp]
     text: >-
-      There is the key avg_token_workload.
-  - id: cmap_keys.stats.srp.avg_backlog_calc
-    place: 'STATS KEYS, stats.srp'
-    sentence: 'avg_backlog_calc Average number ... the current processor.'
-    sha256: d5419e1853c8bfeec2045d4e406e829f1349934f48c2fcd3f7bd29a0e0c05f1a
-    level: must
-    judged_as: [cmap_keys.stats.srp]
-    text: >-
-      There is the key avg_backlog_calc.
-  - id: cmap_keys.stats.schedmiss
-    place: 'STATS KEYS, stats.schedmiss'
-    sentence: 'stats.schedmiss.<n>.* If corosync ... under this key.'
-    sha256: 0f96cc5ed2fd3c0fbb0a9cffb0b35297e2248d525fbe4fd37b417ccf9e891ce8
-    level: must
+      There is the key $key.
+    each:
+      - $key: avg_token_workload
+        sentence: 'avg_token_workload Average time ... the current processor.'
+        sha256: fb41b8d1310715c1b5f463051738d5d00077510f1a177325a23c909ae55d865f
+      - $key: avg_backlog_calc
+        sentence: 'avg_backlog_calc Average number ... the current processor.'
+        sha256: d5419e1853c8bfeec2045d4e406e829f1349934f48c2fcd3f7bd29a0e0c05f1a
+  - place: 'STATS KEYS, stats.schedmiss'
     not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
-    text: >-
-      If the daemon was not scheduled in time, there is an entry that says so.
-  - id: cmap_keys.stats.schedmiss.ten
-    place: 'STATS KEYS, stats.schedmiss'
-    sentence: 'There can be ... will be removed.'
-    sha256: 2cd942b8ce302e35acafbafa625ec5ce4f56e1ef648fd9d88922a3c255922140
-    level: must
-    not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
-    text: >-
-      There are at most ten entries. The oldest one makes room.
-  - id: cmap_keys.stats.schedmiss.order
-    place: 'STATS KEYS, stats.schedmiss'
-    sentence: 'These events will ... 9 the oldest.'
-    sha256: ba24081f917ce93ead749873255325aaac45a810c7af6febf74371cbd6d392a6
-    level: must
-    not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
-    text: >-
-      The newest entry is number 0.
-  - id: cmap_keys.stats.schedmiss.listen
-    place: 'STATS KEYS, stats.schedmiss'
-    sentence: 'If you want ... stats.schedmiss.0.timestamp or stats.schedmiss.0.delay.'
-    sha256: 5d4665121908b5248735b723a78b32d1f61750a4e2f9ff9fa3dc9e8e036b55e2
-    level: must
-    not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
-    text: >-
-      Who wants to be told tracks the newest entry.
-  - id: cmap_keys.stats.schedmiss.timestamp
-    place: 'STATS KEYS, stats.schedmiss'
-    sentence: 'timestamp The time ... with valid milliseconds).'
-    sha256: 3f44f402c14985f1c1b14682cad262a32880fa19493de5ff4b5fbe5afc0788fd
-    level: must
-    not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
-    text: >-
-      An entry has the time at which it happened, in milliseconds.
-  - id: cmap_keys.stats.schedmiss.delay
-    place: 'STATS KEYS, stats.schedmiss'
-    sentence: 'delay The time ... ms, float value).'
-    sha256: b0025e78d36fbeb28bee682eeae12c5326e6b3c57f5f7ca72370c81c0f02681c
-    level: must
-    not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
-    text: >-
-      An entry has the length of the pause in milliseconds, as a float.
+    each:
+      - id: cmap_keys.stats.schedmiss
+        sentence: 'stats.schedmiss.<n>.* If corosync ... under this key.'
+        sha256: 0f96cc5ed2fd3c0fbb0a9cffb0b35297e2248d525fbe4fd37b417ccf9e891ce8
+        text: >-
+          If the daemon was not scheduled in time, there is an entry that says so.
+      - id: cmap_keys.stats.schedmiss.ten
+        sentence: 'There can be ... will be removed.'
+        sha256: 2cd942b8ce302e35acafbafa625ec5ce4f56e1ef648fd9d88922a3c255922140
+        text: >-
+          There are at most ten entries. The oldest one makes room.
+      - id: cmap_keys.stats.schedmiss.order
+        sentence: 'These events will ... 9 the oldest.'
+        sha256: ba24081f917ce93ead749873255325aaac45a810c7af6febf74371cbd6d392a6
+        text: >-
+          The newest entry is number 0.
+      - id: cmap_keys.stats.schedmiss.listen
+        sentence: 'If you want ... stats.schedmiss.0.timestamp or stats.schedmiss.0.delay.'
+        sha256: 5d4665121908b5248735b723a78b32d1f61750a4e2f9ff9fa3dc9e8e036b55e2
+        text: >-
+          Who wants to be told tracks the newest entry.
+      - id: cmap_keys.stats.schedmiss.timestamp
+        sentence: 'timestamp The time ... with valid milliseconds).'
+        sha256: 3f44f402c14985f1c1b14682cad262a32880fa19493de5ff4b5fbe5afc0788fd
+        text: >-
+          An entry has the time at which it happened, in milliseconds.
+      - id: cmap_keys.stats.schedmiss.delay
+        sentence: 'delay The time ... ms, float value).'
+        sha256: b0025e78d36fbeb28bee682eeae12c5326e6b3c57f5f7ca72370c81c0f02681c
+        text: >-
+          An entry has the length of the pause in milliseconds, as a float.
   - id: cmap_keys.stats.clear
     place: 'STATS KEYS, stats.clear'
     sentence: 'stats.clear.* These are ... for various subsystems'
     sha256: 134cadb73d865facfd18b14a2517ce8ce6d0fcadda8bcd6a7f12efdfe198928d
-    level: must
     text: >-
       Setting one of these keys clears the statistics of a part of corosync. They cannot be read.
-  - id: cmap_keys.stats.clear.totem
-    place: 'STATS KEYS, stats.clear'
-    sentence: 'totem Clears the ... srp totem stats.'
-    sha256: 15e581ca405efedac884f825c77861634b53988b11f229de69a166e3828fa0aa
-    level: must
+  - place: 'STATS KEYS, stats.clear'
     judged_as: [cmap_keys.stats.clear]
-    text: >-
-      One clears the statistics of totem.
-  - id: cmap_keys.stats.clear.knet
-    place: 'STATS KEYS, stats.clear'
-    sentence: 'knet Clears the knet stats'
-    sha256: d31259d6e8df978ffd7028df0fde60c6fb6a2515119972dbc9b9d4d8e05d4eea
-    level: must
-    judged_as: [cmap_keys.stats.clear]
-    text: >-
-      One clears those of the links.
-  - id: cmap_keys.stats.clear.ipc
-    place: 'STATS KEYS, stats.clear'
-    sentence: 'ipc Clears the ipc stats'
-    sha256: 6f6e3a8d62e022a35ca47f224ec44de4f1812efed9dcf76b1733b22cf3cd1ab5
-    level: must
-    judged_as: [cmap_keys.stats.clear]
-    text: >-
-      One clears those of the connections.
-  - id: cmap_keys.stats.clear.schedmiss
-    place: 'STATS KEYS, stats.clear'
-    sentence: 'schedmiss Clears the schedmiss stats'
-    sha256: 9a9d4358674d7862e72ad98ecf14c73f580b6ca4697a5708efdf94ab8c09801a
-    level: must
-    judged_as: [cmap_keys.stats.clear]
-    text: >-
-      One clears the entries of pauses.
-  - id: cmap_keys.stats.clear.all
-    place: 'STATS KEYS, stats.clear'
-    sentence: 'all Clears all of the above stats'
-    sha256: 86d79dacc2dc7e2a6feb22cfcb36a27b0375adf853d95643c3877c521464f5f1
-    level: must
-    judged_as: [cmap_keys.stats.clear]
-    text: >-
-      One clears all of them.
+    each:
+      - id: cmap_keys.stats.clear.totem
+        sentence: 'totem Clears the ... srp totem stats.'
+        sha256: 15e581ca405efedac884f825c77861634b53988b11f229de69a166e3828fa0aa
+        text: >-
+          One clears the statistics of totem.
+      - id: cmap_keys.stats.clear.knet
+        sentence: 'knet Clears the knet stats'
+        sha256: d31259d6e8df978ffd7028df0fde60c6fb6a2515119972dbc9b9d4d8e05d4eea
+        text: >-
+          One clears those of the links.
+      - id: cmap_keys.stats.clear.ipc
+        sentence: 'ipc Clears the ipc stats'
+        sha256: 6f6e3a8d62e022a35ca47f224ec44de4f1812efed9dcf76b1733b22cf3cd1ab5
+        text: >-
+          One clears those of the connections.
+      - id: cmap_keys.stats.clear.schedmiss
+        sentence: 'schedmiss Clears the schedmiss stats'
+        sha256: 9a9d4358674d7862e72ad98ecf14c73f580b6ca4697a5708efdf94ab8c09801a
+        text: >-
+          One clears the entries of pauses.
+      - id: cmap_keys.stats.clear.all
+        sentence: 'all Clears all of the above stats'
+        sha256: 86d79dacc2dc7e2a6feb22cfcb36a27b0375adf853d95643c3877c521464f5f1
+        text: >-
+          One clears all of them.

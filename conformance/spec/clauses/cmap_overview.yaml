@@ -1,5 +1,4 @@
 # The promises of cmap_overview(3), sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 page: cmap_overview(3)
 clauses:
   - id: cmap_overview.name
@@ -14,7 +13,6 @@ clauses:
     place: 'OVERVIEW'
     sentence: 'The CMAP library ... used by corosync.'
     sha256: 501e95ef76ac244083c48a9b8bacaff9b638acf57ed2debc6199372da0d4c28f
-    level: must
     judged_as: [cmap_initialize_map.icmap, cmap_initialize_map.stats]
     text: >-
       libcmap reaches both of corosync's databases: the configuration and the statistics.
@@ -22,7 +20,6 @@ clauses:
     place: 'OVERVIEW'
     sentence: 'The library ... to:'
     sha256: c96ffe42e6c1d5771b4f2bbd454ff4921a5edc1a6276fb2e9091857b3b46f437
-    level: must
     judged_as: [cmap_set.stores, cmap_delete.deletes, cmap_iter_init.iterates,
       cmap_track_add.notify_fn]
     text: >-
@@ -31,7 +28,6 @@ clauses:
     place: 'OVERVIEW, list'
     sentence: '* Create ... keys'
     sha256: 0ce6b5534822c6284f7bb2a99c98e0de7bb23e9e760038e86b27baf24abd0d6d
-    level: must
     judged_as: [cmap_set.stores]
     text: >-
       The library can create a key that does not exist.
@@ -39,7 +35,6 @@ clauses:
     place: 'OVERVIEW, list'
     sentence: '* Change existing keys'
     sha256: ddfadcc55252c8eeb404e3289ce0da06450de07a68226ad96900918b89f6dea0
-    level: must
     judged_as: [cmap_set.stores]
     text: >-
       The library can give another value to a key that exists.
@@ -47,7 +42,6 @@ clauses:
     place: 'OVERVIEW, list'
     sentence: '* Remove keys'
     sha256: efe2fca8127ebf2abd81df036e50c8de91f5f266d74525e7007a619afbac3e34
-    level: must
     judged_as: [cmap_delete.deletes]
     text: >-
       The library can remove a key.
@@ -55,7 +49,6 @@ clauses:
     place: 'OVERVIEW, list'
     sentence: '* Iterate ... prefix'
     sha256: a781a3faab471cbbe3a4c3739796fc9220a3225948a2c13c30a9f1de93113908
-    level: must
     judged_as: [cmap_iter_init.iterates]
     text: >-
       The library can return the keys that begin with a prefix, one after another.
@@ -63,7 +56,6 @@ clauses:
     place: 'OVERVIEW, list'
     sentence: '* Track ... keys'
     sha256: 68cef484167d3fcc1311dc953ffb6d2ddfd90e425560b1fac240a1d192f360a9
-    level: must
     judged_as: [cmap_track_add.notify_fn]
     text: >-
       The library can tell a client of changes of keys.

@@ -1,5 +1,4 @@
 # The promises of cmap_track_add(3), sentence by sentence.
-# `bazel run //conformance/spec/clauses:sentences` prints the hashes.
 page: cmap_track_add(3)
 clauses:
   - id: cmap_track_add.name
@@ -10,19 +9,11 @@ clauses:
     judged_as: [cmap_track_add.notify_fn]
     text: >-
       The function sets which function the library calls when values in CMAP change.
-  - id: cmap_track_add.header
-    place: 'SYNOPSIS'
-    sentence: '#include <corosync/cmap.h>'
-    sha256: 55dc975d7c502f3da42fe93fe4c592385a5785f076bb19d6bd51d25203709693
-    level: must
-    not_judged: 'A compiler sees whether a header declares it. A run does not.'
-    text: >-
-      The function is declared in corosync/cmap.h.
+  - shared: header
   - id: cmap_track_add.signature
     place: 'SYNOPSIS'
     sentence: 'cs_error_t cmap_track_add (cmap_handle_t ... *user_data, cmap_track_handle_t *cmap_track_handle);'
     sha256: c25207f06edd2003afec3a863adcf8502bbd400b2d4962ce4892f2fefa41d2be
-    level: must
     offered: cmap_track_add
     text: >-
       It takes a handle, a key, a mask, a function, user data and a place for the new track handle,
@@ -31,7 +22,6 @@ clauses:
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_track_add function ... changes in CMAP.'
     sha256: 5474520b67635d1f7a76f2747f9f509133281ef8982060db0a0b6d5f3229856e
-    level: must
     judged_as: [cmap_track_add.notify_fn]
     text: >-
       After it succeeds, the given function is told of changes.
@@ -39,28 +29,19 @@ clauses:
     place: 'DESCRIPTION'
     sentence: 'One CMAP connection ... key multiple times.'
     sha256: 22e6ffa6f66fc1a76e4d283d872516b8248282335b4511e0f68bb47c7b8d6eab
-    level: must
     text: >-
       One connection can track more than one key. Each tracker is told of its own key.
   - id: cmap_track_add.several_times
     place: 'DESCRIPTION'
     sentence: 'One CMAP connection ... key multiple times.'
     sha256: 22e6ffa6f66fc1a76e4d283d872516b8248282335b4511e0f68bb47c7b8d6eab
-    level: must
     text: >-
       One key can have more than one tracker. Each of them is told of each change.
-  - id: cmap_track_add.handle
-    place: 'DESCRIPTION, handle'
-    sentence: 'The handle argument ... calling cmap_initialize(3) function.'
-    sha256: 1c0073b0ae90f5bc8ae55527d847e6fae5c84a19073d2afca972b369b960fd34
-    level: must
-    text: >-
-      The handle is one that cmap_initialize returned.
+  - shared: handle
   - id: cmap_track_add.key_name
     place: 'DESCRIPTION, key_name'
     sentence: 'key_name argument is ... track changes on.'
     sha256: 6cb748e4a6071158394f37f7e365cd67873910aec6cc47d3e43fffc13edf125b
-    level: must
     text: >-
       Without CMAP_TRACK_PREFIX the key is an exact name. The tracker is not told of
       changes of other keys.
@@ -68,7 +49,6 @@ clauses:
     place: 'DESCRIPTION, track_type'
     sentence: 'track_type is bitfield ... of following values:'
     sha256: d81bb22c2c2303f9980cb61ab6b686d6b6c2d4e51d0470044a44b0104de4c22c
-    level: must
     judged_as: [cmap_track_add.track_type.add, cmap_track_add.track_type.delete,
       cmap_track_add.track_type.modify, cmap_track_add.track_type.prefix,
       cmap_track_add.invalid_track_type]
@@ -78,21 +58,18 @@ clauses:
     place: 'DESCRIPTION, CMAP_TRACK_ADD'
     sentence: 'CMAP_TRACK_ADD - track ... added in callback)'
     sha256: 585064abe0c6d68f82d4f4aa962bd201e6a2628a08fea1d4efddf4ef32edd69c
-    level: must
     text: >-
       With this bit, and only with it, the tracker is told of a new key.
   - id: cmap_track_add.track_type.delete
     place: 'DESCRIPTION, CMAP_TRACK_DELETE'
     sentence: 'CMAP_TRACK_DELETE - track ... deleted in callback)'
     sha256: a8cec5d79ccb0498cd30050c9a9306fd2c27509b2633fa6d68ca375006768cc5
-    level: must
     text: >-
       With this bit, and only with it, the tracker is told of a deleted key.
   - id: cmap_track_add.track_type.modify
     place: 'DESCRIPTION, CMAP_TRACK_MODIFY'
     sentence: 'CMAP_TRACK_MODIFY - track ... modified in callback)'
     sha256: a256a1f3cf90586daabdcd07283d089ad24af85134b6f6aee147654d37e0bc70
-    level: must
     text: >-
       With this bit, and only with it, the tracker is told of a key that gets another
       value.
@@ -100,7 +77,6 @@ clauses:
     place: 'DESCRIPTION, CMAP_TRACK_PREFIX'
     sentence: 'CMAP_TRACK_PREFIX - whole ... returned in callback)'
     sha256: 3c4f6061fc330e029ffcf81ceb7a0b13613b884373e45338f41cbe81b35775bd
-    level: must
     text: >-
       With this bit, and only with it, the tracker is told of changes of all keys that
       begin with the given name.
@@ -108,21 +84,18 @@ clauses:
     place: 'DESCRIPTION, CMAP_TRACK_PREFIX'
     sentence: 'CMAP_TRACK_PREFIX - whole ... returned in callback)'
     sha256: 3c4f6061fc330e029ffcf81ceb7a0b13613b884373e45338f41cbe81b35775bd
-    level: must
     text: >-
       The prefix bit is never part of the event that a callback gets.
   - id: cmap_track_add.notify_fn
     place: 'DESCRIPTION, notify_fn'
     sentence: 'notify_fn is pointer ... value is changed.'
     sha256: f6dd2b32f77b1143e4835d2cf681d7b0c2753e707c7637a9496bce4b08c06231
-    level: must
     text: >-
       The library calls the function once for each tracked change, and for nothing else.
   - id: cmap_track_add.definition
     place: 'DESCRIPTION, notify_fn'
     sentence: 'It''s definition and ... is discussed below.'
     sha256: f10db4ab45ce48b100d0b272c146bc19ef4619adb36abe0f305bfd36623eca99
-    level: must
     judged_as: [cmap_track_add.callback.cmap_handle, cmap_track_add.callback.cmap_track_handle,
       cmap_track_add.callback.event, cmap_track_add.callback.key_name,
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
@@ -133,21 +106,18 @@ clauses:
     place: 'DESCRIPTION, user_data'
     sentence: 'user_data argument is ... without any changes.'
     sha256: 9482fceeadf7a5f809870c13922d4ecaee85bd38a0da9632677b94619fe33cb5
-    level: must
     text: >-
       Each callback gets the pointer, unchanged.
   - id: cmap_track_add.cmap_track_handle
     place: 'DESCRIPTION, cmap_track_handle'
     sentence: 'cmap_track_handle is used ... calling cmap_track_delete(3) function.'
     sha256: 52219bf2b958bc80301a40af292db2c99d6756b27243db30970828637407440f
-    level: must
     text: >-
       The returned track handle is this tracker's, and cmap_track_delete takes it.
   - id: cmap_track_add.callback
     place: 'DESCRIPTION, callback'
     sentence: 'Callback function ... as:'
     sha256: 7b8991cdf349db5d86f605164b57a182943953d38d28bb1a4add9798ba553fb5
-    level: must
     judged_as: [cmap_track_add.callback.cmap_handle, cmap_track_add.callback.cmap_track_handle,
       cmap_track_add.callback.event, cmap_track_add.callback.key_name,
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
@@ -158,7 +128,6 @@ clauses:
     place: 'DESCRIPTION, cmap_notify_fn_t'
     sentence: 'typedef void (*cmap_notify_fn_t) ... old_value, void *user_data);'
     sha256: 8f6931b1201f0afbdf3eaf93b09bc56c1a49dd04dc8f743538b7c2061bc066e4
-    level: must
     judged_as: [cmap_track_add.callback.cmap_handle, cmap_track_add.callback.cmap_track_handle,
       cmap_track_add.callback.event, cmap_track_add.callback.key_name,
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
@@ -170,42 +139,36 @@ clauses:
     place: 'DESCRIPTION, callback''s cmap_handle'
     sentence: 'where cmap_handle is ... of track function.'
     sha256: ec069c9f791dbaf5c93ca0612c96c514683063a4abd750954806bbadd2486aca
-    level: must
     text: >-
       The first handle is that of the connection on which the tracker was added.
   - id: cmap_track_add.callback.cmap_track_handle
     place: 'DESCRIPTION, callback''s cmap_track_handle'
     sentence: 'cmap_track_handle is ... function.'
     sha256: 5a7698380cfc112b5e8c05d4773119d3edac39630e1dfaca4634dba3c4e7f66d
-    level: must
     text: >-
       The second handle is the one that cmap_track_add returned for this tracker.
   - id: cmap_track_add.callback.event
     place: 'DESCRIPTION, callback''s event'
     sentence: 'event is one ... CMAP_TRACK_DELETE or CMAP_TRACK_MODIFY.'
     sha256: 29dc05e3a99363f041d8f316cb89be3c4380ce28731555174498d0be0a49ea05
-    level: must
     text: >-
       The event is exactly one of the three kinds of change: the one that happened.
   - id: cmap_track_add.callback.key_name
     place: 'DESCRIPTION, callback''s key_name'
     sentence: 'key_name is ... key.'
     sha256: bc85f7f24843061fd2fe916b3b35e4fc8a5e89b9a6d018ebd479f1ef6733cd76
-    level: must
     text: >-
       The name is that of the changed key, also for a prefix.
   - id: cmap_track_add.callback.new_value
     place: 'DESCRIPTION, callback''s new_value'
     sentence: 'new_value is new ... event is CMAP_TRACK_DELETE.'
     sha256: 938f90aae6cbf363139ffd15e620aa03a7768818a8764523525e182bc1d4c536
-    level: must
     text: >-
       The new value is the value that the key has now. For a deleted key it is unset.
   - id: cmap_track_add.callback.old_value
     place: 'DESCRIPTION, callback''s old_value'
     sentence: 'old_value is previous ... to speed optimizations.'
     sha256: d576892c1f3478013127dfaab65d14d6781c9dc29b81076e19ae1ed16040a3a8
-    level: must
     text: >-
       The old value is the value that the key had before. For a new key it is unset. It
       may also be unset for some keys that corosync itself counts up.
@@ -213,7 +176,6 @@ clauses:
     place: 'DESCRIPTION, struct cmap_notify_value'
     sentence: 'Both new_value and ... structures defined as:'
     sha256: c0bb66ea843e50b9e28737dfe50e05db3e1fe01f2f2eecfe1ee7cf7dfe15b6af
-    level: must
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
       A callback gets both values as structures.
@@ -221,7 +183,6 @@ clauses:
     place: 'DESCRIPTION, struct cmap_notify_value'
     sentence: 'struct cmap_notify_value { ... void *data; };'
     sha256: c49c6abbf5c5dd4ee6eb9de80e895e9b5dd3700cfac8e8217133e602b2262777
-    level: must
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
       A value has a type, a length and a pointer to its data.
@@ -229,14 +190,12 @@ clauses:
     place: 'DESCRIPTION, struct cmap_notify_value'
     sentence: 'If value is ... set to 0.'
     sha256: 4ecffe6f15ae7cc8cf76c554d01059a3ffafb6187f42338a6125e2b2732cc242
-    level: must
     text: >-
       An unset value has type 0, length 0 and a null pointer.
   - id: cmap_track_add.callback.set_fields
     place: 'DESCRIPTION, struct cmap_notify_value'
     sentence: 'Otherwise type is ... value of item.'
     sha256: e8492e7a3c0b0c5574f5360c926e32375652ab1bc6abb061a8af5f1b5a719c74
-    level: must
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
       A value that is set has one of the types of cmap_get, its length in the map, and its
@@ -245,107 +204,40 @@ clauses:
     place: 'DESCRIPTION, struct cmap_notify_value'
     sentence: 'Data storage is ... to free it.'
     sha256: 6be91785784f317f3a57dd43e5f8ab0ed407d82cb61b7cb194f9207d4877fa4a
-    level: must
     not_judged: 'It forbids callbacks to free the data. A library cannot break it.'
     text: >-
       The data belong to the library. The callback must not free them.
-  - id: cmap_track_add.returns
-    place: 'RETURN VALUE'
-    sentence: 'This call returns ... value if successful.'
-    sha256: 79643172da8a30815e2506ef55a12da2a60f19412ede310a644387f0edc2dc80
-    level: must
-    text: >-
-      It returns CS_OK if it succeeds, and an error if it fails.
+  - shared: returns
   - id: cmap_track_add.invalid_notify_fn
     place: 'RETURN VALUE'
     sentence: 'It can return ... is invalid value.'
     sha256: 6b3a2f37f324b7ff0dcd2d47c49330d4852431a1c38c4e45e2d4a52052ceb867
-    level: must
     text: >-
       It refuses a null function with CS_ERR_INVALID_PARAM.
   - id: cmap_track_add.invalid_track_type
     place: 'RETURN VALUE'
     sentence: 'It can return ... is invalid value.'
     sha256: 6b3a2f37f324b7ff0dcd2d47c49330d4852431a1c38c4e45e2d4a52052ceb867
-    level: must
     text: >-
       It refuses a mask with other bits with CS_ERR_INVALID_PARAM.
   - id: cmap_track_add.notes.stats_keys
     place: 'NOTES'
     sentence: 'Modification tracking of ... but not prefixes.'
     sha256: b460f9f57166313ada9e74d3877571f059d4de33ed5d7e4b0576709710d59ba6
-    level: must
     text: >-
       In the stats map a tracker can track modifications of exact keys, not of prefixes.
   - id: cmap_track_add.notes.stats_prefixes
     place: 'NOTES'
     sentence: 'Add/Delete operations are ... or knet interfaces.'
     sha256: 86ed30e9eaefb1e581312c1a9912323bcc45f53d31057f8d67bc0c6014bb09d1
-    level: must
     text: >-
       In the stats map a tracker can track additions and deletions of prefixes.
   - id: cmap_track_add.notes.icmap_prefixes
     place: 'NOTES'
     sentence: 'In the icmap ... is fully supported.'
     sha256: c26fbf6894eb22b83713699896b3488d9b4c6a7085df444b058e05966d463e19
-    level: must
     judged_as: [cmap_track_add.track_type.add, cmap_track_add.track_type.delete,
       cmap_track_add.track_type.modify, cmap_track_add.track_type.prefix]
     text: >-
       In the ordinary map a tracker can track every kind of change of a prefix.
-  - id: cmap_track_add.errors.CS_ERR_TRY_AGAIN
-    place: 'list of errors, CS_ERR_TRY_AGAIN'
-    sentence: 'CS_ERR_TRY_AGAIN Resource ... unavailable'
-    sha256: d779507a48d155ccb9a8d682fc30215e2545440bb39f28b85541d2495a6e818e
-    level: must
-    text: >-
-      A resource is not available just now. The same call may succeed later.
-  - id: cmap_track_add.errors.CS_ERR_INVALID_PARAM
-    place: 'list of errors, CS_ERR_INVALID_PARAM'
-    sentence: 'CS_ERR_INVALID_PARAM Invalid argument'
-    sha256: 73d19a76a97dba55d934c17cd2b1f5922af2bc1717586e0346598135a380c6f7
-    level: must
-    text: >-
-      An argument is invalid.
-  - id: cmap_track_add.errors.CS_ERR_ACCESS
-    place: 'list of errors, CS_ERR_ACCESS'
-    sentence: 'CS_ERR_ACCESS Permission denied'
-    sha256: 6fd47852e179f406aa05085b1e00d5e28ee40d20aedfbbc1073c6f87d8515bd9
-    level: must
-    text: >-
-      The service does not permit the call.
-  - id: cmap_track_add.errors.CS_ERR_LIBRARY
-    place: 'list of errors, CS_ERR_LIBRARY'
-    sentence: 'CS_ERR_LIBRARY The ... failed'
-    sha256: 0d9e63c1fb7c1d7b7c91f150bbb51f96170d2e737aa8c8b1f55499264ba7dc0b
-    level: must
-    text: >-
-      The connection is broken because the service is gone, or the library cannot make it.
-  - id: cmap_track_add.errors.CS_ERR_INTERRUPT
-    place: 'list of errors, CS_ERR_INTERRUPT'
-    sentence: 'CS_ERR_INTERRUPT System ... signal'
-    sha256: 0e80c25abc1f89cf6c28a4a5758df08ad153e6d169b48bad4d64be9d046812fc
-    level: must
-    text: >-
-      A signal interrupted a system call.
-  - id: cmap_track_add.errors.CS_ERR_NOT_SUPPORTED
-    place: 'list of errors, CS_ERR_NOT_SUPPORTED'
-    sentence: 'CS_ERR_NOT_SUPPORTED The ... supported'
-    sha256: 226377f8cc0e89975293460b0897fecf82b4d75960322d2ea8c875288d4fee83
-    level: must
-    text: >-
-      The service or the library does not support the protocol or the function.
-  - id: cmap_track_add.errors.CS_ERR_MESSAGE_ERROR
-    place: 'list of errors, CS_ERR_MESSAGE_ERROR'
-    sentence: 'CS_ERR_MESSAGE_ERROR Incorrect ... received'
-    sha256: 0721a478970825ac3f199be8beb3e4a424a3e672e5f2e4bed002a0d4e7fcc07c
-    level: must
-    text: >-
-      The library received a wrong message as the reply to its authentication.
-  - id: cmap_track_add.errors.CS_ERR_NO_MEMORY
-    place: 'list of errors, CS_ERR_NO_MEMORY'
-    sentence: 'CS_ERR_NO_MEMORY Not enough ... the requested task'
-    sha256: a361327e8ec9c83b7a0c7b1e790b7f46506f37a03e19fc2058324bca6999ed97
-    level: must
-    text: >-
-      There is not enough memory for the call.
+  - shared: errors

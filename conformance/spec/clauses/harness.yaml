@@ -2,6 +2,5 @@
 clauses:
   - id: harness.trace
     place: docs/traces.md
-    level: must
     text: >-
       Every trace is well formed, follows its plan step by step and has an ending.
