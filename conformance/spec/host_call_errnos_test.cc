@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "conformance/spec/manual_page.h"
+#include "conformance/spec/output_for_test.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim::inline spec {
@@ -77,13 +77,11 @@ std::optional<Page> FindPage(std::string_view call) {
     const std::string path = std::string(kPages) + "man" + std::string(section) + "/" +
                              std::string(call) + "." + std::string(section) + ".gz";
     if (!std::filesystem::exists(path)) continue;
-    const auto roff = ReadManualPage(path);
-    EXPECT_TRUE(roff.has_value()) << roff.error();
-    if (!roff) return std::nullopt;
+    const std::string roff = OutputOf("gzip -dc " + path);
     // The page can be a link to another one: ".so man2/poll.2".
-    if (!roff->starts_with(".so ")) return ParsePage(*roff);
-    const size_t slash = roff->find('/');
-    return FindPage(std::string_view(*roff).substr(slash + 1, roff->find('.', slash) - slash - 1));
+    if (!roff.starts_with(".so ")) return ParsePage(roff);
+    const size_t slash = roff.find('/');
+    return FindPage(std::string_view(roff).substr(slash + 1, roff.find('.', slash) - slash - 1));
   }
   return std::nullopt;
 }

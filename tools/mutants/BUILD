@@ -32,7 +32,7 @@ sh_test(
         "*.yaml",
     ]) + [
         "//conformance/fixed:error_codes.yaml",
-        "//conformance/spec/clauses:files",
+        "//conformance/spec:clauses",
         "//docs:matrix.md",
         "//fixtures/plans",
         "//fixtures/wrong:wrong.bzl",

@@ -7,6 +7,7 @@
 #include <map>
 #include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -14,9 +15,8 @@
 #include "conformance/fixed/error_codes.h"
 #include "conformance/fixed/recorded_runs.h"
 #include "conformance/generate/suite.h"
-#include "conformance/spec/c_header.h"
 #include "conformance/spec/clause.h"
-#include "conformance/spec/manual_page.h"
+#include "conformance/spec/output_for_test.h"
 
 namespace cmapsim::inline spec {
 namespace {
@@ -24,192 +24,85 @@ namespace {
 constexpr char kFolder[] = "../system/share/man/man3/";
 constexpr char kNoPages[] = "no manual page of cmap is installed: install libcmap-dev";
 
-// The page that describes no function.
-constexpr char kOverview[] = "cmap_overview";
-
-constexpr char kHeader[] = "corosync/cmap.h";
-constexpr char kHeaderFile[] = "../system/include/corosync/cmap.h";
-
 // Returns "cmap_dispatch" for "cmap_dispatch(3)".
-std::string NameOf(const Clause& clause) { return clause.page.substr(0, clause.page.find('(')); }
+std::string NameOf(const std::string& page) { return page.substr(0, page.find('(')); }
 
-// Returns the ids of the page's clauses whose sentence is not in `sentences`.
-std::vector<std::string> Missing(const std::string& page,
-                                 const std::vector<PageSentence>& sentences) {
-  std::set<std::string> hashes;
-  for (const PageSentence& s : sentences) hashes.insert(s.sha256);
-  std::vector<std::string> missing;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    if (NameOf(clause) == page && !hashes.contains(clause.sha256)) missing.push_back(clause.id);
-  }
-  return missing;
-}
-
-// Returns the sentences that no clause of the page restates. Sentences that only name other pages
-// need no clause.
-std::vector<std::string> WithoutClause(const std::string& page,
-                                       const std::vector<PageSentence>& sentences) {
-  std::set<std::string> known;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    if (NameOf(clause) == page) known.insert(clause.sha256);
-  }
-  std::vector<std::string> without;
-  for (const PageSentence& s : sentences) {
-    const bool references = s.section == "SEE ALSO" && !s.text.starts_with("CS_ERR_");
-    if (!references && !known.contains(s.sha256)) without.push_back(s.section + ": " + s.text);
-  }
-  return without;
-}
-
-// Returns the error codes that the page names anywhere in its text. cmap_iter_next(3) writes
-// CS_NO_SECTION, which no header defines, for CS_ERR_NO_SECTIONS.
-std::set<std::string> CodesNamed(const std::string& roff) {
-  static const std::regex kConstant("CS_[A-Z_]*[A-Z]");
-  std::set<std::string> codes;
-  for (std::sregex_iterator at(roff.begin(), roff.end(), kConstant), end; at != end; ++at) {
-    const std::string name = at->str();
-    if (name == "CS_OK" || name.starts_with("CS_DISPATCH_")) continue;
-    codes.insert(name == "CS_NO_SECTION" ? "CS_ERR_NO_SECTIONS" : name);
-  }
-  return codes;
-}
-
-// Returns the page's error codes that have no clause.
-std::vector<std::string> CodesWithoutClause(const std::string& page, const std::string& roff) {
-  std::vector<std::string> without;
-  for (const std::string& code : CodesNamed(roff)) {
-    if (ClauseRegister::Get().Find(page + ".errors." + code) == nullptr) without.push_back(code);
-  }
-  return without;
-}
-
+// Returns the names of the pages of section 3.
 std::set<std::string> Pages() {
   std::set<std::string> pages;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    if (clause.page.ends_with("(3)")) pages.insert(NameOf(clause));
+    if (clause.page.ends_with("(3)")) pages.insert(NameOf(clause.page));
   }
   return pages;
 }
 
-class PageTest : public testing::TestWithParam<std::string> {
- protected:
-  void SetUp() override {
-    const std::string path = kFolder + GetParam() + ".3.gz";
-    if (!std::filesystem::exists(path)) {
-      GTEST_SKIP() << "the manual page " << GetParam()
-                   << "(3) is not installed: install libcmap-dev with its documentation";
-    }
-    const auto roff = ReadManualPage(path);
-    ASSERT_TRUE(roff.has_value()) << roff.error();
-    roff_ = *roff;
-  }
-  std::string roff_;
-};
-
-TEST_P(PageTest, HasTheSentenceOfEachClause) {
-  EXPECT_EQ(Missing(GetParam(), SplitManualPage(roff_)), std::vector<std::string>())
-      << "the page says something else than before: read it and see what the clause is to say; "
-         "hashes: bazel run //conformance/spec/clauses:sentences";
+// The files that the clauses restate, by the name of their page.
+std::map<std::string, std::string> Sources() {
+  std::map<std::string, std::string> files = {
+      {"corosync/cmap.h", "../system/include/corosync/cmap.h"},
+      {"cmap_keys", "../system/share/man/man7/cmap_keys.7.gz"}};
+  for (const std::string& page : Pages()) files[page] = kFolder + page + ".3.gz";
+  return files;
 }
 
-TEST_P(PageTest, AnAlteredPageIsNoticed) {
-  std::string altered = roff_;
-  const size_t at = altered.find(GetParam() == kOverview ? "CMAP library" : "CS_OK value");
-  ASSERT_NE(at, std::string::npos);
-  altered[at] = 'X';
-  EXPECT_FALSE(Missing(GetParam(), SplitManualPage(altered)).empty());
-}
-
-TEST_P(PageTest, HasAClauseForEachSentence) {
-  EXPECT_EQ(WithoutClause(GetParam(), SplitManualPage(roff_)), std::vector<std::string>());
-}
-
-TEST_P(PageTest, ASentenceWithoutClauseIsNoticed) {
-  const std::string longer = roff_ + "\n.SH NOTES\nIt also makes tea.\n";
-  EXPECT_EQ(WithoutClause(GetParam(), SplitManualPage(longer)),
-            std::vector<std::string>{"NOTES: It also makes tea."});
-}
-
-TEST_P(PageTest, HasAClauseForEachErrorCode) {
-  EXPECT_EQ(CodesNamed(roff_).size() >= 8U, GetParam() != kOverview);
-  EXPECT_EQ(CodesWithoutClause(GetParam(), roff_), std::vector<std::string>())
-      << "add a clause " << GetParam() << ".errors.CODE and its row in the table of error codes";
-}
-
-TEST_P(PageTest, AnErrorCodeWithoutClauseIsNoticed) {
-  EXPECT_EQ(CodesWithoutClause(GetParam(), roff_ + "or CS_ERR_TOO_BIG."),
-            std::vector<std::string>{"CS_ERR_TOO_BIG"});
-}
-
-TEST_P(PageTest, NamesTheErrorCodeOfEachClause) {
-  const std::set<std::string> named = CodesNamed(roff_);
-  const std::string prefix = GetParam() + ".errors.";
-  for (const Clause* clause : ClauseRegister::Get().Match(prefix + "*")) {
-    EXPECT_TRUE(named.contains(clause->id.substr(prefix.size()))) << clause->id;
+// Adds the error codes that a sentence names. cmap_iter_next(3) writes CS_NO_SECTION, which no
+// header defines, for CS_ERR_NO_SECTIONS.
+void AddCodes(const std::string& sentence, std::set<std::string>& codes) {
+  static const std::regex kConstant("CS_[A-Z_]*[A-Z]");
+  for (std::sregex_iterator at(sentence.begin(), sentence.end(), kConstant), end; at != end; ++at) {
+    const std::string name = at->str();
+    if (name == "CS_OK" || name.starts_with("CS_DISPATCH_")) continue;
+    codes.insert(name == "CS_NO_SECTION" ? "CS_ERR_NO_SECTIONS" : name);
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Pages, PageTest, testing::ValuesIn(Pages()),
-                         [](const auto& test) { return test.param; });
+// Sentences that only name other pages need no clause. Nor do the configuration keys of
+// cmap_keys(7), which concern only corosync.
+bool NeedsClause(const std::string& page, std::string_view sentence) {
+  if (page == "cmap_keys") return sentence.starts_with("STATS KEYS: ");
+  return !sentence.starts_with("SEE ALSO: ") || sentence.starts_with("SEE ALSO: CS_ERR_");
+}
 
-class HeaderTest : public testing::Test {
- protected:
-  void SetUp() override {
-    if (!std::filesystem::exists(kHeaderFile)) {
-      GTEST_SKIP() << "the header corosync/cmap.h is not installed: install libcmap-dev";
-    }
-    const auto text = ReadManualPage(kHeaderFile);
-    ASSERT_TRUE(text.has_value()) << text.error();
-    text_ = *text;
+class PageTest : public testing::TestWithParam<std::pair<const std::string, std::string>> {};
+
+TEST_P(PageTest, SaysWhatItsClausesRestate) {
+  const auto& [page, file] = GetParam();
+  if (!std::filesystem::exists(file)) {
+    GTEST_SKIP() << file << " is not installed: install libcmap-dev and corosync, with their pages";
   }
-  std::string text_;
-};
-
-TEST_F(HeaderTest, HasTheSentenceOfEachClause) {
-  EXPECT_EQ(Missing(kHeader, SplitHeader(text_)), std::vector<std::string>())
-      << "the header says something else than before: read it and see what the clause is to say; "
-         "hashes: bazel run //conformance/spec/clauses:sentences";
-}
-
-TEST_F(HeaderTest, HasAClauseForEachSentence) {
-  EXPECT_EQ(WithoutClause(kHeader, SplitHeader(text_)), std::vector<std::string>());
-}
-
-TEST_F(HeaderTest, AnAlteredHeaderIsNoticed) {
-  const size_t at = text_.find("trailing zero is always added");
-  ASSERT_NE(at, std::string::npos);
-  text_.replace(at, 8, "leading");
-  EXPECT_EQ(Missing(kHeader, SplitHeader(text_)),
-            std::vector<std::string>{"cmap.h.cmap_iter_next.trailing_zero"});
-  EXPECT_EQ(WithoutClause(kHeader, SplitHeader(text_)).size(), 1U);
-}
-
-// The clauses restate only the statistics of cmap_keys(7), because its configuration keys concern
-// only corosync.
-class KeysTest : public testing::Test {
- protected:
-  void SetUp() override {
-    constexpr char kPage[] = "../system/share/man/man7/cmap_keys.7.gz";
-    if (!std::filesystem::exists(kPage)) {
-      GTEST_SKIP() << "the manual page cmap_keys(7) is not installed: install corosync";
-    }
-    const auto roff = ReadManualPage(kPage);
-    ASSERT_TRUE(roff.has_value()) << roff.error();
-    sentences_ = SplitManualPage(*roff);
-    std::erase_if(sentences_, [](const PageSentence& s) { return s.section != "STATS KEYS"; });
-    ASSERT_FALSE(sentences_.empty());
+  std::map<std::string, std::string> sentences;  // "SECTION: text", by its hash
+  std::set<std::string> codes;
+  std::istringstream lines(OutputOf("/usr/bin/python3 -S conformance/spec/sentences.py " + file));
+  for (std::string hash, text; lines >> hash >> std::ws && std::getline(lines, text);) {
+    if (NeedsClause(page, text)) sentences.emplace(hash, text);
+    AddCodes(text, codes);
   }
-  std::vector<PageSentence> sentences_;
-};
 
-TEST_F(KeysTest, HasTheSentenceOfEachClause) {
-  EXPECT_EQ(Missing("cmap_keys", sentences_), std::vector<std::string>());
-  sentences_.erase(sentences_.begin());
-  EXPECT_EQ(Missing("cmap_keys", sentences_), std::vector<std::string>{"cmap_keys.stats.map"});
+  std::set<std::string> restated;
+  std::set<std::string> codes_with_clause;
+  const std::string errors = page + ".errors.";
+  for (const Clause& clause : ClauseRegister::Get().clauses()) {
+    if (NameOf(clause.page) != page) continue;
+    EXPECT_TRUE(sentences.contains(clause.sha256))
+        << clause.id << ": the page says something else than before: read it and see what the "
+        << "clause is to say; hashes: conformance/spec/sentences.py " << file;
+    restated.insert(clause.sha256);
+    if (clause.id.starts_with(errors)) codes_with_clause.insert(clause.id.substr(errors.size()));
+  }
+  for (const auto& [hash, text] : sentences) {
+    EXPECT_TRUE(restated.contains(hash)) << "no clause restates " << text;
+  }
+
+  if (!file.starts_with(kFolder)) return;
+  EXPECT_EQ(codes.size() >= 8U, page != "cmap_overview") << "that page describes no function";
+  EXPECT_EQ(codes, codes_with_clause)
+      << "each code needs a clause " << errors << "CODE and its row in the table of error codes";
 }
 
-TEST_F(KeysTest, HasAClauseForEachSentence) {
-  EXPECT_EQ(WithoutClause("cmap_keys", sentences_), std::vector<std::string>());
+INSTANTIATE_TEST_SUITE_P(Pages, PageTest, testing::ValuesIn(Sources()));
+
+TEST(SentencesTest, TheExamplesOfTheSplitterHold) {
+  EXPECT_EQ(OutputOf("/usr/bin/python3 -B -m doctest conformance/spec/sentences.py"), "");
 }
 
 TEST(ClausesTest, ExistForEveryPage) { EXPECT_EQ(Pages().size(), 18U); }
@@ -219,6 +112,7 @@ TEST(ClausesTest, ExistForEachInstalledPage) {
   const std::set<std::string> pages = Pages();
   for (const auto& file : std::filesystem::directory_iterator(kFolder)) {
     const std::string name = file.path().filename().string();
+    if (!name.starts_with("cmap_")) continue;
     EXPECT_TRUE(pages.contains(name.substr(0, name.find('.')))) << name << " has no clauses";
   }
 }
@@ -332,7 +226,7 @@ std::string ClauseText(const std::string& id, const std::string& more) {
   return "  - {id: " + id + ", place: somewhere, level: must, text: words" + more + "}\n";
 }
 
-TEST(ClausesTest, MistakesInHowTheyAreJudgedAreFound) {
+TEST(ClausesTest, MistakesAreFound) {
   const std::string base = ClauseText("a.base", "");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base]")), "none");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.bass]")),
@@ -347,6 +241,11 @@ TEST(ClausesTest, MistakesInHowTheyAreJudgedAreFound) {
                 .find("at most one of"),
             std::string::npos);
   EXPECT_EQ(ErrorOf(base + base), "a.base is there twice");
+  EXPECT_EQ(ErrorOf(ClauseText("a.$x", ", each: [{$x: b}, {$x: b}]")), "a.b is there twice");
+  EXPECT_NE(ErrorOf(ClauseText("a.$x", ", each: [{$y: b}]")).find("its row does not define"),
+            std::string::npos);
+  EXPECT_EQ(ErrorOf("  - shared: erors\n"),
+            "some.yaml:2:5: expected rows, or a list of shared.yaml");
 }
 
 }  // namespace
