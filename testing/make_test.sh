@@ -2,6 +2,9 @@
 # Builds the example of docs/client_tests.md with make and pkg-config, in the layout of an installed
 # cmapsim.
 set -uo pipefail
+
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 root=$PWD
 prefix=$TEST_TMPDIR/prefix
 mkdir -p "$prefix"/{bin,include,lib/pkgconfig} "$TEST_TMPDIR/client"
@@ -16,17 +19,8 @@ cd "$TEST_TMPDIR/client" || exit 1
 unset RUNFILES_DIR TEST_SRCDIR XML_OUTPUT_FILE
 export PATH=$prefix/bin:$PATH PKG_CONFIG_PATH=$prefix/lib/pkgconfig
 
-failed=0
-check() { # STATUS TEXT COMMAND...
-  local said status
-  said=$("${@:3}" 2>&1)
-  status=$?
-  [[ $status == "$1" && $said == *"$2"* ]] && return
-  printf 'FAILED: %s: status %s, expected %s and: %s\n%s\n' "${*:3}" "$status" "$1" "$2" "$said"
-  failed=1
-}
-check 0 '[  PASSED  ] 4 tests.' make -s check
-check 0 '' make -s busy_test
-check 1 'Which is: 100' ./busy_test
-check 2 'wrong answer' make -s sweep
-exit $failed
+expect 0 '[  PASSED  ] 4 tests.' make -s check
+expect 0 '' make -s busy_test
+expect 1 'Which is: 100' ./busy_test
+expect 2 'wrong answer' make -s sweep
+finish

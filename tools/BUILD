@@ -112,6 +112,7 @@ sh_test(
     size = "medium",
     srcs = ["expectations_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/wrong:dec_does_nothing.so",
         "//fixtures/wrong:right.so",
@@ -127,6 +128,7 @@ sh_test(
     size = "medium",
     srcs = ["service_command_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/plans",
         "//fixtures/services",
@@ -141,6 +143,7 @@ sh_test(
     size = "medium",
     srcs = ["conformance_test_test.sh"],
     data = [
+        "run_testing.sh",
         ":conformance_test",
         "//fixtures/wrong:same_handle.so",
         "//fixtures/wrong/unsteady:late_once.so",
@@ -220,6 +223,7 @@ sh_test(
     data = [
         "floors",
         "floors.txt",
+        "run_testing.sh",
     ],
 )
 
@@ -227,14 +231,20 @@ sh_test(
     name = "prose_test",
     size = "small",
     srcs = ["prose_test.sh"],
-    data = ["prose"],
+    data = [
+        "prose",
+        "run_testing.sh",
+    ],
 )
 
 sh_test(
     name = "tidy_test",
     size = "small",
     srcs = ["tidy_test.sh"],
-    data = ["tidy"],
+    data = [
+        "run_testing.sh",
+        "tidy",
+    ],
 )
 
 sh_test(
@@ -243,6 +253,7 @@ sh_test(
     srcs = ["compile_commands_test.sh"],
     data = [
         "compile_commands",
+        "run_testing.sh",
         "//tools/commands:interrupt.cc",
         "//tools/commands:interrupt.h",
     ],
@@ -255,6 +266,7 @@ sh_test(
     size = "medium",
     srcs = ["cmapsim_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//:CHANGELOG.md",
         "//fixtures/plans",
@@ -290,6 +302,7 @@ sh_test(
     size = "medium",
     srcs = ["stored_files_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/stored",
         "@system//:corosync_daemon",
@@ -303,6 +316,7 @@ sh_test(
     size = "medium",
     srcs = ["typed_files_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/stored",
         "@system//:libcmap",
@@ -315,6 +329,7 @@ sh_test(
     size = "medium",
     srcs = ["long_input_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/wrong:callback_twice.so",
         "@system//:libcmap",
@@ -327,6 +342,7 @@ sh_test(
     size = "medium",
     srcs = ["terminal_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/wrong:callback_twice.so",
         "@system//:libcmap",
@@ -340,6 +356,7 @@ sh_test(
     size = "medium",
     srcs = ["report_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//conformance/report/page:browser.mjs",
         "//conformance/report/page:browser_test.mjs",
@@ -356,6 +373,7 @@ sh_test(
     size = "medium",
     srcs = ["build_by_path_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/plans",
         "@system//:corosync_daemon",
@@ -529,6 +547,7 @@ run_test(
     size = "medium",
     srcs = ["run_folders_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/programs:folders",
         "@system//:libcmap",
@@ -644,6 +663,7 @@ sh_test(
     size = "medium",
     srcs = ["serve_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/isolation:static_setter",
         "//fixtures/plans",
@@ -708,6 +728,7 @@ sh_test(
     size = "medium",
     srcs = ["serve_hostile_test.sh"],
     data = [
+        "run_testing.sh",
         ":cmapsim",
         "//fixtures/programs:hostile",
         "@system//:corosync_daemon",
@@ -808,6 +829,7 @@ sh_test(
     size = "medium",
     srcs = ["baseline_test.sh"],
     data = [
+        "run_testing.sh",
         ":baseline",
         "//fixtures/plans",
         "//fixtures/wrong:same_handle.so",
@@ -824,6 +846,7 @@ exports_files([
     "matrix",
     "mutation",
     "package",
+    "run_testing.sh",
     "seeds",
     "setup",
     "test",

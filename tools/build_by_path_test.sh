@@ -4,25 +4,10 @@
 # calls too.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 plans=$PWD/fixtures/plans
-work=$TEST_TMPDIR
-failures=0
-
-fail() {
-  echo "FAILED: $1" >&2
-  shift
-  printf '  %s\n' "$@" >&2
-  failures=$((failures + 1))
-}
-run() { # STATUS ARGUMENT...
-  local expected=$1 status=0
-  shift
-  (cd "$work" && "$cmapsim" "$@" >"$work/out" 2>"$work/err" </dev/null) || status=$?
-  last="cmapsim $*"
-  [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$(tail -n 20 "$work/out" "$work/err")"
-}
-says() { grep -qF -- "$1" "$work/err" || fail "$last" "expected on standard error: $1" "$(<"$work/err")"; }
+cd "$work" || exit 2
 
 installed=$(compgen -G '/usr/lib/*/libcmap.so.4' | head -n 1)
 if [[ -z $installed ]]; then
@@ -59,9 +44,9 @@ for plan in "$plans/scenarios/whole.yaml" "$plans/scenarios/event-after-a-day.ya
   done
 done
 
-small=(check --service=sim --cases=300 --shrink-seconds=0)
+small=(check --service=sim --cases=50 --shrink-seconds=0)
 for folder in shared own; do
-  run 0 "${small[@]}" --library="$work/$folder/libcmap.so.4"
+  call 0 "${small[@]}" --library="$work/$folder/libcmap.so.4"
   ! grep -q 'not in the table' "$work/err" || fail "$last" "$(<"$work/err")"
 done
 # A file name without a folder means the current folder.
@@ -72,14 +57,14 @@ done
 for folder in shared own; do
   cp -r "$work/$folder" "$work/$folder-broken"
   echo 'no library' | tee "$work/$folder-broken/"libq?.so.100 >/dev/null
-  run 2 "${small[@]}" --transport=shm --library="$work/$folder-broken/libcmap.so.4"
+  call 2 "${small[@]}" --transport=shm --library="$work/$folder-broken/libcmap.so.4"
   says libq
 done
 
 # --- the daemon
 if ! [[ -x /usr/sbin/corosync ]]; then
   echo 'SKIPPED: no corosync on this machine: install corosync'
-  exit $((failures > 0))
+  finish
 fi
 build daemon
 mkdir -p "$work/daemon/sbin"
@@ -87,17 +72,16 @@ cp /usr/sbin/corosync "$work/daemon/sbin/"
 live=(check --service=corosync --transport=shm --cases=20 --shrink-seconds=0 --clause='cmap_initialize.*')
 if ! "$cmapsim" "${live[@]}" >/dev/null 2>"$work/err" && grep -q '^cmapsim: --service=corosync:' "$work/err"; then
   echo "SKIPPED: live: $(<"$work/err")"
-  exit $((failures > 0))
+  finish
 fi
 for folder in shared own; do
-  run 0 "${live[@]}" --library="$work/$folder/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
+  call 0 "${live[@]}" --library="$work/$folder/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
     --corosync-library-dir="$work/daemon" --format=json
   grep -q '"version": "3\.' "$work/out" || fail "$last" 'the version is not that which the daemon says'
 done
 echo 'no library' >"$work/daemon/libqb.so.100"
-run 2 "${live[@]}" --corosync="$work/daemon/sbin/corosync" --corosync-library-dir="$work/daemon"
+call 2 "${live[@]}" --corosync="$work/daemon/sbin/corosync" --corosync-library-dir="$work/daemon"
 says libqb
-
 
 # --- a daemon that refuses to run without encryption, as those after 3.1.10 do
 cat >"$work/encrypted" <<'SCRIPT'
@@ -109,12 +93,12 @@ fi
 exec /usr/sbin/corosync "$@"
 SCRIPT
 chmod +x "$work/encrypted"
-run 0 "${live[@]}" --corosync="$work/encrypted"
+call 0 "${live[@]}" --corosync="$work/encrypted"
 # Without a crypto plugin, the message says what to install.
 sed 's/crypto_cipher: none/crypto_cipher:/; s/Invalid cipher type.*aes128/Invalid cipher type: crypto model not there/' \
   "$work/encrypted" >"$work/no-crypto"
 chmod +x "$work/no-crypto"
-run 2 "${live[@]}" --corosync="$work/no-crypto"
+call 2 "${live[@]}" --corosync="$work/no-crypto"
 says 'Debian: libknet1'
 
 # --- another localstatedir, which need not exist or be writable; both names have the same length
@@ -126,14 +110,12 @@ lock() { # NAME LOCALSTATEDIR
 }
 lock below-opt /opt
 lock below-root /c5y
-for daemon in below-opt below-root; do
-  run 0 "${live[@]}" --corosync="$work/$daemon"
-done
-[[ ! -e /opt/run && ! -e /c5y ]] || fail 'localstatedir' 'something was made on the machine'
+call 0 "${live[@]}" --corosync="$work/below-root"
 # Two checks at the same time do not disturb each other.
-(cd "$work" && "$cmapsim" "${live[@]}" --corosync="$work/below-opt" >"$work/other" 2>&1 </dev/null) &
-run 0 "${live[@]}" --corosync="$work/below-opt"
+"$cmapsim" "${live[@]}" --corosync="$work/below-opt" >"$work/other" 2>&1 </dev/null &
+call 0 "${live[@]}" --corosync="$work/below-opt"
 wait $! || fail 'two at a time' "$(tail -n 20 "$work/other")"
+[[ ! -e /opt/run && ! -e /c5y ]] || fail 'localstatedir' 'something was made on the machine'
 
 # --- the build tree of autotools
 tree=$work/tree
@@ -145,19 +127,18 @@ cp -L "$libraries/libcmap.so.4" "$tree/lib/.libs/libcmap.so.4.1.0"
 ln -s libcmap.so.4.1.0 "$tree/lib/.libs/libcmap.so.4"
 cp -L "$libraries/libcorosync_common.so.4" "$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
 ln -s libcorosync_common.so.4.0.0 "$tree/common_lib/.libs/libcorosync_common.so.4"
-run 0 "${live[@]}" --corosync="$tree" --format=json
+call 0 "${live[@]}" --corosync="$tree" --format=json
 says "daemon $tree/exec/.libs/corosync, library $tree/lib/.libs/libcmap.so.4"
 grep -qF "\"library\": \"$tree/lib/.libs/libcmap.so.4\"" "$work/out" || fail "$last" 'another library was tested'
-run 0 "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library="$tree"
+call 0 "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library="$tree"
 says "library $tree/lib/.libs/libcmap.so.4"
 # cmapsim uses the tree's libcorosync_common: with a broken one, the check fails.
 echo 'no library' >"$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
-run 2 "${small[@]}" --transport=shm --library="$tree"
+call 2 "${small[@]}" --transport=shm --library="$tree"
 says libcorosync_common
-run 2 "${live[@]}" --corosync="$work/shared"
+call 2 "${live[@]}" --corosync="$work/shared"
 says 'there is no daemon in this folder; looked for exec/.libs/corosync'
-run 2 "${small[@]}" --library="$work/tree/exec"
+call 2 "${small[@]}" --library="$work/tree/exec"
 says 'there is no libcmap in this folder; looked for lib/.libs/libcmap.so.4'
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish

@@ -6,16 +6,6 @@ set -uo pipefail
 # shellcheck source=tools/run_testing.sh
 source tools/run_testing.sh
 
-call() {
-  local status=0 wanted=$1
-  last="cmapsim ${*:2}"
-  "$cmapsim" "${@:2}" >"$work/out" 2>"$work/err" </dev/null || status=$?
-  out=$(<"$work/out")
-  err=$(<"$work/err")
-  count=$((count + 1))
-  ((status == wanted)) || fail "$last" "status $status, expected $wanted" "$err" "$out"
-}
-
 # cluster STATUS PLAN OPTION...: with the plan's text behind its first line.
 cluster() {
   printf 'cmapsim: 1\n%s\n' "$2" >"$work/plan.yaml"
@@ -170,5 +160,4 @@ cluster 2 'nodes: 3
 steps: [{kill: node4}]'
 says 'plan.yaml:3:16: unknown node "node4"'
 
-echo "$count runs, $failures failures"
-((failures == 0))
+finish

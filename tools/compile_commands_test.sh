@@ -2,14 +2,11 @@
 # Tests that tools/compile_commands lists each source file, with a command that compiles it.
 set -uo pipefail
 
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 script=$PWD/tools/compile_commands
 work=${TEST_TMPDIR:?}/tree
-failures=0
 export HOME=$TEST_TMPDIR GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
-fail() {
-  echo "FAILED: $*" >&2
-  failures=$((failures + 1))
-}
 
 # The test uses a small repository of its own, with one file of the tree and its header.
 mkdir -p "$work/tools/commands"
@@ -43,5 +40,4 @@ tools/compile_commands >/dev/null || fail "the second time: exit status $?"
 [[ $(jq length compile_commands.json) == 3 ]] || fail "a new file has no entry"
 [[ ! -e compile_commands.json.new ]] || fail 'compile_commands.json.new is left'
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish

@@ -3,26 +3,19 @@
 # seeds, shards, the filter, the time limit, and the places for results.
 set -uo pipefail
 
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 program=$PWD/tools/conformance_test
 wrong=$PWD/fixtures/wrong/same_handle.so
-work=$TEST_TMPDIR
-failures=0
 # The inner test must not see this test's own environment.
 mapfile -t own < <(env | sed -n 's/^\(TEST[A-Z_]*\|XML_OUTPUT_FILE\|GTEST[A-Z_]*\)=.*/\1/p')
 unset "${own[@]}"
 
-fail() {
-  echo "FAILED: $last: $*" >&2
-  failures=$((failures + 1))
-}
-# run STATUS [NAME=VALUE...] [OPTION...]: in a folder of its own, $dir.
-runs=0
-run() {
-  local expected=$1 status
+# in_bazel STATUS [NAME=VALUE...] [OPTION...]: in a folder of its own, $dir.
+in_bazel() {
+  local expected=$1
   shift
-  runs=$((runs + 1))
-  dir=$work/$runs
-  last=$*
+  dir=$(mktemp -d "$work/XXXXXX")
   mkdir -p "$dir/outputs" "$dir/tmp"
   local variables=(XML_OUTPUT_FILE="$dir/test.xml" TEST_UNDECLARED_OUTPUTS_DIR="$dir/outputs" TEST_TMPDIR="$dir/tmp"
     TEST_INFRASTRUCTURE_FAILURE_FILE="$dir/machine")
@@ -30,50 +23,47 @@ run() {
     variables+=("$1")
     shift
   done
-  env "${variables[@]}" "$program" --service=sim --transport=shm "$@" >"$dir/out" 2>"$dir/err" </dev/null
-  status=$?
-  [[ $status == "$expected" ]] || fail "exit status $status, expected $expected: $(<"$dir/err")"
+  ends "$expected" env "${variables[@]}" "$program" --service=sim --transport=shm "$@"
 }
-says() { grep -qF -- "$1" "$dir/err" || fail "expected on standard error: $1; got: $(<"$dir/err")"; }
 xml_has() { grep -q -- "$1" "$dir/test.xml" || fail "expected in the XML: $1"; }
 cases_run() { sed -n 's/.*"cases" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
 
-run 2 TEST_RANDOM_SEED=-1
+in_bazel 2 TEST_RANDOM_SEED=-1
 says 'TEST_RANDOM_SEED=-1'
-run 2 TEST_TOTAL_SHARDS=2 TEST_SHARD_INDEX=2
+in_bazel 2 TEST_TOTAL_SHARDS=2 TEST_SHARD_INDEX=2
 says 'TEST_SHARD_INDEX=2'
-run 2 TESTBRIDGE_TEST_ONLY=cmap_dispatch.on
+in_bazel 2 TESTBRIDGE_TEST_ONLY=cmap_dispatch.on
 says 'did you mean "cmap_dispatch.one"'
-run 2 --bogus
-run 2 --library="$work/none.so"
+in_bazel 2 --bogus
+in_bazel 2 --library="$work/none.so"
 says 'none.so: No such file'
 [[ ! -e $dir/test.xml ]] || fail 'there is XML although nothing was tested'
 
 if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null; then
   echo 'SKIPPED: no libcmap.so.4 on this machine: install libcmap4'
-  exit $((failures > 0))
+  finish
 fi
 
 # The filter chooses clauses, and the XML has one case for each.
-run 0 TESTBRIDGE_TEST_ONLY='cmap_initialize.*' --cases=60
+in_bazel 0 TESTBRIDGE_TEST_ONLY='cmap_initialize.*' --cases=60
 xml_has '<testcase classname="libcmap.simulated.shm" name="cmap_initialize.several"/>'
 ! grep -q 'name="cmap_get' "$dir/test.xml" || fail 'clauses that the filter leaves out'
 [[ $(grep -c 'name="cmap_initialize.several"' "$dir/test.xml") == 1 ]] || fail 'a clause has several cases'
 [[ -s $dir/outputs/result.json ]] || fail 'no result.json'
 grep -q '"id":"cmap_initialize.several"' "$dir/outputs/report.html" || fail 'no report.html, or none of this check'
-grep -Eq 'libcmap, simulated, shm: (conforms|no difference) in ' "$dir/out" || fail 'no table in the log'
+grep -Eq 'libcmap, simulated, shm: (conforms|no difference) in ' "$work/out" || fail 'no table in the log'
 
 # 100 runs have 100 different seeds, which never change.
 seed_of() { sed -n 's/.*"seed" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
 for seed in 1 2 100; do
-  run 0 TEST_RANDOM_SEED=$seed --cases=60
+  in_bazel 0 TEST_RANDOM_SEED=$seed --clause=cmap_initialize.several --cases=5
   [[ $(seed_of) == "$seed" ]] || fail "seed $(seed_of)"
 done
 
 # Shards split the cases evenly. The status file tells Bazel that the test supports shards.
 sum=0
 for index in 0 1 2; do
-  run 0 TEST_TOTAL_SHARDS=3 TEST_SHARD_INDEX=$index TEST_SHARD_STATUS_FILE="$work/status.$index" --cases=1000
+  in_bazel 0 TEST_TOTAL_SHARDS=3 TEST_SHARD_INDEX=$index TEST_SHARD_STATUS_FILE="$work/status.$index" --cases=1000
   [[ -e $work/status.$index ]] || fail 'the status file was not touched'
   (($(cases_run) == 333 + (index == 0))) || fail "$(cases_run) cases"
   sum=$((sum + $(cases_run)))
@@ -82,7 +72,7 @@ done
 
 # For a failure, the XML has the evidence, and the outputs have plan and trace. bazel_variables_test
 # shows that shrinking keeps to Bazel's time limit; here a clock would decide.
-run 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
+in_bazel 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
 says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
 xml_has '<failure message="[^"]*" type="documented: fail">property: '
 plan=$(find "$dir/outputs" -name '*.cmap_initialize.handle_identifies.yaml' | head -n 1)
@@ -98,14 +88,13 @@ xml_has '<property name="cause" value="cmap_initialize.handle_identifies'
 blames_the_machine() { # TEXT
   [[ $(<"$dir/machine") == machine*"$1"* ]] || fail "Bazel is not told of the machine: $1"
 }
-(ulimit -s 64 && run 2 --cases=60 && blames_the_machine 'limit on the stack'; exit $((failures > 0))) ||
+(ulimit -s 64 && in_bazel 2 --cases=60 && blames_the_machine 'limit on the stack'; finish) ||
   failures=$((failures + 1))
-run 2 XML_OUTPUT_FILE=/dev/full TESTBRIDGE_TEST_ONLY='cmap_set.*' --cases=30
+in_bazel 2 XML_OUTPUT_FILE=/dev/full TESTBRIDGE_TEST_ONLY='cmap_set.*' --cases=30
 blames_the_machine 'No space left on device'
 # This library leaves a file beside itself, so the test uses a copy.
 cp -L fixtures/wrong/unsteady/late_once.so "$work/"
-run 2 --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=200
+in_bazel 2 --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=200
 blames_the_machine 'cmap_dispatch.all is flaky'
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish

@@ -2,22 +2,17 @@
 # Tests that long plans and large corpora end as the documents say, and that bounds hold for them.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 wrong=$PWD/fixtures/wrong/callback_twice.so
-failures=0
 cd "$TEST_TMPDIR" || exit 1
 
-fail() {
-  printf 'FAILED: %s\n' "$1" >&2
-  tail -n 5 out >&2
-  failures=$((failures + 1))
-}
-# says STATUS PATTERN ARG...: one of the last lines matches.
-says() {
+# ends_on STATUS PATTERN ARG...: one of the last lines matches.
+ends_on() {
   "$cmapsim" "${@:3}" 2>&1 </dev/null | tail -n 40 >out
   local status=${PIPESTATUS[0]}
   [[ $status == "$1" ]] && grep -qE -- "$2" out && return
-  fail "${*:3}: status $status, expected $1 and: $2"
+  fail "${*:3}: status $status, expected $1 and: $2" "$(tail -n 5 out)"
 }
 begin() { printf 'cmapsim: 1\nsteps:\n- {op: initialize}\n'; }
 # steps COUNT FIELDS: & in the fields stands for the number of the step.
@@ -29,9 +24,9 @@ steps() { seq "$1" | sed "s/.*/- {$2}/"; }
   steps 1000 'op: track_add, tracker: &, key: t., track: [add, modify, prefix]'
   steps 300 'op: set, key: t.a, value: uint32:&}\n- {op: dispatch, mode: ALL'
 } >events.yaml
-says 0 '= limit trace' replay events.yaml
+ends_on 0 '= limit trace' replay events.yaml
 { begin && steps 600 'op: initialize, connection: &'; } >connections.yaml
-(ulimit -v 8388608 && says 0 '= limit memory' replay connections.yaml && exit "$failures") || failures=$((failures + 1))
+(ulimit -v 8388608 && ends_on 0 '= limit memory' replay connections.yaml && finish) || failures=$((failures + 1))
 
 # --- without time, shrink stops
 {
@@ -47,18 +42,18 @@ mkdir corpus
 for nth in {1..100}; do
   echo "{cmapsim: 1, faults: [{fault: host.open.errno, nth: $nth, errno: ENFILE}]}" >"corpus/$nth.yaml"
 done
-says 0 'only [0-9]{1,2} of its 100 cases ran' fuzz --for=1ns --corpus=corpus -- true
-says 0 '^10 runs' fuzz --runs=10 --corpus=corpus -- true
+ends_on 0 'only [0-9]{1,2} of its 100 cases ran' fuzz --for=1ns --corpus=corpus -- true
+ends_on 0 '^10 runs' fuzz --runs=10 --corpus=corpus -- true
 
 # --- a sweep of a plan that is twice as long has hardly more runs
 runs_of() {
   { begin && steps "$1" 'op: set, key: t.a, value: uint32:&'; } >sets.yaml
-  says 0 'more points repeat these.*: complete' sweep --transport=socket --documented-only sets.yaml
+  ends_on 0 'more points repeat these.*: complete' sweep --transport=socket --documented-only sets.yaml
   runs=$(sed -n 's/.* faults, \([0-9]*\) runs.*/\1/p' out)
 }
 runs_of 110 && fewer=$runs && runs_of 220
 ((runs < fewer * 5 / 4)) || fail "$fewer runs for 110 steps, and $runs for 220"
-says 2 'not complete: the time was over' sweep --for=1ns sets.yaml
-says 2 '--json is of sweeps of programs' sweep --json=result.json sets.yaml
+ends_on 2 'not complete: the time was over' sweep --for=1ns sets.yaml
+ends_on 2 '--json is of sweeps of programs' sweep --json=result.json sets.yaml
 
-((failures == 0))
+finish

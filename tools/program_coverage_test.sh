@@ -25,5 +25,4 @@ for coverage in inline-8bit-counters trace-pc-guard; do
   ((seen > none)) || fail "fuzz with $coverage" "$seen features, and $none without" "$(<"$work/err")"
 done
 
-((failures == 0)) || exit 1
-echo "$count searches"
+finish

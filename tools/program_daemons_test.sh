@@ -9,15 +9,7 @@ member=fixtures/programs/wrong/member
 PATH=$PATH:/usr/sbin
 
 # sweep STATUS TEXT FAULTS ARGUMENT...: expects this exit status, and TEXT in what it prints.
-sweep() {
-  local expected=$1 text=$2 faults=$3 status
-  shift 3
-  count=$((count + 1))
-  out=$("$cmapsim" sweep --corosync --jobs=1 --output="$work/findings" --faults="$faults" "$@" 2>&1 </dev/null)
-  status=$?
-  [[ $status == "$expected" ]] || fail "sweep $*" "exit status $status, expected $expected" "$out"
-  [[ $out == *"$text"* ]] || fail "sweep $*" "expected: $text" "got: $out"
-}
+sweep() { search "$1" "$2" sweep --corosync --jobs=1 --faults="$3" "${@:4}"; }
 
 # --- each defect has its kind; a short life keeps the runs quick
 
@@ -46,8 +38,7 @@ again=$(PATH=$PWD/tools:$PATH sh -c "$again" 2>&1)
 
 sweep 0 'no finding' 'service *' "$short" -- $member waits
 sweep 0 'no finding' 'service kill' "$short" -- $member ends
-"$cmapsim" fuzz --corosync "$short" --runs=4 --jobs=1 --output="$work/findings" -- $member waits \
-  >"$work/out" 2>&1 || fail fuzz "$(<"$work/out")"
+search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
 
 # --- real programs
 
@@ -87,5 +78,4 @@ if has pacemakerd root && chown hacluster "$work/out"; then
   prints 'share the same cluster nodeid'
 fi
 
-echo "$count commands, $failures failures"
-((failures == 0))
+finish

@@ -7,15 +7,7 @@ set -uo pipefail
 source tools/run_testing.sh
 clients=fixtures/programs/wrong
 
-sweep() {
-  local expected=$1
-  shift
-  count=$((count + 1))
-  last="sweep $*"
-  out=$("$cmapsim" sweep --output="$work/findings" "$@" 2>&1 </dev/null)
-  local status=$?
-  [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$out"
-}
+sweep() { search "$1" '' sweep "${@:2}"; }
 
 while IFS='|' read -r client faults finding; do
   sweep 1 --faults="$faults" -- "$clients/${client}_wrong"
@@ -34,6 +26,7 @@ while IFS='|' read -r client faults finding words; do
   prints "finding: $finding"
   prints "$words"
   prints '1 finding'
+  prints ': complete'
 done <<'END'
 empties_file|service.reply.*|emptied file|leaves limit.txt empty
 ends_at_signal|host.signal*|silently stopped|when SIGHUP interrupts poll
@@ -156,7 +149,7 @@ sweep 0 --faults='host.malloc.*' -- "$clients/frees_twice_right"
 prints 'which does not decide the result'
 prints '  crash: cmap_initialize'
 
-# --- missing deletions, and a program that says why it ends
+# --- missing deletions
 cat >"$work/keys.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.limit, value: uint32:3}, {key: app.mode, value: uint32:4}]
@@ -164,7 +157,7 @@ END
 sweep 1 --faults='service.reply.*' --plan="$work/keys.yaml" -- corosync-cmapctl -D app.
 prints 'finding: lost change: cmap_iter_next'
 prints 'the map still has app.mode'
+# A monitor that says why it ends is not a finding, whatever its status.
 sweep 0 --faults='service kill*' -- corosync-cmapctl -t totem.
 
-((failures == 0)) || exit 1
-echo "$count sweeps"
+finish

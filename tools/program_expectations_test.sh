@@ -12,17 +12,7 @@ version=(corosync-cmapctl -g totem.version)
 faults='service.*'
 
 # sweep STATUS TEXT ARGUMENT...: expects this exit status, and TEXT on standard output or error.
-sweep() {
-  local expected=$1 text=$2
-  shift 2
-  count=$((count + 1))
-  "$cmapsim" sweep --faults="$faults" --output="$work/findings" "$@" >"$work/out" 2>"$work/err" </dev/null
-  local status=$?
-  local both
-  both=$(cat "$work/out" "$work/err")
-  [[ $status == "$expected" ]] || fail "sweep $*" "exit status $status, expected $expected" "$both"
-  [[ $both == *"$text"* ]] || fail "sweep $*" "expected: $text" "got: $both"
-}
+sweep() { search "$1" "$2" sweep --faults="$faults" "${@:3}"; }
 
 # --- the baseline run must meet the expectations
 sweep 2 'not as expected: no line that it prints matches ^nothing' --expect-output='^nothing' -- "${version[@]}"
@@ -105,8 +95,4 @@ sweep 2 'limit processes' -- bash -c 'while :; do (kill -STOP $BASHPID) & done'
 # --- the sweep ignores times of day, but compares the rest of the line
 faults='host.clock*' sweep 0 'numbers that the time' -- bash -c 'printf "%(%T)T limit 7\n"'
 
-if ((failures > 0)); then
-  echo "$failures failures in $count sweeps" >&2
-  exit 1
-fi
-echo "$count sweeps"
+finish

@@ -46,5 +46,4 @@ else
   echo 'skipped: corosync-notifyd (install the package corosync-notifyd)'
 fi
 
-((failures == 0)) || exit 1
-echo "$count runs"
+finish

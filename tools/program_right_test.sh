@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
 # Tests that no correct program is blamed: sweeps of the programs in fixtures/programs/right, and
 # searches with several faults for some of them, have no finding. Each build tests another third.
+# shellcheck disable=SC2317 # xargs calls the functions
 set -uo pipefail
 
 # shellcheck source=tools/run_testing.sh
 source tools/run_testing.sh
 programs=fixtures/programs/right
 
-# search NAME COMMAND...: prints what is wrong.
-search() {
+# blames NAME COMMAND...: prints what is wrong.
+blames() {
   local name=$1 plan=() out status
   shift
   [[ ! -e $programs/$name.yaml ]] || plan=("--plan=$programs/$name.yaml")
@@ -19,21 +20,20 @@ search() {
 }
 # judge NAME [fuzz]
 judge() {
-  search "$1" sweep
-  [[ -z ${2-} ]] || search "$1" fuzz --runs=64
+  blames "$1" sweep
+  [[ -z ${2-} ]] || blames "$1" fuzz --runs=64
 }
-export -f search judge
+export -f blames judge
 export cmapsim work programs
 
-count=0
+names=0
 for program in "$programs"/*; do
   name=${program##*/}
   [[ $name != *.* && -x $program ]] || continue
-  ((count++ % 6 == 0)) && echo "$name fuzz" || echo "$name"
+  ((names++ % 6 == 0)) && echo "$name fuzz" || echo "$name"
 done >"$work/names"
 drawn 3 <"$work/names" | xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge >"$work/blamed"
 [[ ! -s $work/blamed ]] || fail 'correct programs are blamed' "$(<"$work/blamed")"
-((count >= 40)) || fail 'correct programs' "there are only $count"
+((names >= 40)) || fail 'correct programs' "there are only $names"
 
-((failures == 0)) || exit 1
-echo "$count programs"
+finish

@@ -7,18 +7,6 @@ set -uo pipefail
 source tools/run_testing.sh
 scripts=fixtures/programs/scripts
 
-# search STATUS TEXT COMMAND ARGUMENT...
-search() {
-  local expected=$1 text=$2 status
-  shift 2
-  count=$((count + 1))
-  last="cmapsim $*"
-  out=$("$cmapsim" "$1" --output="$work/findings" "${@:2}" 2>&1 </dev/null)
-  status=$?
-  [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$out"
-  prints "$text"
-}
-
 # --- each wrong script is found, and no right one is blamed
 part=--shard=$(seq 4 | drawn 4 | head -n 1)/4
 [[ -z ${CMAPSIM_WHOLE-} ]] || part=--shard=1/1
@@ -60,5 +48,4 @@ search 1 'finding: emptied file' sweep --faults='service kill' \
   -- sh -c 'corosync-cmapctl -g totem.version >"$0"' "$work/state"
 [[ $(<"$work/state") == old ]] || fail "$last" "the file has: $(<"$work/state")"
 
-echo "$count runs, $failures failures"
-((failures == 0))
+finish

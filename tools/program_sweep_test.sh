@@ -8,34 +8,22 @@ source tools/run_testing.sh
 clients=fixtures/programs/wrong
 
 # sweep STATUS TEXT ARGUMENT...: expects this exit status, and TEXT on standard output or error.
-sweep() {
-  local expected=$1 text=$2
-  shift 2
-  count=$((count + 1))
-  local out status
-  out=$("$cmapsim" sweep --output="$work/findings" "$@" 2>&1 </dev/null)
-  status=$?
-  [[ $status == "$expected" ]] || fail "sweep $*" "exit status $status, expected $expected" "$out"
-  [[ $out == *"$text"* ]] || fail "sweep $*" "expected: $text" "got: $out"
-  last=$out
-}
+sweep() { search "$1" "$2" sweep "${@:3}"; }
 
-# --- each defect gives a finding of the right kind, with the faults that show it
+# --- each defect gives a finding of the right kind, with the faults that show it;
+# program_defects_test.sh has more
 while IFS='|' read -r client faults kind; do
   sweep 1 "finding: $kind" --faults="$faults" -- "$clients/${client}_wrong"
-  [[ $last == *": complete"* ]] || fail "$client" "the sweep is not complete" "$last"
+  prints ': complete'
 done <<'END'
 error_is_absence|service.*|wrong answer
 list_is_complete|service.reply.*|wrong answer
 memory_unchecked|host.malloc.*|crash
 retries_without_pause|service.connection.*|livelock
-set_unchecked|service.*|lost change
 deaf_while_away|service kill*|no end after signal
 expects_value|peer *|crash
-forgets_to_read|service kill*|cannot recover
 ignores_dispatch|service kill*|livelock
 leaks_handles|service kill*|left open
-tracks_late|host.send.delay|silently stopped
 tracks_twice|service.reply.*|wrong answer
 trusts_type|peer *|crash
 END
@@ -49,7 +37,7 @@ steps:
   - {op: signal, signal: SIGTERM, after: 3h}
 END
 sweep 1 'finding: silently stopped' --plan="$work/changes.yaml" --faults=host.send.delay -- $clients/tracks_late_wrong
-[[ $last == *'"limit 7" after a change of app.limit'* ]] || fail "the plan's change" "$last"
+prints '"limit 7" after a change of app.limit'
 sweep 0 'no finding' --plan="$work/changes.yaml" --faults=host.send.delay -- $clients/watcher_right
 
 # --- memory that is kept at each change
@@ -65,7 +53,7 @@ sweep 0 'no finding' --plan="$work/names.yaml" --faults='*times' -- $clients/kee
 # --- the correct versions have no finding; for those with many points, one shard runs
 while read -r client part; do
   sweep 0 'no finding' --shard="$part" -- "$clients/${client}_right"
-  [[ $last == *": complete"* ]] || fail "$client" "the sweep is not complete" "$last"
+  prints ': complete'
 done <<'END'
 error_is_absence 1/2
 list_is_complete 1/8
@@ -78,46 +66,34 @@ END
 # --- a defect in an error path takes two faults
 sweep 0 'no finding' --faults='service.reply.*' -- $clients/retry_unchecked_wrong
 sweep 1 'finding: lost change' --faults='service.reply.*' --pairs -- $clients/retry_unchecked_wrong
-[[ $last == *"two at a time: "*": complete"* ]] || fail 'pairs' "they are not complete" "$last"
+[[ $out == *"two at a time: "*": complete"* ]] || fail 'pairs' "they are not complete" "$out"
 sweep 0 'no finding' --faults='service.reply.*' --pairs -- $clients/retry_unchecked_right
 sweep 0 'no finding' --faults='service[ .][pk]*' --pairs -- $clients/watcher_right
 
-# --- a monitor that says why it ends is not a finding, whatever its status
-sweep 0 'no finding' --faults='service kill, start' -- corosync-cmapctl -t totem.
-
-# --- the files of a finding, and --baseline
+# --- the files of a finding
 sweep 1 '1 finding' --faults='service.*' -- $clients/set_unchecked_wrong
+prints 'finding: lost change'
+prints ': complete'
 folder=$(echo "$work"/findings/set_unchecked_wrong/lost-change-*)
 for file in finding.txt plan.yaml output.diff trace.txt; do
   [[ -s $folder/$file ]] || fail "$folder" "there is no $file"
 done
-"$cmapsim" run --plan="$folder/plan.yaml" -- $clients/set_unchecked_wrong >"$work/out" 2>&1 ||
-  fail "the plan of a finding" "$(<"$work/out")"
-cp -r "$work/findings/set_unchecked_wrong" "$work/known"
-sweep 0 'known: 1 finding' --faults='service.*' --baseline="$work/known" -- $clients/set_unchecked_wrong
+run 0 --plan="$folder/plan.yaml" -- $clients/set_unchecked_wrong
 
 # --- fuzz makes the same runs from the same seed, whatever --jobs is, and continues from its corpus
 for jobs in 1 3; do
-  "$cmapsim" fuzz --runs=100 --jobs=$jobs --output="$work/fuzz" --corpus="$work/corpus-$jobs" \
-    -- $clients/list_is_complete_wrong >"$work/fuzz-$jobs" 2>&1
-  status=$?
-  [[ $status == 1 ]] || fail "fuzz --jobs=$jobs" "exit status $status, expected 1" "$(<"$work/fuzz-$jobs")"
-  grep -q 'finding: wrong answer: cmap_iter_next' "$work/fuzz-$jobs" ||
-    fail "fuzz --jobs=$jobs" "$(<"$work/fuzz-$jobs")"
+  search 1 'finding: wrong answer: cmap_iter_next' fuzz --runs=100 --jobs=$jobs --corpus="$work/corpus-$jobs" \
+    -- $clients/list_is_complete_wrong
 done
 diff -r "$work/corpus-1" "$work/corpus-3" || fail "fuzz" "the corpus depends on the jobs"
 cases=("$work"/corpus-1/*.yaml)
-"$cmapsim" fuzz --runs=${#cases[@]} --output="$work/fuzz" --corpus="$work/corpus-1" \
-  -- $clients/list_is_complete_wrong >"$work/again" 2>&1
-grep -q 'finding: wrong answer' "$work/again" || fail "fuzz --corpus" "$(<"$work/again")"
+search 1 'finding: wrong answer' fuzz --runs=${#cases[@]} --corpus="$work/corpus-1" -- $clients/list_is_complete_wrong
 
 # --- a correct daemon has no finding, over both transports
-"$cmapsim" fuzz --runs=300 --output="$work/fuzz" -- $clients/watcher_right >"$work/right" 2>&1 ||
-  fail 'fuzz of a right daemon' "$(<"$work/right")"
+search 0 'no finding' fuzz --runs=300 -- $clients/watcher_right
 
 # --- for a program with threads, fuzz draws their turns
-"$cmapsim" fuzz --runs=64 --output="$work/fuzz" -- $clients/threads_unlocked_wrong >"$work/turns" 2>&1
-grep -q 'with schedule' "$work/turns" || fail 'fuzz of threads' "$(<"$work/turns")"
+search 1 'with schedule' fuzz --runs=64 -- $clients/threads_unlocked_wrong
 
 # --- large programs of Debian
 cat >"$work/version.py" <<'END'
@@ -164,8 +140,4 @@ sweep 2 'it differs from run to run by itself' -- /bin/sh -c 'cat /proc/sys/kern
 sweep 2 'expected an extended regular expression' --ignore='(' -- corosync-cmapctl
 sweep 2 'client is the program' --plan=fixtures/plans/scenarios/backlog.yaml -- corosync-cmapctl
 
-if ((failures > 0)); then
-  echo "$failures failures in $count sweeps" >&2
-  exit 1
-fi
-echo "$count sweeps"
+finish

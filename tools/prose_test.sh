@@ -2,19 +2,14 @@
 # Tests that tools/prose finds planted problems, and accepts correct files.
 set -uo pipefail
 
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 prose=$PWD/tools/prose
 cd "${TEST_TMPDIR:?}" || exit 2
-failures=0
 long='words that go on and on, so that the line becomes much wider than one hundred columns in the end of it'
 
 # check STATUS TEXT FILE: tools/prose ends with STATUS for FILE, and prints TEXT.
-check() {
-  local said status=0
-  said=$("$prose" list "$3" 2>&1) || status=$?
-  [[ $status == "$1" && $said == *"$2"* ]] && return
-  echo "FAILED $3: exit status $status, expected $1 and: $2; got: $said" >&2
-  failures=$((failures + 1))
-}
+check() { expect "$1" "$2" "$prose" list "$3"; }
 
 : >list
 printf 'Short. Two sentences.\n\n%s.\n' "One sentence, $long" >good.md
@@ -49,5 +44,4 @@ printf '# Comment\nwide.cc\ngood.cc\n' >list
 check 0 '' wide.cc
 check 1 'list: good.cc has no wide line any more' good.cc
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish

@@ -2,17 +2,12 @@
 # Tests `cmapsim report`: its three formats, the page in a browser, and wrong input.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 page=$PWD/conformance/report/page
 library=$PWD/fixtures/wrong/callback_twice.so
 stored=$PWD/fixtures/stored
-failures=0
 cd "$TEST_TMPDIR" || exit 1
-
-fail() {
-  printf 'FAILED: %s\n' "$@" >&2
-  failures=$((failures + 1))
-}
 
 check() {
   "$cmapsim" check --service=sim --transport=shm --cases=100 --shrink-seconds=2 --format=json "$@" >log 2>&1
@@ -122,4 +117,4 @@ for output in kept.json ./link.json /none/report.html .; do
 done
 cmp -s good.json kept.json || fail 'an input was written over'
 
-((failures == 0))
+finish

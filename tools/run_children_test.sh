@@ -28,11 +28,8 @@ bind: 0 listen: 0
 poll: 1
 asked: 8 question
 child: 0'
-for trace in first second; do
-  run 0 --trace="$work/$trace" -- $programs/sharing @sharing
-  prints_just "$shared"
-done
-cmp -s "$work/first" "$work/second" || fail 'sharing' 'two runs differ' "$(diff "$work/first" "$work/second" | head)"
+twice 0 -- $programs/sharing @sharing
+prints_just "$shared"
 set=$(in_world && echo 'request=set key' || echo 'child set')
 grep -q " $set=test.a value=uint8:1" "$work/first" || fail 'sharing' 'the trace lacks what a child set'
 
@@ -112,5 +109,4 @@ says 'cmapsim: exit 0 after 2m'
 run 0 -- $programs/many_connections 700
 prints_just '700 of 700'
 
-echo "$count runs, $failures failures"
-exit $((failures > 0))
+finish

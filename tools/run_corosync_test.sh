@@ -150,5 +150,4 @@ for transport in knet udpu; do
     "$(diff "$work/idle" "$work/busy" | head -n 6)"
 done
 
-echo "$count runs, $failures failures"
-((failures == 0))
+finish

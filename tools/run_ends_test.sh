@@ -197,5 +197,4 @@ says '--real-limit: "soon" is not a duration'
 run 2 --output-limit=1TB -- true
 says '--output-limit: "1TB" is not a size'
 
-echo "$count runs, $failures failures"
-exit $((failures > 0))
+finish

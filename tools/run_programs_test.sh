@@ -20,16 +20,7 @@ same() {
   native_status=$?
   ((native_status == 0)) || fail "$name, without the virtual host" "exit status $native_status" "$(<"$work/native")"
   run 0 -- "$@"
-  cmp -s "$work/native" "$work/out" ||
-    fail "$name" 'differs from a run without the virtual host' "$(diff "$work/native" "$work/out")" "$err"
-}
-
-# twice NAME PROGRAM ARGUMENT...: two runs must give the same trace
-twice() {
-  local name=$1 trace
-  shift
-  for trace in first second; do run 0 --trace="$work/$trace" -- "$@"; done
-  cmp -s "$work/first" "$work/second" || fail "$name" 'two runs differ' "$(diff "$work/first" "$work/second" | head)"
+  same_files "$name differs from a run without the virtual host" "$work/native" "$work/out"
 }
 
 # compiled NAME COMPILER ARGUMENT...: false if there is no such compiler, or a header or library is
@@ -50,7 +41,7 @@ compiled() {
 # --- threads, children, sockets, files, signals and times, in every way that the fixtures know
 for program in thread_kinds sockets file_times signal_names times working; do
   same $program $programs/$program
-  twice $program $programs/$program
+  twice 0 -- $programs/$program
 done
 same children $programs/children
 
@@ -125,5 +116,4 @@ prints_just 'imported'
 [[ ! -e $work/__pycache__ ]] || fail "$last" 'leaves a cache'
 
 for each in "${skipped[@]}"; do echo "skipped: $each"; done
-echo "$count runs, $failures failures, ${#skipped[@]} skipped"
-exit $((failures > 0))
+finish

@@ -25,11 +25,9 @@ says 'exit 1'
 # --- tracking over days of virtual time, over both transports; two runs give the same trace
 changes=$'Type "q" to finish\ncreate> test.a (u8) = 1\nmodify> test.a (u8) = 2\ndelete> test.a (u8) = 2'
 for plan in tracking-over-days tracking-over-days-by-socket; do
-  run 0 --plan=$plans/$plan.yaml --trace="$work/first" -- corosync-cmapctl -t test.a
+  twice 0 --plan=$plans/$plan.yaml -- corosync-cmapctl -t test.a
   prints_just "$changes"
   says 'exit 0 after 4d of virtual time'
-  run 0 --plan=$plans/$plan.yaml --trace="$work/second" -- corosync-cmapctl -t test.a
-  cmp -s "$work/first" "$work/second" || fail "$last" "two runs differ" "$(diff "$work/first" "$work/second" | head)"
   # Readings of the clock let some nanoseconds pass.
   [[ $(tail -n 1 "$work/first") =~ ^3456000000000[0-9]{2}' = exit 0'$ ]] || fail "$last" "$(tail -n 1 "$work/first")"
 done
@@ -64,10 +62,8 @@ run 0 -- $threads
 prints_just 'all as it should be'
 says 'exit 0 after 1h of virtual time'
 for seed in 1 2 3 4 5 6 7 8 9 10; do
-  run 0 --plan=$plans/threads-in-turns.yaml --seed=$seed --trace="$work/first" -- $threads
+  twice 0 --plan=$plans/threads-in-turns.yaml --seed=$seed -- $threads
   prints_just 'all as it should be'
-  run 0 --plan=$plans/threads-in-turns.yaml --seed=$seed --trace="$work/second" -- $threads
-  cmp -s "$work/first" "$work/second" || fail "$last" "two runs differ" "$(diff "$work/first" "$work/second" | head)"
   grep -q '| switch ' "$work/first" || fail "$last" "nobody's turn came"
 done
 
@@ -79,12 +75,8 @@ says 'exit 0 after 1h of virtual time'
 # --- waiting in every way: the same output as without the virtual host, and twice the same trace
 waiting=fixtures/programs/waiting
 "$waiting" >"$work/native" || fail "$waiting" "exit status $?"
-for trace in first second; do
-  run 0 --trace="$work/$trace" -- $waiting
-  cmp -s "$work/native" "$work/out" ||
-    fail "$last" "differs from a run without the virtual host" "$(diff "$work/native" "$work/out")"
-done
-cmp -s "$work/first" "$work/second" || fail "$last" "two runs differ" "$(diff "$work/first" "$work/second" | head)"
+twice 0 -- $waiting
+same_files 'differs from a run without the virtual host' "$work/native" "$work/out"
 # Faults strike calls with which programs wait.
 printf 'cmapsim: 1\nfaults:\n  - {fault: host.epoll_wait.errno, errno: EINTR, nth: 3}\n  - {fault: host.eventfd.errno, errno: EMFILE, nth: 2}\n  - {fault: host.timerfd_settime.errno, errno: ECANCELED, nth: 1}\n' \
   >"$work/waiting.yaml"
@@ -107,8 +99,7 @@ for call in $calls; do
     ((status <= 1)) || fail "$waiting with host.$call.errno" "exit status $status" "$(<"$work/err")"
   done
   grep -q " \* 0 host.$call.errno nth=$nth" "$work/first" || fail "$waiting" "host.$call.errno did not strike"
-  cmp -s "$work/first" "$work/second" ||
-    fail "$waiting with host.$call.errno" "two runs differ" "$(diff "$work/first" "$work/second" | head)"
+  same_files "two runs with host.$call.errno differ" "$work/first" "$work/second"
 done
 printf 'cmapsim: 1\nfaults: [{fault: host.epoll_wait.ready, revents: [IN, HUP], nth: 1}]\n' >"$work/ready.yaml"
 run 0 --plan="$work/ready.yaml" -- $waiting
@@ -141,7 +132,7 @@ prints_just 100000
 # Folders and programs that the caller has in /dev/shm stay.
 shm=$(mktemp -d /dev/shm/cmapsim-run-test-XXXXXX)
 cp /usr/bin/true "$shm/program"
-(cd "$shm" && echo 'cmapsim: 1' >plan.yaml && "$OLDPWD/$cmapsim" run --plan="$shm/plan.yaml" --trace="$shm/trace" -- ./program) \
+(cd "$shm" && echo 'cmapsim: 1' >plan.yaml && "$cmapsim" run --plan="$shm/plan.yaml" --trace="$shm/trace" -- ./program) \
   2>"$work/err" || fail "a program in /dev/shm" "$(<"$work/err")"
 [[ -s $shm/trace ]] || fail "a program in /dev/shm" "there is no trace"
 run 0 -- "$shm/program"
@@ -185,5 +176,4 @@ printf 'cmapsim: 1\nfaults: [{fault: host.fly.errno, errno: EINTR}]\n' >"$work/b
 run 2 --plan="$work/bad.yaml" -- true
 says 'bad.yaml:2:18: unknown fault "host.fly.errno"'
 
-echo "$count runs, $failures failures"
-exit $((failures > 0))
+finish

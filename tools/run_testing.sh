@@ -1,12 +1,17 @@
 #!/usr/bin/env bash
-# Shared functions of the tests of `cmapsim run`, which source this file.
+# What the test scripts share. They source this file, and end with `finish`.
 #
-#   run STATUS ARGUMENT...      calls `cmapsim run`; $out and $err have its output
-#   in_world                    false if the test was given --virtual-host, which `run` passes on
-#   says TEXT; prints TEXT; prints_just TEXT
-#   drawn EACH                  every EACH-th line, drawn by the command, as in tools/bazel/drawn.h
+#   ends STATUS COMMAND...         runs a command, which must end so; $out and $err have its output
+#   call STATUS ARGUMENT...        the same for cmapsim
+#   run STATUS ARGUMENT...         the same for `cmapsim run`
+#   twice STATUS ARGUMENT...       two such runs, with equal traces $work/first and $work/second
+#   expect STATUS TEXT COMMAND...  as `ends`; $out has both outputs, and must have TEXT
+#   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
+#   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
+#   in_world                       false if the test was given --virtual-host, which `run` passes on
+#   drawn EACH                     every EACH-th line, drawn by the command: tools/bazel/drawn.h
 
-cmapsim=tools/cmapsim
+cmapsim=$PWD/tools/cmapsim
 # shellcheck disable=SC2034 # for who sources it
 plans=fixtures/plans/run
 work=$TEST_TMPDIR
@@ -18,24 +23,44 @@ in_world() { ((${#engine[@]} == 0)); }
 fail() {
   echo "FAILED: $1" >&2
   shift
-  printf '  %s\n' "$@" >&2
+  (($# == 0)) || printf '  %s\n' "$@" >&2
   failures=$((failures + 1))
 }
+finish() {
+  echo "$count commands, $failures failures"
+  exit $((failures > 0))
+}
 
-run() {
-  local expected=$1
+ends() {
+  local expected=$1 status=0
   shift
   count=$((count + 1))
-  last="cmapsim run ${engine[*]} $*"
-  "$cmapsim" run "${engine[@]}" "$@" >"$work/out" 2>"$work/err" </dev/null
-  local status=$?
+  last=$*
+  "$@" >"$work/out" 2>"$work/err" </dev/null || status=$?
   out=$(tr -d '\0' <"$work/out")
   err=$(<"$work/err")
   [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$out" "$err"
 }
+call() { ends "$1" "$cmapsim" "${@:2}"; }
+run() { call "$1" run "${engine[@]}" "${@:2}"; }
+twice() {
+  run "$1" --trace="$work/first" "${@:2}"
+  run "$1" --trace="$work/second" "${@:2}"
+  same_files 'two runs differ' "$work/first" "$work/second"
+}
+expect() {
+  ends "$1" "${@:3}"
+  out+=${err:+$'\n'}$err
+  prints "$2"
+}
+search() { expect "$1" "$2" "$cmapsim" "$3" --output="$work/findings" "${@:4}"; }
+
 says() { [[ $err == *"$1"* ]] || fail "$last" "expected on standard error: $1" "got: $err"; }
-prints() { [[ $out == *"$1"* ]] || fail "$last" "expected on standard output: $1" "got: ${out:0:2000}"; }
-prints_just() { [[ $out == "$1" ]] || fail "$last" "expected just: $1" "got: ${out:0:2000}"; }
+prints() { [[ $out == *"$1"* ]] || fail "$last" "expected in the output: $1" "got: ${out:0:3000}"; }
+prints_just() { [[ $out == "$1" ]] || fail "$last" "expected just: $1" "got: ${out:0:3000}"; }
+# same_files WHAT_ELSE FILE FILE
+same_files() { cmp -s "$2" "$3" || fail "$last" "$1" "$(diff "$2" "$3" | head -n 20)"; }
+
 drawn() {
   local each=$1 draw
   [[ -z ${CMAPSIM_WHOLE-} ]] || each=1

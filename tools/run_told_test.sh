@@ -146,5 +146,4 @@ says 'is also what the command reads'
 run 2 --trace=/none/x -- true
 says '--trace=/none/x: cannot be written'
 
-echo "$count runs, $failures failed"
-((failures == 0))
+finish

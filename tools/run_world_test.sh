@@ -245,5 +245,4 @@ for program in "${programs[@]}"; do
   done
 done
 
-echo "$count runs, $failures failures"
-((failures == 0))
+finish

@@ -3,15 +3,10 @@
 # client, and later /dev/shm must have no files of the others.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 export hostile=$PWD/fixtures/programs/hostile
 export PATH=$PATH:/usr/sbin
-failures=0
-
-fail() {
-  echo "FAILED: $*" >&2
-  failures=$((failures + 1))
-}
 
 # Runs under `serve`: starts each hostile client in turn and keeps them all, and then
 # opens $1 connections.
@@ -63,5 +58,4 @@ out=$(ulimit -n 200 && "$cmapsim" serve --transport=socket -- \
   bash -c '"$hostile" socket many 100 </dev/null' 2>&1)
 [[ $out == *" refused, EMFILE" ]] || fail "200 descriptors: expected EMFILE, got: $out"
 
-echo "3 services, $failures failures"
-exit $((failures > 0))
+finish

@@ -3,45 +3,19 @@
 # control socket, and files in /dev/shm.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 export cmapsim
 export PATH=$PATH:/usr/sbin
-work=$TEST_TMPDIR
-failures=0
-count=0
-
-fail() {
-  echo "FAILED: $1" >&2
-  shift
-  printf '  %s\n' "$@" >&2
-  failures=$((failures + 1))
-}
-
-# run STATUS ARGUMENT...: runs the command, which must end with that status. $out and $err have its
-# output.
-run() {
-  local expected=$1
-  shift
-  count=$((count + 1))
-  last="cmapsim $*"
-  "$cmapsim" "$@" >"$work/out" 2>"$work/err" </dev/null
-  local status=$?
-  out=$(<"$work/out")
-  err=$(<"$work/err")
-  [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$out" "$err"
-}
-says() { [[ $err == *"$1"* ]] || fail "$last" "expected on standard error: $1" "got: $err"; }
-prints() { [[ $out == *"$1"* ]] || fail "$last" "expected on standard output: $1" "got: $out"; }
-prints_just() { [[ $out == "$1" ]] || fail "$last" "expected just: $1" "got: $out"; }
 
 # --- Clients, over both transports
 for transport in shm socket; do
-  run 0 serve --transport=$transport -- sh -c \
+  call 0 serve --transport=$transport -- sh -c \
     'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a; fixtures/isolation/static_setter test.b; corosync-cmapctl -g test.b'
   prints_just $'test.a (u8) = 1\ntest.b (u8) = 1'
   # A dead client or a dead service leaves no files for long.
   # shellcheck disable=SC2016 # the inner shell expands it
-  run 0 serve --transport=$transport -- bash -c '
+  call 0 serve --transport=$transport -- bash -c '
     files() { ls /dev/shm | grep ^qb-; }
     coproc corosync-cmapctl -t test.a
     until [[ -n $(files) ]]; do sleep 0.01; done
@@ -50,32 +24,32 @@ for transport in shm socket; do
 done
 
 # --- Messages name services that are not served
-run 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
+call 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
 prints 'totem.version (u32) = 2'
 [[ $err == *"cmapsim: a client was refused corosync's quorum: of corosync's services only cmap is served"* ]] ||
   fail "$last" "$err"
 
 # --- The command's status
-run 7 serve -- sh -c 'exit 7'
-run 143 serve -- sh -c 'kill -TERM $$'
+call 7 serve -- sh -c 'exit 7'
+call 143 serve -- sh -c 'kill -TERM $$'
 says "sh was ended by SIGTERM"
-run 2 serve -- /no/such/program
+call 2 serve -- /no/such/program
 says "/no/such/program"
 
 # --- A plan
-run 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
+call 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
   'corosync-cmapctl -g test.first; corosync-cmapctl -g test.first; corosync-cmapctl -g test.peer'
 prints $'test.first (u8) = 1\n'
 prints "test.peer (str) = was here"
 says "step 1, set test.locked: CS_ERR_ACCESS"
 says "1 step of the plan never came due"
 says "fault 1, service.connection.close, never struck"
-run 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
+call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
 says "strikes a client's host"
 
 # --- The control socket
 # shellcheck disable=SC2016 # the inner shell expands it
-run 0 serve -- sh -c '
+call 0 serve -- sh -c '
   "$cmapsim" serve --tell="{op: set, key: test.a, value: uint8:1}" --tell="{op: get, key: test.a}"
   corosync-cmapctl -g test.a
   "$cmapsim" serve --tell="{fault: service.reply.error, nth: 1, error: CS_ERR_BUSY}"
@@ -104,7 +78,7 @@ $(tail -n 1 <<<"$out")"
 
 # --- Without a command, and while another service has the name
 # shellcheck disable=SC2016
-run 0 serve -- bash -c '
+call 0 serve -- bash -c '
   "$cmapsim" serve 2>&1 | cut -c1-49
   "$cmapsim" serve --name=other 2>"$TEST_TMPDIR/other" & pid=$!
   until grep -q "serving other over shm" "$TEST_TMPDIR/other"; do sleep 0.01; done
@@ -112,9 +86,8 @@ run 0 serve -- bash -c '
 prints_just $'cmapsim: another service has the name cmap in thi\nstatus 0'
 
 # --- `check` fails a daemon that never notifies trackers
-run 1 check --corosync=fixtures/wrong/daemon/without_events --service=corosync --transport=shm --cases=20 \
+call 1 check --corosync=fixtures/wrong/daemon/without_events --service=corosync --transport=shm --cases=20 \
   --shrink-seconds=0 --findings="$work/findings"
 prints "does not conform"
 
-echo "$count commands, $failures failures"
-exit $((failures > 0))
+finish

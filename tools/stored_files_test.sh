@@ -3,22 +3,16 @@
 # such files, so a file that is refused here breaks a promise: mend the reader and not the file.
 set -uo pipefail
 
-root=$PWD
-cmapsim=$root/tools/cmapsim
-stored=$root/fixtures/stored
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
+stored=$PWD/fixtures/stored
 cd "${TEST_TMPDIR:?}" || exit 2
-failures=0
 
 # opens STATUS LAST ARGUMENT...: the command ends with this status, and its last line fits.
 opens() {
-  local expected=$1 last=$2 status=0
-  shift 2
-  "$cmapsim" "$@" >out 2>err </dev/null || status=$?
-  # shellcheck disable=SC2053  # $last is a pattern
-  [[ $status == "$expected" && $(tail -n 1 out) == $last ]] && return
-  printf 'FAILED: cmapsim %s\n  status %s, expected %s; the last line is not %s\n' "$*" "$status" "$expected" "$last"
-  tail -n 5 out err
-  failures=$((failures + 1))
+  call "$1" "${@:3}"
+  # shellcheck disable=SC2053 # it is a glob
+  [[ $(tail -n 1 out) == $2 ]] || fail "$last" "the last line is not $2" "$(tail -n 5 out err)"
 }
 
 # --- a finding of check, its results, and expectations
@@ -49,5 +43,4 @@ opens 0 'no finding' sweep "$closed" --expectations="$stored/program-expectation
 cp -r --no-preserve=mode "$stored/corpus" corpus
 opens 0 'no finding' fuzz --runs=20 --corpus=corpus -- corosync-cmapctl -g totem.version
 
-((failures == 0)) && echo 'all can be read'
-exit $((failures > 0))
+finish

@@ -2,15 +2,12 @@
 # Tests that what commands print for people fits a terminal of 80 columns, and can be pasted.
 set -uo pipefail
 
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 wrong=$PWD/fixtures/wrong/callback_twice.so
 PATH=$PWD/tools:$PATH
-failures=0
 cd "$TEST_TMPDIR" || exit 1
 
-fail() {
-  printf 'FAILED: %s\n' "$@" >&2
-  failures=$((failures + 1))
-}
 fits() {
   script --quiet --command "stty cols 80 && cmapsim $1" /dev/null </dev/null |
     sed 's/\r$//; s/\x1b\[[0-9;]*[A-Za-z]//g' | tr '\r' '\n' >screen
@@ -36,4 +33,4 @@ fits "sweep --faults='service.*' -- corosync-cmapctl -g totem.version"
 fits 'shrink fixtures/plans/expectations/one-deleted-tracker.yaml --output=small.yaml'
 fits 'run --until=1h -- corosync-cmapctl -t test.a'
 
-((failures == 0))
+finish

@@ -3,9 +3,9 @@
 # of each file, and reports a problem in files that contain "bad".
 set -uo pipefail
 
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 tidy=$PWD/tools/tidy
-work=${TEST_TMPDIR:?}
-failures=0
 export HOME=$work GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b
 
@@ -22,29 +22,15 @@ export PATH=$work/bin:$PATH
 cd "$work/tree" || exit 2
 git init -q -b main .
 
-# check STATUS ARGUMENT...: runs tools/tidy and sets `said`. Files are checked in parallel, so their
+# check STATUS ARGUMENT...: runs tools/tidy and sets `out`. Files are checked in parallel, so their
 # order varies.
-check() {
-  local status=0 expected=$1
-  shift
-  said=$(tools/tidy "$@" 2>&1) || status=$?
-  ((status == expected)) && return
-  echo "FAILED tools/tidy $*: exit status $status, expected $expected; got: $said" >&2
-  failures=$((failures + 1))
-}
+check() { expect "$1" '' tools/tidy "${@:2}"; }
 # looks FILE...: tools/tidy must have checked exactly these files.
 looks() {
   local expected got
   expected=$( (($# == 0)) || printf 'looks at %s\n' "$@" | sort)
-  got=$(grep '^looks at ' <<<"$said" | sort)
-  [[ $got == "$expected" ]] && return
-  echo "FAILED: expected: $expected; got: $said" >&2
-  failures=$((failures + 1))
-}
-says() {
-  [[ $said == *"$1"* ]] && return
-  echo "FAILED: expected: $1; got: $said" >&2
-  failures=$((failures + 1))
+  got=$(grep '^looks at ' <<<"$out" | sort)
+  [[ $got == "$expected" ]] || fail "$last" "expected: $expected" "got: $out"
 }
 commit() { git add -A && git commit -qm x; }
 
@@ -64,7 +50,7 @@ commit
 # Without an upstream, it compares with the commit before HEAD. Uncommitted changes count too.
 check 0 --changed
 looks changed.cc 'with space.cc'
-says "tools/tidy: 2 files changed since $(git rev-parse --short HEAD~1)"
+prints "tools/tidy: 2 files changed since $(git rev-parse --short HEAD~1)"
 printf 'int new_one;\n' >new.cc
 printf 'int ignored;\n' >ignored.tmp.cc
 check 0 --changed
@@ -76,15 +62,15 @@ looks new.cc
 rm new.cc
 check 0 --changed HEAD
 looks
-says 'tools/tidy: 0 files changed since '
+prints 'tools/tidy: 0 files changed since '
 
 # If there are too many files, it checks the first and names the others.
 check 0 --changed --most=1
 looks changed.cc
-says 'tools/tidy: looks at 1 of 2 changed files; not at: with space.cc'
+prints 'tools/tidy: looks at 1 of 2 changed files; not at: with space.cc'
 check 0 --changed --most=2
 looks changed.cc 'with space.cc'
-[[ $said != *'not at'* ]] || says 'nothing left out'
+[[ $out != *'not at'* ]] || says 'nothing left out'
 
 # With an upstream, it compares with the commit where this branch left it.
 git branch -q upstream
@@ -95,14 +81,14 @@ printf 'int second;\n' >second.cc
 commit
 check 0 --changed
 looks first.cc second.cc
-says "files changed since $(git rev-parse --short upstream)"
+prints "files changed since $(git rev-parse --short upstream)"
 
 # Wrong use.
 check 2 --changed no-such-commit
-says 'tools/tidy: no-such-commit: no such commit to compare with'
+prints 'tools/tidy: no-such-commit: no such commit to compare with'
 looks
 check 2 --chnaged
-says 'usage: tools/tidy'
+prints 'usage: tools/tidy'
 looks
 
 # It can check given files, or all files.
@@ -116,5 +102,4 @@ printf 'int bad;\n' >second.cc
 check 1 --changed
 looks first.cc second.cc
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish

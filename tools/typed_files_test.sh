@@ -3,22 +3,16 @@
 # place, its cause and the right form.
 set -uo pipefail
 
-cmapsim=$PWD/tools/cmapsim
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 stored=$PWD/fixtures/stored
-failures=0
 cd "$TEST_TMPDIR" || exit 1
 
-fail() {
-  printf 'FAILED: %s\n' "$1" >&2
-  head -n 5 out >&2
-  failures=$((failures + 1))
-}
-# says STATUS GLOB ARG...
-says() {
-  "$cmapsim" "${@:3}" >out 2>&1 </dev/null
-  local status=$?
+# matches STATUS GLOB ARG...
+matches() {
+  expect "$1" '' "$cmapsim" "${@:3}"
   # shellcheck disable=SC2053 # it is a glob
-  [[ $status == "$1" && $(<out) == *$2* ]] || fail "${*:3}: status $status, expected $1 and: $2"
+  [[ $out == *$2* ]] || fail "$last" "expected: $2" "got: $out"
 }
 
 # --- plans
@@ -27,7 +21,7 @@ clean='added_keys:\n  - {key: t.a, value: uint8:1, read_only: true}\nsteps:\n  -
 plan "$clean"
 digest=$("$cmapsim" replay p | tail -n 1)
 [[ $digest == 'digest '* ]] || fail 'the clean plan'
-same() { says 0 "$digest" replay p; }
+same() { matches 0 "$digest" replay p; }
 for text in "${clean/true/Yes}" "${clean/90m/1.5h}" "${clean/90m/1h 30min}" "$clean\n---" \
   "faults:\n#  - {fault: service.process.kill}\n$clean" "# K\xf6ln\n$clean"; do
   plan "$text" && same
@@ -36,7 +30,7 @@ plan "$clean" && tr '\n' '\r' <p >q && mv q p && same
 # shellcheck disable=SC2016 # Markdown's, not the shell's
 printf '```yaml\r\ncmapsim: 1\r\n%b\r\n```\r\n' "$clean" >p && same
 
-refused() { plan "$1" && says 2 "p:$2" replay p; }
+refused() { plan "$1" && matches 2 "p:$2" replay p; }
 refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: the key "t.a" stands here and in line 3'
 refused 'steps:\n- {op: get, key: K\xf6ln}' '3:18: *xf6, which is not UTF-8; save the file as UTF-8'
 refused 'steps:\n- {op: get, key: “t.a”}' '3:18: a curly quote'
@@ -68,29 +62,29 @@ expectations() { # HEAD ENTRY
 }
 entry='accept: ["CS_ERR_BAD_HANDLE, 0 callbacks"]\n  reason: x'
 shrink=(shrink --seconds=0 --expectations=e fixtures/plans/expectations/one-deleted-tracker.yaml)
-expectations 'compatible: true' "$entry" && says 1 'known departure: x' "${shrink[@]}"
+expectations 'compatible: true' "$entry" && matches 1 'known departure: x' "${shrink[@]}"
 expectations 'version: v1.6.0' "$entry\n  mended: 1.5.0"
-says 1 'mended in 1.5.0' check --service=sim --transport=shm --cases=60 --shrink-seconds=0 --clause=cmap_dispatch.one --expectations=e
+matches 1 'mended in 1.5.0' check --service=sim --transport=shm --cases=60 --shrink-seconds=0 --clause=cmap_dispatch.one --expectations=e
 for versions in 3.0.0-3.1.10 3.0.0–3.1.10 "'>=3.0.0'" '3.1.*' 3.1.x all '3.0.0 to 3.1.10' 3.1.7+ 3,1,7 3.0.0...3.1.10; do
   expectations '' "versions: $versions\n  $entry"
-  says 2 'e:6:13: *names no versions*3.0.0..3.1.10' "${shrink[@]}"
+  matches 2 'e:6:13: *names no versions*3.0.0..3.1.10' "${shrink[@]}"
 done
-expectations 'version: latest' "$entry" && says 2 'e:2:10: "latest" is not one version' "${shrink[@]}"
-expectations '' "${entry//\"/}" && says 2 'e:6:11: a comma splits an outcome' "${shrink[@]}"
-expectations '' "${entry/reason/raeson}" && says 2 'e:7:3: unknown field "raeson"; did you mean "reason"?' "${shrink[@]}"
-printf 'output:\n- ok\n- "(a"\n' >e && says 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
-printf 'keys: [a.b = 1]\n' >e && says 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
+expectations 'version: latest' "$entry" && matches 2 'e:2:10: "latest" is not one version' "${shrink[@]}"
+expectations '' "${entry//\"/}" && matches 2 'e:6:11: a comma splits an outcome' "${shrink[@]}"
+expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "raeson"; did you mean "reason"?' "${shrink[@]}"
+printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
+printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
 
 # --- results
-iconv -t UTF-16 "$stored/result.json" >r && says 2 'r:1: is no JSON: it is UTF-16' report r
-{ echo 'Building ...' && cat "$stored/result.json"; } >r && says 2 'r:1: is no JSON: "Building ..."' report r
-says 2 'results of a program' compare "$stored/program-result.json" "$stored/result.json"
+iconv -t UTF-16 "$stored/result.json" >r && matches 2 'r:1: is no JSON: it is UTF-16' report r
+{ echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
+matches 2 'results of a program' compare "$stored/program-result.json" "$stored/result.json"
 
 # --- a corpus with Windows's line ends is read, and stays as it is
 mkdir corpus
 for file in "$stored"/corpus/*.yaml; do sed 's/$/\r/' "$file" >"corpus/${file##*/}"; done
 before=$(cat corpus/*)
-says 0 '2 runs' fuzz --runs=2 --corpus=corpus -- true
+matches 0 '2 runs' fuzz --runs=2 --corpus=corpus -- true
 [[ $(cat corpus/*) == "$before" ]] || fail 'the corpus was written again'
 
 # --- lines to the control socket of serve
@@ -102,6 +96,6 @@ user.sendall(b"dump\r\n- {op: set, key: t.a, value: uint8:7}\r\n# a remark\nop: 
 user.shutdown(socket.SHUT_WR)
 print(user.makefile().read())
 END
-says 0 $'totem.version*CS_OK\nCS_OK\nCS_OK uint8:7' serve --control=control -- /usr/bin/python3 say.py
+matches 0 $'totem.version*CS_OK\nCS_OK\nCS_OK uint8:7' serve --control=control -- /usr/bin/python3 say.py
 
-((failures == 0))
+finish

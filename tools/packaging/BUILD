@@ -39,6 +39,7 @@ sh_test(
     data = [
         ":installed",
         "//tools:cmapsim",
+        "//tools:run_testing.sh",
         "@system//:corosync_daemon",
         "@system//:libcmap",
     ],
@@ -67,6 +68,7 @@ sh_test(
         ":installed",
         "//tools:cmapsim",
         "//tools:package",
+        "//tools:run_testing.sh",
         "@system//:libcmap",
     ],
     # As //tools:cmapsim_test.

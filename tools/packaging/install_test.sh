@@ -3,29 +3,23 @@
 # and after the folder was moved.
 set -uo pipefail
 
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 install=$PWD/tools/install
-work=$TEST_TMPDIR
-failures=0
 unset "${!TEST_@}" DESTDIR PREFIX
 
-fail() {
-  echo "FAILED: $*" >&2
-  failures=$((failures + 1))
-}
-# expect STATUS PATTERN COMMAND...: expects this exit status, and a line of output that matches.
-expect() {
-  local status=0
-  "${@:3}" >"$work/out" 2>&1 </dev/null || status=$?
-  [[ $status == "$1" ]] && grep -qE -- "$2" "$work/out" && return
-  fail "${*:3}: exit status $status, expected $1 and: $2; got: $(tail -n 20 "$work/out")"
+# has_line STATUS PATTERN COMMAND...: expects this exit status, and a line of output that matches.
+has_line() {
+  expect "$1" '' "${@:3}"
+  grep -qE -- "$2" <<<"$out" || fail "$last" "expected: $2" "$(tail -n 20 <<<"$out")"
 }
 
-expect 0 '^Builds cmapsim and installs it' "$install" --help
-expect 2 'unknown option' "$install" --prefix=/usr
-expect 2 'PREFIX opt: is relative' "$install" "$work/x" opt
-expect 2 'PREFIX=/usr: is no folder' "$install" PREFIX=/usr
-expect 2 'cannot be written' "$install" /dev/null /usr
-expect 0 "^installed: $work/stage/opt/cmapsim/bin/cmapsim" env DESTDIR="$work/stage" PREFIX=/opt/cmapsim "$install"
+has_line 0 '^Builds cmapsim and installs it' "$install" --help
+has_line 2 'unknown option' "$install" --prefix=/usr
+has_line 2 'PREFIX opt: is relative' "$install" "$work/x" opt
+has_line 2 'PREFIX=/usr: is no folder' "$install" PREFIX=/usr
+has_line 2 'cannot be written' "$install" /dev/null /usr
+has_line 0 "^installed: $work/stage/opt/cmapsim/bin/cmapsim" env DESTDIR="$work/stage" PREFIX=/opt/cmapsim "$install"
 # Arguments override the environment. Installed files name the prefix, and not DESTDIR.
 grep -q '^prefix=/opt/cmapsim$' "$work/stage/opt/cmapsim/lib/pkgconfig/cmapsim.pc" || fail 'another prefix in cmapsim.pc'
 # Installed files must not contain paths of the build.
@@ -44,12 +38,12 @@ done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | gre
 blank="$work/with space"
 mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
 before=$(find "$blank" | sort)
-expect 0 '^installed' "$install" '' "$blank"
-expect 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
-expect 0 'totem.version' "$blank/bin/cmapsim" run --world -- corosync-cmapctl -g totem.version
-expect 0 '^removed' "$install" --uninstall '' "$blank"
+has_line 0 '^installed' "$install" '' "$blank"
+has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
+has_line 0 'totem.version' "$blank/bin/cmapsim" run --world -- corosync-cmapctl -g totem.version
+has_line 0 '^removed' "$install" --uninstall '' "$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
-expect 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"
+has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"
 
 mv "$work/stage/opt/cmapsim" "$work/moved"
 prefix=$work/moved
@@ -60,18 +54,19 @@ export PATH=$prefix/bin:/usr/sbin:/usr/bin:/sbin:/bin
 sed -i "s|^prefix=.*|prefix=$prefix|" "$prefix/lib/pkgconfig/cmapsim.pc"
 export PKG_CONFIG_PATH=$prefix/lib/pkgconfig
 
-expect 0 '^cmapsim [0-9.]+$' cmapsim --version
-expect 0 'evidence: fixtures/plans/expectations/one-deleted-tracker.yaml' cmapsim explain cmap_dispatch.one
+has_line 0 '^cmapsim [0-9.]+$' cmapsim --version
+has_line 0 'evidence: fixtures/plans/expectations/one-deleted-tracker.yaml' cmapsim explain cmap_dispatch.one
 # The command finds plans by the names that messages use.
-expect 0 '= finished' cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml
-expect 2 'no-such-plan.yaml: No such file' cmapsim replay fixtures/plans/no-such-plan.yaml
-expect 0 '^(conforms in what was asked|no difference in [0-9]+ cases?)' cmapsim check --service=sim --transport=shm --clause='cmap_get.*' --cases=30
-expect 0 'totem.version' cmapsim run -- corosync-cmapctl -g totem.version
-expect 0 'totem.version' cmapsim run --plan="$prefix/share/cmapsim/first-keys/corosync-3.1.7.yaml" -- corosync-cmapctl -g totem.version
-expect 0 'no finding|0 findings|nothing' cmapsim sweep -- corosync-cmapctl -g totem.version
+has_line 0 '= finished' cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml
+has_line 0 '= finished' cmapsim replay fixtures/plans/recorded/many-connections.yaml
+has_line 2 'no-such-plan.yaml: No such file' cmapsim replay fixtures/plans/no-such-plan.yaml
+has_line 0 '^(conforms in what was asked|no difference in [0-9]+ cases?)' cmapsim check --service=sim --transport=shm --clause='cmap_get.*' --cases=30
+has_line 0 'totem.version' cmapsim run -- corosync-cmapctl -g totem.version
+has_line 0 'totem.version' cmapsim run --plan="$prefix/share/cmapsim/first-keys/corosync-3.1.7.yaml" -- corosync-cmapctl -g totem.version
+has_line 0 'no finding|0 findings|nothing' cmapsim sweep -- corosync-cmapctl -g totem.version
 if [[ -x /usr/sbin/corosync ]]; then
-  expect 0 'test.a' cmapsim serve -- sh -c 'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a'
-  expect 0 '^(conforms in what was asked|no difference in [0-9]+ cases?)' cmapsim check --service=corosync --transport=socket --clause='cmap_get.*' --cases=5
+  has_line 0 'test.a' cmapsim serve -- sh -c 'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a'
+  has_line 0 '^(conforms in what was asked|no difference in [0-9]+ cases?)' cmapsim check --service=corosync --transport=socket --clause='cmap_get.*' --cases=5
 else
   echo 'SKIPPED serve, check --service=corosync: no corosync; install the package corosync'
 fi
@@ -88,11 +83,11 @@ COMP_WORDS=("${@:2}") COMP_CWORD=$(($# - 2))
 _cmapsim cmapsim
 printf '%s\n' "${COMPREPLY[@]}"
 END
-expect 0 '^explain$' bash "$work/complete" "$prefix" cmapsim ex
-expect 0 '^--transport$' bash "$work/complete" "$prefix" cmapsim check --tr
-expect 0 '^served$' bash "$work/complete" "$prefix" cmapsim check --service = se
-expect 0 '^cmap_dispatch.all$' bash "$work/complete" "$prefix" cmapsim explain cmap_dispatch.a
-expect 0 '^corosync-cmapctl$' bash "$work/complete" "$prefix" cmapsim run -- corosync-cmapc
+has_line 0 '^explain$' bash "$work/complete" "$prefix" cmapsim ex
+has_line 0 '^--transport$' bash "$work/complete" "$prefix" cmapsim check --tr
+has_line 0 '^served$' bash "$work/complete" "$prefix" cmapsim check --service = se
+has_line 0 '^cmap_dispatch.all$' bash "$work/complete" "$prefix" cmapsim explain cmap_dispatch.a
+has_line 0 '^corosync-cmapctl$' bash "$work/complete" "$prefix" cmapsim run -- corosync-cmapc
 completion=$prefix/share/zsh/site-functions/_cmapsim
 grep -qF "'*--transport=[" "$completion" || fail 'the completion of zsh does not know --transport'
 if command -v zsh >/dev/null; then
@@ -121,5 +116,4 @@ if [[ -e automake/Makefile ]]; then
     fail 'the test passes without cmapsim'
 fi
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish

@@ -3,12 +3,8 @@
 # cmapsim works there.
 set -uo pipefail
 
-work=$TEST_TMPDIR
-failures=0
-fail() {
-  echo "FAILED: $*" >&2
-  failures=$((failures + 1))
-}
+# shellcheck source=tools/run_testing.sh
+source tools/run_testing.sh
 if ! command -v dpkg-shlibdeps >/dev/null; then
   echo 'SKIPPED: no dpkg-shlibdeps; install the package dpkg-dev'
   exit 0
@@ -59,5 +55,4 @@ elif tools/packaging/in_root.sh "$work/root" true 2>/dev/null; then
   in_archive '^cmapsim: this system lacks libstdc' --version
 fi
 
-((failures == 0)) && echo 'all as it should be'
-exit $((failures > 0))
+finish
