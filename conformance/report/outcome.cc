@@ -11,7 +11,6 @@
 #include "conformance/search/evidence.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
-#include "conformance/spec/departure_situations.h"
 #include "conformance/spec/situations.h"
 
 namespace cmapsim::inline report {
@@ -197,7 +196,7 @@ SituationCoverage CoverageOf(const std::vector<TargetReport>& reports) {
   }
   SituationCoverage coverage;
   for (const SituationRow& row : SituationTable()) {
-    if (IsOfDepartures(row.situation)) continue;
+    if (row.of_departures) continue;
     if (row.situation == SituationId::kServiceGoneOverSockets && !sockets) continue;
     ++coverage.all;
     if (!met.contains(std::string(row.id))) coverage.unmet.push_back(row.id);

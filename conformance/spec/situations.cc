@@ -19,8 +19,11 @@ namespace {
 
 constexpr SituationRow kRows[] = {
 #define CMAPSIM_SITUATION(constant, id, parameter, clauses, sentence) \
-  {SituationId::constant, id, SituationParameter::parameter, clauses, sentence},
+  {SituationId::constant, id, SituationParameter::parameter, clauses, sentence, false},
+#define CMAPSIM_DEPARTURE(constant, id, parameter, clauses, sentence) \
+  {SituationId::constant, id, SituationParameter::parameter, clauses, sentence, true},
 #include "conformance/spec/situations.inc"
+#undef CMAPSIM_DEPARTURE
 #undef CMAPSIM_SITUATION
 };
 

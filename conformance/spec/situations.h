@@ -23,7 +23,9 @@ namespace cmapsim::inline spec {
 
 enum class SituationId : uint8_t {
 #define CMAPSIM_SITUATION(constant, id, parameter, clauses, sentence) constant,
+#define CMAPSIM_DEPARTURE CMAPSIM_SITUATION
 #include "conformance/spec/situations.inc"
+#undef CMAPSIM_DEPARTURE
 #undef CMAPSIM_SITUATION
 };
 
@@ -45,6 +47,7 @@ struct SituationRow {
   SituationParameter parameter;
   std::string_view clauses;  // globs, with spaces between them
   std::string_view sentence;
+  bool of_departures;  // the judge names it only for departures
 };
 
 // "FUNCTION", "MODE", ...; empty: none.

@@ -11,6 +11,9 @@
 //            kDispatchCell "(ONE.pending.recv.1.EINTR)"
 // clauses    globs for the clauses that can be judged in this situation
 // sentence   a description for readers; you may change its words at any time
+//
+// The judge names a situation of CMAPSIM_DEPARTURE only for departures. If a target keeps the
+// promise there, the judge calls the situation "usual". So nobody knows how often it was met.
 
 CMAPSIM_SITUATION(kUsual, "usual", kNone, "*", "usual")
 
@@ -20,7 +23,7 @@ CMAPSIM_SITUATION(kFunction, "function", kFunction,
 CMAPSIM_SITUATION(kTypedGetters, "typed_getters", kNone, "undocumented.null_output", "cmap_get_*")
 CMAPSIM_SITUATION(kMode, "mode", kMode, "undocumented.dispatch.finalize_in_*", "")
 CMAPSIM_SITUATION(kPlan, "plan", kPlan, "*.errors.* undocumented.recorded_runs", "")
-CMAPSIM_SITUATION(kDispatchCell, "dispatch_cell", kDispatchCell, "undocumented.dispatch_errno", "")
+CMAPSIM_DEPARTURE(kDispatchCell, "dispatch_cell", kDispatchCell, "undocumented.dispatch_errno", "")
 
 // --- handles
 CMAPSIM_SITUATION(kFinalizedHandle, "handle.finalized", kMaybeFunction,
@@ -54,7 +57,7 @@ CMAPSIM_SITUATION(kOnlyDeletedTrackers, "deleted_tracker.only", kNone,
 CMAPSIM_SITUATION(kDeletedTrackerFirst, "deleted_tracker.first", kNone,
                   "cmap_dispatch.* cmap_fd_get.poll",
                   "an event of a deleted tracker pending before others")
-CMAPSIM_SITUATION(kDeletedTracker, "deleted_tracker.any", kNone, "cmap_dispatch.*",
+CMAPSIM_DEPARTURE(kDeletedTracker, "deleted_tracker.any", kNone, "cmap_dispatch.*",
                   "an event of a deleted tracker pending")
 CMAPSIM_SITUATION(kInvalidDispatchType, "dispatch_type.invalid", kNone,
                   "cmap_dispatch.possible_types", "an invalid dispatch type")
@@ -79,7 +82,7 @@ CMAPSIM_SITUATION(kPrefixModified, "statistics.prefix_modified", kNone,
 CMAPSIM_SITUATION(kEmptyBuffer, "buffer.empty", kNone,
                   "cmap_get.returns cmap_get.short_buffer cmap_get.length_checked",
                   "a buffer of no bytes")
-CMAPSIM_SITUATION(kHugeBuffer, "buffer.mebibyte", kNone, "*.returns",
+CMAPSIM_DEPARTURE(kHugeBuffer, "buffer.mebibyte", kNone, "*.returns",
                   "a buffer of a mebibyte or more")
 CMAPSIM_SITUATION(kBufferWithoutLength, "buffer.without_length", kNone, "undocumented.null_output",
                   "cmap_get, a buffer without its length")
@@ -99,33 +102,33 @@ CMAPSIM_SITUATION(kUnusualName, "name.unusual", kNone, "undocumented.looked_up_n
                   "another name that no key can have")
 
 // --- iterations
-CMAPSIM_SITUATION(kRequestBetweenOverSockets, "iteration.request_between_socket", kNone,
+CMAPSIM_DEPARTURE(kRequestBetweenOverSockets, "iteration.request_between_socket", kNone,
                   "cmap_iter_init.* cmap_iter_next.*",
                   "over sockets, another request between init and the first next")
-CMAPSIM_SITUATION(kKeysCameOrWent, "iteration.keys_came_or_went", kNone,
+CMAPSIM_DEPARTURE(kKeysCameOrWent, "iteration.keys_came_or_went", kNone,
                   "cmap_iter_init.* cmap_iter_next.*",
                   "keys or trackers were added or deleted meanwhile")
 
 // --- resources that a run leaves open
-CMAPSIM_SITUATION(kAfterLongName, "left.after_long_name", kNone, "cmap_finalize.closes",
+CMAPSIM_DEPARTURE(kAfterLongName, "left.after_long_name", kNone, "cmap_finalize.closes",
                   "after a name of more than 255 characters")
-CMAPSIM_SITUATION(kAfterFailedMap, "left.after_failed_map", kNone, "cmap_finalize.closes",
+CMAPSIM_DEPARTURE(kAfterFailedMap, "left.after_failed_map", kNone, "cmap_finalize.closes",
                   "after a cmap_initialize_map that failed")
 CMAPSIM_SITUATION(kLeftByUnknownMap, "left.after_unknown_map", kNone, "undocumented.unknown_map",
                   "what a cmap_initialize_map of an unknown map leaves")
 
 // --- several calls at once, and faults
-CMAPSIM_SITUATION(kSeveralTasks, "concurrent.tasks", kNone, "*", "several tasks")
-CMAPSIM_SITUATION(kConnectedAtOnce, "concurrent.connect", kNone, "*", "connections made at once")
-CMAPSIM_SITUATION(kSharedHandle, "concurrent.handle", kNone, "*",
+CMAPSIM_DEPARTURE(kSeveralTasks, "concurrent.tasks", kNone, "*", "several tasks")
+CMAPSIM_DEPARTURE(kConnectedAtOnce, "concurrent.connect", kNone, "*", "connections made at once")
+CMAPSIM_DEPARTURE(kSharedHandle, "concurrent.handle", kNone, "*",
                   "two requests over one handle at once")
-CMAPSIM_SITUATION(kCutEvent, "concurrent.cut_event", kNone, "cmap_track_add.*",
+CMAPSIM_DEPARTURE(kCutEvent, "concurrent.cut_event", kNone, "cmap_track_add.*",
                   "an event cut by another dispatch")
-CMAPSIM_SITUATION(kSignalHandler, "signal.handler", kNone, "*", "a signal's handler")
-CMAPSIM_SITUATION(kHandlerWithinCall, "signal.within_call", kNone, "*",
+CMAPSIM_DEPARTURE(kSignalHandler, "signal.handler", kNone, "*", "a signal's handler")
+CMAPSIM_DEPARTURE(kHandlerWithinCall, "signal.within_call", kNone, "*",
                   "a handler's request within another call")
-CMAPSIM_SITUATION(kAfterFault, "fault.before", kNone, "*", "after a fault")
+CMAPSIM_DEPARTURE(kAfterFault, "fault.before", kNone, "*", "after a fault")
 CMAPSIM_SITUATION(kFaultInCall, "fault.in_call", kNone, "*", "a fault struck in the call")
-CMAPSIM_SITUATION(kAfterCutOffRequest, "fault.request_cut_off", kNone, "*",
+CMAPSIM_DEPARTURE(kAfterCutOffRequest, "fault.request_cut_off", kNone, "*",
                   "after a request that was cut off")
-CMAPSIM_SITUATION(kTooManyOrders, "search.gave_up", kNone, "*", "too many orders to try")
+CMAPSIM_DEPARTURE(kTooManyOrders, "search.gave_up", kNone, "*", "too many orders to try")

@@ -8,7 +8,7 @@
 
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
-#include "conformance/spec/departure_situations.h"
+#include "conformance/spec/situations.h"
 
 namespace cmapsim::inline search {
 namespace {
@@ -47,7 +47,7 @@ class Met {
   // Some situations are named only by departures, so nobody knows how many cases kept the promise
   // there. For them all cases of the clause count.
   [[nodiscard]] int64_t CasesOf(std::string_view clause, const Situation& situation) const {
-    const bool any = IsOfDepartures(situation.id());
+    const bool any = situation.row().of_departures;
     const std::string id = situation.Id();
     int64_t cases = 0;
     for (const SituationMet& met : situations_) {
