@@ -94,11 +94,16 @@ class JsonWriter {
 
   void operator()(std::string_view name, const auto& value, Key key = Key::kNeeded) {
     Json json = Of(value);
-    if (key == Key::kIfSet && (json.empty() || json == "" || json == false)) return;
+    if (key == Key::kIfSet && !IsSet(json)) return;
     object_.emplace_back(std::string(name), std::move(json));
   }
 
  private:
+  static bool IsSet(const Json& json) {
+    if (json.is_string()) return !json.get_ref<const std::string&>().empty();
+    return json.is_boolean() ? json.get<bool>() : !json.empty();
+  }
+
   Json::object_t object_;
 };
 
