@@ -9,13 +9,12 @@
 // hang costs little. Exit status: 0 without a difference, 1 with one (plan and both traces are
 // written into --output), 2 if the campaign cannot run.
 #include <algorithm>
-#include <atomic>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <map>
-#include <memory>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -32,115 +31,63 @@ namespace {
 
 constexpr size_t kBatch = 64;
 constexpr int64_t kHangCpuMs = 200;
-constexpr int kMostDifferencesWritten = 20;
+constexpr size_t kMostDifferencesWritten = 20;
 
-struct Options {
-  uint64_t plans = 2000;
-  uint64_t seed = 1;
-  std::string output = "cmapsim-differences";
-  std::string worker = "sim/host/worker";
-  std::string library = "../system/lib/x86_64-linux-gnu/libcmap.so.4";
-};
-
-bool ParseOptions(int argc, char** argv, Options& options) {
-  for (int i = 1; i < argc; ++i) {
-    const std::string_view argument = argv[i];
-    const size_t equals = argument.find('=');
-    if (equals == argument.npos) return false;
-    const std::string_view name = argument.substr(0, equals);
-    const std::string value(argument.substr(equals + 1));
-    if (name == "--plans") {
-      options.plans = std::strtoull(value.c_str(), nullptr, 10);
-    } else if (name == "--seed") {
-      options.seed = std::strtoull(value.c_str(), nullptr, 10);
-    } else if (name == "--output") {
-      options.output = value;
-    } else if (name == "--worker") {
-      options.worker = value;
-    } else if (name == "--library") {
-      options.library = value;
-    } else {
-      return false;
-    }
-  }
-  return options.plans > 0;
-}
-
-// Keeps another core busy while the object exists.
-class Spinner {
- public:
-  Spinner()
-      : thread_([this] {
-          while (!stop_.load(std::memory_order_relaxed)) ++work_;
-        }) {}
-  ~Spinner() {
-    stop_ = true;
-    thread_.join();
-  }
-  Spinner(const Spinner&) = delete;
-  Spinner& operator=(const Spinner&) = delete;
-
- private:
-  std::atomic<bool> stop_{false};
-  std::atomic<uint64_t> work_{0};
-  std::thread thread_;
-};
+using Options = std::map<std::string, std::string, std::less<>>;  // by name, with its dashes
 
 class Campaign {
  public:
-  explicit Campaign(Options options) : options_(std::move(options)) {}
+  explicit Campaign(const Options& options)
+      : plans_(std::strtoull(options.at("--plans").c_str(), nullptr, 10)),
+        seed_(std::strtoull(options.at("--seed").c_str(), nullptr, 10)),
+        output_(options.at("--output")) {
+    const std::string& library = options.at("--library");
+    start_.executable = options.at("--worker");
+    start_.arguments = {"--library=" + library};
+    start_.library_folder = library.substr(0, library.rfind('/'));
+    start_.hang_cpu_ms = kHangCpuMs;
+  }
 
-  int Run() {
-    if (!Start(first_) || !Start(second_)) return 2;
-    const Spinner spinner;
-    for (uint64_t done = 0; done < options_.plans; done += kBatch) {
-      if (!RunBatch(done, std::min<uint64_t>(kBatch, options_.plans - done))) return 2;
+  // Returns the number of plans whose traces differ.
+  ErrorOr<size_t> Run() {
+    if (plans_ == 0) return Error("--plans: expected a number from 1");
+    const auto first = WorkerProcess::Start(start_);
+    const auto second = WorkerProcess::Start(start_);
+    if (!first || !second) {
+      return Error("the campaign cannot start a worker: " + (first ? second : first).error());
+    }
+    // Keeps another core busy.
+    const std::jthread spinner([](const std::stop_token& stop) {
+      while (!stop.stop_requested()) {
+      }
+    });
+    for (size_t done = 0; done < plans_; done += kBatch) {
+      const auto ran = RunBatch(**first, **second, done, std::min(kBatch, plans_ - done));
+      if (!ran) return Error(ran.error());
     }
     Print();
-    return differing_ == 0 ? 0 : 1;
+    return differing_;
   }
 
  private:
-  bool Start(std::unique_ptr<WorkerProcess>& worker) {
-    WorkerOptions start;
-    start.executable = options_.worker;
-    start.arguments = {"--library=" + options_.library};
-    start.library_folder = options_.library.substr(0, options_.library.rfind('/'));
-    start.hang_cpu_ms = kHangCpuMs;
-    auto started = WorkerProcess::Start(std::move(start));
-    if (!started) {
-      std::fprintf(stderr, "the campaign cannot start a worker: %s\n", started.error().c_str());
-      return false;
-    }
-    worker = std::move(*started);
-    return true;
-  }
-
-  bool RunOne(WorkerProcess& worker, const Plan& plan, std::string& trace) {
-    const auto result = worker.Run(plan, TraceLevel::kHost);
-    if (!result) {
-      std::fprintf(stderr, "plan with seed %llu: %s\n", static_cast<unsigned long long>(plan.seed),
-                   result.error().c_str());
-      return false;
-    }
-    trace.assign(*result);
-    return true;
-  }
-
-  bool RunBatch(uint64_t begin, uint64_t count) {
+  ErrorOr<void> RunBatch(WorkerProcess& first, WorkerProcess& second, size_t begin, size_t count) {
+    const auto failed = [](const Plan& plan, const std::string& why) {
+      return Error("plan with seed " + std::to_string(plan.seed) + ": " + why);
+    };
     std::vector<Plan> plans;
-    std::vector<std::string> traces(count);
-    for (uint64_t i = 0; i < count; ++i) {
-      plans.push_back(DrawFaultPlan(options_.seed + begin + i));
-      if (!RunOne(*first_, plans[i], traces[i])) return false;
-      Count(plans[i], traces[i]);
+    std::vector<std::string> traces;
+    for (size_t i = 0; i < count; ++i) {
+      const Plan& plan = plans.emplace_back(DrawFaultPlan(seed_ + begin + i));
+      const auto trace = first.Run(plan, TraceLevel::kHost);
+      if (!trace) return failed(plan, trace.error());
+      Count(plan, traces.emplace_back(*trace));
     }
-    std::string again;
-    for (uint64_t i = count; i-- > 0;) {
-      if (!RunOne(*second_, plans[i], again)) return false;
-      if (again != traces[i]) Differ(plans[i], traces[i], again);
+    for (size_t i = count; i-- > 0;) {
+      const auto again = second.Run(plans[i], TraceLevel::kHost);
+      if (!again) return failed(plans[i], again.error());
+      if (*again != traces[i]) Differ(plans[i], traces[i], *again);
     }
-    return true;
+    return {};
   }
 
   void Count(const Plan& plan, std::string_view trace) {
@@ -154,11 +101,11 @@ class Campaign {
     }
   }
 
-  void Differ(const Plan& plan, const std::string& one, const std::string& other) {
+  void Differ(const Plan& plan, std::string_view one, std::string_view other) {
     if (++differing_ > kMostDifferencesWritten) return;
     std::error_code ignored;
-    std::filesystem::create_directories(options_.output, ignored);
-    const std::string base = options_.output + "/" + std::to_string(plan.seed);
+    std::filesystem::create_directories(output_, ignored);
+    const std::string base = output_ + "/" + std::to_string(plan.seed);
     std::ofstream(base + ".yaml") << FormatPlan(plan);
     std::ofstream(base + ".first.trace") << one;
     std::ofstream(base + ".second.trace") << other;
@@ -166,45 +113,53 @@ class Campaign {
                 base.c_str());
   }
 
-  void Print() const {
-    std::printf("plans %llu (with a second task %llu), each run twice\n",
-                static_cast<unsigned long long>(options_.plans),
-                static_cast<unsigned long long>(with_tasks_));
-    for (const auto& [name, count] : endings_) {
-      std::printf("  ending %-28s %llu\n", name.c_str(), static_cast<unsigned long long>(count));
-    }
+  void Print() {
+    std::printf("plans %zu (with a second task %zu), each run twice\n", plans_, with_tasks_);
+    for (const auto& [name, count] : endings_)
+      std::printf("  ending %-28s %zu\n", name.c_str(), count);
     for (const FaultRow& row : FaultTable()) {
-      const auto found = struck_.find(std::string(row.name));
-      std::printf("  struck %-28s %llu\n", std::string(row.name).c_str(),
-                  static_cast<unsigned long long>(found == struck_.end() ? 0 : found->second));
+      const std::string name(row.name);
+      std::printf("  struck %-28s %zu\n", name.c_str(), struck_[name]);
     }
-    std::printf("differing traces %llu\n", static_cast<unsigned long long>(differing_));
+    std::printf("differing traces %zu\n", differing_);
   }
 
-  Options options_;
-  std::unique_ptr<WorkerProcess> first_, second_;
-  std::map<std::string, uint64_t> endings_;
-  std::map<std::string, uint64_t> struck_;
-  uint64_t with_tasks_ = 0;
-  uint64_t differing_ = 0;
+  size_t plans_;
+  uint64_t seed_;
+  std::string output_;
+  WorkerOptions start_;
+  std::map<std::string, size_t> endings_;
+  std::map<std::string, size_t> struck_;
+  size_t with_tasks_ = 0;
+  size_t differing_ = 0;
 };
 
 }  // namespace
 }  // namespace cmapsim::search
 
 int main(int argc, char** argv) {
-  cmapsim::Options options;
-  if (!cmapsim::ParseOptions(argc, argv, options)) {
-    std::fputs(
-        "usage: determinism [--plans=N] [--seed=N] [--output=FOLDER] [--worker=PATH] "
-        "[--library=PATH]\n",
-        stderr);
-    return 2;
+  cmapsim::Options options = {{"--plans", "2000"},
+                              {"--seed", "1"},
+                              {"--output", "cmapsim-differences"},
+                              {"--worker", "sim/host/worker"},
+                              {"--library", "../system/lib/x86_64-linux-gnu/libcmap.so.4"}};
+  for (int i = 1; i < argc; ++i) {
+    const std::string_view argument = argv[i];
+    const auto option = options.find(argument.substr(0, argument.find('=')));
+    if (option == options.end() || option->first == argument) {
+      std::fputs(
+          "usage: determinism [--plans=N] [--seed=N] [--output=FOLDER] [--worker=PATH] "
+          "[--library=PATH]\n",
+          stderr);
+      return 2;
+    }
+    option->second = argument.substr(option->first.size() + 1);
   }
-  if (!std::filesystem::exists(options.library)) {
-    std::fprintf(stderr, "%s is not there; install the package libcmap4\n",
-                 options.library.c_str());
+  if (const std::string& library = options["--library"]; !std::filesystem::exists(library)) {
+    std::fprintf(stderr, "%s is not there; install the package libcmap4\n", library.c_str());
     return 0;
   }
-  return cmapsim::Campaign(options).Run();
+  const auto differing = cmapsim::Campaign(options).Run();
+  if (!differing) std::fprintf(stderr, "%s\n", differing.error().c_str());
+  return !differing ? 2 : *differing > 0 ? 1 : 0;
 }
