@@ -1,6 +1,7 @@
 #include "tools/bazel_variables.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 
 #include "sim/core/text.h"
@@ -28,7 +29,7 @@ class Variables {
     if (text.empty()) return std::nullopt;
     const auto number = ParseNumber<Number>(text);
     if (!number && error_.empty()) {
-      error_ = std::string(name) + "=" + text + ": is no number that it can hold";
+      error_.append(name).append("=").append(text).append(": is no number that it can hold");
     }
     return number;
   }
@@ -62,6 +63,14 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
     return Error("TEST_SHARD_INDEX=" + std::to_string(bazel.shard_index) +
                  ": must be below TEST_TOTAL_SHARDS, which is " +
                  std::to_string(bazel.shard_total));
+  }
+  return bazel;
+}
+
+ErrorOr<BazelTest> BeginBazelTest() {
+  auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
+  if (bazel && !bazel->shard_status_file.empty() && !std::ofstream(bazel->shard_status_file)) {
+    return Error("TEST_SHARD_STATUS_FILE=" + bazel->shard_status_file + ": cannot be made");
   }
   return bazel;
 }

@@ -42,6 +42,9 @@ struct BazelTest {
 
 [[nodiscard]] ErrorOr<BazelTest> ReadBazelTest(const Variable& variable);
 
+// Reads the variables of this process, and tells Bazel that it understands shards.
+[[nodiscard]] ErrorOr<BazelTest> BeginBazelTest();
+
 // Tells Bazel that the machine caused the test's failure, and why. Does nothing if Bazel names no
 // file, or if the file cannot be written. The test fails anyway.
 void ReportMachineFailure(const BazelTest& bazel, const std::string& what);

@@ -7,10 +7,8 @@
 // variables are put before the given ones.
 
 #include <algorithm>
-#include <cstdlib>
 #include <exception>
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -108,11 +106,8 @@ void WritePage(const std::string& folder) {
 int Main(int argc, char** argv) {
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
-  const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
+  const auto bazel = BeginBazelTest();
   if (!bazel) return Trouble(bazel.error());
-  if (!bazel->shard_status_file.empty() && !std::ofstream(bazel->shard_status_file)) {
-    return Trouble("TEST_SHARD_STATUS_FILE=" + bazel->shard_status_file + ": cannot be made");
-  }
   auto words = WordsOf(*bazel, argc, argv);
   if (!words) return Trouble(words.error());
   std::vector<char*> pointers;

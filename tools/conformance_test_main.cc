@@ -6,9 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
-#include <cstdlib>
 #include <exception>
-#include <fstream>
 #include <string>
 #include <vector>
 
@@ -21,6 +19,7 @@
 #include "tools/bazel_variables.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/command_line.h"
+#include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/machine_limits.h"
@@ -28,11 +27,6 @@
 
 namespace cmapsim::inline tools {
 namespace {
-
-int Refuse(const std::string& message) {
-  std::fprintf(stderr, "cmap_conformance_test: %s\n", message.c_str());
-  return kTrouble;
-}
 
 // Writes the results as JSON for programs, and as a page for people.
 ErrorOr<void> WriteResults(const std::string& folder, const CheckOutcome& outcome) {
@@ -73,27 +67,24 @@ std::string MachineFailure(const CheckOutcome& outcome) {
 
 int Run(CheckOptions& options) {
   const auto begin = std::chrono::steady_clock::now();
-  const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
-  if (!bazel) return Refuse(bazel.error());
+  const auto bazel = BeginBazelTest();
+  if (!bazel) return Trouble(bazel.error());
   ApplyTo(*bazel, begin, options);
-  if (!bazel->shard_status_file.empty() && !std::ofstream(bazel->shard_status_file)) {
-    return Refuse("TEST_SHARD_STATUS_FILE=" + bazel->shard_status_file + ": cannot be made");
-  }
   if (const auto enough = CheckLimits(); !enough) {
     ReportMachineFailure(*bazel, enough.error());
-    return Refuse(enough.error());
+    return Trouble(enough.error());
   }
   Progress progress(stderr);
   const auto outcome = RunCheck(options, progress);
-  if (!outcome) return Refuse(outcome.error());
+  if (!outcome) return Trouble(outcome.error());
   if (auto written = WriteReports(*bazel, *outcome); !written) {
     ReportMachineFailure(*bazel, written.error());
-    return Refuse(written.error());
+    return Trouble(written.error());
   }
   if (const std::string failure = MachineFailure(*outcome); !failure.empty()) {
     ReportMachineFailure(*bazel, failure);
   }
-  if (!outcome->trouble.empty()) return Refuse(outcome->trouble);
+  if (!outcome->trouble.empty()) return Trouble(outcome->trouble);
   return outcome->status();
 }
 
@@ -103,7 +94,7 @@ int Main(int argc, char** argv) {
   CommandLine line("the program behind cmap_conformance_test", "conformance_test");
   CheckOptions options;
   AddCheckOptions(line, options);
-  if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
+  if (const auto status = line.Parse(argc, argv, Trouble)) return *status;
   return Run(options);
 }
 
@@ -111,9 +102,10 @@ int Main(int argc, char** argv) {
 }  // namespace cmapsim::tools
 
 int main(int argc, char** argv) {
+  cmapsim::g_speaker = "cmap_conformance_test";
   try {
     return cmapsim::Main(argc, argv);
   } catch (const std::exception& e) {
-    return cmapsim::Refuse(std::string("an internal error: ") + e.what());
+    return cmapsim::Trouble(std::string("an internal error: ") + e.what());
   }
 }
