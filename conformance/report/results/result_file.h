@@ -28,7 +28,7 @@ inline constexpr int64_t kResultFormat = 1;
 
 // A target's report, with what its file adds. The detail of a result ends with its reason here.
 struct RecordedTarget : TargetReport {
-  // 0: an earlier version wrote it. It then lacks causes and lacking clauses, and what stands below.
+  // 0: an earlier version wrote it. Only its target, results, situations and traces are then read.
   int64_t format = kResultFormat;
   bool has_situations = true;  // files of still earlier versions have none
   Identity identity = {};
