@@ -8,10 +8,7 @@
 namespace cmapsim::cmap {
 
 const KeyTable& FreshCorosyncKeys() {
-  const auto prefixes = FreshReadOnlyPrefixes();
-  const auto keys = FreshReadOnlyKeys();
-  static const KeyTable table(FreshFirstKeys(), {prefixes.begin(), prefixes.end()},
-                              {keys.begin(), keys.end()});
+  static const KeyTable table(FreshFirstKeys(), FreshReadOnlyPrefixes(), FreshReadOnlyKeys());
   return table;
 }
 
@@ -27,10 +24,7 @@ KeyTable FirstKeysOf(const Plan& plan) {
   if (keys.empty()) return FreshCorosyncKeys();
   std::vector<FirstKey> all = FreshFirstKeys();
   std::move(keys.begin(), keys.end(), std::back_inserter(all));
-  const auto prefixes = FreshReadOnlyPrefixes();
-  const auto read_only = FreshReadOnlyKeys();
-  return KeyTable(std::move(all), {prefixes.begin(), prefixes.end()},
-                  {read_only.begin(), read_only.end()});
+  return KeyTable(std::move(all), FreshReadOnlyPrefixes(), FreshReadOnlyKeys());
 }
 
 }  // namespace cmapsim::cmap

@@ -7,42 +7,34 @@
 namespace cmapsim::inline plan {
 namespace {
 
-struct Row {
+enum class RowKind { kFirstKey, kReadOnlyPrefix, kReadOnlyKey };
+struct RecordedRow {
+  RowKind kind;
   const char* key;
   const char* value;
 };
 
-#define READ_ONLY_PREFIX(prefix)
-#define READ_ONLY_KEY(key)
-#define FIRST_KEY(key, value) {key, value},
-constexpr Row kFirstKeys[] = {
+constexpr RecordedRow kRecording[] = {
+#define FIRST_KEY(key, value) {RowKind::kFirstKey, key, value},
+#define READ_ONLY_PREFIX(prefix) {RowKind::kReadOnlyPrefix, prefix, nullptr},
+#define READ_ONLY_KEY(key) {RowKind::kReadOnlyKey, key, nullptr},
 #include "sim/plan/fresh_corosync_3_1_7.inc"
 };
-#undef FIRST_KEY
-#undef READ_ONLY_PREFIX
 
-#define FIRST_KEY(key, value)
-#define READ_ONLY_PREFIX(prefix) prefix,
-constexpr const char* kReadOnlyPrefixes[] = {
-#include "sim/plan/fresh_corosync_3_1_7.inc"
-};
-#undef READ_ONLY_PREFIX
-#undef READ_ONLY_KEY
-
-#define READ_ONLY_PREFIX(prefix)
-#define READ_ONLY_KEY(key) key,
-constexpr const char* kReadOnlyKeys[] = {
-#include "sim/plan/fresh_corosync_3_1_7.inc"
-};
-#undef READ_ONLY_KEY
-#undef READ_ONLY_PREFIX
-#undef FIRST_KEY
+std::vector<std::string> NamesOf(RowKind kind) {
+  std::vector<std::string> names;
+  for (const RecordedRow& row : kRecording) {
+    if (row.kind == kind) names.emplace_back(row.key);
+  }
+  return names;
+}
 
 }  // namespace
 
 std::vector<FirstKey> FreshFirstKeys() {
   std::vector<FirstKey> keys;
-  for (const Row& row : kFirstKeys) {
+  for (const RecordedRow& row : kRecording) {
+    if (row.kind != RowKind::kFirstKey) continue;
     std::optional<Value> value = ParseValue(row.value);
     if (!value) std::abort();  // the recording is damaged
     keys.push_back({row.key, std::move(*value), false});
@@ -50,8 +42,8 @@ std::vector<FirstKey> FreshFirstKeys() {
   return keys;
 }
 
-std::span<const char* const> FreshReadOnlyPrefixes() { return kReadOnlyPrefixes; }
+std::vector<std::string> FreshReadOnlyPrefixes() { return NamesOf(RowKind::kReadOnlyPrefix); }
 
-std::span<const char* const> FreshReadOnlyKeys() { return kReadOnlyKeys; }
+std::vector<std::string> FreshReadOnlyKeys() { return NamesOf(RowKind::kReadOnlyKey); }
 
 }  // namespace cmapsim::plan

@@ -1,14 +1,14 @@
 // The keys of a fresh single-node corosync 3.1.7, as data: a plan without `keys` begins with them.
 //
 //   for (const FirstKey& key : FreshFirstKeys()) Use(key.key, key.value);
-//   for (const char* prefix : FreshReadOnlyPrefixes()) ...
+//   for (const std::string& prefix : FreshReadOnlyPrefixes()) ...
 //
 // fresh_corosync_3_1_7.inc is a recording of a daemon (fixtures/first_keys). The simulated service
 // builds its map from it. The judge of sweeps takes from it which values a run may show. The two
 // share no other code.
 #pragma once
 
-#include <span>
+#include <string>
 #include <vector>
 
 #include "sim/plan/plan.h"
@@ -20,7 +20,7 @@ namespace cmapsim::inline plan {
 [[nodiscard]] std::vector<FirstKey> FreshFirstKeys();
 
 // Read-only keys and prefixes. Some of these keys do not exist at first.
-[[nodiscard]] std::span<const char* const> FreshReadOnlyPrefixes();
-[[nodiscard]] std::span<const char* const> FreshReadOnlyKeys();
+[[nodiscard]] std::vector<std::string> FreshReadOnlyPrefixes();
+[[nodiscard]] std::vector<std::string> FreshReadOnlyKeys();
 
 }  // namespace cmapsim::plan
