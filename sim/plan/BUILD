@@ -84,6 +84,7 @@ cc_library(
     name = "plan_fields",
     srcs = ["plan_fields.cc"],
     hdrs = ["plan_fields.h"],
+    textual_hdrs = ["step_fields.inc"],
     deps = [
         ":operations",
         ":plan",
@@ -100,12 +101,14 @@ cc_library(
 cc_library(
     name = "plan_yaml",
     srcs = [
+        "yaml/plan_forms.cc",
         "yaml/plan_nodes.cc",
         "yaml/plan_yaml_fault.cc",
         "yaml/plan_yaml_format.cc",
         "yaml/plan_yaml_parse.cc",
     ],
     hdrs = [
+        "yaml/plan_forms.h",
         "yaml/plan_nodes.h",
         "yaml/plan_yaml.h",
         "yaml/plan_yaml_fault.h",

@@ -4,9 +4,9 @@ namespace cmapsim::inline plan {
 namespace {
 
 constexpr std::string_view kNames[] = {
-#define CMAPSIM_X(enumerator, name) name,
-    CMAPSIM_STEP_FIELDS(CMAPSIM_X)
-#undef CMAPSIM_X
+#define CMAPSIM_FIELD(enumerator, name, ...) name,
+#include "sim/plan/step_fields.inc"
+#undef CMAPSIM_FIELD
 };
 
 constexpr StepFieldSet Fields(auto... fields) { return (StepFieldSet{0} | ... | Bit(fields)); }

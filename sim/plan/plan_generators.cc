@@ -1,6 +1,6 @@
 #include "sim/plan/plan_generators.h"
 
-#include "sim/plan/plan_fields.h"
+#include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim::inline plan {
@@ -9,28 +9,72 @@ namespace {
 using rc::Gen;
 namespace gen = rc::gen;
 
-Gen<Nanos> GenDuration() {
-  return gen::oneOf(gen::just<Nanos>(0), gen::inRange<Nanos>(0, Nanos{1} << 62),
-                    gen::map(gen::inRange<Nanos>(0, 50'000), [](Nanos n) { return n * kDay; }),
-                    gen::map(gen::inRange<Nanos>(0, 50'000), [](Nanos n) { return n * kSecond; }));
-}
-
-Gen<Nanos> GenTimeout() {
-  return gen::oneOf(gen::just<Nanos>(-1), gen::map(gen::inRange<Nanos>(0, 0x80000000),
-                                                   [](Nanos n) { return n * kMillisecond; }));
-}
-
-Gen<int32_t> GenSlot() { return gen::inRange<int32_t>(0, kMaxSlot + 1); }
-
 template <typename T>
 Gen<T> GenSmallOrAny() {
   return gen::oneOf(gen::cast<T>(gen::inRange(0, 20)), gen::arbitrary<T>());
 }
 
+// Each of these draws a value that the form can write.
+
 template <typename T>
-void MaybeSet(std::optional<T>& member, const Gen<T>& value) {
-  if (*gen::arbitrary<bool>()) member = *value;
+T Draw(const form::Number<T>& form) {
+  return *gen::oneOf(gen::inRange(form.least, form.greatest), gen::just(form.greatest));
 }
+int32_t Draw(const form::Word& form) {
+  if (form.or_number) return *GenSmallOrAny<int32_t>();
+  return form.first + *gen::inRange(0, static_cast<int32_t>(form.words.size()));
+}
+bool Draw(form::Truth) { return *gen::arbitrary<bool>(); }
+Nanos Draw(form::Duration) {
+  return *gen::oneOf(gen::just<Nanos>(0), gen::inRange<Nanos>(0, Nanos{1} << 62),
+                     gen::map(gen::inRange<Nanos>(0, 50'000), [](Nanos n) { return n * kDay; }),
+                     gen::map(gen::inRange<Nanos>(0, 50'000), [](Nanos n) { return n * kSecond; }));
+}
+Nanos Draw(form::Timeout) {
+  return *gen::arbitrary<bool>() ? -1 : *gen::inRange<Nanos>(0, 0x80000000) * kMillisecond;
+}
+Nanos Draw(form::Jump) { return *gen::inRange<Nanos>(1, kDay) * *gen::element<Nanos>(1, -1); }
+std::string Draw(form::Key) { return *GenKey(); }
+std::string Draw(form::Name form) { return (*GenKey()).substr(0, form.longest); }
+int32_t Draw(form::TrackMask) { return *GenSmallOrAny<int32_t>(); }
+int32_t Draw(form::ErrorCode) { return *GenSmallOrAny<int32_t>(); }
+int32_t Draw(form::Revents) { return *gen::inRange(0, 64) & ~2; }  // POLLPRI has no name here
+int32_t Draw(form::Errno) {
+  return *ParseErrno(ErrnoNames()[*gen::inRange<size_t>(0, ErrnoNames().size())]);
+}
+
+// Draws each member that it visits. Reactions nest up to `depth` deep.
+struct DrawMember {
+  template <typename T, typename Form>
+  void operator()(T& member, const Form& form) const {
+    member = static_cast<T>(Draw(form));
+  }
+  template <typename T, typename Form>
+  void operator()(std::optional<T>& member, const Form& form) const {
+    if (*gen::arbitrary<bool>()) member = Draw(form);
+  }
+  void operator()(std::optional<Value>& value, form::Own) const {
+    if (*gen::arbitrary<bool>()) value = *GenValue();
+  }
+  void operator()(std::vector<Reaction>& reactions, form::Own) const {
+    for (int i = depth == 0 ? 0 : *gen::inRange(0, 3); i > 0; --i) {
+      Reaction& reaction = reactions.emplace_back();
+      reaction.nth = *gen::inRange<int64_t>(0, 4);
+      for (int j = *gen::inRange(0, 3); j > 0; --j) reaction.steps.push_back(*GenStep(depth - 1));
+    }
+  }
+  void operator()(std::vector<FirstKey>& reloaded, form::Own) const {
+    for (std::string& key :
+         *gen::unique<std::vector<std::string>>(*gen::inRange<size_t>(0, 3), GenKey())) {
+      reloaded.push_back({std::move(key), *GenValue()});
+    }
+  }
+  void operator()(std::vector<std::string>& keys, form::Own) const {
+    for (int i = *gen::inRange(0, 3); i > 0; --i) keys.push_back(*GenKey());
+  }
+
+  int depth = 0;
+};
 
 // What a shortcut for `type` can pass.
 Value GenShortcutValue(ValueType type) {
@@ -38,152 +82,19 @@ Value GenShortcutValue(ValueType type) {
   return {type, *gen::container<std::string>(FixedValueSize(type), gen::arbitrary<char>())};
 }
 
-void GenStepValue(Step& step) {
-  const auto type = TypeSetBy(step.op);
-  if (type && (*type != ValueType::kString || *gen::arbitrary<bool>())) {
-    step.value = GenShortcutValue(*type);
-  } else if (!type && (IsOtherStep(step) || *gen::arbitrary<bool>())) {
-    step.value = *GenValue();
-  }
-}
-
-void GenStepField(StepField field, int depth, Step& step);
-
-Gen<Reaction> GenReaction(int depth) {
-  return gen::exec([depth] {
-    Reaction reaction;
-    reaction.nth = *gen::inRange<int64_t>(0, 4);
-    const int count = *gen::inRange(0, 3);
-    for (int i = 0; i < count; ++i) reaction.steps.push_back(*GenStep(depth - 1));
-    return reaction;
-  });
-}
-
-void GenHandleField(StepField field, Step& step) {
-  switch (field) {
-    case StepField::kConnection:
-      step.connection = *GenSlot();
-      return;
-    case StepField::kHandle:
-      return MaybeSet(step.raw_handle, gen::arbitrary<uint64_t>());
-    case StepField::kTracker:
-      step.tracker = *GenSlot();
-      return;
-    case StepField::kTrackHandle:
-      return MaybeSet(step.raw_track, gen::arbitrary<uint64_t>());
-    case StepField::kIterator:
-      step.iterator = *GenSlot();
-      return;
-    case StepField::kIterHandle:
-      return MaybeSet(step.raw_iterator, gen::arbitrary<uint64_t>());
-    default:
-      return;
-  }
-}
-
-void GenFieldOfOther(StepField field, Step& step) {
-  switch (field) {
-    case StepField::kPeer:
-      step.peer = *gen::inRange<int32_t>(0, kMaxPeer + 1);
-      return;
-    case StepField::kName:
-    case StepField::kAddress:
-      step.name = (*GenKey()).substr(0, kMaxProcessName);
-      return;
-    case StepField::kNode:
-      step.node = *gen::inRange<uint32_t>(1, UINT32_MAX);
-      return;
-    case StepField::kStatus:
-      step.joined = *gen::arbitrary<bool>();
-      return;
-    case StepField::kKeys:
-      for (std::string& key :
-           *gen::unique<std::vector<std::string>>(*gen::inRange<size_t>(0, 3), GenKey())) {
-        step.keys.push_back({std::move(key), *GenValue()});
-      }
-      return;
-    case StepField::kDeleted:
-      for (int i = *gen::inRange(0, 3); i > 0; --i) step.deleted.push_back(*GenKey());
-      return;
-    default:
-      return;
-  }
-}
-
+// Some fields depend on the operation and on the actor.
 void GenStepField(StepField field, int depth, Step& step) {
-  switch (field) {
-    case StepField::kPeer:
-    case StepField::kName:
-    case StepField::kNode:
-    case StepField::kStatus:
-    case StepField::kAddress:
-    case StepField::kKeys:
-    case StepField::kDeleted:
-      return GenFieldOfOther(field, step);
-    case StepField::kAfter:
-      return MaybeSet(step.after_ns, GenDuration());
-    case StepField::kAction:
-      step.action = static_cast<ServiceAction>(*gen::inRange(0, 4));
-      return;
-    case StepField::kMap:
-      if (step.by == Actor::kService) {
-        step.map = *gen::inRange(0, 2);
-        return;
-      }
-      [[fallthrough]];
-    case StepField::kMode:
-      step.mode = *GenSmallOrAny<int32_t>();
-      return;
-    case StepField::kKey:
-      if (IsOtherStep(step) || *gen::arbitrary<bool>()) step.key = *GenKey();
-      return;
-    case StepField::kValue:
-      return GenStepValue(step);
-    case StepField::kBuffer:
-      return MaybeSet(step.buffer_size, gen::inRange<uint32_t>(0, kMaxBufferSize + 1));
-    case StepField::kValueLen:
-      step.null_value_len = *gen::arbitrary<bool>();
-      if (step.op == Op::kGet && !step.null_value_len) {
-        MaybeSet(step.value_len, GenSmallOrAny<uint64_t>());
-      }
-      return;
-    case StepField::kType:
-      step.null_type = *gen::arbitrary<bool>();
-      return;
-    case StepField::kTrack:
-      step.track = *GenSmallOrAny<int32_t>();
-      return;
-    case StepField::kNotify:
-      step.null_notify = *gen::arbitrary<bool>();
-      return;
-    case StepField::kContext:
-      step.context = *gen::arbitrary<uint64_t>();
-      return;
-    case StepField::kDuration:
-      step.duration_ns = *GenDuration();
-      return;
-    case StepField::kTimeout:
-      step.duration_ns = *GenTimeout();
-      return;
-    case StepField::kOutput:
-      step.null_output = *gen::arbitrary<bool>();
-      return;
-    case StepField::kSignal:
-      step.signal = *gen::inRange(1, 32);
-      return;
-    case StepField::kRestart:
-      step.restart = *gen::arbitrary<bool>();
-      return;
-    case StepField::kOnCallback:
-    case StepField::kOnSignal:
-      if (depth == 0) return;
-      for (int i = *gen::inRange(0, 3); i > 0; --i) {
-        step.on_callback.push_back(*GenReaction(depth));
-      }
-      return;
-    default:
-      return GenHandleField(field, step);
+  if (field == StepField::kBy) return;
+  if (field == StepField::kValueLen) {
+    step.null_value_len = *gen::arbitrary<bool>();
+    if (step.null_value_len || step.op != Op::kGet) return;
   }
+  VisitField(field, step, DrawMember{depth});
+  if (field == StepField::kKey && !step.key && IsOtherStep(step)) step.key = *GenKey();
+  if (field != StepField::kValue) return;
+  if (!step.value && IsOtherStep(step)) step.value = *GenValue();
+  const auto type = TypeSetBy(step.op);
+  if (type && (step.value || *type != ValueType::kString)) step.value = GenShortcutValue(*type);
 }
 
 void GenWhen(Fault& fault) {
@@ -191,41 +102,6 @@ void GenWhen(Fault& fault) {
   if (when == 0) fault.nth = *gen::inRange<int64_t>(0, INT64_MAX);
   if (when == 1) fault.from = *gen::inRange<int64_t>(1, INT64_MAX);
   if (when == 2) fault.one_in = *gen::inRange<int64_t>(1, 1'000'000'001);
-}
-
-void GenFaultField(FaultField field, Fault& fault) {
-  switch (field) {
-    case FaultField::kErrno:
-      fault.number = *ParseErrno(
-          *gen::elementOf(std::vector<std::string_view>(ErrnoNames().begin(), ErrnoNames().end())));
-      return;
-    case FaultField::kError:
-      fault.number = *GenSmallOrAny<int32_t>();
-      return;
-    case FaultField::kRevents:
-      fault.number = *gen::inRange(0, 64) & ~2;  // POLLPRI has no name here
-      return;
-    case FaultField::kSize:
-      fault.size = *gen::inRange<int64_t>(0, kMaxBufferSize + 1);
-      return;
-    case FaultField::kNumber:
-      fault.size = *gen::arbitrary<int32_t>();
-      return;
-    case FaultField::kSignal:
-      fault.number = *gen::inRange(1, 32);
-      return;
-    case FaultField::kJump:
-      fault.delay_ns = *gen::inRange<Nanos>(1, kDay) * *gen::element<Nanos>(1, -1);
-      return;
-    case FaultField::kDelay:
-      fault.delay_ns = *GenDuration();
-      return;
-    case FaultField::kCall:
-      if (*gen::arbitrary<bool>()) {
-        fault.call = static_cast<LibcCall>(*gen::inRange<size_t>(0, kLibcCallCount));
-      }
-      return;
-  }
 }
 
 Gen<Fault> GenFault() {
@@ -237,7 +113,8 @@ Gen<Fault> GenFault() {
     if (RowOf(fault.kind).OfHost() && *gen::arbitrary<bool>()) fault.process = {'a', '.', 'o'};
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
-      if (RowOf(fault.kind).Takes(field)) GenFaultField(field, fault);
+      if (field == FaultField::kCall && *gen::arbitrary<bool>()) continue;  // it may be left out
+      if (RowOf(fault.kind).Takes(field)) VisitField(field, fault, DrawMember());
     }
     return fault;
   });

@@ -11,19 +11,12 @@ namespace {
 
 constexpr std::string_view kDurationHelp = "a number and one of ns us ms s m h d, such as 250us";
 
-// poll(2) takes an int of milliseconds.
-constexpr Nanos kLongestPoll = Nanos{0x7fffffff} * kMillisecond;
-
 // If nothing stands behind these fields, for example because their items are comments, they are as
 // if they were not there.
 constexpr std::string_view kMayBeEmpty[] = {"steps",       "faults",    "tasks",   "added_keys",
                                             "on_callback", "on_signal", "deleted", "switches"};
 // These fields can only say null.
 constexpr std::string_view kOnlyNull[] = {"output", "notify", "type"};
-constexpr std::string_view kActors[] = {"client", "peer", "service"};
-constexpr std::string_view kTransports[] = {"shm", "socket"};
-constexpr std::string_view kMaps[] = {"ICMAP", "STATS"};
-constexpr std::string_view kTrackBits[] = {"delete", "modify", "add", "prefix"};
 
 std::string Describe(const YamlNode& node) {
   switch (node.kind) {
@@ -43,23 +36,6 @@ std::optional<size_t> FindWord(std::string_view word, std::span<const std::strin
   const auto found = std::find(words.begin(), words.end(), word);
   if (found == words.end()) return std::nullopt;
   return static_cast<size_t>(found - words.begin());
-}
-
-// Returns the index of the node's text in `words`.
-size_t ReadWord(const YamlNode& node, std::string_view what,
-                std::span<const std::string_view> words) {
-  const std::string_view word = ReadScalar(node, JoinWords(words));
-  const auto index = FindWord(word, words);
-  if (!index) FailUnknown(node, what, word, words);
-  return *index;
-}
-
-// Reads any number, or one of `words`, which stand for the numbers from `first` on.
-int32_t ReadWordOrNumber(const YamlNode& node, std::string_view what, int32_t first,
-                         std::span<const std::string_view> words) {
-  const std::string_view word = ReadScalar(node, JoinWords(words) + " or a number");
-  if (const auto number = ParseAnyNumber<int32_t>(word)) return *number;
-  return first + static_cast<int32_t>(ReadWord(node, what, words));
 }
 
 }  // namespace
@@ -94,11 +70,6 @@ bool ReadBool(const YamlNode& node) {
   return *truth;
 }
 
-bool ReadNull(const YamlNode& node) {
-  if (!IsNull(node)) FailExpected(node, "null, the only thing to say here");
-  return true;
-}
-
 Nanos ReadDuration(const YamlNode& node) {
   const std::string_view text = ReadScalar(node, kDurationHelp);
   const auto duration_ns = ParseDuration(text);
@@ -114,76 +85,6 @@ std::string ReadKey(const YamlNode& node) {
     FailExpected(node, "a key of at most " + std::to_string(kMaxKeySize) + " bytes");
   }
   return *std::move(key);
-}
-
-int32_t ReadSlot(const YamlNode& node) { return ReadNumber<int32_t>(node, 0, kMaxSlot); }
-
-int32_t ReadTrack(const YamlNode& node) {
-  if (node.kind == YamlNode::Kind::kScalar) {
-    if (const auto number = ParseAnyNumber<int32_t>(node.text)) return *number;
-  }
-  int32_t mask = 0;
-  for (const YamlNode& child :
-       ReadList(node, "a list of " + JoinWords(kTrackBits) + ", or a number")) {
-    const int32_t bit = 1 << ReadWord(child, "event", kTrackBits);
-    if (mask & bit) Fail(child, Quoted(child.text) + " stands here twice; expected it once");
-    mask |= bit;
-  }
-  return mask;
-}
-
-int32_t ReadMode(const YamlNode& node) {
-  return ReadWordOrNumber(node, "mode", kDispatchOne, DispatchModeNames());
-}
-
-int32_t ReadMap(const YamlNode& node) { return ReadWordOrNumber(node, "map", 0, kMaps); }
-
-int32_t ReadKnownMap(const YamlNode& node) {
-  return static_cast<int32_t>(ReadWord(node, "map", kMaps));
-}
-
-bool ReadJoined(const YamlNode& node) {
-  static constexpr std::string_view kStatus[] = {"joined", "left"};
-  return ReadWord(node, "status", kStatus) == 0;
-}
-
-std::string ReadName(const YamlNode& node, size_t longest) {
-  const std::string expected = "1 to " + std::to_string(longest) + " characters";
-  auto name = Unescape(ReadScalar(node, expected));
-  if (!name || name->empty() || name->size() > longest || name->find('\0') != name->npos) {
-    FailExpected(node, expected);
-  }
-  return *std::move(name);
-}
-
-Nanos ReadTimeout(const YamlNode& node) {
-  constexpr std::string_view kExpected = "forever, or whole milliseconds up to 2147483647ms";
-  const std::string_view text = ReadScalar(node, kExpected);
-  if (text == "forever") return -1;
-  const auto timeout_ns = ParseDuration(text);
-  if (!timeout_ns || *timeout_ns % kMillisecond != 0 || *timeout_ns > kLongestPoll) {
-    FailExpected(node, kExpected);
-  }
-  return *timeout_ns;
-}
-
-Transport ReadTransport(const YamlNode& node) {
-  return static_cast<Transport>(ReadWord(node, "transport", kTransports));
-}
-
-ServiceAction ReadAction(const YamlNode& node) {
-  return static_cast<ServiceAction>(ReadWord(node, "action", ServiceActionNames()));
-}
-
-Actor ReadActor(const YamlNode& node) {
-  return static_cast<Actor>(ReadWord(node, "actor", kActors));
-}
-
-int32_t ReadSignal(const YamlNode& node) {
-  const std::string_view word = ReadScalar(node, "the name of a signal, such as SIGUSR1");
-  const auto signal = ParseSignal(word);
-  if (!signal) FailUnknown(node, "signal", word, SignalNames());
-  return *signal;
 }
 
 Fields::Fields(const YamlNode& map, std::span<const std::string_view> names, std::string_view what)

@@ -1,4 +1,4 @@
-// Reads the nodes of a plan's YAML: numbers, durations, keys, words, maps of known fields.
+// Reads the nodes of a plan's YAML: numbers, durations, keys, maps of known fields.
 //
 //   const Fields fields(node, {"nth", "steps"}, "a reaction");
 //   if (const YamlNode* nth = fields.Value(0)) reaction.nth = ReadNumber<int64_t>(*nth, 0);
@@ -46,26 +46,8 @@ struct Mistake {
                                                     std::string_view expected);
 
 [[nodiscard]] bool ReadBool(const YamlNode& node);
-// `output: null` and the like: the field says only that NULL is passed.
-[[nodiscard]] bool ReadNull(const YamlNode& node);
 [[nodiscard]] Nanos ReadDuration(const YamlNode& node);
 [[nodiscard]] std::string ReadKey(const YamlNode& node);
-[[nodiscard]] int32_t ReadSlot(const YamlNode& node);
-[[nodiscard]] int32_t ReadTrack(const YamlNode& node);
-[[nodiscard]] int32_t ReadMode(const YamlNode& node);
-[[nodiscard]] int32_t ReadMap(const YamlNode& node);
-// ICMAP or STATS, and no other number.
-[[nodiscard]] int32_t ReadKnownMap(const YamlNode& node);
-// The status of a member: true for `joined`, false for `left`.
-[[nodiscard]] bool ReadJoined(const YamlNode& node);
-// Text without zero bytes.
-[[nodiscard]] std::string ReadName(const YamlNode& node, size_t longest);
-// The timeout of a poll; -1 for `forever`.
-[[nodiscard]] Nanos ReadTimeout(const YamlNode& node);
-[[nodiscard]] Transport ReadTransport(const YamlNode& node);
-[[nodiscard]] ServiceAction ReadAction(const YamlNode& node);
-[[nodiscard]] Actor ReadActor(const YamlNode& node);
-[[nodiscard]] int32_t ReadSignal(const YamlNode& node);
 
 // Decimal, or hexadecimal behind 0x.
 template <typename T>

@@ -7,7 +7,7 @@
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/plan_fields.h"
-#include "sim/plan/yaml/plan_nodes.h"
+#include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
 
@@ -25,19 +25,24 @@ class PlanReader {
 
  private:
   Value ReadValue(const YamlNode& node);
-  void ReadStepValue(const YamlNode& node, Step& step);
   FirstKey ReadFirstKey(const YamlNode& node);
   std::vector<FirstKey> ReadFirstKeys(const YamlNode& node);
-  std::vector<FirstKey> ReadReloadedKeys(const YamlNode& node);
   Task ReadTask(const YamlNode& node);
   Schedule ReadSchedule(const YamlNode& node);
   std::optional<Nanos> ReadClock(const YamlNode& node);
   void CheckTasks(const Plan& plan) const;
-  std::vector<Step> ReadSteps(const YamlNode& node, int depth);
-  Step ReadStep(const YamlNode& node, int depth);
-  void ReadStepField(StepField field, const YamlNode& node, int depth, Step& step);
-  void ReadFieldOfOther(StepField field, const YamlNode& node, Step& step);
-  Reaction ReadReaction(const YamlNode& node, int depth);
+  std::vector<Step> ReadSteps(const YamlNode& node);
+  Step ReadStep(const YamlNode& node);
+  void ReadStepField(StepField field, const YamlNode& node, Step& step);
+
+  template <typename Form, typename T>
+  void ReadMember(const YamlNode& node, const Form& form, T& member) {
+    member = static_cast<T>(form.Read(node));
+  }
+  void ReadMember(const YamlNode& node, form::Own, std::optional<Value>& value);
+  void ReadMember(const YamlNode& node, form::Own, std::vector<Reaction>& reactions);
+  void ReadMember(const YamlNode& node, form::Own, std::vector<FirstKey>& reloaded);
+  void ReadMember(const YamlNode& node, form::Own, std::vector<std::string>& keys);
 
   struct TaskPlace {
     int32_t task;  // the task that is started, joined or defined
@@ -47,6 +52,7 @@ class PlanReader {
 
   int32_t step_count_ = 0;
   int32_t reading_task_ = 0;
+  int depth_ = 0;  // of reactions
   std::vector<TaskPlace> starts_;
   std::vector<TaskPlace> joins_;
   std::vector<TaskPlace> tasks_;
@@ -66,8 +72,11 @@ Value PlanReader::ReadValue(const YamlNode& node) {
   return *std::move(value);
 }
 
-void PlanReader::ReadStepValue(const YamlNode& node, Step& step) {
-  if (!IsNull(node)) step.value = ReadValue(node);
+void PlanReader::ReadMember(const YamlNode& node, form::Own, std::optional<Value>& value) {
+  if (!IsNull(node)) value = ReadValue(node);
+}
+
+void CheckValue(const YamlNode& node, const Step& step) {
   if (!step.value && IsOtherStep(step)) FailExpected(node, "a value, from others");
   const auto type = TypeSetBy(step.op);
   if (!type) return;
@@ -88,7 +97,7 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   first.value = ReadValue(fields.Needed(1));
   if (const YamlNode* read_only = fields.Value(2)) first.read_only = ReadBool(*read_only);
   const YamlNode* const map = fields.Value(3);
-  first.map = map != nullptr ? ReadKnownMap(*map) : MapOfKey(first.key);
+  first.map = map != nullptr ? form::kKnownMap.Read(*map) : MapOfKey(first.key);
   return first;
 }
 
@@ -113,26 +122,28 @@ std::vector<FirstKey> PlanReader::ReadFirstKeys(const YamlNode& node) {
 }
 
 // The keys of a reload. All are in the map icmap.
-std::vector<FirstKey> PlanReader::ReadReloadedKeys(const YamlNode& node) {
+void PlanReader::ReadMember(const YamlNode& node, form::Own, std::vector<FirstKey>& reloaded) {
   static constexpr std::string_view kNames[] = {"key", "value"};
-  std::vector<FirstKey> keys;
   for (const YamlNode& child : ReadList(node, "a list of keys with their values")) {
     const Fields fields(child, kNames, "a key");
-    FirstKey& key = keys.emplace_back();
+    FirstKey& key = reloaded.emplace_back();
     key.key = ReadKey(fields.Needed(0));
     key.value = ReadValue(fields.Needed(1));
   }
-  RefuseTwoValues(node, keys);
-  return keys;
+  RefuseTwoValues(node, reloaded);
 }
 
-std::vector<Step> PlanReader::ReadSteps(const YamlNode& node, int depth) {
+void PlanReader::ReadMember(const YamlNode& node, form::Own, std::vector<std::string>& keys) {
+  for (const YamlNode& child : ReadList(node, "a list of keys")) keys.push_back(ReadKey(child));
+}
+
+std::vector<Step> PlanReader::ReadSteps(const YamlNode& node) {
   std::vector<Step> steps;
   for (const YamlNode& child : ReadList(node, "a list of steps")) {
     if (++step_count_ > kMaxSteps) {
       Fail(child, "one step too many; expected at most " + std::to_string(kMaxSteps));
     }
-    steps.push_back(ReadStep(child, depth));
+    steps.push_back(ReadStep(child));
   }
   return steps;
 }
@@ -155,14 +166,14 @@ std::string TakenNames(StepFieldSet takes) {
   return JoinWords(names);
 }
 
-// Reads the actor of a step, and checks that this actor may take the step.
-void ReadBy(const YamlNode& node, Step& step) {
-  const Actor by = ReadActor(node);
+// Checks that the actor may take the step.
+void CheckActor(const YamlNode& node, Step& step) {
+  const Actor by = step.by;
   if (EffectOf(step.op) == OpEffect::kOfCluster) {  // always a step of the service
     if (by != Actor::kService) FailExpected(node, "service");
+    step.by = Actor::kClient;  // as if the field were left out
     return;
   }
-  step.by = by;
   const auto may = by == Actor::kPeer ? &PeerMay : &ServiceMay;
   if (by == Actor::kClient || may(step.op)) return;
   std::vector<std::string_view> names;
@@ -177,17 +188,18 @@ std::string_view WhoseStep(Actor by) {
   return by == Actor::kPeer ? "a peer's " : by == Actor::kService ? "the service's " : "";
 }
 
-Step PlanReader::ReadStep(const YamlNode& node, int depth) {
+Step PlanReader::ReadStep(const YamlNode& node) {
   const Fields fields(node, StepNames(), "a step");
   const YamlNode& op_node = fields.Needed(StepFieldNames().size());
   const auto op = ParseOp(ReadScalar(op_node, "an operation"));
   if (!op) FailUnknown(op_node, "operation", op_node.text, OpNames());
   Step step;
   step.op = *op;
+  // The actor comes first, because it decides which other fields the step takes.
   const auto by_index = static_cast<size_t>(StepField::kBy);
   const YamlNode* by = fields.Value(by_index);
   if (by != nullptr && (FieldsOf(step.op, step.by).takes & Bit(StepField::kBy)) != 0) {
-    ReadBy(*by, step);
+    ReadStepField(StepField::kBy, *by, step);
   }
 
   const StepFields of_op = FieldsOf(step.op, step.by);
@@ -199,156 +211,42 @@ Step PlanReader::ReadStep(const YamlNode& node, int depth) {
                                 Quoted(StepFieldNames()[i]) + "; expected one of " +
                                 TakenNames(of_op.takes));
     }
-    ReadStepField(static_cast<StepField>(i), *fields.Value(i), depth, step);
+    if (i != by_index) ReadStepField(static_cast<StepField>(i), *fields.Value(i), step);
   }
   const bool map_said = fields.Value(static_cast<size_t>(StepField::kMap)) != nullptr;
   if (step.by == Actor::kService && !map_said) step.map = MapOfKey(*step.key);
   return step;
 }
 
-void PlanReader::ReadStepField(StepField field, const YamlNode& node, int depth, Step& step) {
-  switch (field) {
-    case StepField::kBy:
-      return;  // already read, because the other fields depend on it
-    case StepField::kAfter:
-      step.after_ns = ReadDuration(node);
-      return;
-    case StepField::kAction:
-      step.action = ReadAction(node);
-      return;
-    case StepField::kConnection:
-      step.connection = ReadSlot(node);
-      return;
-    case StepField::kHandle:
-      step.raw_handle = ReadNumber<uint64_t>(node);
-      return;
-    case StepField::kTracker:
-      step.tracker = ReadSlot(node);
-      return;
-    case StepField::kTrackHandle:
-      step.raw_track = ReadNumber<uint64_t>(node);
-      return;
-    case StepField::kIterator:
-      step.iterator = ReadSlot(node);
-      return;
-    case StepField::kIterHandle:
-      step.raw_iterator = ReadNumber<uint64_t>(node);
-      return;
-    case StepField::kMap:
-      if (step.by == Actor::kService) {
-        step.map = ReadKnownMap(node);
-      } else {
-        step.mode = ReadMap(node);
-      }
-      return;
-    case StepField::kMode:
-      step.mode = ReadMode(node);
-      return;
-    case StepField::kKey:
-      if (!IsNull(node)) step.key = ReadKey(node);
-      if (!step.key && IsOtherStep(step)) FailExpected(node, "a key, from others");
-      return;
-    case StepField::kValue:
-      return ReadStepValue(node, step);
-    case StepField::kBuffer:
-      if (!IsNull(node)) step.buffer_size = ReadNumber<uint32_t>(node, 0, kMaxBufferSize);
-      return;
-    case StepField::kValueLen:
-      if (IsNull(node) || step.op == Op::kIterNext) {
-        step.null_value_len = ReadNull(node);
-      } else {
-        step.value_len = ReadNumber<uint64_t>(node);
-      }
-      return;
-    case StepField::kType:
-      step.null_type = ReadNull(node);
-      return;
-    case StepField::kTrack:
-      step.track = ReadTrack(node);
-      return;
-    case StepField::kNotify:
-      step.null_notify = ReadNull(node);
-      return;
-    case StepField::kContext:
-      step.context = ReadNumber<uint64_t>(node);
-      return;
-    case StepField::kDuration:
-      step.duration_ns = ReadDuration(node);
-      return;
-    case StepField::kTimeout:
-      step.duration_ns = ReadTimeout(node);
-      return;
-    case StepField::kOutput:
-      step.null_output = ReadNull(node);
-      return;
-    case StepField::kTask:
-      step.task = ReadNumber<int32_t>(node, 1, kMaxTask);
-      (step.op == Op::kStart ? starts_ : joins_).push_back({step.task, reading_task_, &node});
-      return;
-    case StepField::kSignal:
-      step.signal = ReadSignal(node);
-      return;
-    case StepField::kRestart:
-      step.restart = ReadBool(node);
-      return;
-    case StepField::kOnCallback:
-    case StepField::kOnSignal:
-      if (depth == kMaxReactionDepth) {
-        Fail(node, "reactions nest too deep here; expected at most " +
-                       std::to_string(kMaxReactionDepth) + " levels");
-      }
-      for (const YamlNode& child : ReadList(node, "a list of reactions")) {
-        step.on_callback.push_back(ReadReaction(child, depth + 1));
-      }
-      return;
-    case StepField::kPeer:
-    case StepField::kName:
-    case StepField::kNode:
-    case StepField::kStatus:
-    case StepField::kAddress:
-    case StepField::kKeys:
-    case StepField::kDeleted:
-      return ReadFieldOfOther(field, node, step);
+void PlanReader::ReadStepField(StepField field, const YamlNode& node, Step& step) {
+  if (field == StepField::kValueLen && (IsNull(node) || step.op == Op::kIterNext)) {
+    step.null_value_len = form::Null::Read(node);
+    return;
+  }
+  VisitField(field, step, [&](auto& member, const auto& form) { ReadMember(node, form, member); });
+  if (field == StepField::kBy) CheckActor(node, step);
+  if (field == StepField::kValue) CheckValue(node, step);
+  if (field == StepField::kKey && !step.key && IsOtherStep(step)) {
+    FailExpected(node, "a key, from others");
+  }
+  if (field == StepField::kTask) {
+    (step.op == Op::kStart ? starts_ : joins_).push_back({step.task, reading_task_, &node});
   }
 }
 
-void PlanReader::ReadFieldOfOther(StepField field, const YamlNode& node, Step& step) {
-  switch (field) {
-    case StepField::kPeer:
-      step.peer = ReadNumber<int32_t>(node, 0, kMaxPeer);
-      return;
-    case StepField::kName:
-      step.name = ReadName(node, kMaxProcessName);
-      return;
-    case StepField::kAddress:
-      step.name = ReadName(node, kMaxAddress);
-      return;
-    case StepField::kNode:
-      step.node = ReadNumber<uint32_t>(node, 1);
-      return;
-    case StepField::kStatus:
-      step.joined = ReadJoined(node);
-      return;
-    case StepField::kKeys:
-      step.keys = ReadReloadedKeys(node);
-      return;
-    case StepField::kDeleted:
-      for (const YamlNode& child : ReadList(node, "a list of keys")) {
-        step.deleted.push_back(ReadKey(child));
-      }
-      return;
-    default:
-      return;
-  }
-}
-
-Reaction PlanReader::ReadReaction(const YamlNode& node, int depth) {
+void PlanReader::ReadMember(const YamlNode& node, form::Own, std::vector<Reaction>& reactions) {
   static constexpr std::string_view kNames[] = {"nth", "steps"};
-  const Fields fields(node, kNames, "a reaction");
-  Reaction reaction;
-  if (const YamlNode* nth = fields.Value(0)) reaction.nth = ReadNumber<int64_t>(*nth, 0);
-  reaction.steps = ReadSteps(fields.Needed(1), depth);
-  return reaction;
+  if (++depth_ > kMaxReactionDepth) {
+    Fail(node, "reactions nest too deep here; expected at most " +
+                   std::to_string(kMaxReactionDepth) + " levels");
+  }
+  for (const YamlNode& child : ReadList(node, "a list of reactions")) {
+    const Fields fields(child, kNames, "a reaction");
+    Reaction& reaction = reactions.emplace_back();
+    if (const YamlNode* nth = fields.Value(0)) reaction.nth = ReadNumber<int64_t>(*nth, 0);
+    reaction.steps = ReadSteps(fields.Needed(1));
+  }
+  --depth_;
 }
 
 Task PlanReader::ReadTask(const YamlNode& node) {
@@ -364,7 +262,7 @@ Task PlanReader::ReadTask(const YamlNode& node) {
   }
   tasks_.push_back({task.task, 0, &fields.Needed(0)});
   reading_task_ = task.task;
-  task.steps = ReadSteps(fields.Needed(1), 0);
+  task.steps = ReadSteps(fields.Needed(1));
   reading_task_ = 0;
   return task;
 }
@@ -443,7 +341,10 @@ Plan PlanReader::Read(const YamlNode& root) {
   }
   Plan plan;
   if (const YamlNode* node = fields.Value(1)) plan.seed = ReadNumber<uint64_t>(*node);
-  if (const YamlNode* node = fields.Value(2)) plan.transport = ReadTransport(*node);
+  if (const YamlNode* node = fields.Value(2)) {
+    const std::array names = {TransportName(Transport::kShm), TransportName(Transport::kSocket)};
+    ReadMember(*node, form::Word("transport", names), plan.transport);
+  }
   if (const YamlNode* node = fields.Value(3)) {
     plan.horizon_ns = ReadDuration(*node);
     if (plan.horizon_ns == 0) FailExpected(*node, "a horizon of more than 0");
@@ -462,7 +363,7 @@ Plan PlanReader::Read(const YamlNode& root) {
       plan.faults.push_back(ReadFault(child));
     }
   }
-  if (const YamlNode* node = fields.Value(6)) plan.steps = ReadSteps(*node, 0);
+  if (const YamlNode* node = fields.Value(6)) plan.steps = ReadSteps(*node);
   if (const YamlNode* node = fields.Value(7)) {
     for (const YamlNode& child : ReadList(*node, "a list of tasks")) {
       plan.tasks.push_back(ReadTask(child));
