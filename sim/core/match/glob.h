@@ -1,4 +1,4 @@
-// Shell globs with the rules of fnmatch(3) without flags. Every option that takes a glob uses this
+// Shell globs, which fnmatch(3) matches without flags. Every option that takes a glob uses this
 // class.
 //
 //   const auto glob = Glob::Parse("cmap_[gs]et.*");   // the error names the column
@@ -13,12 +13,9 @@
 // an error.
 #pragma once
 
-#include <bitset>
-#include <cstddef>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
-#include <vector>
 
 namespace cmapsim::inline core {
 
@@ -30,20 +27,12 @@ class Glob {
   // For a glob that Parse has already accepted. A glob with bad syntax matches only "".
   [[nodiscard]] static Glob Checked(std::string_view glob);
 
-  // Only the last `*` is retried. So the number of comparisons is at most the length of the text
-  // times that of the longest piece between stars. It is added to `steps`, unless that is null.
-  [[nodiscard]] bool Matches(std::string_view text, size_t* steps = nullptr) const;
+  [[nodiscard]] bool Matches(std::string_view text) const;
   [[nodiscard]] const std::string& text() const { return text_; }
 
  private:
-  using Bytes = std::bitset<256>;
-  class Parser;
-
   std::string text_;
-  // The characters of the glob without its stars: for each one, the bytes that it matches.
-  std::vector<Bytes> characters_;
-  // Whether a star stands before each character. The last entry is for a star at the end.
-  std::vector<bool> star_before_ = {false};
+  std::string pattern_;  // for fnmatch
 };
 
 }  // namespace cmapsim::core

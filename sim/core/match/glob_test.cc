@@ -43,6 +43,7 @@ const Row kRows[] = {
     {"[a\\]]", {"a", "]"}, {"\\"}},
     {"[a\\-c]", {"a", "-", "c"}, {"b"}},
     {"[[]", {"["}, {"]"}},
+    {"[[.a.]]", {"[]", ".]", "a]"}, {"a"}},
     {"[[:digit:]x]", {"0", "9", "x"}, {"a", ":"}},
     {"[![:alpha:]]", {"1", "."}, {"a", "Z"}},
     {"[\x80-\xff]", {"\x80", "\xff"}, {"a"}},
@@ -88,16 +89,10 @@ TEST(Glob, WithBadSyntaxIsRefusedWithItsColumn) {
 }
 
 // A matcher that retries every star would need 10,000^5 comparisons here.
-TEST(Glob, ComparesEachCharacterAFewTimes) {
+TEST(Glob, WithManyStarsComesToAnEnd) {
   const std::string text(10'000, 'a');
-  size_t steps = 0;
-  EXPECT_FALSE(Glob::Parse("a*a*a*a*a*b")->Matches(text, &steps));
-  EXPECT_LE(steps, 2 * text.size());
-  EXPECT_GE(steps, text.size());
-
-  steps = 0;
-  EXPECT_TRUE(Glob::Parse("a*a*a*a*a*b")->Matches(text + "b", &steps));
-  EXPECT_LE(steps, 2 * text.size() + 2);
+  EXPECT_FALSE(Glob::Parse("a*a*a*a*a*b")->Matches(text));
+  EXPECT_TRUE(Glob::Parse("a*a*a*a*a*b")->Matches(text + "b"));
 }
 
 }  // namespace
