@@ -1,6 +1,6 @@
 // Compares the service with a simple model of the manual pages: one sorted map, and every tracker
 // is checked for every change. No iterator is open while keys change, because the pages do not say
-// what happens then (iterator_test.cc tests that).
+// what happens then (service_test.cc and the recorded plan `iterators` test that).
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -4,6 +4,10 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+
+#include "sim/cmap/handle_table.h"
+
 namespace cmapsim::cmap {
 namespace {
 
@@ -221,6 +225,17 @@ TEST_F(ServiceTest, HandlesBelongToTheirConnection) {
   EXPECT_EQ(service_.TrackDelete(1, kAnyCheck | (tracker & 0xffffffff), instance), kOk);
 }
 
+TEST_F(ServiceTest, TheLowestEmptySlotIsUsedAgainUnlessABusyMapLeakedIt) {
+  const uint64_t first = Iterate("");
+  EXPECT_EQ(service_.IterFinalize(1, first), kOk);
+  const uint64_t second = Iterate("");
+  EXPECT_EQ(static_cast<uint32_t>(second), static_cast<uint32_t>(first));
+  EXPECT_EQ(Next(first), "error");
+  EXPECT_EQ(service_.SetCurrentMap(1, kStatsMap), kBusy);
+  EXPECT_EQ(service_.IterFinalize(1, second), kOk);
+  EXPECT_NE(static_cast<uint32_t>(Iterate("")), static_cast<uint32_t>(first));
+}
+
 // ----- iterators -----
 
 TEST_F(ServiceTest, AnIteratorReturnsNoSectionsAtItsEndAndAfterwards) {
@@ -346,6 +361,34 @@ TEST_F(ServiceTest, ResetClearsEverythingExceptTheFirstKeys) {
   EXPECT_EQ(Get("test.a"), kNotExist);
   EXPECT_EQ(Get("fixed.number"), kOk);
   EXPECT_EQ(run(), first) << "the handles are the same too";
+}
+
+TEST_F(ServiceTest, ResetTakesOtherFirstKeysOfWhichTheLaterWins) {
+  const Value one = Value::Integer(ValueType::kUInt8, 1);
+  const Value two = Value::Integer(ValueType::kUInt8, 2);
+  service_.Reset(KeyTable({{"other", one}, {"other", two}}, {}));
+  service_.Connect(1);
+  EXPECT_EQ(Get("fixed.number"), kNotExist);
+  EXPECT_EQ(Get("other"), kOk);
+  EXPECT_EQ(got_.bytes, "\2");
+}
+
+TEST_F(ServiceTest, LeavesTheSharedFirstKeysAlone) {
+  const Service other(FirstKeys());
+  EXPECT_EQ(service_.AdjustByService(kIcmap, "fixed.number", 1), kOk);
+  EXPECT_EQ(other.Peek("fixed.number")->bytes, "\1");
+  EXPECT_EQ(service_.DeleteByService(kIcmap, "fixed.number"), kOk);
+  EXPECT_TRUE(other.Peek("fixed.number"));
+}
+
+TEST(CheckSequence, IsPositiveAndDoesNotRepeat) {
+  CheckSequence checks;
+  std::set<uint32_t> seen;
+  for (int i = 0; i < 100'000; ++i) {
+    const uint32_t check = checks.Next();
+    EXPECT_GT(static_cast<int32_t>(check), 0);
+    EXPECT_TRUE(seen.insert(check).second);
+  }
 }
 
 }  // namespace
