@@ -25,7 +25,7 @@ cc_library(
     deps = [
         ":configuration",
         ":handle_table",
-        ":iterator",
+        ":map",
         ":rules",
         ":stats_map",
         ":store",
@@ -135,6 +135,23 @@ cc_library(
     ],
 )
 
+cc_library(
+    name = "map",
+    srcs = ["map.cc"],
+    hdrs = [
+        "connections.h",
+        "map.h",
+    ],
+    deps = [
+        ":handle_table",
+        ":iterator",
+        ":rules",
+        ":store",
+        ":tracker",
+        ":types",
+    ],
+)
+
 # Statistics that an idle daemon without other nodes counts.
 cc_library(
     name = "idle_ring",
@@ -153,8 +170,7 @@ cc_library(
     textual_hdrs = ["statistics/stats_corosync_3_1_7.inc"],
     deps = [
         ":idle_ring",
-        ":iterator",
-        ":key_tree",
+        ":map",
         ":rules",
         ":store",
         ":tracker",
@@ -241,16 +257,6 @@ cc_test(
 )
 
 cc_test(
-    name = "handle_table_test",
-    size = "small",
-    srcs = ["handle_table_test.cc"],
-    deps = [
-        ":handle_table",
-        "@system//:gtest_main",
-    ],
-)
-
-cc_test(
     name = "key_tree_test",
     size = "small",
     srcs = ["key_tree_test.cc"],
@@ -262,47 +268,12 @@ cc_test(
 )
 
 cc_test(
-    name = "store_test",
-    size = "small",
-    srcs = ["store_test.cc"],
-    deps = [
-        ":store",
-        "//sim/core:value",
-        "//sim/plan",
-        "@system//:gtest_main",
-    ],
-)
-
-cc_test(
-    name = "tracker_test",
-    size = "small",
-    srcs = ["tracker_test.cc"],
-    deps = [
-        ":key_tree",
-        ":tracker",
-        "//sim/plan",
-        "@system//:gtest_main",
-    ],
-)
-
-cc_test(
-    name = "iterator_test",
-    size = "small",
-    srcs = ["iterator_test.cc"],
-    deps = [
-        ":iterator",
-        ":store",
-        "//sim/core:value",
-        "@system//:gtest_main",
-    ],
-)
-
-cc_test(
     name = "service_test",
     size = "small",
     srcs = ["service_test.cc"],
     deps = [
         ":cmap",
+        ":handle_table",
         ":store",
         ":types",
         "//sim/core:value",

@@ -38,18 +38,14 @@ equivalent:
   cmap.cmap_context_get.deletion.63a04a77: A place for the context that is NULL crashes libcmap 3.1.7, too.
   # Mutants of the service that only cost memory or time.
   stats_map.Connected.deletion.4c210056: The names of a connection's keys are made anew, and are the same.
+  stats_map.Connected.constant.ea0445ef: A buffer is one byte larger.
   fresh_keys.FirstKeysOf.deletion.3662b2d5: The fresh keys are put together anew, and are the same.
   key_tree.Edit.deletion.0449adf1: A node is put back more than once.
   key_tree.Release.operator.fb0cfc34: The place of one node is not used again.
   tracker.Remove.deletion.8ccec6ff: The places of trackers are not used again.
   # No request of a client reaches the change, or the service does not send its effect.
   key_tree.Release.deletion.a3e06edd: Only tests ask for this count.
-  service.ForEachKey.deletion.ff0c3113: Only `run` and `sweep` ask for the map at the end of a run.
-  service.At.deletion.e514d0c7: Every request comes from a connection.
-  service.constants.constant.10498887: Every run begins with a reset, which sets it.
-  service.Announce.deletion.55b4ef19: A notification has no handle on the wire, only the client's own number.
-  service.Announce.deletion.85c14695: The client has closed the connection, and reads nothing more.
-  service.IteratorsOf.condition.21bd3eb2: Either table of iterators does, as long as a map keeps to one.
+  service.ForEachKey.deletion.a229d56e: Only `run` and `sweep` ask for the map at the end of a run.
   # corosync would already have used freed memory, and may then do anything.
   iterator.LeaveNode.deletion.22b49a9c: A node that had to go stays behind when the iterator leaves it.
   key_tree.Stand.condition.960482b8: A node goes under the iterator that stands on it.

@@ -4,7 +4,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <iterator>
 #include <utility>
 
 #include "sim/cmap/rules.h"
@@ -36,12 +35,8 @@ constexpr Row kRows[] = {
     {"flow_control_count", ValueType::kUInt64},
 };
 
-bool HasPrefix(std::string_view key, std::string_view prefix) {
-  return key.substr(0, prefix.size()) == prefix;
-}
-
 // These keys can be set. Setting one only clears statistics.
-bool IsClear(std::string_view key) { return HasPrefix(key, "stats.clear."); }
+bool IsClear(std::string_view key) { return key.starts_with("stats.clear."); }
 
 const KeyTable& FreshStatistics() {
   static const KeyTable table = [] {
@@ -61,32 +56,17 @@ const KeyTable& FreshStatistics() {
 
 }  // namespace
 
-StatsMap::StatsMap() : store_(FreshStatistics()) {}
+StatsMap::StatsMap(Connections& connections) : Map(FreshStatistics(), connections) {}
 
-void StatsMap::Reset() {
-  if (open_ || std::exchange(changed_, false)) {
-    store_.Reset(FreshStatistics());
-    trackers_.Clear();
-    iterators_.Clear();
-    watches_.clear();
-  }
+void StatsMap::Restart() {
+  if (open_ || changed_) Reset(FreshStatistics());
+  watches_.clear();
   ring_ = {};
-  open_ = false;
-  connected_ = 0;
+  open_ = changed_ = false;
   serial_ = active_ = closed_ = 0;
 }
 
-StatsMap::Counted* StatsMap::Find(ConnectionId id) {
-  const auto end = connections_.begin() + static_cast<std::ptrdiff_t>(connected_);
-  const auto found =
-      std::find_if(connections_.begin(), end, [id](const Counted& c) { return c.id == id; });
-  return found == end ? nullptr : &*found;
-}
-
-void StatsMap::Connected(ConnectionId id, const ClientProcess& process) {
-  if (connected_ == connections_.size()) connections_.emplace_back();
-  Counted& connection = connections_[connected_++];
-  connection.id = id;
+void StatsMap::Connected(Connection& connection, const ClientProcess& process) {
   connection.requests = connection.responses = connection.notifications = 0;
   connection.answering = false;
   ++serial_;
@@ -104,63 +84,43 @@ void StatsMap::Connected(ConnectionId id, const ClientProcess& process) {
   ++active_;
 }
 
-void StatsMap::AddKeys(const Counted& connection) {
+void StatsMap::AddKeys(const Connection& connection) {
   for (const Row& row : kRows) {
     const std::string key = connection.prefix + row.name;
-    Announce(store_.Set(kNoNode, key, row.type, std::string(FixedValueSize(row.type), '\0')));
+    Announce(store.Set(kNoNode, key, row.type, std::string(FixedValueSize(row.type), '\0')));
   }
 }
 
-void StatsMap::Disconnected(ConnectionId id) {
-  Counted* const connection = Find(id);
-  if (connection == nullptr) return;
-  for (const Row& row : kRows) {
-    if (!open_) break;
-    const NodeId node = store_.Find(connection->prefix + row.name);
-    if (node != kNoNode) Announce(store_.Unreference(node));
+void StatsMap::Disconnected(const Connection& connection) {
+  if (open_) {
+    for (const Row& row : kRows) Delete(connection.prefix + row.name);
   }
-  const auto begin = connections_.begin();
-  const auto at = begin + (connection - connections_.data());
-  std::rotate(at, at + 1, begin + static_cast<std::ptrdiff_t>(connected_));
-  --connected_;
   // After ClearConnections, active_ may be lower than the number of connections: like the daemon's
   // counter, it wraps.
   --active_;
   ++closed_;
 }
 
-void StatsMap::Requested(ConnectionId by) {
-  Counted* const connection = Find(by);
-  if (connection == nullptr) return;
-  if (std::exchange(connection->answering, true)) ++connection->responses;
-  ++connection->requests;
-}
-
-void StatsMap::Notified(ConnectionId to) {
-  if (Counted* const connection = Find(to)) ++connection->notifications;
-}
-
 void StatsMap::Open() {
   if (std::exchange(open_, true)) return;
-  for (size_t i = 0; i < connected_; ++i) AddKeys(connections_[i]);
+  for (const auto& connection : connections_.all()) AddKeys(*connection);
 }
 
 void StatsMap::ClearConnections(ConnectionId by) {
   active_ = closed_ = 0;
-  for (size_t i = 0; i < connected_; ++i) {
-    Counted& connection = connections_[i];
-    connection.requests = connection.responses = connection.notifications = 0;
+  for (const auto& connection : connections_.all()) {
+    connection->requests = connection->responses = connection->notifications = 0;
     // All other connections already have their reply.
-    connection.answering = connection.id == by;
+    connection->answering = connection->id == by;
   }
 }
 
 std::vector<std::string> StatsMap::KeysBelow(std::string_view prefix) const {
   std::vector<std::string> keys;
-  const KeyTree& tree = store_.tree();
+  const KeyTree& tree = store.tree();
   for (NodeId node = tree.Next(kRootNode, kRootNode); node != kNoNode;
        node = tree.Next(node, kRootNode)) {
-    if (HasPrefix(store_.KeyOf(node), prefix)) keys.emplace_back(store_.KeyOf(node));
+    if (store.KeyOf(node).starts_with(prefix)) keys.emplace_back(store.KeyOf(node));
   }
   return keys;
 }
@@ -169,23 +129,23 @@ void StatsMap::ClearNumbers(std::string_view prefix) {
   for (const std::string& key : KeysBelow(prefix)) {
     const std::string_view name = std::string_view(key).substr(key.rfind('.') + 1);
     if (name == "enabled" || name == "connected" || name == "mtu") continue;
-    const ValueType type = store_.ValueOf(store_.Find(key)).type;
-    static_cast<void>(SetByService(key, type, std::string(FixedValueSize(type), '\0')));
+    const ValueType type = store.ValueOf(store.Find(key)).type;
+    Set(key, type, std::string(FixedValueSize(type), '\0'));
   }
 }
 
 void StatsMap::Remove(std::string_view prefix) {
-  for (const std::string& key : KeysBelow(prefix)) static_cast<void>(DeleteByService(key));
+  for (const std::string& key : KeysBelow(prefix)) Delete(key);
 }
 
-CsError StatsMap::Set(ConnectionId by, std::string_view key) {
+CsError StatsMap::SetByClient(ConnectionId by, std::string_view key, ValueType, std::string_view) {
   if (!IsClear(key)) return CsError::kAccess;
   const std::string_view what = key.substr(std::string_view("stats.clear.").size());
-  const bool all = HasPrefix(what, "all");
-  const bool links = all || HasPrefix(what, "knet");
-  const bool totem = all || HasPrefix(what, "totem");
-  const bool connections = all || HasPrefix(what, "ipc");
-  const bool pauses = all || HasPrefix(what, "schedmiss");
+  const bool all = what.starts_with("all");
+  const bool links = all || what.starts_with("knet");
+  const bool totem = all || what.starts_with("totem");
+  const bool connections = all || what.starts_with("ipc");
+  const bool pauses = all || what.starts_with("schedmiss");
   if (links) ClearNumbers("stats.knet.");
   if (links || totem) {  // 3.1.7 clears totem's numbers together with those of the links
     ring_.ForgetTokens();
@@ -196,14 +156,14 @@ CsError StatsMap::Set(ConnectionId by, std::string_view key) {
   return links || totem || connections || pauses ? CsError::kOk : CsError::kNotSupported;
 }
 
-CsError StatsMap::MayChange(std::string_view key) {
+CsError StatsMap::MayChange(std::string_view key) const {
   return IsClear(key) ? CsError::kNotSupported : CsError::kAccess;
 }
 
 bool StatsMap::Read(std::optional<ConnectionId> by, std::string_view key, ValueType& type) {
-  const NodeId node = store_.Find(key);
+  const NodeId node = store.Find(key);
   if (node == kNoNode) return false;
-  const ValueView held = store_.ValueOf(node);
+  const ValueView held = store.ValueOf(node);
   type = held.type;
   value_.assign(held.bytes);
   const auto number = [this](uint64_t n) {
@@ -220,10 +180,10 @@ bool StatsMap::Read(std::optional<ConnectionId> by, std::string_view key, ValueT
   }
   if (key == "stats.ipcs.global.active") return number(active_);
   if (key == "stats.ipcs.global.closed") return number(closed_);
-  if (!HasPrefix(key, kConnections)) return true;
-  for (size_t i = 0; i < connected_; ++i) {
-    const Counted& connection = connections_[i];
-    if (!HasPrefix(key, connection.prefix)) continue;
+  if (!key.starts_with(kConnections)) return true;
+  for (const auto& each : connections_.all()) {
+    const Connection& connection = *each;
+    if (!key.starts_with(connection.prefix)) continue;
     const std::string_view name = key.substr(connection.prefix.size());
     if (name == "procname") {
       value_.assign(connection.process);
@@ -238,7 +198,8 @@ bool StatsMap::Read(std::optional<ConnectionId> by, std::string_view key, ValueT
   return false;  // an iterator still holds the key of a closed connection
 }
 
-CsError StatsMap::Get(ConnectionId by, std::string_view key, ValueView& out) {
+CsError StatsMap::Get(std::optional<ConnectionId> by, std::string_view key, uint64_t,
+                      ValueView& out) {
   ValueType type{};
   if (!Read(by, key, type)) return CsError::kNotExist;
   out = {type, value_};
@@ -248,9 +209,9 @@ CsError StatsMap::Get(ConnectionId by, std::string_view key, ValueView& out) {
 uint64_t* StatsMap::Counter(std::string_view key) {
   if (key == "stats.ipcs.global.active") return &active_;
   if (key == "stats.ipcs.global.closed") return &closed_;
-  for (size_t i = 0; i < connected_; ++i) {
-    Counted& connection = connections_[i];
-    if (!HasPrefix(key, connection.prefix)) continue;
+  for (const auto& each : connections_.all()) {
+    Connection& connection = *each;
+    if (!key.starts_with(connection.prefix)) continue;
     const std::string_view name = key.substr(connection.prefix.size());
     if (name == "requests") return &connection.requests;
     if (name == "responses") return &connection.responses;
@@ -259,14 +220,14 @@ uint64_t* StatsMap::Counter(std::string_view key) {
   return nullptr;
 }
 
-CsError StatsMap::SetByService(std::string_view key, ValueType type, std::string_view value) {
+CsError StatsMap::Set(std::string_view key, ValueType type, std::string_view value) {
   if (!IsValueLength(type, value)) return CsError::kInvalidParam;
   if (uint64_t* const counter = Counter(key)) {
     if (type != ValueType::kUInt64) return CsError::kInvalidParam;
     std::memcpy(counter, value.data(), sizeof *counter);
     return CsError::kOk;
   }
-  const NodeId node = store_.Find(key);
+  const NodeId node = store.Find(key);
   if (node == kNoNode && !IsKeyName(key)) return CsError::kNameTooLong;
   changed_ = true;
   std::string first(value);
@@ -276,33 +237,25 @@ CsError StatsMap::SetByService(std::string_view key, ValueType type, std::string
     number -= *counted;  // Read adds it
     std::memcpy(first.data(), &number, sizeof number);
   }
-  const Change change = store_.Set(node, key, type, first);
+  const Change change = store.Set(node, key, type, first);
   // Trackers are told of a new value at the next Update.
-  change.event == kTrackAdd ? Announce(change) : store_.Finish(change);
+  change.event == kTrackAdd ? Announce(change) : store.Finish(change);
   return CsError::kOk;
 }
 
-CsError StatsMap::DeleteByService(std::string_view key) {
-  const NodeId node = store_.Find(key);
-  if (node == kNoNode) return CsError::kNotExist;
-  changed_ = true;
-  Announce(store_.Unreference(node));
-  return CsError::kOk;
-}
-
-CsError StatsMap::AdjustByService(std::string_view key, int32_t step) {
+CsError StatsMap::Adjust(std::string_view key, int32_t step) {
   if (uint64_t* const counter = Counter(key)) {
     *counter += static_cast<uint64_t>(int64_t{step});
     return CsError::kOk;
   }
-  const NodeId node = store_.Find(key);
+  const NodeId node = store.Find(key);
   if (node == kNoNode) return CsError::kNotExist;
   // The value that clients see, with what the ring has counted.
   const ValueView held = ValueOf(key);
   if (held.type < ValueType::kInt8 || held.type > ValueType::kUInt64) return CsError::kInvalidParam;
   std::string adjusted(held.bytes);
   AdjustInteger(step, adjusted);
-  return SetByService(key, held.type, adjusted);
+  return Set(key, held.type, adjusted);
 }
 
 ValueView StatsMap::ValueOf(std::string_view key) {
@@ -311,12 +264,12 @@ ValueView StatsMap::ValueOf(std::string_view key) {
   return {type, value_};
 }
 
-ValueView StatsMap::TypeOf(NodeId node) const {
-  const ValueView held = store_.ValueOf(node);
+ValueView StatsMap::Listed(NodeId node) const {
+  const ValueView held = store.ValueOf(node);
   return held.type == ValueType::kString ? ValueView{held.type, {}} : held;
 }
 
-CsError StatsMap::MayTrack(int32_t mask) {
+CsError StatsMap::MayTrack(int32_t mask) const {
   // Unlike the ordinary map, this map ignores unknown bits of the mask.
   const bool whole = (mask & kTrackAdd) != 0 && (mask & kTrackDelete) != 0;
   return (mask & kTrackPrefix) != 0 && !whole ? CsError::kNotSupported : CsError::kOk;
@@ -324,10 +277,8 @@ CsError StatsMap::MayTrack(int32_t mask) {
 
 TrackerId StatsMap::Track(ConnectionId by, std::optional<std::string_view> key, int32_t mask,
                           uint64_t instance) {
-  const bool nothing = (mask & (kTrackAdd | kTrackDelete)) == 0 || (key && key->empty());
-  const TrackerId id =
-      nothing ? trackers_.AddToNothing(by, mask, instance)
-              : trackers_.Add(store_.tree(), key.value_or(std::string_view()), by, mask, instance);
+  const bool nothing = (mask & (kTrackAdd | kTrackDelete)) == 0;
+  const TrackerId id = Map::Track(by, nothing ? std::string_view() : key, mask, instance);
   if ((mask & kTrackPrefix) == 0 && key) {
     watches_.insert(watches_.begin(), {id, std::string(*key), Number(*key).value_or(0)});
   }
@@ -335,29 +286,22 @@ TrackerId StatsMap::Track(ConnectionId by, std::optional<std::string_view> key, 
 }
 
 void StatsMap::Untrack(TrackerId id) {
-  watches_.erase(std::remove_if(watches_.begin(), watches_.end(),
-                                [id](const Watch& watch) { return watch.tracker == id; }),
-                 watches_.end());
-  trackers_.Remove(store_.tree(), id);
+  std::erase_if(watches_, [id](const Watch& watch) { return watch.tracker == id; });
+  Map::Untrack(id);
 }
 
 void StatsMap::Announce(const Change& change) {
   if (change.event == 0) return;
-  Notification notification;
-  notification.event = change.event;
-  notification.key = change.key;
-  ValueType type{};
-  if (tell_ && Read(std::nullopt, change.key, type)) {
+  changed_ = true;
+  if (ValueView value; Get(std::nullopt, change.key, 0, value) == CsError::kOk) {
     // The old value is not kept. The daemon sends the new value twice.
-    notification.new_value = notification.old_value = {type, value_};
-    trackers_.ForEachInterested(store_.tree(), change.node, change.event,
-                                [&](const Tracker& tracker) {
-                                  notification.instance = tracker.instance;
-                                  notification.track_handle = tracker.handle;
-                                  tell_(tracker.connection, notification);
-                                });
+    Notification notification = {
+        .event = change.event, .key = change.key, .new_value = value, .old_value = value};
+    trackers.ForEachInterested(
+        store.tree(), change.node, change.event,
+        [&](const Tracker& tracker) { connections_.Tell(tracker, notification); });
   }
-  store_.Finish(change);
+  store.Finish(change);
 }
 
 std::optional<uint64_t> StatsMap::Number(std::string_view key) {
@@ -381,16 +325,10 @@ void StatsMap::Update() {
     const auto number = Number(watch.key);
     if (!number || *number == watch.last) continue;
     watch.last = *number;
-    ValueType type{};
-    Read(std::nullopt, watch.key, type);
-    const Tracker& tracker = trackers_.At(watch.tracker);
-    Notification notification;
-    notification.event = kTrackModify;
-    notification.key = watch.key;
-    notification.new_value = notification.old_value = {type, value_};
-    notification.instance = tracker.instance;
-    notification.track_handle = tracker.handle;
-    if (tell_) tell_(tracker.connection, notification);
+    const ValueView value = ValueOf(watch.key);
+    Notification notification = {
+        .event = kTrackModify, .key = watch.key, .new_value = value, .old_value = value};
+    connections_.Tell(trackers.At(watch.tracker), notification);
   }
 }
 

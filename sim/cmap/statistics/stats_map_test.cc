@@ -1,7 +1,5 @@
 // Tests the statistics map through the service's interface, against what was observed of corosync
 // 3.1.7.
-#include "sim/cmap/statistics/stats_map.h"
-
 #include <gtest/gtest.h>
 
 #include <cstring>
