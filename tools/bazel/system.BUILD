@@ -78,7 +78,10 @@ cc_library(
 
 cc_library(
     name = "dw",
-    linkopts = ["-ldw"],
+    linkopts = [
+        "-ldw",
+        "-lelf",
+    ],
 )
 
 cc_library(name = "cli11")

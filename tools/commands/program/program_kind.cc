@@ -1,86 +1,50 @@
 #include "tools/commands/program/program_kind.h"
 
-#include <elf.h>
 #include <fcntl.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
+#include <gelf.h>
 #include <unistd.h>
 
-#include <cctype>
-#include <cstdint>
-#include <cstring>
-#include <optional>
 #include <string_view>
 
 namespace cmapsim::inline tools {
 namespace {
 
-// A file in memory.
-class Mapped {
+// The tables of strings of an ELF file, each string between NULs. Those that the file lacks are
+// empty.
+class StringTables {
  public:
-  explicit Mapped(const std::string& path) {
-    const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    struct stat status = {};
-    if (fd < 0) return;
-    if (fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0) {
-      const auto size = static_cast<size_t>(status.st_size);
-      void* const begin = mmap(nullptr, size, PROT_READ, MAP_PRIVATE, fd, 0);
-      if (begin != MAP_FAILED) bytes_ = {static_cast<const char*>(begin), size};
+  explicit StringTables(const std::string& path) : fd_(open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
+    elf_version(EV_CURRENT);
+    elf_ = elf_begin(fd_, ELF_C_READ_MMAP, nullptr);
+    size_t of_names = 0;
+    if (elf_ == nullptr || elf_getshdrstrndx(elf_, &of_names) != 0) return;
+    for (Elf_Scn* section = nullptr; (section = elf_nextscn(elf_, section)) != nullptr;) {
+      GElf_Shdr header;
+      if (gelf_getshdr(section, &header) == nullptr || header.sh_type != SHT_STRTAB) continue;
+      const char* const name = elf_strptr(elf_, of_names, header.sh_name);
+      const Elf_Data* const data = elf_rawdata(section, nullptr);
+      if (name == nullptr || data == nullptr) continue;
+      const std::string_view bytes(static_cast<const char*>(data->d_buf), data->d_size);
+      if (elf_ndxscn(section) == of_names) names = bytes;
+      if (name == std::string_view(".dynstr")) strings = bytes;
+      if (name == std::string_view(".strtab")) symbols = bytes;
     }
-    close(fd);
   }
-  ~Mapped() {
-    if (!bytes_.empty()) munmap(const_cast<char*>(bytes_.data()), bytes_.size());
+  ~StringTables() {
+    elf_end(elf_);
+    if (fd_ >= 0) close(fd_);
   }
-  Mapped(const Mapped&) = delete;
-  Mapped& operator=(const Mapped&) = delete;
+  StringTables(const StringTables&) = delete;
+  StringTables& operator=(const StringTables&) = delete;
 
-  // Nothing if the file ends before that.
-  template <typename T>
-  [[nodiscard]] std::optional<T> At(uint64_t offset) const {
-    if (offset > bytes_.size() || bytes_.size() - offset < sizeof(T)) return std::nullopt;
-    T value;
-    std::memcpy(&value, bytes_.data() + offset, sizeof value);
-    return value;
-  }
-  [[nodiscard]] std::string_view Part(uint64_t offset, uint64_t size) const {
-    if (offset > bytes_.size() || bytes_.size() - offset < size) return {};
-    return bytes_.substr(offset, size);
-  }
+  std::string_view names;    // of all sections
+  std::string_view strings;  // of dynamic linking: symbols and libraries
+  std::string_view symbols;  // of all symbols, where the file is not stripped
 
  private:
-  std::string_view bytes_;
+  const int fd_;
+  Elf* elf_ = nullptr;
 };
-
-struct Sections {
-  std::string_view names;    // of all sections, each between NULs
-  std::string_view strings;  // of dynamic linking: symbols and libraries
-  std::string_view symbols;  // strings of all symbols, where the file is not stripped
-};
-
-Sections SectionsOf(const Mapped& file) {
-  Sections found;
-  const auto head = file.At<Elf64_Ehdr>(0);
-  if (!head || std::memcmp(head->e_ident, ELFMAG, SELFMAG) != 0) return found;
-  const auto section = [&](uint64_t index) {
-    return file.At<Elf64_Shdr>(head->e_shoff + index * sizeof(Elf64_Shdr));
-  };
-  const auto names = section(head->e_shstrndx);
-  if (!names) return found;
-  found.names = file.Part(names->sh_offset, names->sh_size);
-  for (uint64_t i = 0; i < head->e_shnum; ++i) {
-    const auto each = section(i);
-    if (!each || each->sh_type != SHT_STRTAB || each->sh_name >= found.names.size()) continue;
-    const std::string_view name = found.names.substr(each->sh_name);
-    if (name.starts_with(std::string_view(".dynstr\0", 8))) {
-      found.strings = file.Part(each->sh_offset, each->sh_size);
-    }
-    if (name.starts_with(std::string_view(".strtab\0", 8))) {
-      found.symbols = file.Part(each->sh_offset, each->sh_size);
-    }
-  }
-  return found;
-}
 
 bool Has(std::string_view strings, std::string_view word) {
   return strings.find(word) != std::string_view::npos;
@@ -96,8 +60,7 @@ std::string LibraryIn(std::string_view strings, std::string_view stem) {
 }  // namespace
 
 ProgramKind KindOf(const std::string& path) {
-  const Mapped file(path);
-  const Sections sections = SectionsOf(file);
+  const StringTables sections(path);
   const auto has = [&](std::string_view symbol) {
     return Has(sections.strings, symbol) || Has(sections.symbols, symbol);
   };
