@@ -131,33 +131,10 @@ CommandLine& CommandLine::AddSubcommand(const std::string& name, const std::stri
   return *subcommands_.back();
 }
 
-CommandOption CommandLine::AddOption(const std::string& name, std::string& value,
+CommandOption CommandLine::AddOption(const std::string& name, Variable value,
                                      const std::string& help) {
-  return CommandOption(app_->add_option(name, value, help));
-}
-
-CommandOption CommandLine::AddOption(const std::string& name, std::optional<uint64_t>& value,
-                                     const std::string& help) {
-  return CommandOption(app_->add_option(name, value, help));
-}
-
-CommandOption CommandLine::AddOption(const std::string& name, int64_t& value,
-                                     const std::string& help) {
-  return CommandOption(app_->add_option(name, value, help));
-}
-
-CommandOption CommandLine::AddOption(const std::string& name, int& value, const std::string& help) {
-  return CommandOption(app_->add_option(name, value, help));
-}
-
-CommandOption CommandLine::AddOption(const std::string& name, double& value,
-                                     const std::string& help) {
-  return CommandOption(app_->add_option(name, value, help));
-}
-
-CommandOption CommandLine::AddOption(const std::string& name, std::vector<std::string>& values,
-                                     const std::string& help) {
-  return CommandOption(app_->add_option(name, values, help));
+  return CommandOption(
+      std::visit([&](auto each) { return app_->add_option(name, each.get(), help); }, value));
 }
 
 CommandOption CommandLine::AddParsed(const std::string& name,

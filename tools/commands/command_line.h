@@ -17,6 +17,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "sim/core/error_or.h"
@@ -58,15 +59,12 @@ class CommandLine {
   // This object owns the subcommand. If there are subcommands, the user must name one.
   CommandLine& AddSubcommand(const std::string& name, const std::string& description);
 
+  template <typename... T>
+  using AnyVariable = std::variant<std::reference_wrapper<T>...>;
+  using Variable = AnyVariable<std::string, std::vector<std::string>, int, int64_t,
+                               std::optional<uint64_t>, double>;
   // Parse writes the value. A name without dashes makes a positional argument.
-  CommandOption AddOption(const std::string& name, std::string& value, const std::string& help);
-  CommandOption AddOption(const std::string& name, std::optional<uint64_t>& value,
-                          const std::string& help);
-  CommandOption AddOption(const std::string& name, int64_t& value, const std::string& help);
-  CommandOption AddOption(const std::string& name, int& value, const std::string& help);
-  CommandOption AddOption(const std::string& name, double& value, const std::string& help);
-  CommandOption AddOption(const std::string& name, std::vector<std::string>& values,
-                          const std::string& help);
+  CommandOption AddOption(const std::string& name, Variable value, const std::string& help);
   // The error of `parse` says what is wrong with the text.
   CommandOption AddParsed(const std::string& name,
                           std::function<ErrorOr<void>(const std::string&)> parse,
