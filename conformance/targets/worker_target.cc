@@ -99,8 +99,19 @@ std::vector<std::string> WorkerTarget::ListOf(std::string_view text) {
   return words;
 }
 
-std::string WorkerTarget::NameOf(std::string_view how, Transport transport) {
-  return "libcmap, " + std::string(how) + ", " + std::string(TransportName(transport));
+TargetInfo WorkerTarget::InfoOf(const TargetSpec& spec, std::string_view how,
+                                std::string_view said) {
+  const bool is_driver = !spec.driver.empty();
+  return {.name = std::string(is_driver ? LineOf(said, "name") : "libcmap") + ", " +
+                  std::string(how) + ", " + std::string(TransportName(spec.transport)),
+          .library = is_driver ? spec.driver : spec.library,
+          .library_sha256 = spec.library_sha256,
+          .version = spec.version,
+          .libqb = spec.libqb,
+          .service = "sim",
+          .transport = spec.transport,
+          .not_offered = ListOf(LineOf(said, "lacks")),
+          .is_driver = is_driver};
 }
 
 }  // namespace cmapsim::targets

@@ -13,6 +13,28 @@
 
 namespace cmapsim::inline targets {
 
+// All that is needed to open a target. Each kind of target takes what concerns it.
+struct TargetSpec {
+  std::string worker;        // path of the worker; for a DriverTarget, of libcmapsim_driver.so
+  std::string library = {};  // its folder is searched first for the libraries that it needs
+  std::string driver = {};   // a shell command that makes the calls, in place of a library
+  std::string library_sha256 = {};
+  std::string version = {};               // of the library; empty: unknown
+  std::string libqb = {};                 // the version of its libqb; empty: unknown
+  std::string corosync = {};              // path of the daemon
+  std::string corosync_library_dir = {};  // the daemon's own libraries; empty: the system's
+  Transport transport = Transport::kShm;
+
+  // The rest is for a LiveTarget.
+  // "corosync", "served", or kByCommand and the command that starts another service; see Daemon.
+  std::string service = "corosync";
+  std::vector<std::string> not_offered = {};  // by the service (service_offer.h)
+  // Waits three times as long before it decides that a client makes no progress. Used for repeated
+  // cases.
+  bool patient = false;
+  bool real_time = false;  // on the machine's clock, and not in a world
+};
+
 class WorkerTarget : public Target {
  public:
   [[nodiscard]] const TargetInfo& info() const override { return info_; }
@@ -39,8 +61,10 @@ class WorkerTarget : public Target {
   [[nodiscard]] static std::string_view LineOf(std::string_view information, std::string_view name);
   // Splits "a, b".
   [[nodiscard]] static std::vector<std::string> ListOf(std::string_view text);
-  // "libcmap, <how>, <transport>".
-  [[nodiscard]] static std::string NameOf(std::string_view how, Transport transport);
+  // What the spec says of the client, and what its worker `said`. The target is called "<client>,
+  // <how>, <transport>", and its service is "sim".
+  [[nodiscard]] static TargetInfo InfoOf(const TargetSpec& spec, std::string_view how,
+                                         std::string_view said);
 
  private:
   // Runs the plan again if one of its processes was killed from outside (killed_worker.h).

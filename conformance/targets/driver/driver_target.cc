@@ -15,15 +15,15 @@ constexpr std::string_view kNothingSeen = "0 = finished\n";
 
 }  // namespace
 
-ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(DriverTargetOptions options) {
+ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(const TargetSpec& spec, bool talks) {
   WorkerOptions worker_options;
-  worker_options.executable = options.command.front();
-  worker_options.arguments.assign(options.command.begin() + 1, options.command.end());
+  worker_options.executable = "/bin/sh";
+  worker_options.arguments = {"-c", "exec " + spec.driver};
   worker_options.names_descriptors = false;
   worker_options.client = "the driver";
   // Python's hash order would otherwise differ from run to run.
-  worker_options.variables = {"LD_PRELOAD=" + options.host,
-                              std::string("CMAPSIM_DRIVER=") + (options.talks ? "talk" : "1"),
+  worker_options.variables = {"LD_PRELOAD=" + spec.worker,
+                              std::string("CMAPSIM_DRIVER=") + (talks ? "talk" : "1"),
                               "PYTHONHASHSEED=0"};
   auto worker = WorkerProcess::Start(worker_options);
   if (!worker) return Error(worker.error());
@@ -34,15 +34,8 @@ ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(DriverTargetOptions op
     worker = WorkerProcess::Start(std::move(worker_options));
     if (!worker) return Error(worker.error());
   }
-  TargetInfo info;
-  info.name = std::string(LineOf(said, "name")) + ", simulated, " +
-              std::string(TransportName(options.transport));
+  TargetInfo info = InfoOf(spec, "simulated", said);
   info.version = LineOf(said, "version");
-  info.service = "sim";
-  info.library = std::move(options.shown);
-  info.is_driver = true;
-  info.transport = options.transport;
-  info.not_offered = ListOf(LineOf(said, "lacks"));
   return std::unique_ptr<DriverTarget>(
       new DriverTarget(std::move(info), std::move(*worker), std::move(said)));
 }

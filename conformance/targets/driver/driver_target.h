@@ -1,6 +1,6 @@
 // A Target whose client is a driver in a world: a program in any language.
 //
-//   auto target = DriverTarget::Open({.host = so, .command = {"/usr/bin/python3", "driver.py"}});
+//   auto target = DriverTarget::Open({.worker = so, .driver = "python3 driver.py"});
 //
 // docs/porting.md describes drivers. A preloaded library turns the driver's process into the worker
 // (sim/driver/driver_process.cc).
@@ -9,24 +9,17 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "conformance/targets/worker_target.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline targets {
 
-struct DriverTargetOptions {
-  std::string host;                  // path of libcmapsim_driver.so
-  std::vector<std::string> command;  // a shell that executes the driver, with its arguments
-  Transport transport = Transport::kShm;
-  std::string shown;   // the command as the user gave it
-  bool talks = false;  // the lines of both sides go to its log
-};
-
 class DriverTarget : public WorkerTarget {
  public:
-  [[nodiscard]] static ErrorOr<std::unique_ptr<DriverTarget>> Open(DriverTargetOptions options);
+  // `talks`: the lines of both sides go to the driver's log.
+  [[nodiscard]] static ErrorOr<std::unique_ptr<DriverTarget>> Open(const TargetSpec& spec,
+                                                                   bool talks = false);
 
   // What the driver calls itself: "ctypes 1, Python 3.11.2".
   [[nodiscard]] std::string introduction() const;

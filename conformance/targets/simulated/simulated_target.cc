@@ -40,22 +40,14 @@ std::vector<std::string> CallsWithoutRow(const std::vector<std::string>& files) 
 
 }  // namespace
 
-ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(SimulatedTargetOptions options) {
-  auto worker = WorkerProcess::Start(OptionsFor(options.worker, options.library));
+ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec& spec) {
+  auto worker = WorkerProcess::Start(OptionsFor(spec.worker, spec.library));
   if (!worker) return Error(worker.error());
-  TargetInfo info;
-  info.name = NameOf("simulated", options.transport);
-  info.library = std::move(options.library);
-  info.library_sha256 = std::move(options.library_sha256);
-  info.version = std::move(options.version);
-  info.libqb = std::move(options.libqb);
-  info.service = "sim";
-  info.transport = options.transport;
   const std::string& said = (*worker)->information();
+  TargetInfo info = InfoOf(spec, "simulated", said);
   info.calls_without_row = CallsWithoutRow(OwnFiles(ListOf(LineOf(said, "files")), info.library));
-  info.not_offered = ListOf(LineOf(said, "lacks"));
   return std::unique_ptr<SimulatedTarget>(
-      new SimulatedTarget(std::move(info), std::move(*worker), std::move(options.worker)));
+      new SimulatedTarget(std::move(info), std::move(*worker), spec.worker));
 }
 
 ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel level) {

@@ -17,19 +17,9 @@
 
 namespace cmapsim::inline targets {
 
-struct SimulatedTargetOptions {
-  std::string worker;   // path of the simulated worker
-  std::string library;  // its folder is searched first for the libraries that it needs
-  std::string library_sha256;
-  std::string version;     // empty: unknown
-  std::string libqb = {};  // the version of its libqb; empty: unknown
-  Transport transport = Transport::kShm;
-};
-
 class SimulatedTarget : public WorkerTarget {
  public:
-  [[nodiscard]] static ErrorOr<std::unique_ptr<SimulatedTarget>> Open(
-      SimulatedTargetOptions options);
+  [[nodiscard]] static ErrorOr<std::unique_ptr<SimulatedTarget>> Open(const TargetSpec& spec);
 
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
 

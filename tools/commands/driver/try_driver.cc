@@ -57,14 +57,12 @@ int Run(const DriverTestOptions& options) {
   }
   auto host = FindPreload(kDriverHost);
   if (!host) return Trouble(host.error());
-  std::string command = "exec";
-  for (const std::string& word : options.program) command += " " + ShellWord(word);
+  std::string command;
+  for (const std::string& word : options.program)
+    command += (command.empty() ? "" : " ") + ShellWord(word);
+  const Transport transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket;
   const auto target = DriverTarget::Open(
-      {.host = std::move(*host),
-       .command = {"/bin/sh", "-c", command},
-       .transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket,
-       .shown = command,
-       .talks = true});
+      {.worker = *host, .driver = command, .transport = transport}, /*talks=*/true);
   if (!target) return Trouble(target.error());
   std::string text = (*target)->introduction() + "\n";
   int outcomes[3] = {};

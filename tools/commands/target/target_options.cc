@@ -170,6 +170,21 @@ std::string DaemonWords(const TestSetup& bench) {
   return words;
 }
 
+TargetSpec SpecOf(const TestSetup& bench, std::string worker, Transport transport) {
+  return {.worker = std::move(worker),
+          .library = bench.library.path,
+          .driver = bench.driver,
+          .library_sha256 = bench.library.sha256,
+          .version = bench.library.version,
+          .libqb = bench.library.libqb,
+          .corosync = bench.corosync,
+          .corosync_library_dir = bench.corosync_library_dir,
+          .transport = transport,
+          .service = bench.served ? "served" : "corosync",
+          .not_offered = bench.service.not_offered,
+          .real_time = bench.real_time};
+}
+
 }  // namespace
 
 ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
@@ -234,19 +249,12 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
   if (!driver.empty()) {
     auto host = FindPreload(kDriverHost);
     if (!host) return Error(std::move(host.error()));
-    return AsTarget(DriverTarget::Open({.host = std::move(*host),
-                                        .command = {"/bin/sh", "-c", "exec " + driver},
-                                        .transport = transport,
-                                        .shown = driver}));
+    return AsTarget(
+        DriverTarget::Open({.worker = *host, .driver = driver, .transport = transport}));
   }
   auto worker = FindWorker(kSimulatedWorker);
   if (!worker) return Error(std::move(worker.error()));
-  auto target = SimulatedTarget::Open({.worker = std::move(*worker),
-                                       .library = library.path,
-                                       .library_sha256 = library.sha256,
-                                       .version = library.version,
-                                       .libqb = library.libqb,
-                                       .transport = transport});
+  auto target = SimulatedTarget::Open(SpecOf(*this, *worker, transport));
   if (target) WarnOnce((*target)->info().calls_without_row);
   return AsTarget(std::move(target));
 }
@@ -255,24 +263,13 @@ OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
   auto worker = FindWorker(kLiveWorker);
   if (!worker) return Error(std::move(worker.error()));
   if (!Speaks(transport)) transport = service.transports.front();
-  const bool other = !service_command.empty();
-  return AsTarget(
-      LiveTarget::Open({.worker = std::move(*worker),
-                        .library = library.path,
-                        .driver = driver,
-                        .library_sha256 = library.sha256,
-                        // Expectations for versions of corosync do not apply to other services.
-                        .version = other ? std::string() : library.version,
-                        .libqb = library.libqb,
-                        .corosync = corosync,
-                        .corosync_library_dir = corosync_library_dir,
-                        .transport = transport,
-                        .service = other    ? std::string(kByCommand) + service_command
-                                   : served ? "served"
-                                            : "corosync",
-                        .not_offered = service.not_offered,
-                        .patient = patient,
-                        .real_time = real_time}));
+  TargetSpec spec = SpecOf(*this, *worker, transport);
+  spec.patient = patient;
+  if (!service_command.empty()) {
+    spec.service = std::string(kByCommand) + service_command;
+    spec.version.clear();  // expectations for versions of corosync do not apply to other services
+  }
+  return AsTarget(LiveTarget::Open(spec));
 }
 
 }  // namespace cmapsim::tools
