@@ -70,6 +70,7 @@ cc_library(
     name = "kill_cause",
     srcs = ["kill_cause.cc"],
     hdrs = ["kill_cause.h"],
+    deps = ["//sim/core:process"],
 )
 
 cc_library(
@@ -82,6 +83,7 @@ cc_library(
         ":memory_file",
         "//sim/client:worker_protocol",
         "//sim/core:error_or",
+        "//sim/core:process",
         "//sim/plan",
         "//sim/plan:plan_codec",
         "//sim/trace",
@@ -92,7 +94,10 @@ cc_library(
     name = "hang_watch",
     srcs = ["hang_watch.cc"],
     hdrs = ["hang_watch.h"],
-    deps = ["//sim/core:machine_speed"],
+    deps = [
+        "//sim/core:machine_speed",
+        "//sim/core:process",
+    ],
 )
 
 cc_test(
@@ -148,6 +153,7 @@ cc_library(
         "//sim/client:message_channel",
         "//sim/client:worker_protocol",
         "//sim/core:error_or",
+        "//sim/core:process",
         "//sim/core:time",
         "//sim/core:value",
         "//sim/host:injector",
@@ -322,6 +328,7 @@ cc_library(
     deps = [
         ":live_case",
         "//sim/core:error_or",
+        "//sim/core:process",
         "//sim/driver:remote_api",
     ],
 )
@@ -335,6 +342,7 @@ cc_library(
         ":simulated_target",
         "//sim/client:worker_protocol",
         "//sim/core:error_or",
+        "//sim/core:process",
         "//sim/plan",
         "//sim/trace",
     ],
@@ -613,6 +621,7 @@ cc_library(
     deps = [
         ":namespace_parts",
         "//sim/core:error_or",
+        "//sim/core:process",
     ],
 )
 
@@ -713,6 +722,7 @@ cc_library(
         ":sandbox",
         ":service_orders",
         "//sim/core:error_or",
+        "//sim/core:process",
         "//sim/core:text",
         "//sim/plan",
     ],

@@ -1,34 +1,21 @@
 #include "conformance/targets/kill_cause.h"
 
-#include <charconv>
-#include <fstream>
-#include <string_view>
+#include <cstdlib>
+
+#include "sim/core/process/proc.h"
 
 namespace cmapsim::inline targets {
 namespace {
 
-// Returns the number after "name " at the beginning of a line.
-int64_t Field(const std::string& path, std::string_view name) {
-  std::ifstream file(path);
-  for (std::string line; std::getline(file, line);) {
-    if (!line.starts_with(name) || line.size() <= name.size() || line[name.size()] != ' ') continue;
-    int64_t number = 0;
-    std::from_chars(line.data() + name.size() + 1, line.data() + line.size(), number);
-    return number;
-  }
-  return 0;
+int64_t KillsIn(const std::string& path) {
+  return std::strtoll(FieldOf(path, "oom_kill ").c_str(), nullptr, 10);
 }
 
 // Counts the kills on this machine and in this process's control group, since both began.
 int64_t AllOutOfMemoryKills() {
-  int64_t kills = Field("/proc/vmstat", "oom_kill");
-  std::ifstream groups("/proc/self/cgroup");
-  for (std::string line; std::getline(groups, line);) {
-    constexpr std::string_view kUnified = "0::";
-    if (!line.starts_with(kUnified)) continue;
-    kills += Field("/sys/fs/cgroup" + line.substr(kUnified.size()) + "/memory.events", "oom_kill");
-  }
-  return kills;
+  const std::string group = FieldOf("/proc/self/cgroup", "0::");
+  return KillsIn("/proc/vmstat") +
+         (group.empty() ? 0 : KillsIn("/sys/fs/cgroup" + group + "/memory.events"));
 }
 
 int64_t KillsAtTheNote() {

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/personality.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -19,6 +18,7 @@
 #include "conformance/targets/hang_watch.h"
 #include "conformance/targets/kill_cause.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/core/process/process.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
 
@@ -29,15 +29,6 @@ constexpr int kWatchSliceMs = 100;
 constexpr unsigned long kAskPersonality = 0xffffffff;  // changes nothing: personality(2)
 
 SharedState& Shared(char* mapping) { return *reinterpret_cast<SharedState*>(mapping); }
-
-// Returns the words as exec(3) takes them, with a null pointer at the end.
-std::vector<char*> Pointers(std::vector<std::string>& words) {
-  std::vector<char*> pointers;
-  pointers.reserve(words.size() + 1);
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
 
 // Makes an error of the worker's refusal. Its first byte is the kind of the message.
 tl::unexpected<std::string> Refusal(const std::string& message) {
@@ -78,13 +69,11 @@ ErrorOr<void> WorkerProcess::Launch() {
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets) != 0) {
     return SystemError("cannot make a socket pair");
   }
-  const int error = Spawn(sockets[1]);
+  const auto pid = SpawnWorker(sockets[1]);
   close(sockets[1]);
   control_fd_ = sockets[0];
-  if (error != 0) {
-    pid_ = -1;
-    return Error("cannot start " + options_.executable + ": " + std::strerror(error));
-  }
+  pid_ = pid.value_or(-1);
+  if (!pid) return Error("cannot start " + options_.executable + ": " + pid.error());
   launcher_ = gettid();
   const auto message = Receive();
   if (!message) {
@@ -100,19 +89,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   return {};
 }
 
-int WorkerProcess::Spawn(int control) {
-  // Numbers above the ones the worker expects first, so that no dup2 overwrites one that is still
-  // needed.
-  const std::array<int, 3> high = {fcntl(control, F_DUPFD_CLOEXEC, 32),
-                                   fcntl(trace_.fd(), F_DUPFD_CLOEXEC, 32),
-                                   fcntl(log_.fd(), F_DUPFD_CLOEXEC, 32)};
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-  posix_spawn_file_actions_adddup2(&actions, high[0], kWorkerControlFd);
-  posix_spawn_file_actions_adddup2(&actions, high[1], kWorkerTraceFd);
-  posix_spawn_file_actions_adddup2(&actions, high[2], kWorkerLogFd);
-
+ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   std::vector<std::string> words = {options_.executable};
   if (options_.names_descriptors) {
     words.insert(words.end(), {"--control-fd=3", "--trace-fd=4", "--log-fd=5"});
@@ -132,16 +109,15 @@ int WorkerProcess::Spawn(int control) {
   if (options_.watch_calls && before != -1) {
     personality(static_cast<unsigned long>(before) | ADDR_NO_RANDOMIZE);
   }
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  if (options_.watch_calls) posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
-  const int error = posix_spawn(&pid_, options_.executable.c_str(), &actions, &attributes,
-                                Pointers(words).data(), Pointers(variables).data());
-  posix_spawnattr_destroy(&attributes);
+  auto pid = Spawn({.words = std::move(words),
+                    .variables = std::move(variables),
+                    .descriptors = {{kDevNull, STDIN_FILENO},
+                                    {control, kWorkerControlFd},
+                                    {trace_.fd(), kWorkerTraceFd},
+                                    {log_.fd(), kWorkerLogFd}},
+                    .own_group = options_.watch_calls});
   if (options_.watch_calls && before != -1) personality(static_cast<unsigned long>(before));
-  posix_spawn_file_actions_destroy(&actions);
-  for (const int fd : high) close(fd);
-  return error;
+  return pid;
 }
 
 // A simulated worker dies with the thread that started it. So another thread cannot rely on it,
@@ -186,10 +162,7 @@ int WorkerProcess::Collect() {
   siginfo_t info = {};
   waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOWAIT);
   if (options_.watch_calls) kill(-pid_, SIGKILL);
-  int status = 0;
-  waitpid(pid_, &status, 0);
-  pid_ = -1;
-  return status;
+  return AwaitEnd(std::exchange(pid_, -1));
 }
 
 void WorkerProcess::Kill() {

@@ -72,8 +72,8 @@ class WorkerProcess {
  private:
   explicit WorkerProcess(WorkerOptions options) : options_(std::move(options)) {}
   [[nodiscard]] ErrorOr<void> Launch();
-  // Starts the process; `control` is its end of the socket. Returns 0 or an errno.
-  [[nodiscard]] int Spawn(int control);
+  // Starts the process; `control` is its end of the socket.
+  [[nodiscard]] ErrorOr<pid_t> SpawnWorker(int control) const;
   void Bury();
   [[nodiscard]] bool IsOfAnotherThread() const;
   bool EndsByItself() const;

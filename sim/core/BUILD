@@ -103,6 +103,35 @@ cc_library(
 )
 
 cc_library(
+    name = "process",
+    srcs = [
+        "process/files.cc",
+        "process/proc.cc",
+        "process/process.cc",
+    ],
+    hdrs = [
+        "process/files.h",
+        "process/proc.h",
+        "process/process.h",
+    ],
+    deps = [
+        ":error_or",
+        ":real_machine",
+        ":text",
+    ],
+)
+
+cc_test(
+    name = "process_test",
+    size = "small",
+    srcs = ["process/process_test.cc"],
+    deps = [
+        ":process",
+        "@system//:gtest_main",
+    ],
+)
+
+cc_library(
     name = "shell",
     hdrs = ["shell.h"],
 )

@@ -65,6 +65,7 @@ cc_room(
         "//sim/core:error_or",
         "//sim/core:glob",
         "//sim/core:pattern",
+        "//sim/core:process",
         "//sim/core:random",
         "//sim/core:real_machine",
         "//sim/core:sha256",

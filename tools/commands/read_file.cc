@@ -3,11 +3,11 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
 #include <cstring>
 
 #include "conformance/fixed/project_plans.h"
+#include "sim/core/process/files.h"
 #include "tools/commands/runfiles.h"
 
 namespace cmapsim::inline tools {
@@ -16,21 +16,6 @@ namespace {
 // Plans have kilobytes and results of checks megabytes. The bound is for endless files such as
 // devices.
 constexpr size_t kMost = size_t{64} << 20;
-
-ErrorOr<std::string> ReadAll(int fd) {
-  std::string text;
-  std::array<char, 16384> buffer;
-  for (;;) {
-    const ssize_t n = read(fd, buffer.data(), buffer.size());
-    if (n == 0) return text;
-    if (n < 0 && errno == EINTR) continue;
-    if (n < 0) return Error(std::strerror(errno));
-    text.append(buffer.data(), static_cast<size_t>(n));
-    if (text.size() > kMost) {
-      return Error("is longer than " + std::to_string(kMost >> 20) + " MiB");
-    }
-  }
-}
 
 int OpenToRead(const std::string& path) {
   const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
@@ -44,7 +29,7 @@ int OpenToRead(const std::string& path) {
 }  // namespace
 
 ErrorOr<std::string> ReadFile(const std::string& path) {
-  if (path == "-") return ReadAll(STDIN_FILENO);
+  if (path == "-") return ReadAll(STDIN_FILENO, kMost);
   const int fd = OpenToRead(path);
   if (fd < 0) {
     const int error = errno;
@@ -53,7 +38,7 @@ ErrorOr<std::string> ReadFile(const std::string& path) {
     }
     return Error(std::strerror(error));
   }
-  auto text = ReadAll(fd);
+  auto text = ReadAll(fd, kMost);
   close(fd);
   return text;
 }

@@ -3,7 +3,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <climits>
@@ -14,7 +13,8 @@
 #include <system_error>
 #include <vector>
 
-#include "tools/commands/program/subprocess.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -33,13 +33,6 @@ std::string OwnPath() {
   std::array<char, PATH_MAX> path;
   const ssize_t n = readlink("/proc/self/exe", path.data(), path.size());
   return n > 0 ? std::string(path.data(), static_cast<size_t>(n)) : RememberedCommand();
-}
-
-// `mode` is that of access(2).
-bool IsFile(const std::string& path, int mode) {
-  struct stat status = {};
-  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-         access(path.c_str(), mode) == 0;
 }
 
 std::vector<std::string> Roots() {
@@ -126,16 +119,7 @@ ErrorOr<std::string> FindPreload(std::string_view place) {
 }
 
 std::optional<std::string> FindCorosync() {
-  const char* variable = std::getenv("PATH");
-  std::string folders = variable == nullptr ? "" : variable;
-  folders += ":/usr/sbin:/usr/local/sbin";
-  for (size_t begin = 0; begin < folders.size();) {
-    const size_t end = std::min(folders.find(':', begin), folders.size());
-    std::string path = folders.substr(begin, end - begin) + "/corosync";
-    if (end > begin && IsFile(path, X_OK)) return path;
-    begin = end + 1;
-  }
-  return std::nullopt;
+  return FindInPath("corosync", ":/usr/sbin:/usr/local/sbin");
 }
 
 std::string CorosyncVersion(const std::string& corosync, const std::string& library_folder) {

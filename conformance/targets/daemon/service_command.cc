@@ -9,13 +9,12 @@
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
-#include <string_view>
 #include <system_error>
 #include <thread>
 
 #include "conformance/targets/daemon/handshake.h"
 #include "conformance/targets/daemon/sandbox.h"
+#include "sim/core/process/proc.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -24,19 +23,9 @@ namespace fs = std::filesystem;
 
 void WaitABit() { std::this_thread::sleep_for(std::chrono::milliseconds(1)); }
 
-// Returns the value of the field `name` in the process's status, such as "S (sleeping)". Empty:
-// there is no such process.
-std::string StatusOf(const fs::path& process, std::string_view name) {
-  std::ifstream status(process / "status");
-  for (std::string line; std::getline(status, line);) {
-    if (line.starts_with(name)) return line.substr(name.size());
-  }
-  return {};
-}
-
 // The last number of "NSpid:  4711  12" is the id in the process's own namespace.
 bool IsCalled(const fs::path& process, pid_t pid) {
-  const std::string ids = StatusOf(process, "NSpid:");
+  const std::string ids = FieldOf(process / "status", "NSpid:");
   return ids.substr(ids.find_last_of(" \t") + 1) == std::to_string(pid);
 }
 
@@ -81,9 +70,8 @@ void EndGroupOf(pid_t leader) {
 }
 
 void AwaitStopped(pid_t proc_id) {
-  const fs::path process = "/proc/" + std::to_string(proc_id);
   for (;;) {
-    const std::string state = StatusOf(process, "State:");
+    const std::string state = FieldOf(ProcOf(proc_id) + "/status", "State:");
     if (state.empty() || state.find_first_of("TZX") != std::string::npos) return;
     WaitABit();
   }

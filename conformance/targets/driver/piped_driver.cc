@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -16,6 +15,8 @@
 #include <cstring>
 
 #include "conformance/targets/live/client_watch.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -31,8 +32,7 @@ void PipedDriver::Stop() {
   close(to_);
   close(from_);
   kill(pid_, SIGKILL);
-  while (waitpid(pid_, nullptr, 0) < 0 && errno == EINTR) {
-  }
+  AwaitEnd(pid_);
   pid_ = -1;
   read_.clear();
 }
@@ -43,25 +43,16 @@ ErrorOr<void> PipedDriver::Start() {
   if (pipe2(in.data(), O_CLOEXEC) != 0 || pipe2(out.data(), O_CLOEXEC) != 0) {
     return SystemError("no pipe for the driver");
   }
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, in[0], STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, out[1], STDOUT_FILENO);
   // In the sandbox processes have other ids than in /proc, so the shell reads its own from there.
-  std::string script = "read -r id rest </proc/self/stat; echo $id; exec " + command_;
-  std::string shell = "sh";
-  std::string option = "-c";
-  std::array<char*, 4> arguments = {shell.data(), option.data(), script.data(), nullptr};
-  const int error = posix_spawn(&pid_, "/bin/sh", &actions, nullptr, arguments.data(), environ);
-  posix_spawn_file_actions_destroy(&actions);
+  const std::string script = "read -r id rest </proc/self/stat; echo $id; exec " + command_;
+  const auto pid = Spawn({.words = {"/bin/sh", "-c", script, "sh"},
+                          .descriptors = {{in[0], STDIN_FILENO}, {out[1], STDOUT_FILENO}}});
   close(in[0]);
   close(out[1]);
   to_ = in[1];
   from_ = out[0];
-  if (error != 0) {
-    pid_ = -1;
-    return Error(std::string("the driver cannot be started: ") + std::strerror(error));
-  }
+  pid_ = pid.value_or(-1);
+  if (!pid) return Error("the driver cannot be started: " + pid.error());
   proc_id_ = 0;
   if (ReadLine()) proc_id_ = std::atoi(line_.c_str());
   return {};
@@ -82,14 +73,7 @@ void PipedDriver::Begin() {
 
 std::string_view PipedDriver::Ask(std::string_view line) {
   if (pid_ <= 0) Begin();
-  std::string bytes(line);
-  bytes += '\n';
-  for (std::string_view rest = bytes; !rest.empty();) {
-    const ssize_t n = write(to_, rest.data(), rest.size());
-    if (n < 0 && errno == EINTR) continue;
-    if (n <= 0) EndAsDriver();
-    rest.remove_prefix(static_cast<size_t>(n));
-  }
+  if (!WriteAll(to_, std::string(line) + '\n')) EndAsDriver();
   for (;;) {
     if (!ReadLine()) EndAsDriver();
     if (line_.starts_with(R"({"enter")")) {
@@ -145,9 +129,7 @@ void PipedDriver::AwaitLine() {
 
 // Ends this process in the same way as the driver ended.
 void PipedDriver::EndAsDriver() {
-  int status = 0;
-  while (waitpid(pid_, &status, 0) < 0 && errno == EINTR) {
-  }
+  const int status = AwaitEnd(pid_);
   if (WIFSIGNALED(status)) {
     signal(WTERMSIG(status), SIG_DFL);
     raise(WTERMSIG(status));

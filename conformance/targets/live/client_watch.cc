@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <sys/syscall.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,7 +9,6 @@
 #include <charconv>
 #include <cstdlib>
 #include <fstream>
-#include <sstream>
 #include <string>
 
 #include "sim/plan/operations.h"
@@ -81,27 +79,8 @@ std::optional<SleepingCall> ReadSleepingCall(pid_t proc_id) {
 }
 
 Nanos ProcessCpuTimeInProc(pid_t proc_id) {
-  std::ifstream file("/proc/" + std::to_string(proc_id) + "/stat");
-  std::string line;
-  if (!std::getline(file, line)) return 0;
-  // The name may contain any character, so the search begins behind its bracket, at field 3. Fields
-  // 14 and 15 are the times.
-  std::istringstream fields(line.substr(std::min(line.size(), line.rfind(')') + 1)));
-  std::string skipped;
-  for (int field = 3; field < 14; ++field) fields >> skipped;
-  int64_t user = 0;
-  int64_t system = 0;
-  fields >> user >> system;
-  return (user + system) * kSecond / sysconf(_SC_CLK_TCK);
-}
-
-Nanos ProcessCpuTime(pid_t pid) {
-  clockid_t clock = 0;
-  timespec used{};
-  if (pid <= 0 || clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &used) != 0) {
-    return 0;
-  }
-  return used.tv_sec * kSecond + used.tv_nsec;
+  const ProcStat stat = StatOf(ProcOf(proc_id));
+  return stat.user_ns + stat.system_ns;
 }
 
 bool StuckDaemonWatch::IsStuck(pid_t proc_id, bool known_to_get_stuck) {

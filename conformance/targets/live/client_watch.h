@@ -10,6 +10,7 @@
 #include <optional>
 #include <string_view>
 
+#include "sim/core/process/proc.h"
 #include "sim/core/time.h"
 
 namespace cmapsim::inline targets {
@@ -35,8 +36,6 @@ struct SleepingCall {
 
 // Reads the CPU time from /proc, in the kernel's ticks of 10 ms. 0: there is no such process.
 [[nodiscard]] Nanos ProcessCpuTimeInProc(pid_t proc_id);
-// Reads the process's CPU clock. 0: there is no such process.
-[[nodiscard]] Nanos ProcessCpuTime(pid_t pid);
 
 // Tells whether a daemon that owes a reply is stuck: it sleeps and does not wake, or it computes
 // without end. A daemon that waits for a processor does neither.

@@ -10,14 +10,12 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <functional>
-#include <iterator>
-#include <sstream>
 #include <thread>
 #include <vector>
 
 #include "sim/client/worker_protocol.h"
+#include "sim/core/process/proc.h"
 
 namespace cmapsim::inline targets {
 namespace {
@@ -28,15 +26,7 @@ std::string Errno(const char* what) {
   return text += std::strerror(errno);
 }
 
-// Reads stat of proc(5). Behind the name in brackets, minflt is the eighth word, majflt the tenth.
-int64_t PageFaults(pid_t pid) {
-  std::ifstream file("/proc/" + std::to_string(pid) + "/stat");
-  const std::string text((std::istreambuf_iterator<char>(file)), {});
-  std::istringstream words(text.substr(std::min(text.size(), text.rfind(')') + 1)));
-  std::vector<std::string> fields((std::istream_iterator<std::string>(words)), {});
-  if (fields.size() < 10) return 0;
-  return std::atoll(fields[7].c_str()) + std::atoll(fields[9].c_str());
-}
+int64_t PageFaults(pid_t pid) { return StatOf(ProcOf(pid)).page_faults; }
 
 // Counts a worker's system calls for one request: from where it waits for one to where it waits for
 // the next.

@@ -38,6 +38,7 @@ cc_library(
     name = "processes",
     srcs = ["processes.cc"],
     hdrs = ["processes.h"],
+    deps = ["//sim/core:process"],
 )
 
 cc_library(
@@ -80,5 +81,6 @@ cc_library(
         ":processes",
         ":record",
         "//sim/core:error_or",
+        "//sim/core:process",
     ],
 )

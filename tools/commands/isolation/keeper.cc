@@ -8,7 +8,6 @@
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -19,6 +18,7 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/core/process/files.h"
 #include "tools/commands/isolation/messages.h"
 #include "tools/commands/isolation/processes.h"
 #include "tools/commands/isolation/supervisor.h"
@@ -48,14 +48,6 @@ std::vector<char*> Pointers(std::vector<std::string>& words, size_t begin, size_
   }
   pointers.push_back(nullptr);
   return pointers;
-}
-
-std::string ReadAll(int fd) {
-  struct stat status = {};
-  if (fstat(fd, &status) != 0) return {};
-  std::string bytes(static_cast<size_t>(status.st_size), '\0');
-  if (pread(fd, bytes.data(), bytes.size(), 0) != static_cast<ssize_t>(bytes.size())) return {};
-  return bytes;
 }
 
 // Signals of a terminal reach all processes in its foreground. They end the command, and the
@@ -122,11 +114,7 @@ class Keeper {
     companion_ = fork();
     if (companion_ == 0) RunCompanion(MoveUp(pipe[1]));
     close(pipe[1]);
-    std::string said;
-    std::array<char, 512> bytes;
-    for (ssize_t size = 0; (size = read(pipe[0], bytes.data(), bytes.size())) > 0;) {
-      said.append(bytes.data(), static_cast<size_t>(size));
-    }
+    const std::string said = ReadAll(pipe[0]).value_or("");
     close(pipe[0]);
     if (said == kReady) return {};
     companion_ = -1;
@@ -159,18 +147,12 @@ class Keeper {
   }
 
  private:
-  // Closes all of the keeper's descriptors in the new process. Otherwise they would stay open when
-  // the keeper closes them, and whoever waits for that would not see it.
   [[noreturn]] void RunCompanion(int ready) const {
     signals_.Restore();
     prctl(PR_SET_PDEATHSIG, SIGTERM);
-    constexpr int kFirst = 3;
-    dup2(ready, kFirst);
-    close_range(kFirst + 1, ~0U, 0);
-    options_.companion([](const std::string& problem) {
-      const std::string word = problem.empty() ? kReady : problem;
-      if (write(kFirst, word.data(), word.size()) < 0) _exit(1);
-      close(kFirst);
+    options_.companion([fd = KeepOnly(ready)](const std::string& problem) {
+      if (!WriteAll(fd, problem.empty() ? kReady : problem)) _exit(1);
+      close(fd);
     });
     _exit(0);
   }
@@ -197,7 +179,8 @@ class Keeper {
   void Start(const KeeperRequest& request, std::vector<int>& descriptors) {
     for (int& fd : descriptors) fd = MoveUp(fd);
     if (descriptors.size() != request.count + 1) _exit(1);
-    std::vector<std::string> words = DecodeWords(ReadAll(descriptors[0]));
+    lseek(descriptors[0], 0, SEEK_SET);
+    std::vector<std::string> words = DecodeWords(ReadAll(descriptors[0]).value_or(""));
     close(descriptors[0]);
     if (words.empty()) _exit(1);
     for (uint32_t i = 0; i < request.count; ++i) Lend(descriptors[i + 1], request.numbers[i]);

@@ -12,10 +12,12 @@
 #include <array>
 #include <cerrno>
 #include <climits>
-#include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <string_view>
+
+#include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -24,24 +26,8 @@ constexpr uint64_t kPage = 4096;
 
 // The numbers after a name in a status file: one for each namespace, from that of /proc inwards.
 std::vector<pid_t> StatusNumbers(const std::string& folder, const std::string& name) {
-  std::vector<pid_t> numbers;
-  FILE* const file = std::fopen((folder + "/status").c_str(), "re");
-  if (file == nullptr) return numbers;
-  std::array<char, 512> line;
-  while (std::fgets(line.data(), line.size(), file) != nullptr) {
-    if (std::strncmp(line.data(), name.c_str(), name.size()) != 0 || line[name.size()] != ':') {
-      continue;
-    }
-    const char* at = line.data() + name.size() + 1;
-    for (char* end = nullptr;; at = end) {
-      const long number = std::strtol(at, &end, 10);
-      if (end == at) break;
-      numbers.push_back(static_cast<pid_t>(number));
-    }
-    break;
-  }
-  std::fclose(file);
-  return numbers;
+  const std::vector<int64_t> numbers = NumbersIn(FieldOf(folder + "/status", name + ":"));
+  return {numbers.begin(), numbers.end()};
 }
 
 // /proc may belong to an outer namespace, in containers that have no /proc of their own. Returns
@@ -73,7 +59,7 @@ pid_t ProcNumber(pid_t process) {
   return number;
 }
 
-std::string ProcFolder(pid_t process) { return "/proc/" + std::to_string(ProcNumber(process)); }
+std::string ProcFolder(pid_t process) { return ProcOf(ProcNumber(process)); }
 
 std::string ProcPath(pid_t process, const char* name) { return ProcFolder(process) + "/" + name; }
 
@@ -133,7 +119,7 @@ std::string ResolveFor(pid_t process, int folder, const std::string& path, bool 
   // In this process, /proc/self would mean this process.
   constexpr std::string_view kSelf = "/proc/self/";
   if (path.starts_with(kSelf)) {
-    const std::string of_process = "/proc/" + std::to_string(ProcNumber(process)) + "/";
+    const std::string of_process = ProcPath(process, "");
     return ResolveFor(process, folder, of_process + path.substr(kSelf.size()), follow);
   }
   std::string from;
@@ -169,7 +155,7 @@ bool IsDescendant(pid_t process, pid_t ancestor) {
   pid_t number = ProcNumber(process);
   // Bounded, since the processes of a chain can be replaced while it is walked.
   for (int i = 0; i < 1024 && number > 1; ++i) {
-    const std::vector<pid_t> parent = StatusNumbers("/proc/" + std::to_string(number), "PPid");
+    const std::vector<pid_t> parent = StatusNumbers(ProcOf(number), "PPid");
     number = parent.empty() ? 0 : parent[0];
     if (number == sought) return true;
   }
@@ -178,13 +164,10 @@ bool IsDescendant(pid_t process, pid_t ancestor) {
 
 std::vector<pid_t> OwnChildren() {
   std::vector<pid_t> children;
-  FILE* const file = std::fopen("/proc/thread-self/children", "re");
-  if (file == nullptr) return children;
-  for (int child = 0; std::fscanf(file, "%d", &child) == 1;) {
-    const pid_t own = OwnNumber(StatusNumbers("/proc/" + std::to_string(child), "NStgid"));
+  for (const int64_t child : NumbersIn(FirstLineOf("/proc/thread-self/children"))) {
+    const pid_t own = OwnNumber(StatusNumbers(ProcOf(static_cast<pid_t>(child)), "NStgid"));
     if (own > 0) children.push_back(own);
   }
-  std::fclose(file);
   return children;
 }
 
@@ -212,16 +195,8 @@ void EndOwnChildren() {
 }
 
 pid_t NumberOfPidfd(int pidfd, pid_t otherwise) {
-  const std::string path = "/proc/self/fdinfo/" + std::to_string(pidfd);
-  FILE* const file = std::fopen(path.c_str(), "re");
-  if (file == nullptr) return otherwise;
-  std::array<char, 128> line;
-  pid_t number = otherwise;
-  while (std::fgets(line.data(), line.size(), file) != nullptr) {
-    if (std::sscanf(line.data(), "Pid: %d", &number) == 1) break;
-  }
-  std::fclose(file);
-  return number;
+  const auto number = NumbersIn(FieldOf("/proc/self/fdinfo/" + std::to_string(pidfd), "Pid:"));
+  return number.empty() ? otherwise : static_cast<pid_t>(number[0]);
 }
 
 }  // namespace cmapsim::tools

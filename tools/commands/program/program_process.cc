@@ -16,6 +16,8 @@
 
 #include "conformance/targets/memory_file.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
@@ -77,12 +79,6 @@ ErrorOr<std::string> Checked(const std::string& path) {
   return path;
 }
 
-bool IsProgram(const std::string& path) {
-  struct stat status = {};
-  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-         access(path.c_str(), X_OK) == 0;
-}
-
 }  // namespace
 
 std::string FrameLines(const ProgramRun& run) {
@@ -131,18 +127,10 @@ void AddRunWords(IsolatedStart& start, const std::string& words) {
 
 ErrorOr<std::string> FindExecutable(const std::string& name) {
   if (name.find('/') != std::string::npos) {
-    if (IsProgram(name)) return name;
+    if (IsFile(name, X_OK)) return name;
     return Error(name + " is not a program: expected an executable file");
   }
-  const char* variable = std::getenv("PATH");
-  const std::string folders =
-      std::string(variable == nullptr ? "" : variable) + ":/usr/sbin:/usr/local/sbin:/sbin";
-  for (size_t begin = 0; begin < folders.size();) {
-    const size_t end = std::min(folders.find(':', begin), folders.size());
-    std::string path = folders.substr(begin, end - begin) + "/" + name;
-    if (end > begin && IsProgram(path)) return path;
-    begin = end + 1;
-  }
+  if (auto path = FindInPath(name, ":/usr/sbin:/usr/local/sbin:/sbin")) return *path;
   return Error("there is no program " + name +
                " in PATH; give its path, or install what it belongs to");
 }

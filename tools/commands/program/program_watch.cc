@@ -1,6 +1,5 @@
 #include "tools/commands/program/program_watch.h"
 
-#include <dirent.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -8,50 +7,28 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/client/worker_protocol.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
+#include "sim/core/real_machine.h"
 
 namespace cmapsim::inline tools {
 namespace {
 
 constexpr int kSliceMs = 20;
 
-Nanos Now() {
-  struct timespec now = {};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
-
-int64_t CpuTimeMs(pid_t pid) {
-  clockid_t clock = 0;
-  struct timespec now = {};
-  if (clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &now) != 0) return 0;
-  return now.tv_sec * 1000 + now.tv_nsec / 1'000'000;
-}
-
-// Calls `found` with the folder of each thread of a process.
-template <typename Found>
-void ForEachThread(pid_t pid, Found found) {
-  const std::string tasks = "/proc/" + std::to_string(pid) + "/task";
-  DIR* const folder = opendir(tasks.c_str());
-  if (folder == nullptr) return;
-  while (const struct dirent* const task = readdir(folder)) {
-    if (task->d_name[0] != '.') found(tasks + "/" + task->d_name);
-  }
-  closedir(folder);
-}
+int64_t CpuTimeMs(pid_t pid) { return ProcessCpuTime(pid) / kMillisecond; }
 
 void AppendChildren(pid_t pid, std::vector<pid_t>& children) {
-  ForEachThread(pid, [&children](const std::string& thread) {
-    FILE* const file = std::fopen((thread + "/children").c_str(), "re");
-    if (file == nullptr) return;
-    for (int child = 0; std::fscanf(file, "%d", &child) == 1;) children.push_back(child);
-    std::fclose(file);
-  });
+  for (const std::string& thread : ThreadsOf(pid)) {
+    for (const int64_t child : NumbersIn(FirstLineOf(thread + "/children"))) {
+      children.push_back(static_cast<pid_t>(child));
+    }
+  }
 }
 
 // Whether one of its threads is in a system call that only others can end: a reader of its output,
@@ -59,33 +36,19 @@ void AppendChildren(pid_t pid, std::vector<pid_t>& children) {
 bool WaitsForOthers(pid_t pid, bool own_input) {
   std::vector<pid_t> children;
   AppendChildren(pid, children);
-  bool waits = false;
-  ForEachThread(pid, [&](const std::string& thread) {
-    FILE* const file = std::fopen((thread + "/syscall").c_str(), "re");
-    if (file == nullptr) return;
+  for (const std::string& thread : ThreadsOf(pid)) {
     long number = -1;
     unsigned long fd = 0;
-    if (std::fscanf(file, "%ld %lx", &number, &fd) == 2) {
-      const bool reads = number == SYS_read || number == SYS_readv;
-      waits = waits || number == SYS_write || number == SYS_writev ||
-              (reads && fd == STDIN_FILENO && !own_input) ||
-              ((reads || number == SYS_wait4 || number == SYS_waitid) && !children.empty());
+    if (std::sscanf(FirstLineOf(thread + "/syscall").c_str(), "%ld %lx", &number, &fd) != 2)
+      continue;
+    const bool reads = number == SYS_read || number == SYS_readv;
+    if (number == SYS_write || number == SYS_writev ||
+        (reads && fd == STDIN_FILENO && !own_input) ||
+        ((reads || number == SYS_wait4 || number == SYS_waitid) && !children.empty())) {
+      return true;
     }
-    std::fclose(file);
-  });
-  return waits;
-}
-
-// Whether the kernel has stopped it: a real process has sent it SIGSTOP.
-bool StandsStill(pid_t pid) {
-  FILE* const file = std::fopen(("/proc/" + std::to_string(pid) + "/stat").c_str(), "re");
-  if (file == nullptr) return false;
-  char text[512] = {};
-  const size_t size = std::fread(text, 1, sizeof text - 1, file);
-  std::fclose(file);
-  const std::string_view stat(text, size);
-  const size_t state = stat.rfind(')') + 2;
-  return state < stat.size() && stat[state] == 'T';
+  }
+  return false;
 }
 
 // Watches a program that makes no interposed calls. It computes, hangs, or waits for others.
@@ -116,7 +79,8 @@ class HangWatch {
       still_ms_ = 0;
       return Stopped::kNo;
     }
-    if (StandsStill(pid_)) return Stopped::kStandsStill;
+    // A real process has sent it SIGSTOP.
+    if (StatOf(ProcOf(pid_)).state == 'T') return Stopped::kStandsStill;
     if (bounds_.real_time) return Stopped::kNo;
     // The program does not hang if it waits for others.
     if (shared_.awaits_outside.load(std::memory_order_relaxed) ||
@@ -137,26 +101,9 @@ class HangWatch {
   int64_t still_ms_ = 0;
 };
 
-// "wchar: N" of /proc/PID/io.
-bool ReadWritten(pid_t pid, uint64_t& bytes) {
-  const std::string path = "/proc/" + std::to_string(pid) + "/io";
-  FILE* const file = std::fopen(path.c_str(), "re");
-  if (file == nullptr) return false;
-  bool found = false;
-  char line[128];
-  while (!found && std::fgets(line, sizeof line, file) != nullptr) {
-    unsigned long long number = 0;
-    if (std::sscanf(line, "wchar: %llu", &number) != 1) continue;
-    bytes = number;
-    found = true;
-  }
-  std::fclose(file);
-  return found;
-}
-
 Stopped Bound(const WatchBounds& bounds, Nanos begin_ns, HangWatch& hang, Watched& watched) {
   if (const Stopped stopped = hang.Look(); stopped != Stopped::kNo) return stopped;
-  if (bounds.real_limit_ns > 0 && Now() - begin_ns > bounds.real_limit_ns) {
+  if (bounds.real_limit_ns > 0 && RealNow() - begin_ns > bounds.real_limit_ns) {
     return Stopped::kRealTime;
   }
   const Descendants all = CountDescendants(getpid());
@@ -194,10 +141,9 @@ Descendants CountDescendants(pid_t process) {
   AppendChildren(process, processes);
   for (size_t i = 0; i < processes.size(); ++i) {
     const pid_t pid = processes[i];
-    uint64_t bytes = 0;
     // A process that has just ended has no number any more. Its parent's number includes its bytes.
-    if (ReadWritten(pid, bytes)) {
-      all.written += bytes;
+    if (const auto bytes = NumbersIn(FieldOf(ProcOf(pid) + "/io", "wchar:")); !bytes.empty()) {
+      all.written += static_cast<uint64_t>(bytes[0]);
     } else if (kill(pid, 0) == 0) {
       all.unseen = true;
     }
@@ -213,7 +159,7 @@ Watched WatchProgram(pid_t pid, Isolation& isolation, const WatchBounds& bounds,
                      const SharedState& shared) {
   Watched watched;
   HangWatch hang(pid, bounds, shared);
-  const Nanos begin_ns = Now();
+  const Nanos begin_ns = RealNow();
   while (!isolation.Ended(watched.end, kSliceMs)) {
     watched.stopped = Bound(bounds, begin_ns, hang, watched);
     if (watched.stopped == Stopped::kNo) continue;

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -12,6 +11,7 @@
 #include <map>
 
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/process/process.h"
 #include "sim/world/guest/guest_world.h"
 #include "tools/commands/program/program_kind.h"
 
@@ -44,20 +44,12 @@ std::vector<std::string> WithName(const TestProgram& tests) {
   return arguments;
 }
 
-std::vector<char*> Pointers(std::vector<std::string>& words) {
-  std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 }  // namespace
 
 ErrorOr<void> BecomeForDebugger(const TestProgram& tests) {
   if (std::getenv("CMAPSIM_NO_FORK") == nullptr) return {};
-  std::vector<std::string> arguments = WithName(tests);
-  std::vector<std::string> environment = EnvironmentOf(tests);
-  execve(tests.program.c_str(), Pointers(arguments).data(), Pointers(environment).data());
+  execve(tests.program.c_str(), Pointers(WithName(tests)).data(),
+         Pointers(EnvironmentOf(tests)).data());
   return SystemError("cannot start " + tests.program);
 }
 
@@ -102,8 +94,7 @@ ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
   for (const std::string& sentence : end.refused > 0 ? end.told : std::vector<std::string>()) {
     Inform("cmapsim: " + sentence);
   }
-  constexpr int kSignalled = 128;
-  return WIFSIGNALED(end.status) ? kSignalled + WTERMSIG(end.status) : WEXITSTATUS(end.status);
+  return ShellStatus(end.status);
 }
 
 }  // namespace cmapsim::tools

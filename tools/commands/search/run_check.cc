@@ -4,8 +4,8 @@
 
 #include <vector>
 
+#include "sim/core/process/process.h"
 #include "tools/commands/program/served_program.h"
-#include "tools/commands/program/subprocess.h"
 
 namespace cmapsim::inline tools {
 namespace {

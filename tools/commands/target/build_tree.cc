@@ -9,6 +9,8 @@
 #include <span>
 #include <string_view>
 
+#include "sim/core/process/files.h"
+
 namespace cmapsim::inline tools {
 namespace {
 
@@ -49,11 +51,6 @@ std::string Listed(std::span<const std::string_view> places, std::string_view be
 
 }  // namespace
 
-bool IsFile(const std::string& path) {
-  struct stat status = {};
-  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode);
-}
-
 bool IsFolder(const std::string& path) {
   struct stat status = {};
   return stat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
@@ -64,7 +61,7 @@ BuildTree LookIntoTree(const std::string& folder) {
   BuildTree tree;
   for (const std::string_view place : kDaemons) {
     const std::string path = root + std::string(place);
-    if (!IsFile(path) || access(path.c_str(), X_OK) != 0) continue;
+    if (!IsFile(path, X_OK)) continue;
     tree.daemon = path;
     break;
   }

@@ -17,7 +17,6 @@ struct BuildTree {
   std::string folders;
 };
 
-[[nodiscard]] bool IsFile(const std::string& path);
 [[nodiscard]] bool IsFolder(const std::string& path);
 
 // Loads nothing and runs nothing.

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/commands/program/subprocess.h"
+#include "sim/core/process/process.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/target/library.h"
 #include "tools/commands/target/own_command.h"

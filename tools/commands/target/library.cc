@@ -11,8 +11,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <sstream>
@@ -20,10 +18,10 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
-#include "tools/commands/program/subprocess.h"
-#include "tools/commands/target/build_tree.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -110,9 +108,7 @@ std::vector<std::string> NamesInPackages(const std::string& path) {
 
 // Returns a program's output, even if the program fails for some arguments.
 std::string Said(std::vector<std::string> command) {
-  const std::vector<std::string> shell = {"sh", "-c", "\"$@\"; exit 0", "sh"};
-  command.insert(command.begin(), shell.begin(), shell.end());
-  return OutputOf(command).value_or("");
+  return RunToEnd(std::move(command)).value_or(EndedProcess()).output;
 }
 
 // The upstream version of each file's package, by path.
@@ -243,9 +239,8 @@ std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) 
 }
 
 std::string FileSha256(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  const std::string bytes{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-  return file ? Sha256Hex(bytes) : std::string();
+  const auto bytes = ReadWhole(path);
+  return bytes ? Sha256Hex(*bytes) : std::string();
 }
 
 ErrorOr<std::string> FindLibcmap() {
@@ -271,13 +266,12 @@ ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned) {
   }
   if (!S_ISREG(status.st_mode))
     return Error("library " + path + ": is not a file; expected a libcmap.so.4");
-  std::ifstream file(path, std::ios::binary);
-  const std::string bytes{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-  if (!file) return Error("library " + path + ": cannot be read");
-  if (const std::string wrong = WrongElf(bytes); !wrong.empty()) {
+  const auto bytes = ReadWhole(path);
+  if (!bytes) return Error("library " + path + ": cannot be read");
+  if (const std::string wrong = WrongElf(*bytes); !wrong.empty()) {
     return Error("library " + path + ": " + wrong);
   }
-  LibraryFile library = {path, Sha256Hex(bytes), {}};
+  LibraryFile library = {path, Sha256Hex(*bytes), {}};
   if (!versioned) return library;
   std::vector<std::string> files = {path};
   const std::string folder = std::filesystem::path(path).parent_path();

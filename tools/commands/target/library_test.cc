@@ -4,7 +4,6 @@
 
 #include <filesystem>
 
-#include "tools/commands/program/subprocess.h"
 #include "tools/commands/runfiles.h"
 
 namespace cmapsim::inline tools {
@@ -15,20 +14,6 @@ TEST(UpstreamVersion, IsWithoutEpochAndRevision) {
   EXPECT_EQ(UpstreamVersion("2:3.1.7-rc1-2"), "3.1.7-rc1");
   EXPECT_EQ(UpstreamVersion("3.1.7"), "3.1.7");
   EXPECT_EQ(UpstreamVersion(""), "");
-}
-
-TEST(OutputOf, IsWhatTheProgramPrinted) {
-  EXPECT_EQ(OutputOf({"printf", "one two"}), "one two");
-  EXPECT_EQ(OutputOf({"sh", "-c", "echo $GREETING; echo ignored >&2"}, {"GREETING=hello"}),
-            "hello\n");
-  // More than a pipe holds.
-  EXPECT_EQ(OutputOf({"head", "-c", "300000", "/dev/zero"})->size(), 300'000u);
-}
-
-TEST(OutputOf, IsNothingWhereTheProgramFailsOrIsMissing) {
-  EXPECT_EQ(OutputOf({"false"}), std::nullopt);
-  EXPECT_EQ(OutputOf({"/no/such/program"}), std::nullopt);
-  EXPECT_EQ(OutputOf({"sh", "-c", "kill -9 $$"}), std::nullopt);
 }
 
 TEST(InspectLibrary, TakesTheMachinesLibcmap) {

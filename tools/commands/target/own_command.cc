@@ -5,25 +5,18 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <system_error>
 
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
-#include "tools/commands/program/subprocess.h"
 #include "tools/commands/runfiles.h"
 
 namespace cmapsim::inline tools {
 namespace {
 
 constexpr std::string_view kOwnName = "cmapsim";
-
-std::string FirstLineOf(const std::string& path) {
-  std::ifstream file(path);
-  std::string line;
-  std::getline(file, line);
-  return line;
-}
 
 std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
 

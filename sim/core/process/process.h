@@ -1,0 +1,61 @@
+// Starts programs and waits for them.
+//
+//   auto text = OutputOf({"/sbin/ldconfig", "-p"});   // nothing if it cannot run or fails
+//   auto ended = RunToEnd({"sh", "-c", "exit 3"});    // ended->status == 3
+//   auto pid = Spawn({.words = {"cat"}, .descriptors = {{pipe[0], STDIN_FILENO}}});
+//   ShellStatus(AwaitEnd(*pid));
+//
+// This is for the harness. Code inside a tested program or a world does not use it.
+#pragma once
+
+#include <sys/types.h>
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim::inline core {
+
+// The words as exec(3) takes them, with a null pointer at the end. Valid as long as `words` is.
+[[nodiscard]] std::vector<char*> Pointers(const std::vector<std::string>& words);
+
+// The caller's own variables. Each "NAME=value" of `changes` is added, or replaces one.
+[[nodiscard]] std::vector<std::string> OwnVariables(std::vector<std::string> changes = {});
+
+inline constexpr int kDevNull = -1;
+
+struct ProcessStart {
+  std::vector<std::string> words;  // a first word without a slash is looked for in PATH
+  std::vector<std::string> variables = OwnVariables();
+  // A descriptor of the caller or kDevNull, and its number in the new process.
+  std::vector<std::pair<int, int>> descriptors = {};
+  bool own_group = false;  // it leads a new process group
+};
+// The error is the text of the errno.
+[[nodiscard]] ErrorOr<pid_t> Spawn(const ProcessStart& start);
+
+// Waits for the end of a child, and returns its status as waitpid(2) does.
+int AwaitEnd(pid_t child);
+// The exit status, or 128 and the number of the signal.
+[[nodiscard]] int ShellStatus(int wait_status);
+
+struct EndedProcess {
+  int status = 0;  // as ShellStatus
+  std::string output;
+};
+// Collects the program's standard output. Its input and standard error are /dev/null.
+// `changes` are those of OwnVariables. Nothing if it cannot be started.
+[[nodiscard]] std::optional<EndedProcess> RunToEnd(std::vector<std::string> command,
+                                                   std::vector<std::string> changes = {});
+// The same for a program that must succeed.
+[[nodiscard]] std::optional<std::string> OutputOf(std::vector<std::string> command,
+                                                  std::vector<std::string> changes = {});
+
+// Looks for a program in PATH, and then in the folders of `more`, which begins with a colon.
+[[nodiscard]] std::optional<std::string> FindInPath(const std::string& name, std::string_view more);
+
+}  // namespace cmapsim::core
