@@ -112,6 +112,11 @@ cc_test(
     name = "judge_test",
     size = "small",
     srcs = ["judge_test.cc"],
+    # It looks up each clause that the sources name.
+    data = glob(
+        ["**/*.cc"],
+        exclude = ["**/*_test.cc"],
+    ),
     deps = [
         ":judge",
         "//conformance/spec",

@@ -1,113 +1,108 @@
 #include "conformance/judge/function_clauses.h"
 
 #include <array>
-#include <string>
+#include <vector>
 
-#include "conformance/judge/clause_ids.h"
+#include "conformance/spec/clause.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim::inline judge {
 namespace {
 
-constexpr FunctionRow Row(FunctionRow row, OpEffect effect, OpService service, uint8_t traits) {
-  if ((traits & op_trait::kOfLibrary) == 0) return {};
-  const bool on_connection = (traits & op_trait::kOnConnection) != 0;
-  if (!on_connection || service != OpService::kAnswer) row.handle = {};
-  if (service == OpService::kNothing) row.dead = {};
-  const bool changes = effect == OpEffect::kDeletes || effect == OpEffect::kCounts;
-  if (!changes && effect != OpEffect::kSets) row.read_only = {};
-  if (!changes && effect != OpEffect::kReads) row.not_exist = {};
-  if (row.read_only.empty() && row.not_exist.empty()) row.unspecified = {};
-  return row;
+struct OperationClauses {
+  FunctionRow row;
+  std::string_view shortcut;
+  std::array<std::string_view, static_cast<size_t>(ValueType::kBinary) + 1> types;
+};
+
+OperationClauses FindClauses(Op op) {
+  OperationClauses found;
+  if (!IsOfLibrary(op)) return found;
+  // Shortcuts come after the operation that gives their page its name.
+  size_t first = 0;
+  while (kOperations[first].page != PageOf(op)) ++first;
+  const std::string function = "cmap_" + std::string(kOperations[first].name);
+  const auto id = [&](const char* topic, std::string_view type = {}) -> std::string_view {
+    const Clause* clause = ClauseRegister::Get().Find(function + topic + std::string(type));
+    return clause != nullptr && clause->judged_as.empty() ? clause->id : std::string_view();
+  };
+  found.row = {.function = function,
+               .returns = id(".returns"),
+               .handle = SendsRequest(op) && UsesConnection(op) ? id(".handle") : "",
+               .dead = NeedsService(op) ? id(".errors.CS_ERR_LIBRARY") : "",
+               .unspecified = id(".unspecified"),
+               .not_exist = id(".not_exist"),
+               .read_only = id(".read_only")};
+  found.shortcut = id(".shortcuts.", ValueTypeName(RowOf(op).type));
+  for (size_t type = 1; type < found.types.size(); ++type) {
+    found.types[type] = id(".types.", ValueTypeName(static_cast<ValueType>(type)));
+  }
+  return found;
 }
 
-// In the order of enum Page.
-constexpr auto kRows = [] {
-  using op_trait::kByPeerToo;
-  using op_trait::kNoTraits;
-  using op_trait::kOfLibrary;
-  using op_trait::kOnConnection;
-  return std::to_array<FunctionRow>({
-#define CMAPSIM_OPERATION(op, name, effect, service, traits, ...)          \
-  Row({"cmap_" name, "cmap_" name ".returns", "cmap_" name ".handle",      \
-       "cmap_" name ".errors.CS_ERR_LIBRARY", "cmap_" name ".unspecified", \
-       "cmap_" name ".not_exist", "cmap_" name ".read_only"},              \
-      OpEffect::effect, OpService::service, traits),
-#define CMAPSIM_TYPED_OPERATION(...)
-#include "sim/plan/operations.inc"
-#undef CMAPSIM_TYPED_OPERATION
-#undef CMAPSIM_OPERATION
-  });
-}();
-
-// Indexed by ValueType, from int8 on.
-#define CMAPSIM_INTEGERS(X, page) \
-  X(page, int8)                   \
-  X(page, uint8)                  \
-  X(page, int16) X(page, uint16) X(page, int32) X(page, uint32) X(page, int64) X(page, uint64)
-#define CMAPSIM_SHORTCUTS(X, page) \
-  CMAPSIM_INTEGERS(X, page) X(page, float) X(page, double) X(page, string)
-#define CMAPSIM_TYPES(X, page) CMAPSIM_SHORTCUTS(X, page) X(page, binary)
-#define CMAPSIM_X(page, type) std::string_view(page #type),
-constexpr std::string_view kSetShortcuts[] = {CMAPSIM_SHORTCUTS(CMAPSIM_X, "cmap_set.shortcuts.")};
-constexpr std::string_view kGetShortcuts[] = {CMAPSIM_SHORTCUTS(CMAPSIM_X, "cmap_get.shortcuts.")};
-constexpr std::string_view kSetTypes[] = {CMAPSIM_TYPES(CMAPSIM_X, "cmap_set.types.")};
-constexpr std::string_view kGetTypes[] = {CMAPSIM_TYPES(CMAPSIM_X, "cmap_get.types.")};
-constexpr std::string_view kIncTypes[] = {CMAPSIM_INTEGERS(CMAPSIM_X, "cmap_inc.types.")};
-constexpr std::string_view kDecTypes[] = {CMAPSIM_INTEGERS(CMAPSIM_X, "cmap_dec.types.")};
-#undef CMAPSIM_X
-
-size_t IndexOf(ValueType type) { return static_cast<size_t>(type) - 1; }
+const OperationClauses& ClausesOf(Op op) {
+  static const std::vector<OperationClauses> all = [] {
+    std::vector<OperationClauses> found(kOperations.size());
+    for (size_t i = 0; i < found.size(); ++i) found[i] = FindClauses(static_cast<Op>(i));
+    return found;
+  }();
+  return all[static_cast<size_t>(op)];
+}
 
 }  // namespace
 
-const FunctionRow& FunctionClauses(Op op) { return kRows[static_cast<size_t>(PageOf(op))]; }
+const FunctionRow& FunctionClauses(Op op) { return ClausesOf(op).row; }
 
-Situation InFunction(Op op) {
-  return {SituationId::kFunction, std::string(FunctionClauses(op).function)};
-}
+Situation InFunction(Op op) { return {SituationId::kFunction, FunctionClauses(op).function}; }
 
-std::string_view ClauseOf(const Step& step) {
-  if (step.op == Op::kDispatch) return DispatchClause(step.mode);
-  return step.op == Op::kPoll ? clause::kFdPoll : FunctionClauses(step.op).returns;
-}
+std::string_view ShortcutClause(Op op) { return ClausesOf(op).shortcut; }
 
-std::string_view DispatchClause(int32_t mode) {
-  switch (mode) {
-    case kDispatchOne:
-      return clause::kOne;
-    case kDispatchAll:
-      return clause::kAll;
-    case kDispatchBlocking:
-      return clause::kBlocking;
-    case kDispatchOneNonblocking:
-      return clause::kOneNonblocking;
-    default:
-      return clause::kDispatchTypes;
-  }
+std::string_view TypeClause(Op op, ValueType type) {
+  return ClausesOf(op).types[static_cast<size_t>(type)];
 }
 
 std::string_view EventClause(int32_t event) {
-  switch (event) {
-    case kTrackAdd:
-      return clause::kTrackAdditions;
-    case kTrackDelete:
-      return clause::kTrackDeletions;
-    default:
-      return clause::kTrackModifications;
-  }
+  if (event == kTrackAdd) return "cmap_track_add.track_type.add";
+  if (event == kTrackDelete) return "cmap_track_add.track_type.delete";
+  return "cmap_track_add.track_type.modify";
 }
 
-std::string_view SetShortcutClause(ValueType type) { return kSetShortcuts[IndexOf(type)]; }
+std::string_view ClauseOf(const Step& step) {
+  if (step.op == Op::kPoll) return "cmap_fd_get.poll";
+  if (step.op != Op::kDispatch) return FunctionClauses(step.op).returns;
+  if (step.mode == kDispatchOne) return "cmap_dispatch.one";
+  if (step.mode == kDispatchAll) return "cmap_dispatch.all";
+  if (step.mode == kDispatchBlocking) return "cmap_dispatch.blocking";
+  if (step.mode == kDispatchOneNonblocking) return "cmap_dispatch.one_nonblocking";
+  return "cmap_dispatch.possible_types";
+}
 
-std::string_view GetShortcutClause(ValueType type) { return kGetShortcuts[IndexOf(type)]; }
+bool IsDispatchType(int32_t mode) {
+  return mode >= kDispatchOne && mode <= kDispatchOneNonblocking;
+}
 
-std::string_view SetTypeClause(ValueType type) { return kSetTypes[IndexOf(type)]; }
+bool MayReturn(int32_t mode, std::string_view result, int32_t callbacks) {
+  if (mode == kDispatchOne) return result == "CS_OK" && callbacks > 0;
+  if (mode == kDispatchAll) return result == "CS_OK";
+  if (mode != kDispatchOneNonblocking || callbacks > 1) return false;
+  return result == (callbacks == 1 ? "CS_OK" : "CS_ERR_TRY_AGAIN");
+}
 
-std::string_view GetTypeClause(ValueType type) { return kGetTypes[IndexOf(type)]; }
+bool MayWait(int32_t mode, int32_t callbacks) {
+  return mode == kDispatchBlocking || (mode == kDispatchOne && callbacks == 0);
+}
 
-std::string_view CountTypeClause(bool up, ValueType type) {
-  return (up ? kIncTypes : kDecTypes)[IndexOf(type)];
+std::string DispatchOutcome(std::string_view result, int32_t callbacks) {
+  return std::string(result) + (callbacks == 0   ? ", 0 callbacks"
+                                : callbacks == 1 ? ", 1 callback"
+                                                 : ", several callbacks");
+}
+
+std::string BreakdownOutcome(EndingKind kind, std::string_view detail) {
+  std::string outcome(EndingName(kind));
+  const bool told = kind == EndingKind::kCrash || kind == EndingKind::kExit;
+  if (told && !detail.empty()) outcome.append(" ").append(detail.substr(0, detail.find(' ')));
+  return outcome;
 }
 
 }  // namespace cmapsim::judge

@@ -1,52 +1,60 @@
-// Finds the clauses that every function has: about its return values, and about its error when the
-// service is gone.
+// What the pages promise of each function, and the words for what it did. Both judges use them.
 //
-//   FunctionClauses(Op::kSet).returns   == "cmap_set.returns"
-//   FunctionClauses(Op::kSet).dead      == "cmap_set.errors.CS_ERR_LIBRARY"
+//   FunctionClauses(Op::kSet).returns             == "cmap_set.returns"
+//   TypeClause(Op::kInc, ValueType::kUInt8)       == "cmap_inc.types.uint8"
+//   MayReturn(kDispatchOne, "CS_OK", /*callbacks=*/0)  == false
+//
+// Rules name all other clauses by their ids. judge_test checks that the register has each of them.
 #pragma once
 
+#include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "conformance/spec/situations.h"
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
+#include "sim/trace/ending.h"
 
 namespace cmapsim::inline judge {
 
+// An id is empty if the page has no such clause, or if the clause is judged as another.
 struct FunctionRow {
-  std::string_view function;  // the page's name
-  std::string_view returns;   // the clause of its RETURN VALUE section
-  std::string_view handle;    // the clause about its handle; empty: judged elsewhere
-  std::string_view dead;      // the clause about a service that is gone; empty: it needs none
-  // The clauses about a NULL argument, a missing key and a read-only key. Only functions that read
-  // or change a key have them.
+  std::string function;      // the page's name
+  std::string_view returns;  // the clause of its RETURN VALUE section
+  std::string_view handle;   // the clause about the handle of a request
+  std::string_view dead;     // the clause about a service that is gone
+  // The clauses about a NULL argument, a missing key and a read-only key.
   std::string_view unspecified;
   std::string_view not_exist;
   std::string_view read_only;
 };
 
-// Typed shortcuts share the row of cmap_set or cmap_get. All ids are empty for operations that are
+// Typed shortcuts share the row of cmap_set or cmap_get. The row is empty for operations that are
 // not functions of the library (poll, sleep, service).
 [[nodiscard]] const FunctionRow& FunctionClauses(Op op);
 // Returns the situation that names the function.
 [[nodiscard]] Situation InFunction(Op op);
+// Returns "cmap_set.shortcuts.uint8" for set_uint8.
+[[nodiscard]] std::string_view ShortcutClause(Op op);
+// Returns the clause of the function's page about a type that has a name.
+[[nodiscard]] std::string_view TypeClause(Op op, ValueType type);
+// Returns the clause that promises callbacks for this kind of change.
+[[nodiscard]] std::string_view EventClause(int32_t event);
 
 // Returns the clause that a call breaks if it never returns or ends the run. For cmap_dispatch it
 // is the clause of the dispatch type.
 [[nodiscard]] std::string_view ClauseOf(const Step& step);
-[[nodiscard]] std::string_view DispatchClause(int32_t mode);
-// Returns the clause that promises callbacks for this kind of change.
-[[nodiscard]] std::string_view EventClause(int32_t event);
 
-// "cmap_set.shortcuts.uint8", "cmap_get.shortcuts.uint8" and so on. Requires a type that has
-// shortcuts.
-[[nodiscard]] std::string_view SetShortcutClause(ValueType type);
-[[nodiscard]] std::string_view GetShortcutClause(ValueType type);
+// The four types of cmap_dispatch(3), on a connection that lasts.
+[[nodiscard]] bool IsDispatchType(int32_t mode);
+[[nodiscard]] bool MayReturn(int32_t mode, std::string_view result, int32_t callbacks);
+// Tells whether a dispatch that has run these callbacks may wait while nothing is pending.
+[[nodiscard]] bool MayWait(int32_t mode, int32_t callbacks);
 
-// "cmap_set.types.uint8", "cmap_get.types.binary". Requires a type that has a name.
-[[nodiscard]] std::string_view SetTypeClause(ValueType type);
-[[nodiscard]] std::string_view GetTypeClause(ValueType type);
-// "cmap_inc.types.uint8" if `up`, otherwise "cmap_dec.types.uint8". Requires an integer type.
-[[nodiscard]] std::string_view CountTypeClause(bool up, ValueType type);
+// Returns the outcome of a dispatch: "CS_OK, 1 callback".
+[[nodiscard]] std::string DispatchOutcome(std::string_view result, int32_t callbacks);
+// Returns the ending with the first word of its detail: "crash SIGSEGV", "exit 3", "hang".
+[[nodiscard]] std::string BreakdownOutcome(EndingKind kind, std::string_view detail);
 
 }  // namespace cmapsim::judge

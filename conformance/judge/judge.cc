@@ -17,7 +17,7 @@ namespace {
 
 std::vector<Observation> NotATrace(int32_t step, std::string detail) {
   Observation seen;
-  seen.clause = clause::kHarnessTrace;
+  seen.clause = "harness.trace";
   seen.outcome = "does not fit the plan";
   seen.conformity = Conformity::kDeparts;
   seen.step = step;

@@ -4,10 +4,11 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
 #include <string>
 #include <vector>
 
-#include "conformance/judge/clause_ids.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/random.h"
@@ -91,40 +92,43 @@ TEST(JudgeTest, GivesUpAfterManyUnexplainedCallbacks) {
   }));
 }
 
-TEST(JudgeTest, EveryClauseOfTheJudgeIsRegistered) {
-  const ClauseRegister& clauses = ClauseRegister::Get();
-  for (const std::string_view id : clause::kOracleClauses) {
-    EXPECT_NE(clauses.Find(id), nullptr) << id;
-  }
-  for (size_t op = 0; op < OpNames().size(); ++op) {
-    const FunctionRow& row = FunctionClauses(static_cast<Op>(op));
-    if (row.function.empty()) continue;
-    EXPECT_NE(clauses.Find(row.returns), nullptr) << row.returns;
-    if (!row.handle.empty()) {
-      EXPECT_NE(clauses.Find(row.handle), nullptr) << row.handle;
-    }
-    for (const std::string_view id : {row.dead, row.unspecified, row.not_exist, row.read_only}) {
-      if (!id.empty()) {
-        EXPECT_NE(clauses.Find(id), nullptr) << id;
-      }
+TEST(JudgeTest, EveryClauseInItsSourcesIsRegistered) {
+  int ids = 0;
+  for (const auto& file : std::filesystem::recursive_directory_iterator("conformance/judge")) {
+    const std::string path = file.path();
+    if (!path.ends_with(".cc") || path.ends_with("_test.cc")) continue;
+    std::ifstream source(path);
+    for (std::string text; std::getline(source, text, '"');) {
+      const bool of_page = text.starts_with("cmap_") || text.starts_with("undocumented.");
+      if (!of_page || text.find('.') == text.npos || text.find(' ') != text.npos) continue;
+      ++ids;
+      EXPECT_NE(ClauseRegister::Get().Find(text), nullptr) << path << ": " << text;
     }
   }
+  EXPECT_GT(ids, 100) << "the sources are data of this test";
 }
 
-TEST(JudgeTest, EveryTypeHasItsClauses) {
-  const ClauseRegister& clauses = ClauseRegister::Get();
+TEST(JudgeTest, EveryFunctionAndTypeHasItsClauses) {
+  for (size_t i = 0; i < kOperations.size(); ++i) {
+    const auto op = static_cast<Op>(i);
+    SCOPED_TRACE(OpName(op));
+    const FunctionRow& row = FunctionClauses(op);
+    const bool reads = EffectOf(op) == OpEffect::kReads;
+    EXPECT_EQ(!row.returns.empty(), IsOfLibrary(op));
+    EXPECT_EQ(!row.handle.empty(), SendsRequest(op) && UsesConnection(op));
+    EXPECT_EQ(!row.dead.empty(), NeedsService(op));
+    EXPECT_EQ(!row.unspecified.empty(), ChangesKey(op) || reads);
+    EXPECT_EQ(!row.not_exist.empty(), (ChangesKey(op) || reads) && PageOf(op) != Page::kSet);
+    EXPECT_EQ(!row.read_only.empty(), ChangesKey(op));
+    EXPECT_EQ(!ShortcutClause(op).empty(), RowOf(op).type != ValueType::kUnset);
+  }
   for (int i = 1; i <= static_cast<int>(ValueType::kBinary); ++i) {
     const auto type = static_cast<ValueType>(i);
-    const std::string name(ValueTypeName(type));
-    EXPECT_EQ(SetTypeClause(type), "cmap_set.types." + name);
-    EXPECT_EQ(GetTypeClause(type), "cmap_get.types." + name);
-    EXPECT_NE(clauses.Find(SetTypeClause(type)), nullptr) << name;
-    EXPECT_NE(clauses.Find(GetTypeClause(type)), nullptr) << name;
-    if (i > static_cast<int>(ValueType::kUInt64)) continue;
-    EXPECT_EQ(CountTypeClause(/*up=*/true, type), "cmap_inc.types." + name);
-    EXPECT_EQ(CountTypeClause(/*up=*/false, type), "cmap_dec.types." + name);
-    EXPECT_NE(clauses.Find("cmap_inc.types." + name), nullptr) << name;
-    EXPECT_NE(clauses.Find("cmap_dec.types." + name), nullptr) << name;
+    for (const Op op : {Op::kSet, Op::kGet, Op::kInc, Op::kDec}) {
+      if (EffectOf(op) == OpEffect::kCounts && type > ValueType::kUInt64) continue;
+      EXPECT_EQ(TypeClause(op, type),
+                FunctionClauses(op).function + ".types." + std::string(ValueTypeName(type)));
+    }
   }
 }
 

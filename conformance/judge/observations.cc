@@ -11,13 +11,6 @@ void Observations::Add(Observation&& seen) {
   seen_.push_back(std::move(seen));
 }
 
-bool Observations::IsFirst(std::string_view clause) {
-  const auto end = shown_.begin() + static_cast<std::ptrdiff_t>(shown_count_);
-  if (std::find(shown_.begin(), end, clause.data()) != end) return false;
-  if (shown_count_ < shown_.size()) shown_[shown_count_++] = clause.data();
-  return true;
-}
-
 void StepObserver::Add(std::string_view clause, std::string_view outcome, Conformity conformity,
                        std::string detail, const Situation& situation) const {
   all_->Add({clause, situation, std::string(outcome), conformity, step_id_, std::move(detail)});
@@ -29,7 +22,9 @@ void StepObserver::Conforms(std::string_view clause, std::string_view outcome,
 }
 
 void StepObserver::ConformsOnce(std::string_view clause, std::string_view outcome) const {
-  if (all_->IsFirst(clause)) Conforms(clause, outcome);
+  if (std::find(all_->shown_.begin(), all_->shown_.end(), clause) != all_->shown_.end()) return;
+  all_->shown_.push_back(clause);
+  Conforms(clause, outcome);
 }
 
 void StepObserver::Departs(std::string_view clause, std::string_view outcome, std::string detail,

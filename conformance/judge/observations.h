@@ -2,11 +2,10 @@
 //
 //   Observations observations;
 //   const StepObserver call(observations, step.id);
-//   call.Conforms(clause::kOne, "CS_OK, 1 callback");
-//   call.Expects(clause::kStatsReadOnly, "CS_ERR_ACCESS", result);   // conforms, or departs
+//   call.Conforms("cmap_dispatch.one", "CS_OK, 1 callback");
+//   call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", result);   // conforms, or departs
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -19,7 +18,10 @@ namespace cmapsim::inline judge {
 
 class Observations {
  public:
-  void Reserve(size_t size) { seen_.reserve(size); }
+  void Reserve(size_t size) {
+    seen_.reserve(size);
+    shown_.reserve(16);
+  }
   void Add(Observation&& seen);
   [[nodiscard]] const std::vector<Observation>& seen() const { return seen_; }
   [[nodiscard]] std::vector<Observation> Take() { return std::move(seen_); }
@@ -27,15 +29,11 @@ class Observations {
  private:
   friend class StepObserver;
   friend class About;
-  // Tells whether ConformsOnce has not reported this clause yet.
-  [[nodiscard]] bool IsFirst(std::string_view clause);
 
   std::vector<Observation> seen_;
   std::string_view about_;  // goes into each observation's part; see About
-  // Clauses that ConformsOnce has reported, by the addresses of their static ids. They are few, so
-  // a linear search is enough.
-  std::array<const char*, 96> shown_{};
-  size_t shown_count_ = 0;
+  // Clauses that ConformsOnce has reported. They are few, so a linear search is enough.
+  std::vector<std::string_view> shown_;
 };
 
 // The outcome where a page leaves no choice.

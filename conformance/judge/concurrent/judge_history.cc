@@ -9,8 +9,6 @@
 #include "conformance/judge/concurrent/linearization.h"
 #include "conformance/judge/concurrent/linearizer.h"
 #include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_dispatch.h"
-#include "conformance/judge/sequential/judge_ending.h"
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/operations.h"
 
@@ -173,7 +171,7 @@ class HistoryJudge {
     if (GaveUp(operation)) return;
     if (right && operation.unknown) return;
     const bool value = step.op == Op::kGet && operation.Ok();
-    if (right && value) Conforms(clause::kGetValue, "CS_OK", operation);
+    if (right && value) Conforms("cmap_get.value", "CS_OK", operation);
     if (right)
       return Conforms(ClauseOf(*operation.step), operation.Ok() ? "CS_OK" : "an error", operation);
     if (!operation.MayBeConfused() && step.key) {
@@ -186,7 +184,7 @@ class HistoryJudge {
     }
     const std::string shown = value ? " " + std::string(operation.outputs->Field("value")) : "";
     Departs(
-        value ? clause::kGetValue : ClauseOf(*operation.step), std::string(kNoOrder), operation,
+        value ? "cmap_get.value" : ClauseOf(*operation.step), std::string(kNoOrder), operation,
         "it returned " + std::string(operation.result) + shown + ", and " + std::string(kNoOrder));
   }
 
@@ -194,13 +192,14 @@ class HistoryJudge {
     const Operation& dispatch = At(moment.operation);
     if (lost_) return;
     if (!moment.tracker) {
-      return Departs(clause::kUserData, "unknown", dispatch, "a callback with unknown user data");
+      return Departs("cmap_track_add.user_data", "unknown", dispatch,
+                     "a callback with unknown user data");
     }
     const bool right = worlds_.Happens(
         [&](Linearization& world) { return world.Take(moment, history_.operations); },
         [&](Index<Operation> other) { return MayCauseEvents(At(other)); });
     if (GaveUp(dispatch)) return;
-    if (right) return Conforms(clause::kNotifyFn, "called", dispatch);
+    if (right) return Conforms("cmap_track_add.notify_fn", "called", dispatch);
     const std::string why = "its callback of " + std::string(moment.event->Field("event")) + " " +
                             std::string(moment.event->Field("key")) +
                             " new=" + std::string(moment.event->Field("new")) +
@@ -254,13 +253,13 @@ class HistoryJudge {
       if (other.step->op != Op::kTrackDelete || other.tracker != moment.tracker) continue;
       if (other.Ok() && returned_before(other.index)) deleted = other.index;
     }
-    if (deleted) return clause::kTrackDeleteRemoves;
+    if (deleted) return "cmap_track_delete.removes";
     if (!worlds_.Any([&](const Linearization& world) {
           return !returned_before(world.FinalizedBy(At(moment.tracker).connection));
         })) {
-      return clause::kNoMoreCallbacks;
+      return "cmap_finalize.no_more_callbacks";
     }
-    return clause::kNotifyFn;
+    return "cmap_track_add.notify_fn";
   }
 
   // --- dispatches
@@ -276,7 +275,8 @@ class HistoryJudge {
         });
   }
 
-  bool LeavesNothing(const Operation& dispatch, int64_t in_hand) {
+  bool LeavesNothing(const Operation& dispatch) {
+    const int64_t in_hand = OtherDispatches(history_, dispatch, line_, line_);
     return worlds_.Keep(
         [&](const Linearization& world) { return SurelyPending(world, dispatch) <= in_hand; });
   }
@@ -325,7 +325,7 @@ class HistoryJudge {
     }
     if (At(dispatch.connection).step->op == Op::kInitializeMap) return;
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, dispatch.returned)) {
-      return AfterFinalize(dispatch, *finalize);
+      return AfterFinalize(dispatch, *finalize, std::string(dispatch.result));
     }
     if (dispatch.struck || (dispatch.shaken && !dispatch.Ok())) return;
     if (KilledBefore(history_, dispatch, dispatch.returned)) {
@@ -335,19 +335,21 @@ class HistoryJudge {
     ByMode(dispatch);
   }
 
-  void AfterFinalize(const Operation& dispatch, const Operation& finalize) {
-    if (finalize.returned < dispatch.called) {
-      if (!dispatch.Ok()) return Conforms(clause::kHandleNotReused, "an error", dispatch);
-      return Departs(clause::kHandleNotReused, "CS_OK", dispatch,
-                     "its handle was finalized before");
+  // `outcome`: the dispatch's result, or "blocked".
+  void AfterFinalize(const Operation& dispatch, const Operation& finalize, std::string outcome) {
+    if (finalize.returned > dispatch.called) {
+      return Say(Conformity::kUndocumented, "undocumented.dispatch.finalize_in_another_task",
+                 std::move(outcome), dispatch, {},
+                 {SituationId::kMode, DispatchModeName(dispatch.step->mode)});
     }
-    Say(Conformity::kUndocumented, clause::kUndocFinalizeElsewhere, std::string(dispatch.result),
-        dispatch, {}, {SituationId::kMode, DispatchModeName(dispatch.step->mode)});
+    constexpr std::string_view kId = "cmap_finalize.handle_not_reused";
+    if (outcome != "CS_OK" && outcome != "blocked") return Conforms(kId, "an error", dispatch);
+    Departs(kId, std::move(outcome), dispatch, "its handle was finalized before");
   }
 
   void ByMode(const Operation& dispatch) {
     const int32_t mode = dispatch.step->mode;
-    const std::string_view id = DispatchClause(mode);
+    const std::string_view id = ClauseOf(*dispatch.step);
     std::string outcome = DispatchOutcome(dispatch.result, dispatch.callbacks);
     const bool empty_handed = dispatch.callbacks == 0;
     if (dispatch.result == "CS_ERR_BAD_HANDLE" && empty_handed && MayMeetGhost(dispatch)) {
@@ -355,36 +357,21 @@ class HistoryJudge {
           "it took an event of a deleted tracker", SituationId::kDeletedTracker);
       return;
     }
-    const bool nothing = dispatch.result == "CS_ERR_TRY_AGAIN" && empty_handed;
-    bool right = false;
-    switch (mode) {
-      case kDispatchOne:
-        right = dispatch.Ok() && !empty_handed;
-        break;
-      case kDispatchAll:
-        if (!dispatch.Ok()) break;
-        if (!LeavesNothing(dispatch, OtherDispatches(history_, dispatch, line_, line_))) {
-          return Missed(id, "callbacks left waiting", dispatch, "it left some pending");
-        }
-        worlds_.ForEach([&](Linearization& world) { world.DropGhosts(dispatch.connection); });
-        right = true;
-        break;
-      case kDispatchOneNonblocking:
-        if (nothing &&
-            !LeavesNothing(dispatch, OtherDispatches(history_, dispatch, line_, line_))) {
-          return Missed(clause::kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending", dispatch,
-                        "a callback was pending");
-        }
-        if (nothing) return Conforms(clause::kTryAgain, outcome, dispatch);
-        right = dispatch.Ok() && dispatch.callbacks == 1;
-        break;
-      case kDispatchBlocking:
-        break;
-      default:
-        return;
+    if (!IsDispatchType(mode)) return;
+    if (!MayReturn(mode, dispatch.result, dispatch.callbacks)) {
+      return Departs(id, outcome, dispatch, "no state of its connection explains its result");
     }
-    if (right) return Conforms(id, outcome, dispatch);
-    Departs(id, std::move(outcome), dispatch, "no state of its connection explains its result");
+    if (mode == kDispatchAll) {
+      if (!LeavesNothing(dispatch)) {
+        return Missed(id, "callbacks left waiting", dispatch, "it left some pending");
+      }
+      worlds_.ForEach([&](Linearization& world) { world.DropGhosts(dispatch.connection); });
+    }
+    if (dispatch.Ok()) return Conforms(id, outcome, dispatch);
+    constexpr std::string_view kTryAgain = "cmap_dispatch.one_nonblocking.try_again";
+    if (LeavesNothing(dispatch)) return Conforms(kTryAgain, outcome, dispatch);
+    Missed(kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending", dispatch,
+           "a callback was pending");
   }
 
   // --- the end
@@ -436,23 +423,18 @@ class HistoryJudge {
                      "its handle belongs to no connection");
     }
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, line_)) {
-      if (finalize->returned < dispatch.called) {
-        return Departs(clause::kHandleNotReused, "blocked", dispatch,
-                       "its handle was finalized before");
-      }
-      return Say(Conformity::kUndocumented, clause::kUndocFinalizeElsewhere, "blocked", dispatch,
-                 {}, {SituationId::kMode, DispatchModeName(dispatch.step->mode)});
+      return AfterFinalize(dispatch, *finalize, "blocked");
     }
     if (KilledBefore(history_, dispatch, line_)) {
       if (dispatch.shaken) return;
       return Departs(FunctionClauses(Op::kDispatch).dead, "blocked", dispatch,
                      "the service is gone and the call never returns");
     }
-    const int32_t mode = dispatch.step->mode;
-    const bool may = mode == kDispatchBlocking || (mode == kDispatchOne && dispatch.callbacks == 0);
-    const std::string_view id = DispatchClause(mode);
-    if (id == clause::kDispatchTypes) return;
-    if (!may) return Departs(id, "blocked", dispatch, "this dispatch type may not block");
+    if (!IsDispatchType(dispatch.step->mode)) return;
+    const std::string_view id = ClauseOf(*dispatch.step);
+    if (!MayWait(dispatch.step->mode, dispatch.callbacks)) {
+      return Departs(id, "blocked", dispatch, "this dispatch type may not block");
+    }
     const bool right = worlds_.Keep([&](const Linearization& world) {
       return std::none_of(world.pending().begin(), world.pending().end(),
                           [&](const Linearization::Notification& n) {

@@ -48,7 +48,7 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
                 std::string_view expected, std::string_view got) {
   if (expected == "unset" && IsEmpty(got)) {
     call.Conforms(clause_id, kAsDocumented);
-    return call.Departs(clause::kUnsetFields, "type is not 0",
+    return call.Departs("cmap_track_add.callback.unset_fields", "type is not 0",
                         fmt::format("the value is unset, but was {}", got), situation);
   }
   const About about(call, TypeOf(expected));
@@ -57,9 +57,9 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
     return call.Departs(clause_id, difference, fmt::format("expected {}, got {}", expected, got));
   }
   call.Conforms(clause_id, kAsDocumented);
-  if (got == "unset") call.Conforms(clause::kUnsetFields, "all 0", situation);
+  if (got == "unset") call.Conforms("cmap_track_add.callback.unset_fields", "all 0", situation);
   if (got == "unset!data") {
-    call.Departs(clause::kUnsetFields, "data is not 0",
+    call.Departs("cmap_track_add.callback.unset_fields", "data is not 0",
                  "the value is unset, but its data is not NULL", situation);
   }
 }
@@ -68,16 +68,18 @@ void JudgeEventArgument(const Call& call, const Callback& cb, const MapChange& c
                         const Tracker& t) {
   const std::string_view expected = EventWord(change.event);
   if (change.event == 0 || cb.event == expected) {
-    call.Conforms(clause::kCallbackEvent, kAsDocumented);
-    if (t.IsPrefix()) call.Conforms(clause::kPrefixNeverReturned, kAsDocumented);
+    call.Conforms("cmap_track_add.callback.event", kAsDocumented);
+    if (t.IsPrefix())
+      call.Conforms("cmap_track_add.track_type.prefix_never_returned", kAsDocumented);
     return;
   }
   if (cb.event == std::to_string(change.event | kTrackPrefix)) {
-    return call.Departs(clause::kPrefixNeverReturned, "CMAP_TRACK_PREFIX in event",
+    return call.Departs("cmap_track_add.track_type.prefix_never_returned",
+                        "CMAP_TRACK_PREFIX in event",
                         fmt::format("expected event {}, got {}", expected, cb.event));
   }
   const bool named = cb.event == "ADD" || cb.event == "MODIFY" || cb.event == "DELETE";
-  call.Departs(clause::kCallbackEvent,
+  call.Departs("cmap_track_add.callback.event",
                fmt::format("{} for {}", named ? cb.event : "no event", expected),
                fmt::format("expected event {} for {}", expected, Shown(cb)));
 }
@@ -90,8 +92,9 @@ void JudgeArgument(const Call& call, std::string_view clause_id, std::string_vie
 }
 
 void JudgeUserData(const Call& call, const Callback& cb, const Tracker& t, bool other_user_data) {
-  if (cb.slot == t.slot && !other_user_data) return call.Conforms(clause::kUserData, "unchanged");
-  call.Departs(clause::kUserData, cb.slot == kNone ? "unknown" : "another tracker's",
+  if (cb.slot == t.slot && !other_user_data)
+    return call.Conforms("cmap_track_add.user_data", "unchanged");
+  call.Departs("cmap_track_add.user_data", cb.slot == kNone ? "unknown" : "another tracker's",
                fmt::format("expected the user_data of tracker {}", t.slot));
 }
 
@@ -99,13 +102,14 @@ void JudgeUserData(const Call& call, const Callback& cb, const Tracker& t, bool 
 // several trackers or connections.
 void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
                     const MapChange& change) {
-  call.Conforms(clause::kNotifyFn, kCalled);
+  call.Conforms("cmap_track_add.notify_fn", kCalled);
   if (change.event != 0) {
     const About about(call, t.IsPrefix() ? "a prefix" : "a key");
     call.Conforms(EventClause(change.event), kCalled);
   }
   const bool by_prefix = t.IsPrefix() && change.name != t.key;
-  call.Conforms(by_prefix ? clause::kTrackPrefix : clause::kTrackKeyName, kCalled);
+  call.Conforms(by_prefix ? "cmap_track_add.track_type.prefix" : "cmap_track_add.key_name",
+                kCalled);
   bool same_key = false;
   bool other_key = false;
   for (const Tracker& other : state.trackers) {
@@ -113,11 +117,11 @@ void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
     if (other.connection != t.connection) continue;
     (other.key == t.key ? same_key : other_key) = true;
   }
-  if (same_key) call.Conforms(clause::kSeveralTimes, kCalled);
-  if (other_key) call.Conforms(clause::kSeveralKeys, kCalled);
+  if (same_key) call.Conforms("cmap_track_add.several_times", kCalled);
+  if (other_key) call.Conforms("cmap_track_add.several_keys", kCalled);
   const auto live = std::count_if(state.connections.begin(), state.connections.end(),
                                   [](const Connection& other) { return !other.finalized; });
-  if (live > 1) call.Conforms(clause::kSeveralConnections, kCalled);
+  if (live > 1) call.Conforms("cmap_initialize.several", kCalled);
 }
 
 // --- order, about which the pages say nothing
@@ -138,12 +142,12 @@ void RecordOrder(const RunState& state, const Call& call, const Event& e) {
   if (!change.ordered || !change.certain || e.optional) return;
   Connection& c = *call.connection;
   if (c.last_change && c.last_change != e.change) {
-    call.Records(clause::kUndocOrderChanges, c.last_change < e.change
-                                                 ? "in the order of the changes"
-                                                 : "not in the order of the changes");
+    call.Records("undocumented.order.changes", c.last_change < e.change
+                                                   ? "in the order of the changes"
+                                                   : "not in the order of the changes");
   } else if (c.last_change && c.last_tracker != e.tracker) {
     const bool as_known = ComesBefore(state.trackers, c.last_tracker, e.tracker);
-    call.Records(clause::kUndocOrderTrackers, as_known ? "longest key first" : "another order");
+    call.Records("undocumented.order.trackers", as_known ? "longest key first" : "another order");
   }
   if (e.change < c.last_change) return;
   c.last_change = e.change;
@@ -160,29 +164,29 @@ struct Unfounded {
 Unfounded WhatIsWrong(const RunState& state, const Match& match) {
   switch (match.kind) {
     case Match::Kind::kTold:
-      return {clause::kNotifyFn, "called twice for one change"};
+      return {"cmap_track_add.notify_fn", "called twice for one change"};
     case Match::Kind::kDeletedTracker:
-      return {clause::kTrackDeleteRemoves, "called after cmap_track_delete"};
+      return {"cmap_track_delete.removes", "called after cmap_track_delete"};
     case Match::Kind::kBeforeTracking:
-      return {clause::kNotifyFn, "called for a change before cmap_track_add"};
+      return {"cmap_track_add.notify_fn", "called for a change before cmap_track_add"};
     case Match::Kind::kUnchanged:
-      return {clause::kNotifyFn, "called without a change"};
+      return {"cmap_track_add.notify_fn", "called without a change"};
     case Match::Kind::kNotInMask:
       return {EventClause(state.delivery.changes()[match.change].event),
               "called without being asked for"};
     case Match::Kind::kNotCovered: {
       const Tracker& t = state.trackers[match.tracker];
       const bool begins = state.delivery.changes()[match.change].name.starts_with(t.key);
-      return {clause::kTrackKeyName, !t.IsPrefix() && begins
-                                         ? "called for a key that begins with it"
-                                         : "called for another key"};
+      return {"cmap_track_add.key_name", !t.IsPrefix() && begins
+                                             ? "called for a key that begins with it"
+                                             : "called for another key"};
     }
     case Match::Kind::kOtherConnection:
-      return {clause::kHandleIdentifies, "called for another connection's tracker"};
+      return {"cmap_initialize.handle_identifies", "called for another connection's tracker"};
     case Match::Kind::kNoTracker:
-      return {clause::kTrackingNeeded, "called without a tracker"};
+      return {"cmap_dispatch.tracking_needed", "called without a tracker"};
     default:
-      return {clause::kNotifyFn, "spurious callback"};
+      return {"cmap_track_add.notify_fn", "spurious callback"};
   }
 }
 
@@ -191,14 +195,18 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
   const Tracker& t = state.delivery.TrackerOf(e);
   const MapChange& change = state.delivery.ChangeOf(e);
   CreditTracking(state, call, t, change);
-  JudgeArgument(call, clause::kCallbackHandle, "another handle", call.connection->name, cb.handle);
-  JudgeArgument(call, clause::kCallbackTrackHandle, "another handle", t.name, cb.track);
+  JudgeArgument(call, "cmap_track_add.callback.cmap_handle", "another handle",
+                call.connection->name, cb.handle);
+  JudgeArgument(call, "cmap_track_add.callback.cmap_track_handle", "another handle", t.name,
+                cb.track);
   JudgeUserData(call, cb, t, match.other_user_data);
   JudgeEventArgument(call, cb, change, t);
-  JudgeArgument(call, clause::kCallbackKeyName, "another name", change.key, cb.key);
-  JudgeValue(call, clause::kCallbackNewValue, SituationId::kNewValue, change.new_text, cb.new_text);
-  JudgeValue(call, clause::kCallbackOldValue, SituationId::kOldValue, change.old_text, cb.old_text);
-  if (t.TracksAll()) call.Records(clause::kUndocNullKey, "told", NullKeySituation(t));
+  JudgeArgument(call, "cmap_track_add.callback.key_name", "another name", change.key, cb.key);
+  JudgeValue(call, "cmap_track_add.callback.new_value", SituationId::kNewValue, change.new_text,
+             cb.new_text);
+  JudgeValue(call, "cmap_track_add.callback.old_value", SituationId::kOldValue, change.old_text,
+             cb.old_text);
+  if (t.TracksAll()) call.Records("undocumented.track_add.null_key", "told", NullKeySituation(t));
   RecordOrder(state, call, e);
   state.delivery.Dispatched(*call.connection, match.event, call.serial);
   state.lost.Came(match.event);
@@ -207,7 +215,7 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
 // Judges a callback in a call that must not run callbacks. Returns false if the call may run them.
 bool JudgedOutside(RunState& state, const Call& call, const Callback& cb) {
   if (call.finalized || call.handle_of_finalized) {
-    call.Departs(clause::kNoMoreCallbacks, "callback after cmap_finalize", Shown(cb));
+    call.Departs("cmap_finalize.no_more_callbacks", "callback after cmap_finalize", Shown(cb));
     return true;
   }
   if (call.connection != nullptr) return false;
@@ -228,7 +236,7 @@ SituationId NullKeySituation(const Tracker& t) {
 void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Callback cb = ReadCallback(state, event);
   if (call.step->op != Op::kDispatch) {
-    call.Departs(clause::kDispatches, "callback outside of cmap_dispatch",
+    call.Departs("cmap_dispatch.dispatches", "callback outside of cmap_dispatch",
                  fmt::format("during {}: {}", OpName(call.step->op), Shown(cb)));
     state.derailed = true;
     return;
@@ -236,7 +244,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   if (call.connection != nullptr && RepeatsLast(state, *call.connection, cb)) {
     // The repeated callback is not counted. Otherwise the call would also be blamed for the number
     // of its callbacks.
-    return call.Departs(clause::kNotifyFn, "called twice for one change", Shown(cb));
+    return call.Departs("cmap_track_add.notify_fn", "called twice for one change", Shown(cb));
   }
   call.callbacks += 1;
   if (JudgedOutside(state, call, cb)) return;
@@ -245,7 +253,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
     if (c.map == kStatistics) JudgeStatisticCallback(state.statistic_watches, call, event);
     return;
   }
-  call.Conforms(clause::kDispatches, kCalled);
+  call.Conforms("cmap_dispatch.dispatches", kCalled);
   const Match match = MatchCallback(state, c, cb, event.at_ns);
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
   if (match.kind == Match::Kind::kUnknowable) return;

@@ -11,7 +11,8 @@ void NoteConnection(const Call& call) {
   const FunctionRow& row = FunctionClauses(call.step->op);
   const bool asks = AsksService(call.step->op);
   Connection& c = *call.connection;
-  const std::string_view connects = c.by_map ? clause::kMapConnects : clause::kConnects;
+  const std::string_view connects =
+      c.by_map ? "cmap_initialize_map.connects" : "cmap_initialize.connects";
   if (call.Ok()) {
     if (!row.handle.empty()) call.ConformsOnce(row.handle, call.result);
     if (asks && !c.answered) call.ConformsOnce(connects, "a request succeeds");
@@ -43,12 +44,12 @@ SituationId InvalidHandleSituation(const Call& call) {
 void JudgeInvalidHandle(RunState& state, const Call& call) {
   const FunctionRow& row = FunctionClauses(call.step->op);
   const SituationId situation = InvalidHandleSituation(call);
-  const std::string_view id = call.handle_of_finalized ? clause::kHandleNotReused : row.returns;
+  const std::string_view id =
+      call.handle_of_finalized ? "cmap_finalize.handle_not_reused" : row.returns;
   const Situation told = call.handle_of_finalized ? InFunction(call.step->op) : situation;
   if (!call.Ok()) {
     call.Conforms(id, "an error", told);
-    return call.Records(clause::kUndocInvalidHandle, call.result,
-                        {situation, std::string(row.function)});
+    return call.Records("undocumented.invalid_handle", call.result, {situation, row.function});
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(situation).Sentence(), told);
   // It is unknown which connection the call acted on.
@@ -81,7 +82,7 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
 void RecordOutputsAfterError(const Call& call) {
   if (call.Ok()) return;
   const std::string_view touched = call.Output("touched");
-  call.Records(clause::kUndocOutputsAfterError,
+  call.Records("undocumented.outputs_after_error",
                touched.empty() ? "untouched" : fmt::format("touched: {}", touched),
                InFunction(call.step->op));
 }

@@ -14,20 +14,21 @@ void JudgeConnected(const RunState& state, const Call& call) {
   const bool another = std::any_of(state.connections.begin(), state.connections.end(),
                                    [](const Connection& c) { return !c.finalized; });
   const bool by_map = call.step->op == Op::kInitializeMap;
-  if (call.Ok() && another && by_map) call.ConformsOnce(clause::kMapSeveral, "beside another");
+  if (call.Ok() && another && by_map)
+    call.ConformsOnce("cmap_initialize_map.several", "beside another");
   if (call.Ok() || !another) return JudgeOk(call);
-  call.Departs(by_map ? clause::kMapSeveral : clause::kSeveralConnections, call.result,
+  call.Departs(by_map ? "cmap_initialize_map.several" : "cmap_initialize.several", call.result,
                fmt::format("expected CS_OK beside another connection, got {}", call.result));
 }
 
 // Judges a request for a map other than the two that the page lists. It must fail.
 void JudgeUnknownMap(const Call& call) {
   if (call.Ok()) {
-    return call.Departs(clause::kMapNamed, "CS_OK",
+    return call.Departs("cmap_initialize_map.map", "CS_OK",
                         "expected an error for a map that the page does not list");
   }
-  call.Conforms(clause::kMapNamed, "an error");
-  call.Records(clause::kUndocUnknownMap, call.result);
+  call.Conforms("cmap_initialize_map.map", "an error");
+  call.Records("undocumented.unknown_map", call.result);
 }
 
 // After a failed cmap_initialize it is unknown which handle the slot holds.
@@ -42,8 +43,9 @@ void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
   const bool taken =
       std::any_of(state.connections.begin(), state.connections.end(),
                   [name](const Connection& c) { return !c.finalized && c.name == name; });
-  const std::string_view id = call.step->op == Op::kInitializeMap ? clause::kMapHandleIdentifies
-                                                                  : clause::kHandleIdentifies;
+  const std::string_view id = call.step->op == Op::kInitializeMap
+                                  ? "cmap_initialize_map.handle_identifies"
+                                  : "cmap_initialize.handle_identifies";
   if (!taken) return call.Conforms(id, "a new handle");
   call.Departs(id, "the handle of another connection",
                fmt::format("{} belongs to a connection that is not finalized", name));
@@ -53,7 +55,7 @@ void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
 // cmap_finalize(3) names the error for every handle that is not valid.
 void JudgeFinalizeInvalid(RunState& state, const Call& call) {
   const SituationId situation = InvalidHandleSituation(call);
-  call.Expects(clause::kFinalizeBadHandle, "CS_ERR_BAD_HANDLE", call.result, situation);
+  call.Expects("cmap_finalize.bad_handle", "CS_ERR_BAD_HANDLE", call.result, situation);
   const bool closed_another =
       call.Ok() || (call.result != "CS_ERR_BAD_HANDLE" && IsUnchecked(call.step->raw_handle));
   if (closed_another && !call.handle_of_finalized) state.derailed = true;
@@ -72,10 +74,10 @@ SituationId GoneSituation(const RunState& state) {
 
 void JudgePollOfTheDead(const RunState& state, const Call& call, bool ready) {
   if (call.surely_dead && !ready) {
-    call.Departs(clause::kFdPoll, "not ready though the service is gone",
+    call.Departs("cmap_fd_get.poll", "not ready though the service is gone",
                  "cmap_dispatch would return at once", GoneSituation(state));
   } else if (call.surely_dead || call.died) {
-    call.Conforms(clause::kFdPoll, ready ? "ready" : "not ready", GoneSituation(state));
+    call.Conforms("cmap_fd_get.poll", ready ? "ready" : "not ready", GoneSituation(state));
   }
 }
 
@@ -84,7 +86,7 @@ void JudgePollOfTheDead(const RunState& state, const Call& call, bool ready) {
 void JudgeInitialize(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (step.null_output) {
-    return call.Records(clause::kUndocNullOutput, call.result, InFunction(step.op));
+    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
   }
   if (JudgedWithoutService(state, call)) return;
   const bool by_map = step.op == Op::kInitializeMap;
@@ -121,14 +123,14 @@ void JudgeContext(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   const bool sets = step.op == Op::kContextSet;
   if (!sets && step.null_output) {
-    return call.Records(clause::kUndocNullOutput, call.result, InFunction(step.op));
+    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
   }
   JudgeOk(call);
   // The context is not a valid pointer, so the library must not follow it.
   if (sets && call.Ok()) {
-    call.ConformsOnce(clause::kContextUntouched, "taken");
+    call.ConformsOnce("cmap_context_set.untouched", "taken");
   } else if (sets) {
-    call.Departs(clause::kContextUntouched, call.result,
+    call.Departs("cmap_context_set.untouched", call.result,
                  "expected CS_OK, whatever the context points to");
   }
   if (!call.Ok()) return;
@@ -139,22 +141,22 @@ void JudgeContext(RunState& state, const Call& call) {
   }
   const std::string_view got = call.Output("context");
   if (!context) {
-    return call.Records(clause::kUndocContextUnset, got == "0" ? "NULL" : "something");
+    return call.Records("undocumented.context_unset", got == "0" ? "NULL" : "something");
   }
   const std::string expected = std::to_string(static_cast<int64_t>(*context));
-  if (got == expected) return call.Conforms(clause::kContextReturned, "as set");
-  call.Departs(clause::kContextReturned, "another",
+  if (got == expected) return call.Conforms("cmap_context_get.returns_context", "as set");
+  call.Departs("cmap_context_get.returns_context", "another",
                fmt::format("expected {}, got {}", expected, got));
 }
 
 void JudgeFdGet(RunState& state, const Call& call) {
   if (call.step->null_output) {
-    return call.Records(clause::kUndocNullOutput, call.result, InFunction(Op::kFdGet));
+    return call.Records("undocumented.null_output", call.result, InFunction(Op::kFdGet));
   }
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeOk(call);
   if (call.Ok() && !call.Output("fd").starts_with("fd")) {
-    call.Departs(clause::kFdPoll, "no descriptor", fmt::format("got fd={}", call.Output("fd")));
+    call.Departs("cmap_fd_get.poll", "no descriptor", fmt::format("got fd={}", call.Output("fd")));
   }
 }
 
@@ -163,7 +165,7 @@ void JudgePoll(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.Output("ready").find("nval") != std::string_view::npos) {
-    return call.Departs(clause::kFdPoll, "no descriptor", "poll says POLLNVAL");
+    return call.Departs("cmap_fd_get.poll", "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
   if (call.surely_dead || call.died || state.service.PerhapsDead(c.epoch)) {
@@ -172,19 +174,19 @@ void JudgePoll(RunState& state, const Call& call) {
   const Nanos now_ns = call.outputs->at_ns;
   const Pending pending = state.delivery.Look(c, now_ns);
   if (pending.due > 0) {
-    if (ready) return call.Conforms(clause::kFdPoll, "ready");
+    if (ready) return call.Conforms("cmap_fd_get.poll", "ready");
     // An event that came at the very end of the wait may have been too late. In a live run it is
     // unknown how long the end took, so only events that were due before the wait count.
     const Nanos due_by_ns = state.options.live ? call.begun_ns : now_ns - 1;
     if (call.at_begin.due > 0 || state.delivery.CountDue(c, due_by_ns) > 0) {
-      state.lost.PassBy(call, clause::kFdPoll, "not ready with a callback pending", due_by_ns);
+      state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", due_by_ns);
     }
     return;
   }
-  if (!ready) return call.Conforms(clause::kFdPoll, "not ready");
+  if (!ready) return call.Conforms("cmap_fd_get.poll", "not ready");
   if (pending.waiting > 0 || !state.under_way.empty()) return;
-  if (pending.ghosts > 0) return call.Records(clause::kUndocFdDeletedTracker, "ready");
-  call.Departs(clause::kFdPoll, "ready without a callback pending",
+  if (pending.ghosts > 0) return call.Records("undocumented.fd_get.deleted_tracker", "ready");
+  call.Departs("cmap_fd_get.poll", "ready without a callback pending",
                "no callback is pending, so cmap_dispatch would block");
 }
 
@@ -193,13 +195,13 @@ void JudgeBlockedPoll(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (state.service.SurelyDead(c.epoch)) {
-    return call.Departs(clause::kFdPoll, "not ready though the service is gone",
+    return call.Departs("cmap_fd_get.poll", "not ready though the service is gone",
                         "cmap_dispatch would return at once", GoneSituation(state));
   }
   if (state.delivery.CountDue(c, kNever) > 0) {
-    return state.lost.PassBy(call, clause::kFdPoll, "not ready with a callback pending", kNever);
+    return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", kNever);
   }
-  call.Conforms(clause::kFdPoll, "not ready");
+  call.Conforms("cmap_fd_get.poll", "not ready");
 }
 
 }  // namespace cmapsim::judge

@@ -10,14 +10,6 @@
 #include "conformance/judge/sequential/judge_calls.h"
 
 namespace cmapsim::inline judge {
-
-std::string DispatchOutcome(std::string_view result, int32_t callbacks) {
-  const std::string_view count = callbacks == 0   ? ", 0 callbacks"
-                                 : callbacks == 1 ? ", 1 callback"
-                                                  : ", several callbacks";
-  return std::string(result) + std::string(count);
-}
-
 namespace {
 
 constexpr SituationId kOnlyGhosts = SituationId::kOnlyDeletedTrackers;
@@ -58,15 +50,15 @@ bool ReturnedForGhost(const Call& call) {
 }
 
 void JudgeOne(const Call& call) {
-  if (call.Ok() && call.callbacks > 0) {
-    Conforms(call, clause::kOne, MetBesideCallbacks(call));
+  if (MayReturn(kDispatchOne, call.result, call.callbacks)) {
+    Conforms(call, "cmap_dispatch.one", MetBesideCallbacks(call));
     if (call.at_begin.due > 1) {
-      call.Records(clause::kUndocOneCallbacks,
+      call.Records("undocumented.dispatch_one.callbacks",
                    call.callbacks == 1 ? "one callback" : "several callbacks");
     }
     return;
   }
-  Departs(call, clause::kOne, "CS_OK after at least one callback",
+  Departs(call, "cmap_dispatch.one", "CS_OK after at least one callback",
           ReturnedForGhost(call) && call.at_begin.due > 0 ? kGhostsFirst
                                                           : GhostSituation(call.at_begin));
 }
@@ -89,7 +81,7 @@ void RecordCausedEvents(const Delivery& delivery, const Call& call) {
     left = left || e.IsDue(call.outputs->at_ns);
   }
   if (!dispatched && !left) return;
-  call.Records(clause::kUndocCausedEvents,
+  call.Records("undocumented.dispatch_all.caused_by_callbacks",
                left ? "left for a later call" : "dispatched by the same call");
 }
 
@@ -102,7 +94,8 @@ void RecordUntold(Delivery& delivery, const Call& call) {
                       delivery.TrackerOf(e).TracksAll() && delivery.ChangeOf(e).certain &&
                       e.due_ns <= call.begun_ns;
              })) {
-    call.Records(clause::kUndocNullKey, "not told", NullKeySituation(delivery.TrackerOf(*untold)));
+    call.Records("undocumented.track_add.null_key", "not told",
+                 NullKeySituation(delivery.TrackerOf(*untold)));
   }
 }
 
@@ -110,21 +103,21 @@ void RecordUntold(Delivery& delivery, const Call& call) {
 // changes, and nobody is told without a tracker.
 void NoteUntold(const RunState& state, const Call& call) {
   if (state.delivery.Look(*call.connection, kNever).ghosts > 0) {
-    call.Conforms(clause::kTrackDeleteRemoves, "no callback");
+    call.Conforms("cmap_track_delete.removes", "no callback");
   }
   const bool tracks = std::any_of(
       state.trackers.begin(), state.trackers.end(),
       [&call](const Tracker& tracker) { return tracker.connection == call.connection; });
-  if (!tracks && call.callbacks == 0) call.Conforms(clause::kTrackingNeeded, "no callback");
+  if (!tracks && call.callbacks == 0) call.Conforms("cmap_dispatch.tracking_needed", "no callback");
 }
 
 void JudgeAll(RunState& state, const Call& call) {
-  if (!call.Ok()) return Departs(call, clause::kAll, "CS_OK after every pending callback");
+  if (!call.Ok()) return Departs(call, "cmap_dispatch.all", "CS_OK after every pending callback");
   RecordCausedEvents(state.delivery, call);
   if (AnyLeft(state.delivery, call)) {
-    state.lost.PassBy(call, clause::kAll, "callbacks left waiting", call.begun_ns);
+    state.lost.PassBy(call, "cmap_dispatch.all", "callbacks left waiting", call.begun_ns);
   } else {
-    Conforms(call, clause::kAll);
+    Conforms(call, "cmap_dispatch.all");
     RecordUntold(state.delivery, call);
   }
   NoteUntold(state, call);
@@ -133,36 +126,36 @@ void JudgeAll(RunState& state, const Call& call) {
 
 void JudgeOneNonblocking(RunState& state, const Call& call) {
   const bool try_again = call.result == "CS_ERR_TRY_AGAIN";
-  if (call.callbacks > 1) return Departs(call, clause::kOneNonblocking, "at most one callback");
+  if (call.callbacks > 1)
+    return Departs(call, "cmap_dispatch.one_nonblocking", "at most one callback");
   if (call.Ok() && call.callbacks == 1) {
-    return Conforms(call, clause::kOneNonblocking, MetBesideCallbacks(call));
+    return Conforms(call, "cmap_dispatch.one_nonblocking", MetBesideCallbacks(call));
   }
   if (try_again && call.callbacks == 0) {
     if (AnyLeft(state.delivery, call)) {
-      return state.lost.PassBy(call, clause::kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending",
-                               call.begun_ns);
+      return state.lost.PassBy(call, "cmap_dispatch.one_nonblocking.try_again",
+                               "CS_ERR_TRY_AGAIN with a callback pending", call.begun_ns);
     }
-    Conforms(call, clause::kTryAgain, MetSituation(call));
+    Conforms(call, "cmap_dispatch.one_nonblocking.try_again", MetSituation(call));
     return RecordUntold(state.delivery, call);
   }
   const SituationId situation = GhostSituation(call.at_begin);
   if (call.at_begin.due > 0 && !try_again) {
-    return Departs(call, clause::kOneNonblocking, "CS_OK after one callback",
+    return Departs(call, "cmap_dispatch.one_nonblocking", "CS_OK after one callback",
                    ReturnedForGhost(call) ? kGhostsFirst : situation);
   }
-  Departs(call, clause::kTryAgain, "CS_ERR_TRY_AGAIN", situation);
+  Departs(call, "cmap_dispatch.one_nonblocking.try_again", "CS_ERR_TRY_AGAIN", situation);
 }
-
-bool IsMode(int32_t mode) { return mode >= kDispatchOne && mode <= kDispatchOneNonblocking; }
 
 void JudgeInvalidMode(const Call& call) {
   if (call.result == "CS_ERR_INVALID_PARAM" && call.callbacks == 0) {
-    return call.Conforms(clause::kDispatchTypes, call.result, SituationId::kInvalidDispatchType);
+    return call.Conforms("cmap_dispatch.possible_types", call.result,
+                         SituationId::kInvalidDispatchType);
   }
   // libcmap 3.1.7 goes on until the connection breaks or is finalized, as CS_DISPATCH_BLOCKING
   // does.
   const bool as_blocking = call.died || (call.finalized && call.callbacks > 0);
-  call.Departs(clause::kDispatchTypes,
+  call.Departs("cmap_dispatch.possible_types",
                as_blocking ? "treated as CS_DISPATCH_BLOCKING"
                            : DispatchOutcome(call.result, call.callbacks),
                Detail(call, "CS_ERR_INVALID_PARAM"), SituationId::kInvalidDispatchType);
@@ -170,9 +163,9 @@ void JudgeInvalidMode(const Call& call) {
 
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
-  if (call.waited_ns > 0 && (mode == kDispatchAll || mode == kDispatchOneNonblocking)) {
+  if (call.waited_ns > 0 && !MayWait(mode, /*callbacks=*/0)) {
     return call.Departs(
-        DispatchClause(mode), "waited",
+        ClauseOf(*call.step), "waited",
         fmt::format("the call took {} beside its callbacks", FormatDuration(call.waited_ns)));
   }
   switch (mode) {
@@ -181,7 +174,7 @@ void JudgeByMode(RunState& state, const Call& call) {
     case kDispatchAll:
       return JudgeAll(state, call);
     case kDispatchBlocking:
-      return Departs(call, clause::kBlocking, "no return while the connection lasts");
+      return Departs(call, "cmap_dispatch.blocking", "no return while the connection lasts");
     default:
       return JudgeOneNonblocking(state, call);
   }
@@ -189,18 +182,9 @@ void JudgeByMode(RunState& state, const Call& call) {
 
 // Tells whether the result would be correct if the service were alive.
 bool RightWhileAlive(const Delivery& delivery, const Call& call) {
-  const bool none_from_the_dead = call.callbacks > 0 || !call.surely_dead;
-  switch (call.step->mode) {
-    case kDispatchOne:
-      return call.Ok() && call.callbacks > 0;
-    case kDispatchAll:
-      return call.Ok() && !AnyLeft(delivery, call) && none_from_the_dead;
-    case kDispatchOneNonblocking:
-      if (call.callbacks == 1) return call.Ok();
-      return call.callbacks == 0 && call.result == "CS_ERR_TRY_AGAIN" && none_from_the_dead;
-    default:
-      return false;
-  }
+  if (call.surely_dead && call.callbacks == 0) return false;
+  if (call.step->mode == kDispatchAll && AnyLeft(delivery, call)) return false;
+  return MayReturn(call.step->mode, call.result, call.callbacks);
 }
 
 // The service died before or during the call.
@@ -214,7 +198,8 @@ void JudgeWithoutService(RunState& state, const Call& call) {
   if (!right) return Departs(call, dead, "CS_ERR_LIBRARY", situation);
   Conforms(call, dead, situation);
   if (call.surely_dead && waited) {
-    call.Records(clause::kUndocAfterDeath, call.callbacks == 0 ? "thrown away" : "dispatched");
+    call.Records("undocumented.dispatch.waiting_when_service_died",
+                 call.callbacks == 0 ? "thrown away" : "dispatched");
   }
 }
 
@@ -223,19 +208,19 @@ void JudgeWithoutService(RunState& state, const Call& call) {
 void JudgeDispatch(RunState& state, const Call& call) {
   if (call.connection == nullptr) {
     if (call.handle_of_finalized && call.callbacks == 0) {
-      call.Conforms(clause::kNoMoreCallbacks, "no callback");
+      call.Conforms("cmap_finalize.no_more_callbacks", "no callback");
     }
     return JudgeInvalidHandle(state, call);
   }
   Connection& c = *call.connection;
   if (!c.modelled) return JudgeStatisticsDispatch(state.statistic_watches, call);
-  if (!IsMode(call.step->mode)) {
+  if (!IsDispatchType(call.step->mode)) {
     if (!call.perhaps_dead) JudgeInvalidMode(call);
     return;
   }
   if (call.finalized) {
-    call.Conforms(clause::kNoMoreCallbacks, "no callback");
-    return call.Records(clause::kUndocFinalizeInside, call.result,
+    call.Conforms("cmap_finalize.no_more_callbacks", "no callback");
+    return call.Records("undocumented.dispatch.finalize_in_callback", call.result,
                         {SituationId::kMode, DispatchModeName(call.step->mode)});
   }
   const bool dead = call.surely_dead || call.died || state.service.SurelyDead(c.epoch);
@@ -251,7 +236,7 @@ void JudgeDispatch(RunState& state, const Call& call) {
 
 void JudgeBlockedDispatch(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
-  const std::string_view id = DispatchClause(mode);
+  const std::string_view id = ClauseOf(*call.step);
   if (call.connection == nullptr) {
     return call.Departs(FunctionClauses(Op::kDispatch).returns, "blocked",
                         "expected an error for an invalid handle", InvalidHandleSituation(call));
@@ -259,19 +244,19 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.finalized) {
-    return call.Departs(clause::kNoMoreCallbacks, "blocked",
+    return call.Departs("cmap_finalize.no_more_callbacks", "blocked",
                         "the connection was finalized in a callback of this call");
   }
   if (state.service.SurelyDead(c.epoch)) {
     return call.Departs(FunctionClauses(Op::kDispatch).dead, "blocked",
                         "the service is gone and the call never returns");
   }
-  if (!IsMode(mode)) {
+  if (!IsDispatchType(mode)) {
     return call.Departs(id, "treated as CS_DISPATCH_BLOCKING",
                         "expected CS_ERR_INVALID_PARAM; the call never returns",
                         SituationId::kInvalidDispatchType);
   }
-  if (mode != kDispatchBlocking && (mode != kDispatchOne || call.callbacks > 0)) {
+  if (!MayWait(mode, call.callbacks)) {
     return call.Departs(id, "blocked", "this dispatch type may not block");
   }
   if (state.delivery.CountDue(c, kNever) > 0) {

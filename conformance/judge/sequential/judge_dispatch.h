@@ -17,7 +17,4 @@ void JudgeDispatch(RunState& state, const Call& call);
 // The run ended as a deadlock or a stall inside this call.
 void JudgeBlockedDispatch(RunState& state, const Call& call);
 
-// Returns the outcome of a dispatch: "CS_OK, 1 callback".
-[[nodiscard]] std::string DispatchOutcome(std::string_view result, int32_t callbacks);
-
 }  // namespace cmapsim::judge

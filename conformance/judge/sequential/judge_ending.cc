@@ -18,12 +18,12 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
   const std::string_view id = ClauseOf(step);
   if (id.empty()) return false;
   if (step.null_output) {
-    said.Records(clause::kUndocNullOutput, outcome,
+    said.Records("undocumented.null_output", outcome,
                  TypeGotBy(step.op) ? SituationId::kTypedGetters : InFunction(step.op));
     return true;
   }
   if (step.op == Op::kContextSet) {
-    said.Departs(clause::kContextUntouched, outcome,
+    said.Departs("cmap_context_set.untouched", outcome,
                  "the context points nowhere, and the library must not use it");
   }
   said.Departs(id, outcome,
@@ -41,7 +41,7 @@ void JudgeBlockedRequest(const ServiceModel& service, const Call& call) {
     return call.Departs(row.dead, "blocked", "the service is gone");
   }
   if (asks && (call.perhaps_stopped || service.PerhapsStopped())) {
-    return call.Records(clause::kUndocStoppedService, "waits");
+    return call.Records("undocumented.stopped_service", "waits");
   }
   const bool large = call.step->op == Op::kGet && call.step->buffer_size.value_or(0) >= kMebibyte;
   call.Departs(row.returns, "blocked", "the call never returns",
@@ -93,16 +93,6 @@ bool JudgeBlocked(RunState& state) {
 }
 
 }  // namespace
-
-std::string BreakdownOutcome(EndingKind kind, std::string_view detail) {
-  std::string outcome(EndingName(kind));
-  const bool told = kind == EndingKind::kCrash || kind == EndingKind::kExit;
-  if (told && !detail.empty()) {
-    outcome += ' ';
-    outcome += detail.substr(0, detail.find(' '));
-  }
-  return outcome;
-}
 
 bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail, const Step* last_call) {
   switch (kind) {

@@ -14,7 +14,4 @@ namespace cmapsim::inline judge {
 [[nodiscard]] bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail,
                                const Step* last_call);
 
-// Returns the ending with the first word of its detail: "crash SIGSEGV", "exit 3", "hang".
-[[nodiscard]] std::string BreakdownOutcome(EndingKind kind, std::string_view detail);
-
 }  // namespace cmapsim::judge

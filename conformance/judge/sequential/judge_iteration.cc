@@ -33,17 +33,17 @@ std::vector<std::string> StillOwed(const MapModel& map, const Iterator& iterator
 // Judges a call on an invalid or finalized iterator. Any error is correct.
 void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
   const Step& step = *call.step;
-  const std::string_view id = finalized                  ? clause::kIterFinalizeFrees
-                              : step.op == Op::kIterNext ? clause::kIterNextHandle
-                                                         : clause::kIterFinalizeHandle;
+  const std::string_view id = finalized                  ? "cmap_iter_finalize.frees"
+                              : step.op == Op::kIterNext ? "cmap_iter_next.iter_handle"
+                                                         : "cmap_iter_finalize.iter_handle";
   const bool unchecked = IsUnchecked(step.raw_iterator);
   const SituationId kind = finalized   ? SituationId::kFinalizedIterator
                            : unchecked ? SituationId::kUncheckedHandle
                                        : SituationId::kForeignIterator;
   if (!call.Ok()) {
     call.Conforms(id, "an error", finalized ? InFunction(step.op) : Situation());
-    return call.Records(clause::kUndocInvalidIterator, call.result,
-                        {kind, std::string(FunctionClauses(step.op).function)});
+    return call.Records("undocumented.invalid_iterator", call.result,
+                        {kind, FunctionClauses(step.op).function});
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(kind).Sentence(),
                unchecked ? SituationId::kUncheckedHandle : SituationId::kUsual);
@@ -59,9 +59,9 @@ void JudgeKeyType(const RunState& state, const Call& call, const std::string& ke
   };
   const std::string_view type = ValueTypeName(entry.value->type);
   const About about(call, type);
-  if (!call.step->null_type) judge(clause::kIterType, type, call.Output("type"));
+  if (!call.step->null_type) judge("cmap_iter_next.type", type, call.Output("type"));
   if (call.step->null_value_len) return;
-  judge(clause::kIterValueLength, std::to_string(entry.value->bytes.size()), call.Output("len"));
+  judge("cmap_iter_next.value_len", std::to_string(entry.value->bytes.size()), call.Output("len"));
 }
 
 // Returns what is wrong with a returned key. Empty: nothing.
@@ -80,23 +80,23 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   const SituationId excuse = Excuse(state, iterator);
   const About about(call, "the configuration");
   if (!key.starts_with(iterator.prefix)) {
-    call.Departs(clause::kIterPrefix, "a key without the prefix", text, excuse);
+    call.Departs("cmap_iter_init.prefix", "a key without the prefix", text, excuse);
   } else {
-    call.Conforms(clause::kIterPrefix, kAsDocumented);
+    call.Conforms("cmap_iter_init.prefix", kAsDocumented);
   }
   const std::string_view wrong = WhatIsWrong(state, iterator, key);
   if (wrong.empty()) {
-    call.Conforms(clause::kIterNext, kAsDocumented);
-    call.ConformsOnce(clause::kIterKeyName, kAsDocumented);
+    call.Conforms("cmap_iter_next.next", kAsDocumented);
+    call.ConformsOnce("cmap_iter_next.key_name", kAsDocumented);
   } else {
-    call.Departs(clause::kIterNext, wrong, text, excuse);
+    call.Departs("cmap_iter_next.next", wrong, text, excuse);
     if (wrong == kNoKey && excuse == SituationId::kUsual) {
-      call.Departs(clause::kIterKeyName, "a name of no key", text);
+      call.Departs("cmap_iter_next.key_name", "a name of no key", text);
     }
   }
   JudgeKeyType(state, call, key);
   if (excuse == SituationId::kUsual && iterator.on && wrong.empty()) {
-    call.Records(clause::kUndocIterOrder, *iterator.on < key ? "ascending" : "another order");
+    call.Records("undocumented.iter_order", *iterator.on < key ? "ascending" : "another order");
   }
   iterator.given.insert(key);
   iterator.on = key;
@@ -109,23 +109,24 @@ void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
   const bool ended = call.result == "CS_ERR_NO_SECTIONS";
   if (ended && !owed.empty()) {
     const SituationId excuse = Excuse(state, iterator);
-    call.Departs(iterator.all_keys ? clause::kIterAllKeys : clause::kIterNext, "a key left out",
-                 owed.front(), excuse);
+    call.Departs(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_next.next",
+                 "a key left out", owed.front(), excuse);
     // The trace does not show whether cmap_iter_init or cmap_iter_next was wrong, so both are
     // blamed.
     if (!iterator.all_keys && excuse == SituationId::kUsual) {
-      call.Departs(clause::kIterIterates, "a key left out", owed.front());
+      call.Departs("cmap_iter_init.iterates", "a key left out", owed.front());
     }
     return;
   }
   if (!ended) {
     const bool more = !owed.empty() || state.map.MayHoldOthers(iterator.prefix);
-    return call.Departs(more ? FunctionClauses(Op::kIterNext).returns : clause::kIterNoSections,
-                        call.result,
-                        more ? "expected the next key" : "expected CS_ERR_NO_SECTIONS");
+    return call.Departs(
+        more ? FunctionClauses(Op::kIterNext).returns : "cmap_iter_next.no_sections", call.result,
+        more ? "expected the next key" : "expected CS_ERR_NO_SECTIONS");
   }
-  call.Conforms(clause::kIterNoSections, call.result);
-  call.Conforms(iterator.all_keys ? clause::kIterAllKeys : clause::kIterIterates, "each key once");
+  call.Conforms("cmap_iter_next.no_sections", call.result);
+  call.Conforms(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_init.iterates",
+                "each key once");
   iterator.on.reset();
 }
 
@@ -135,19 +136,19 @@ void JudgeIterInit(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (step.null_output) {
-    return call.Records(clause::kUndocNullOutput, call.result, InFunction(step.op));
+    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
   }
   const std::string prefix = step.key.value_or("");
   const bool long_prefix = prefix.size() > kLongestKey;
   const bool may_be_gone = call.Ok() || call.result == "CS_ERR_LIBRARY";
   if ((!long_prefix || may_be_gone) && JudgedWithoutService(state, call)) return;
   if (long_prefix) {
-    call.Records(clause::kUndocIterLongPrefix, call.result);
+    call.Records("undocumented.iter_init.long_prefix", call.result);
   } else if (call.connection->modelled) {
     const bool others =
         state.map.MayHoldOthers(prefix) || state.map.HasDoubtful() || !state.under_way.empty();
     if (!others && state.map.Present(prefix).empty()) {
-      call.Expects(clause::kIterInitNoSections, "CS_ERR_NO_SECTIONS", call.result);
+      call.Expects("cmap_iter_init.no_sections", "CS_ERR_NO_SECTIONS", call.result);
     } else {
       JudgeOk(call);
     }
@@ -155,10 +156,10 @@ void JudgeIterInit(RunState& state, const Call& call) {
   if (!call.Ok()) return;
   const std::string_view name = call.Output("iter");
   if (state.iterators.IsTaken(call.connection, name)) {
-    call.Departs(clause::kIterHandleGiven, "the handle of another iterator",
+    call.Departs("cmap_iter_init.cmap_iter_handle", "the handle of another iterator",
                  fmt::format("{} belongs to an iterator that is not finalized", name));
   } else {
-    call.Conforms(clause::kIterHandleGiven, "a new handle");
+    call.Conforms("cmap_iter_init.cmap_iter_handle", "a new handle");
   }
   state.iterators.Add({.slot = step.iterator,
                        .connection = call.connection,
@@ -173,7 +174,7 @@ void JudgeIterNext(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (step.null_output) {
     if (call.Ok()) state.iterators.Distrust(call.connection);
-    return call.Records(clause::kUndocNullOutput, call.result, InFunction(step.op));
+    return call.Records("undocumented.null_output", call.result, InFunction(step.op));
   }
   RecordOutputsAfterError(call);
   if (JudgedWithoutService(state, call)) return;

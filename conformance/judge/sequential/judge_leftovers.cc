@@ -27,7 +27,7 @@ SituationId LeftSituation(const RunState& state) {
 
 bool MapWasRefused(const RunState& state) {
   return std::any_of(state.observations.seen().begin(), state.observations.seen().end(),
-                     [](const Observation& o) { return o.clause == clause::kUndocUnknownMap; });
+                     [](const Observation& o) { return o.clause == "undocumented.unknown_map"; });
 }
 
 // Returns the names of what is left. The service removes files and connections. If it died or was
@@ -70,13 +70,13 @@ bool IsHostWhole(const Plan& plan) {
 void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::string_view line,
                       bool failed_before) {
   if (!IsHostWhole(state.plan)) return;
-  last.Records(clause::kUndocSharedFilesKept,
+  last.Records("undocumented.shared_files_kept",
                Count(line, "damaged") > 0 ? "damaged" : "as they were");
   if (state.service.epoch() == 0 || failed_before || IsEverStopped(state)) return;
   const char* const outcome = Count(line, "files") > 0           ? "files"
                               : Count(line, "empty_folders") > 0 ? "an empty folder"
                                                                  : "nothing";
-  last.Records(clause::kUndocSharedFilesLeft, outcome);
+  last.Records("undocumented.shared_files_left", outcome);
 }
 
 }  // namespace
@@ -88,19 +88,19 @@ void JudgeLeftovers(RunState& state, std::string_view trace) {
   const StepObserver last(state.observations, static_cast<int32_t>(state.steps.size()) - 1);
   const std::string left = Left(state, line);
   if (MapWasRefused(state)) {
-    return last.Records(clause::kUndocUnknownMap, left.empty() ? "nothing" : "left: " + left,
+    return last.Records("undocumented.unknown_map", left.empty() ? "nothing" : "left: " + left,
                         SituationId::kLeftByUnknownMap);
   }
   if (left.empty()) {
-    last.Conforms(clause::kFinalizeCloses, "nothing is left");
+    last.Conforms("cmap_finalize.closes", "nothing is left");
   } else {
-    last.Departs(clause::kFinalizeCloses, "left: " + left, std::string(line), LeftSituation(state));
+    last.Departs("cmap_finalize.closes", "left: " + left, std::string(line), LeftSituation(state));
   }
   const bool failed_before = state.long_name_given || state.map_failed;
   JudgeSharedFiles(state, last, line, failed_before);
   if (state.long_name_given) return;
   const bool few = Count(line, "heap_blocks") <= kBlocksKept;
-  last.Records(clause::kUndocMemoryLeft, few ? "a few blocks" : "many blocks");
+  last.Records("undocumented.memory_left", few ? "a few blocks" : "many blocks");
 }
 
 }  // namespace cmapsim::judge

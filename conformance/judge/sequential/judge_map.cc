@@ -35,7 +35,7 @@ SituationId ValueProblem(const Value& value) {
 // which error.
 void JudgeUnusualName(const Call& call) {
   const bool long_name = call.step->key->size() > kLongestKey;
-  JudgeOpen(call, FunctionClauses(call.step->op).not_exist, clause::kUndocLookedUpName,
+  JudgeOpen(call, FunctionClauses(call.step->op).not_exist, "undocumented.looked_up_name",
             long_name ? SituationId::kLongName : SituationId::kUnusualName);
 }
 
@@ -64,22 +64,22 @@ void JudgeDueChange(const Call& call, const MapModel::Entry& entry) {
   const bool failed = !call.Ok() && !IsOfConnection(call.result);
   const OpEffect effect = EffectOf(step.op);
   if (effect == OpEffect::kSets && IsAtLimitOfLength(*step.key)) {
-    if (call.Ok()) call.Conforms(clause::kSetKeyLimits, call.result);
+    if (call.Ok()) call.Conforms("cmap_set.key_limits", call.result);
     if (failed) {
-      call.Departs(clause::kSetKeyLimits, call.result,
+      call.Departs("cmap_set.key_limits", call.result,
                    fmt::format("expected CS_OK for a name of {} characters", step.key->size()));
     }
   } else if (effect == OpEffect::kCounts && failed && entry.value) {
-    call.Expects(CountTypeClause(step.op == Op::kInc, entry.value->type), "CS_OK", call.result);
+    call.Expects(TypeClause(step.op, entry.value->type), "CS_OK", call.result);
   }
   JudgeOk(call);
 }
 
 // --- cmap_get
 
-// Returns the type of the shortcut that set the value, if one did.
-std::optional<ValueType> ShortcutThatSet(const MapModel::Entry& entry) {
-  return entry.cause != nullptr ? TypeSetBy(entry.cause->op) : std::nullopt;
+// Returns the clause of the shortcut that set the value. Empty: none did.
+std::string_view ShortcutThatSet(const MapModel::Entry& entry) {
+  return entry.cause != nullptr ? ShortcutClause(entry.cause->op) : std::string_view();
 }
 
 bool IsCounted(const MapModel::Entry& entry) {
@@ -93,15 +93,11 @@ bool IsSet(const MapModel::Entry& entry) {
 // Returns the clause to blame for a wrong value: that of cmap_get, or that of the call that stored
 // the value.
 std::string_view Suspect(const MapModel::Entry& entry) {
-  if (const auto shortcut = ShortcutThatSet(entry)) return SetShortcutClause(*shortcut);
-  if (!IsCounted(entry)) return clause::kGetValue;
+  if (!ShortcutThatSet(entry).empty()) return ShortcutThatSet(entry);
+  if (!IsCounted(entry)) return "cmap_get.value";
   const bool up = entry.cause->op == Op::kInc;
-  if (IsWrapped(*entry.value, up)) return up ? clause::kIncOverflow : clause::kDecOverflow;
-  return up ? clause::kIncIncreases : clause::kDecDecreases;
-}
-
-std::string_view CountClause(const MapModel::Entry& entry) {
-  return CountTypeClause(entry.cause->op == Op::kInc, entry.value->type);
+  if (IsWrapped(*entry.value, up)) return up ? "cmap_inc.overflow" : "cmap_dec.overflow";
+  return up ? "cmap_inc.increases" : "cmap_dec.decreases";
 }
 
 // cmap_get returned the stored value. Notes what this confirms about the call that stored it, about
@@ -109,16 +105,14 @@ std::string_view CountClause(const MapModel::Entry& entry) {
 void CreditValue(const Call& call, const MapModel::Entry& entry) {
   constexpr std::string_view kAsStored = "as stored";
   const ValueType type = entry.value->type;
-  if (call.step->null_type) return call.ConformsOnce(clause::kGetTypeNull, kAsStored);
+  if (call.step->null_type) return call.ConformsOnce("cmap_get.type.null", kAsStored);
   if (!call.step->buffer_size) return;
-  call.ConformsOnce(GetTypeClause(type), kAsStored);
-  if (IsCounted(entry)) {
-    call.ConformsOnce(CountClause(entry), kAsStored);
-  } else if (IsSet(entry)) {
-    call.ConformsOnce(SetTypeClause(type), kAsStored);
-    call.ConformsOnce(clause::kSetStores, kAsStored);
+  call.ConformsOnce(TypeClause(Op::kGet, type), kAsStored);
+  if (IsCounted(entry) || IsSet(entry)) {
+    call.ConformsOnce(TypeClause(entry.cause->op, type), kAsStored);
   }
-  if (call.connection->by_map) call.ConformsOnce(clause::kMapIcmap, kAsStored);
+  if (IsSet(entry)) call.ConformsOnce("cmap_set.stores", kAsStored);
+  if (call.connection->by_map) call.ConformsOnce("cmap_initialize_map.icmap", kAsStored);
 }
 
 // cmap_get returned a wrong value or an error; `outcome` says which. The trace does not show
@@ -129,17 +123,18 @@ void BlameValue(const Call& call, const MapModel::Entry& entry, std::string_view
   const Step& step = *call.step;
   const ValueType type = entry.value->type;
   const bool missing = outcome == "CS_ERR_NOT_EXIST";
-  if (missing && call.connection->by_map) call.Departs(clause::kMapIcmap, outcome, detail);
+  if (missing && call.connection->by_map)
+    call.Departs("cmap_initialize_map.icmap", outcome, detail);
   if (!step.buffer_size && outcome == kInvalidParam) {
-    call.Departs(clause::kGetNoValue, outcome, detail);
+    call.Departs("cmap_get.no_value", outcome, detail);
   }
-  if (step.null_type) return call.Departs(clause::kGetTypeNull, outcome, detail);
-  if (IsCounted(entry)) return call.Departs(CountClause(entry), outcome, detail);
-  if (ShortcutThatSet(entry)) return;
-  if (!missing || !IsSet(entry)) call.Departs(GetTypeClause(type), outcome, detail);
+  if (step.null_type) return call.Departs("cmap_get.type.null", outcome, detail);
+  if (IsCounted(entry)) return call.Departs(TypeClause(entry.cause->op, type), outcome, detail);
+  if (!ShortcutThatSet(entry).empty()) return;
+  if (!missing || !IsSet(entry)) call.Departs(TypeClause(Op::kGet, type), outcome, detail);
   if (!IsSet(entry) || (outcome.starts_with("CS_") && !missing)) return;
-  call.Departs(SetTypeClause(type), outcome, detail);
-  call.Departs(clause::kSetStores, outcome, detail);
+  call.Departs(TypeClause(Op::kSet, type), outcome, detail);
+  call.Departs("cmap_set.stores", outcome, detail);
 }
 
 // Compares the outputs of a successful cmap_get with the map.
@@ -157,24 +152,24 @@ void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
   {
     const std::string part = ValuePart(held.type, held.bytes);
     const About about(call, part);
-    call.Conforms(clause::kGetValue, "as stored");
+    call.Conforms("cmap_get.value", "as stored");
   }
-  if (suspect != clause::kGetValue) {
+  if (suspect != "cmap_get.value") {
     const About about(call, ValueTypeName(held.type));
     call.Conforms(suspect, "as stored");
   }
-  if (!call.step->buffer_size) call.Conforms(clause::kGetNoValue, "length and type");
+  if (!call.step->buffer_size) call.Conforms("cmap_get.no_value", "length and type");
 }
 
 // Judges what else the library wrote: behind the value, or although it returned an error.
 void JudgeWritten(const Call& call) {
   const std::string_view beyond = call.Output("beyond");
   if (!beyond.empty()) {
-    call.Departs(clause::kGetLengthChecked, "writes behind the value",
+    call.Departs("cmap_get.length_checked", "writes behind the value",
                  fmt::format("{} bytes", beyond),
                  call.step->buffer_size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual);
   } else if (call.step->buffer_size) {
-    call.Conforms(clause::kGetLengthChecked, "nothing behind the value");
+    call.Conforms("cmap_get.length_checked", "nothing behind the value");
   }
   RecordOutputsAfterError(call);
 }
@@ -183,9 +178,9 @@ void JudgeGetOfAbsent(const Call& call, const MapModel::Entry& entry) {
   const std::string& key = *call.step->key;
   // The client deleted it, and nobody has set it since.
   if (entry.cause != nullptr && entry.cause->by == Actor::kClient) {
-    if (call.result == "CS_ERR_NOT_EXIST") call.ConformsOnce(clause::kDeleteDeletes, "gone");
+    if (call.result == "CS_ERR_NOT_EXIST") call.ConformsOnce("cmap_delete.deletes", "gone");
     if (call.Ok()) {
-      call.Departs(clause::kDeleteDeletes, "still there",
+      call.Departs("cmap_delete.deletes", "still there",
                    fmt::format("expected CS_ERR_NOT_EXIST of {}, which was deleted", key));
     }
   }
@@ -199,37 +194,37 @@ void JudgeShortBuffer(const Call& call, size_t length) {
   if (call.result == kInvalidParam) {
     call.Conforms(FunctionClauses(Op::kGet).returns, "an error", situation);
   }
-  call.Expects(clause::kGetShortBuffer, kInvalidParam, call.result, situation);
+  call.Expects("cmap_get.short_buffer", kInvalidParam, call.result, situation);
 }
 
 // Compares the outputs of a shortcut with the map.
 void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
   const ValueType type = *TypeGotBy(call.step->op);
-  const std::string_view own = GetShortcutClause(type);
-  const auto setter = ShortcutThatSet(entry);
+  const std::string_view own = ShortcutClause(call.step->op);
+  const std::string_view setter = ShortcutThatSet(entry);
   if (entry.value->type != type) {
     const std::string part = TypesPart(entry.value->type, type);
     const About about(call, part);
-    return call.Expects(clause::kGetOtherType, "CS_ERR_INVALID_PARAM", call.result);
+    return call.Expects("cmap_get.shortcuts.other_type", "CS_ERR_INVALID_PARAM", call.result);
   }
   // The trace does not show whether the shortcut that set the value or the one that got it was
   // wrong.
   const auto blame = [&](std::string_view outcome, const std::string& detail) {
     call.Departs(own, outcome, detail);
-    if (setter) call.Departs(SetShortcutClause(*setter), outcome, detail);
+    if (!setter.empty()) call.Departs(setter, outcome, detail);
   };
   if (!call.Ok()) return blame(call.result, "expected CS_OK, because the key has the type");
   if (GetShows(*call.step, *call.outputs, *entry.value)) {
     call.Conforms(own, "as stored");
-    if (type == ValueType::kString) call.Conforms(clause::kGetStringAllocated, "a text");
-    if (setter) call.Conforms(SetShortcutClause(*setter), "as stored");
+    if (type == ValueType::kString) call.Conforms("cmap_get.shortcuts.string.allocated", "a text");
+    if (!setter.empty()) call.Conforms(setter, "as stored");
     return;
   }
   const std::string_view got = call.Output("value");
   const std::string detail =
       fmt::format("expected {}, got {}", ShownByGet(*call.step, *entry.value), got);
   if (got == "NULL" || got == "untouched") {
-    return call.Departs(clause::kGetStringAllocated, "no text", detail);
+    return call.Departs("cmap_get.shortcuts.string.allocated", "no text", detail);
   }
   blame("another value", detail);
 }
@@ -261,22 +256,22 @@ void JudgeChange(RunState& state, const Call& call) {
       call.Expects(row.read_only, "CS_ERR_ACCESS", call.result);
       break;
     case Objection::kLength:
-      call.Expects(clause::kSetKeyLength, "CS_ERR_NAME_TOO_LONG", call.result);
+      call.Expects("cmap_set.key_length", "CS_ERR_NAME_TOO_LONG", call.result);
       break;
     case Objection::kNotExist:
     case Objection::kUnusualName:
       JudgeAbsentKey(call);
       break;
     case Objection::kCharacters:
-      JudgeOpen(call, clause::kSetKeyCharacters, clause::kUndocKeyCharacters);
+      JudgeOpen(call, "cmap_set.key_characters", "undocumented.set.key_characters");
       break;
     case Objection::kValue:
-      JudgeOpen(call, {}, clause::kUndocValueLength, ValueProblem(*step.value));
+      JudgeOpen(call, {}, "undocumented.set.value_length", ValueProblem(*step.value));
       break;
     case Objection::kNotInteger: {
       const About about(call, ValueTypeName(entry.value->type));
-      JudgeOpen(call, step.op == Op::kInc ? clause::kIncTypes : clause::kDecTypes,
-                clause::kUndocNotInteger, InFunction(step.op));
+      JudgeOpen(call, step.op == Op::kInc ? "cmap_inc.types" : "cmap_dec.types",
+                "undocumented.adjust.not_an_integer", InFunction(step.op));
       break;
     }
     case Objection::kUnknown:
@@ -297,10 +292,10 @@ void JudgeGet(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeWritten(call);
   if (step.null_output) {
-    return call.Records(clause::kUndocNullOutput, call.result, SituationId::kTypedGetters);
+    return call.Records("undocumented.null_output", call.result, SituationId::kTypedGetters);
   }
   if (step.buffer_size && step.null_value_len) {
-    return call.Records(clause::kUndocNullOutput, call.result, SituationId::kBufferWithoutLength);
+    return call.Records("undocumented.null_output", call.result, SituationId::kBufferWithoutLength);
   }
   if (!step.key) return JudgeLackingArgument(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);

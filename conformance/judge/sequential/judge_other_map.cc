@@ -18,15 +18,16 @@ constexpr std::string_view kClearPrefix = "stats.clear.";
 std::string_view ClauseOf(const Statistic& statistic) {
   switch (statistic.group) {
     case StatisticGroup::kTotem:
-      return clause::kStatsTotem;
+      return "cmap_keys.stats.srp";
     case StatisticGroup::kLink:
-      return statistic.name == "tx_total_retries" ? clause::kStatsRetries : clause::kStatsLinks;
+      return statistic.name == "tx_total_retries" ? "cmap_keys.stats.knet.retries"
+                                                  : "cmap_keys.stats.knet";
     case StatisticGroup::kConnections:
-      return clause::kStatsConnections;
+      return "cmap_keys.stats.ipcs";
     case StatisticGroup::kConnection:
-      if (statistic.name == "queue_size") return clause::kStatsQueueSize;
-      if (statistic.name == "service_id") return clause::kStatsServiceId;
-      return clause::kStatsConnection;
+      if (statistic.name == "queue_size") return "cmap_keys.stats.connection.queue_size";
+      if (statistic.name == "service_id") return "cmap_keys.stats.connection.service_id";
+      return "cmap_keys.stats.connection";
   }
   return {};
 }
@@ -42,7 +43,7 @@ void RecordType(const Call& call, const Statistic& statistic) {
   const std::string_view type = call.Output("type");
   const std::string_view expected = ValueTypeName(statistic.type);
   if (type.empty()) return;
-  call.Records(clause::kUndocStatsTypes,
+  call.Records("undocumented.stats_types",
                type == expected ? "as in corosync 3.1" : fmt::format("{} for {}", type, expected));
 }
 
@@ -66,12 +67,12 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
   const About about(call, "the statistics");
   const bool again = !iterator->given.insert(key).second;
   if (again && !key.starts_with(kConnectionStatistics)) {
-    call.Departs(clause::kIterNext, "a key twice", key);
+    call.Departs("cmap_iter_next.next", "a key twice", key);
   }
   if (key.starts_with(iterator->prefix)) {
-    return call.Conforms(clause::kIterPrefix, kAsDocumented);
+    return call.Conforms("cmap_iter_init.prefix", kAsDocumented);
   }
-  call.Departs(clause::kIterPrefix, "a key without the prefix",
+  call.Departs("cmap_iter_init.prefix", "a key without the prefix",
                fmt::format("expected keys with {}, got {}", iterator->prefix, key));
 }
 
@@ -95,8 +96,8 @@ void JudgeStatisticsEnd(RunState& state, const Call& call) {
 void JudgeStatisticRead(ClearedStatistics& cleared_statistics, const Call& call) {
   const std::string& key = *call.step->key;
   if (key.starts_with(kClearPrefix)) {
-    if (!call.Ok()) return call.Conforms(clause::kStatsClear, "cannot be read");
-    return call.Departs(clause::kStatsClear, "can be read", key);
+    if (!call.Ok()) return call.Conforms("cmap_keys.stats.clear", "cannot be read");
+    return call.Departs("cmap_keys.stats.clear", "can be read", key);
   }
   const Statistic* const known = FindStatistic(key);
   if (known == nullptr) return;
@@ -109,8 +110,8 @@ void JudgeStatisticRead(ClearedStatistics& cleared_statistics, const Call& call)
   const auto cleared = cleared_statistics.Read(key, *number);
   if (!cleared) return;
   const About about(call, cleared->what);
-  if (*number < cleared->before) return call.Conforms(clause::kStatsClear, "cleared");
-  call.Departs(clause::kStatsClear, "not cleared",
+  if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
+  call.Departs("cmap_keys.stats.clear", "not cleared",
                fmt::format("{} was {} before {}{} was set, and is now {}", key, cleared->before,
                            kClearPrefix, cleared->what, *number));
 }
@@ -121,7 +122,7 @@ void JudgeClearing(RunState& state, const Call& call) {
   const auto known = std::find(names.begin(), names.end(), what);
   if (known == names.end() || !call.step->value) return;
   const About about(call, *known);
-  call.Expects(clause::kStatsClear, "CS_OK", call.result);
+  call.Expects("cmap_keys.stats.clear", "CS_OK", call.result);
   if (!call.Ok()) return;
   state.cleared_statistics.Clear(*known);
   state.statistic_watches.Forget();
@@ -137,18 +138,18 @@ void JudgeStatisticChange(RunState& state, const Call& call) {
   // Other errors leave the statistic unchanged, too. The functions' own clauses judge them.
   if (!call.Ok() && call.result != "CS_ERR_ACCESS") return;
   const About about(call, FunctionClauses(step.op).function);
-  call.Expects(clause::kStatsReadOnly, "CS_ERR_ACCESS", call.result);
+  call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", call.result);
 }
 
 void JudgeLongName(const Call& call) {
   if (EffectOf(call.step->op) != OpEffect::kSets) return JudgeAbsentKey(call);
-  call.Expects(clause::kSetKeyLength, "CS_ERR_NAME_TOO_LONG", call.result);
+  call.Expects("cmap_set.key_length", "CS_ERR_NAME_TOO_LONG", call.result);
 }
 
 // The map of statistics must have only its own keys.
 void JudgeMap(const Call& call, bool right, std::string_view outcome, std::string_view key) {
-  if (right) return call.Conforms(clause::kMapStats, outcome);
-  call.Departs(clause::kMapStats, "a key of another map", std::string(key));
+  if (right) return call.Conforms("cmap_initialize_map.stats", outcome);
+  call.Departs("cmap_initialize_map.stats", "a key of another map", std::string(key));
 }
 
 }  // namespace
@@ -177,7 +178,7 @@ void JudgeOtherMap(RunState& state, const Call& call) {
     case OpEffect::kCounts:
       if (own) return JudgeStatisticChange(state, call);
       if (step.key->size() > kLongestKey) return JudgeLongName(call);
-      return call.Records(clause::kUndocStatsMap, call.result, InFunction(step.op));
+      return call.Records("undocumented.stats_map", call.result, InFunction(step.op));
     case OpEffect::kConnects:
     case OpEffect::kFinalizes:
     case OpEffect::kDescriptor:
@@ -203,21 +204,21 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
   const std::string_view key = event.Field("key");
   const std::string_view word = event.Field("event");
   if (!key.starts_with(kStatsPrefix)) {
-    return call.Departs(clause::kMapStats, "told of another map's key", std::string(key));
+    return call.Departs("cmap_initialize_map.stats", "told of another map's key", std::string(key));
   }
   if (word != "ADD" && word != "DELETE" && word != "MODIFY") {
-    call.Departs(clause::kCallbackEvent, "another event", std::string(word));
+    call.Departs("cmap_track_add.callback.event", "another event", std::string(word));
   }
   if (key == kClosedConnections) {
     if (!watches.Told(call.connection, News::kChanged)) return;
-    if (word == "MODIFY") return call.Conforms(clause::kStatsTrackedKey, "called");
-    return call.Departs(clause::kStatsTrackedKey, fmt::format("{} for MODIFY", word),
+    if (word == "MODIFY") return call.Conforms("cmap_keys.stats.tracked_key", "called");
+    return call.Departs("cmap_keys.stats.tracked_key", fmt::format("{} for MODIFY", word),
                         std::string(key));
   }
   if (!key.starts_with(kConnectionStatistics) || (word != "ADD" && word != "DELETE")) return;
   if (!watches.Told(call.connection, word == "ADD" ? News::kCame : News::kWent)) return;
   const About about(call, word);
-  call.Conforms(clause::kStatsTrackedPrefix, "called");
+  call.Conforms("cmap_keys.stats.tracked_prefix", "called");
 }
 
 void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
@@ -227,7 +228,8 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
   for (const News news : watches.TakeOwed(call.connection, call.begun_ns)) {
     const bool key = news == News::kChanged;
     const About about(call, news == News::kCame ? "ADD" : "DELETE");
-    call.Departs(key ? clause::kStatsTrackedKey : clause::kStatsTrackedPrefix, "not called",
+    call.Departs(key ? "cmap_keys.stats.tracked_key" : "cmap_keys.stats.tracked_prefix",
+                 "not called",
                  key ? "a connection was closed, and the tracker of the count was not told"
                      : "a connection came or went, and the tracker of the prefix was not told");
   }

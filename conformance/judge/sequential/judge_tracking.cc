@@ -10,8 +10,6 @@ namespace {
 
 constexpr int32_t kComeAndGo = kTrackAdd | kTrackDelete;
 constexpr int32_t kEventBits = kComeAndGo | kTrackModify;
-constexpr std::string_view kUndocStatsPrefix = "undocumented.track_add.stats_prefix";
-constexpr std::string_view kUndocStatsBits = "undocumented.track_add.stats_bits";
 
 void AddTracker(RunState& state, const Call& call, Tracker::State tracker_state) {
   Tracker t;
@@ -34,8 +32,8 @@ void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
   const bool taken = std::any_of(trackers.begin(), trackers.end(), [&](const Tracker& t) {
     return t.connection == call.connection && t.state != Tracker::State::kDeleted && t.name == name;
   });
-  if (!taken) return call.Conforms(clause::kTrackHandle, "a new handle");
-  call.Departs(clause::kTrackHandle, "the handle of another tracker",
+  if (!taken) return call.Conforms("cmap_track_add.cmap_track_handle", "a new handle");
+  call.Departs("cmap_track_add.cmap_track_handle", "the handle of another tracker",
                fmt::format("{} belongs to a tracker that was not deleted", name));
 }
 
@@ -49,7 +47,8 @@ void JudgeTracked(const Table<Tracker>& trackers, const Call& call) {
     (t.key == call.step->key ? same_key : other_key) = true;
   }
   if (call.Ok() || (!same_key && !other_key)) return JudgeOk(call);
-  call.Departs(same_key ? clause::kSeveralTimes : clause::kSeveralKeys, call.result,
+  call.Departs(same_key ? "cmap_track_add.several_times" : "cmap_track_add.several_keys",
+               call.result,
                fmt::format("expected CS_OK beside another tracker, got {}", call.result));
 }
 
@@ -68,16 +67,17 @@ bool JudgeTrackedStatistics(const Call& call) {
   const int32_t mask = call.step->track;
   if (mask == (kTrackModify | kTrackPrefix)) {
     if (call.Ok()) {
-      call.Departs(clause::kNotesStatsKeys, "modifications of a prefix",
+      call.Departs("cmap_track_add.notes.stats_keys", "modifications of a prefix",
                    "expected an error for modifications of a prefix of the statistics");
     } else {
-      call.Conforms(clause::kNotesStatsKeys, "an error", SituationId::kPrefixModified);
+      call.Conforms("cmap_track_add.notes.stats_keys", "an error", SituationId::kPrefixModified);
     }
     return true;
   }
   const bool key = mask == kTrackModify;
   if (!key && mask != (kComeAndGo | kTrackPrefix)) return false;
-  call.Expects(key ? clause::kNotesStatsKeys : clause::kNotesStatsPrefixes, "CS_OK", call.result);
+  call.Expects(key ? "cmap_track_add.notes.stats_keys" : "cmap_track_add.notes.stats_prefixes",
+               "CS_OK", call.result);
   return false;
 }
 
@@ -85,20 +85,20 @@ bool JudgeTrackedStatistics(const Call& call) {
 // there is no such question.
 std::string_view OpenQuestion(const Call& call) {
   const Step& step = *call.step;
-  if (step.null_output) return clause::kUndocNullOutput;
-  if (step.key && step.key->size() > kLongestKey) return clause::kUndocLongKey;
+  if (step.null_output) return "undocumented.null_output";
+  if (step.key && step.key->size() > kLongestKey) return "undocumented.track_add.long_key";
   if (AsksForPartOfPrefix(call)) {
     // Only of modifications the page says that they cannot be tracked.
-    return step.track == (kTrackModify | kTrackPrefix) ? "" : kUndocStatsPrefix;
+    return step.track == (kTrackModify | kTrackPrefix) ? "" : "undocumented.track_add.stats_prefix";
   }
-  if (!step.key || step.key->empty()) return clause::kUndocNullKey;
-  if ((step.track & kEventBits) == 0) return clause::kUndocEmptyMask;
+  if (!step.key || step.key->empty()) return "undocumented.track_add.null_key";
+  if ((step.track & kEventBits) == 0) return "undocumented.track_add.empty_track_type";
   return {};
 }
 
 Situation OpenSituation(std::string_view open, const Step& step) {
-  if (open == clause::kUndocNullOutput) return InFunction(step.op);
-  if (open != clause::kUndocNullKey) return {};
+  if (open == "undocumented.null_output") return InFunction(step.op);
+  if (open != "undocumented.track_add.null_key") return {};
   return (step.track & kTrackPrefix) != 0 ? SituationId::kAddedWithPrefix
                                           : SituationId::kAddedWithoutPrefix;
 }
@@ -116,10 +116,11 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
     if (!refused && JudgedWithoutService(state, call)) return;
     if (!step.null_notify && call.connection->map == kStatistics) {
       if (call.Ok()) AddTracker(state, call, Tracker::State::kUncertain);
-      return call.Records(kUndocStatsBits, call.result);
+      return call.Records("undocumented.track_add.stats_bits", call.result);
     }
-    call.Expects(step.null_notify ? clause::kInvalidNotifyFn : clause::kInvalidTrackType,
-                 "CS_ERR_INVALID_PARAM", call.result);
+    call.Expects(
+        step.null_notify ? "cmap_track_add.invalid_notify_fn" : "cmap_track_add.invalid_track_type",
+        "CS_ERR_INVALID_PARAM", call.result);
     if (call.Ok()) AddTracker(state, call, Tracker::State::kUncertain);
     return;
   }
@@ -153,7 +154,7 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
   // This error is also correct if the service is gone.
   if (!refused && JudgedWithoutService(state, call)) return;
   if (!valid) {
-    call.Expects(clause::kTrackDeleteBadHandle, "CS_ERR_BAD_HANDLE", call.result,
+    call.Expects("cmap_track_delete.bad_handle", "CS_ERR_BAD_HANDLE", call.result,
                  IsUnchecked(step.raw_track) ? SituationId::kUncheckedHandle : SituationId::kUsual);
     if (!call.Ok()) return;
     // The call may have deleted any tracker, or none.

@@ -6,7 +6,6 @@
 #include <bit>
 #include <utility>
 
-#include "conformance/judge/clause_ids.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"
 
@@ -93,19 +92,19 @@ std::string_view LostEvents::ClauseOfLost(const Event& lost, const Survey& surve
         return other.connection == t.connection && other.key == t.key &&
                other.IsPrefix() == t.IsPrefix();
       })) {
-    return clause::kSeveralTimes;
+    return "cmap_track_add.several_times";
   }
   const bool prefix = survey.anything ? survey.PrefixesMissing() : IsPrefixed(delivery_, lost);
-  if (prefix && !survey.OneKindMissing()) return clause::kTrackPrefix;
+  if (prefix && !survey.OneKindMissing()) return "cmap_track_add.track_type.prefix";
   if ((survey.kinds & kind) == 0) return EventClause(kind);
   if (ToldToAnother(delivery_, lost,
                     [&](const Tracker& other) { return other.connection != t.connection; })) {
-    return clause::kSeveralConnections;
+    return "cmap_initialize.several";
   }
   if (ToldToAnother(delivery_, lost, [&](const Tracker& other) { return other.key != t.key; })) {
-    return clause::kSeveralKeys;
+    return "cmap_track_add.several_keys";
   }
-  return clause::kNotifyFn;
+  return "cmap_track_add.notify_fn";
 }
 
 // Tells whether some call on this connection surely left other events pending, and broke the same
@@ -125,7 +124,7 @@ bool LostEvents::ExplainedByConvicted(const std::vector<Index<Passing>>& passing
 bool LostEvents::IsFaultOfCall(const Event& e, const std::vector<Index<Passing>>& passings,
                                const Survey& survey) const {
   if (std::all_of(passings.begin(), passings.end(), [&](Index<Passing> index) {
-        return passings_[index].clause == clause::kFdPoll;
+        return passings_[index].clause == "cmap_fd_get.poll";
       })) {
     return true;
   }

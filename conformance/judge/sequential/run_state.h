@@ -13,7 +13,6 @@
 #include <set>
 #include <vector>
 
-#include "conformance/judge/clause_ids.h"
 #include "conformance/judge/judge.h"
 #include "conformance/judge/model/iterators.h"
 #include "conformance/judge/model/map_model.h"
