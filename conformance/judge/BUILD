@@ -168,9 +168,7 @@ cc_test(
     )
     for name in [
         "cmap_search_test",
-        "history_test",
         "linearizer_test",
-        "history_queries_test",
         "linearization_test",
     ]
 ]
@@ -190,7 +188,6 @@ cc_test(
     )
     for name in [
         "map_model_test",
-        "service_model_test",
     ]
 ]
 

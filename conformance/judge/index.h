@@ -35,6 +35,7 @@ class Index {
 template <typename T>
 class Table {
  public:
+  void Reserve(size_t size) { rows_.reserve(size); }
   Index<T> Add(T row) {
     rows_.push_back(std::move(row));
     return Index<T>(rows_.size() - 1);

@@ -1,63 +1,79 @@
 #include "conformance/judge/judge.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <span>
 #include <string>
 #include <utility>
 
-#include "conformance/judge/concurrent/history.h"
 #include "conformance/judge/concurrent/judge_history.h"
-#include "conformance/judge/sequential/after_fault.h"
-#include "conformance/judge/sequential/judge_leftovers.h"
-#include "conformance/judge/sequential/run_state.h"
+#include "conformance/judge/history.h"
+#include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline judge {
 namespace {
 
 std::vector<Observation> NotATrace(int32_t step, std::string detail) {
-  Observation seen;
-  seen.clause = "harness.trace";
-  seen.outcome = "does not fit the plan";
-  seen.conformity = Conformity::kDeparts;
-  seen.step = step;
-  seen.detail = std::move(detail);
-  return {std::move(seen)};
+  return {{"harness.trace",
+           {},
+           "does not fit the plan",
+           Conformity::kDeparts,
+           step,
+           std::move(detail)}};
 }
 
-std::string Describe(size_t line, const TraceEvent& event) {
-  return "line " + std::to_string(line) + " of the API level: " + event.mark + " " +
-         std::to_string(event.step) + " " + std::string(event.word) +
-         " does not follow from the lines before it";
-}
-
-// Tells whether the library lacks the function. Then the call was never made.
-bool IsNotOffered(const TraceEvent& call, const TraceEvent& next) {
-  return call.mark == '>' && next.mark == '<' && next.step == call.step &&
-         next.word == "NOT_OFFERED";
-}
-
-bool IsBeyondTheModel(const Plan& plan, const TraceEvent& event) {
-  const Fault* fault = FaultOf(plan.faults, event);
-  return fault != nullptr && !ModelFollows(*fault);
-}
-
-// The model of histories does not know the keys that a real daemon has and changes by itself.
-bool KeepsToOwnKeys(const Plan& plan) {
-  return std::ranges::all_of(StepsById(plan), [](const Step* step) {
-    return step->key ? step->key->starts_with("test.") : EffectOf(step->op) != OpEffect::kTracks;
+// Tells whether the search for an order can judge the run. A trace in real time does not show when
+// changes of other clients took effect. The search does not know input, nor the keys that a real
+// daemon has and changes by itself.
+bool OrderCanBeSearched(const RunState& state) {
+  const bool live = state.options.live;
+  if ((live && !state.options.in_world) || IsOnlySimulated(state.plan)) return false;
+  return std::all_of(state.steps.begin(), state.steps.end(), [live](const Step* step) {
+    const bool own_key =
+        step->key ? step->key->starts_with("test.") : EffectOf(step->op) != OpEffect::kTracks;
+    return step->op != Op::kInput && (own_key || !live);
   });
 }
 
-// Judges the lines from `from` on, which the walk cannot follow. A trace in real time does not show
-// when changes of other clients took effect, so it is not judged as a history.
-std::vector<Observation> JudgeRest(RunState& state, const std::vector<TraceEvent>& events,
-                                   size_t from) {
-  const bool exact = !state.options.live || (state.options.in_world && KeepsToOwnKeys(state.plan));
-  if (!exact || !HistoryKnows(state.plan)) {
-    JudgeAfterFault(state, std::span(events).subspan(from));
-  } else if (!JudgeHistory(state.observations, state.plan, events, static_cast<int32_t>(from))) {
+// Judges the lines after a fault that made several outcomes right. The call that it struck in gets
+// one observation; without such a call, the next one does. No fault excuses a crash, an exit or a
+// hang.
+void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
+  const Step* struck = state.calls.empty() ? nullptr : state.calls.back().step;
+  const Step* last = struck;
+  bool told = false;
+  for (const Moment& moment : std::span(history.moments).subspan(from)) {
+    const TraceEvent& event = *moment.event;
+    if (event.mark == '>') last = moment.step;
+    if (struck == nullptr) struck = last;
+    const bool over = event.mark == '=' || (event.mark == '<' && moment.step == struck);
+    if (struck == nullptr || !over || std::exchange(told, true) || !IsOfLibrary(struck->op))
+      continue;
+    state.observations.Add({ClauseOf(*struck), SituationId::kFaultInCall, std::string(event.word),
+                            Conformity::kUnknown, struck->id,
+                            "a fault made several outcomes right"});
+  }
+  const EndingKind kind = history.ending.value_or(EndingKind::kFinished);
+  if (kind != EndingKind::kCrash && kind != EndingKind::kExit && kind != EndingKind::kHang) return;
+  if (last == nullptr || !IsOfLibrary(last->op)) return;
+  StepObserver(state.observations, last->id)
+      .Departs(ClauseOf(*last), BreakdownOutcome(kind, history.ending_detail),
+               fmt::format("the run ended in {}: {} {}", OpName(last->op), EndingName(kind),
+                           history.ending_detail),
+               SituationId::kAfterFault);
+}
+
+// Judges the lines from `from` on, which the walk cannot follow.
+std::vector<Observation> JudgeRest(RunState& state, History& history, size_t from) {
+  const auto misfits = [](const Moment& moment) { return moment.kind == Moment::Kind::kMisfit; };
+  if (!OrderCanBeSearched(state)) {
+    JudgeCrashAlone(state, history, from);
+  } else if (!history.ending || std::ranges::any_of(history.moments, misfits)) {
     return NotATrace(-1, "its calls and returns do not fit together");
+  } else {
+    JudgeHistory(state.observations, state.plan, history, static_cast<int32_t>(from));
   }
   return state.observations.Take();
 }
@@ -70,21 +86,25 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
   if (!events) return NotATrace(-1, "a line is not a trace line");
   RunState state(plan, options);
   state.observations.Reserve(2 * events->size());
-  if (!ModelFollows(plan)) return JudgeRest(state, *events, 0);
-  Walk walk(state);
-  for (size_t i = 0; i < events->size(); ++i) {
-    const TraceEvent& event = (*events)[i];
-    if (IsBeyondTheModel(plan, event)) return JudgeRest(state, *events, i + 1);
-    if (i + 1 < events->size() && IsNotOffered(event, (*events)[i + 1])) {
-      if (!walk.SkipCall(event)) return NotATrace(event.step, Describe(i + 1, event));
-      ++i;
-      continue;
+  History history = ReadHistory(state.steps, plan.faults, *events);
+  if (!WalkFollows(plan)) return JudgeRest(state, history, 0);
+  Walk walk(state, history);
+  size_t lines = 0;
+  for (const Moment& moment : history.moments) {
+    ++lines;
+    if (moment.fault != nullptr && !WalkFollows(*moment.fault)) {
+      return JudgeRest(state, history, lines);
     }
-    if (!walk.Next(event)) return NotATrace(event.step, Describe(i + 1, event));
+    if (const TraceEvent& event = *moment.event; !walk.Next(moment)) {
+      return NotATrace(
+          event.step,
+          fmt::format("line {} of the API level: {} {} {} does not follow from the lines before it",
+                      lines, event.mark, event.step, event.word));
+    }
     // The judge lost track of the run, so later lines mean nothing.
     if (state.derailed) return state.observations.Take();
   }
-  if (!walk.Complete()) return NotATrace(-1, "the trace has no ending");
+  if (!history.ending) return NotATrace(-1, "the trace has no ending");
   state.lost.Judge();
   JudgeLeftovers(state, trace);
   return state.observations.Take();

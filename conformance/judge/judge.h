@@ -9,8 +9,9 @@
 // only records what they leave open. Each step that a clause judges gives an observation, whether
 // it conforms or not. So the counts show what was exercised.
 //
-// After a fault that the model cannot follow (sequential/after_fault.h), the judge looks only for a
-// crash, which is never correct.
+// Where that walk cannot follow (several tasks, signals, most faults), the judge searches for an
+// order that explains the trace (concurrent/judge_history.h). Where it cannot do that either, it
+// looks only for a crash, which is never correct.
 //
 // The id of `situation` (situations.inc) and `outcome` never change, because expectations name
 // them. Details of one case go into `detail`.

@@ -71,6 +71,18 @@ TEST(JudgeTest, BlamesTheHarnessForInvalidTraces) {
   }
 }
 
+TEST(JudgeTest, BlamesTheHarnessForLinesOfTasksThatDoNotFitTogether) {
+  const Plan plan = PlanOf(
+      "  - {op: initialize}\n  - {op: start, task: 1}\n"
+      "tasks: [{task: 1, steps: [{op: fd_get}]}]\n");
+  for (const char* trace :
+       {"0 < 2 CS_OK\n0 = finished\n", "0 > 0 set\n0 = finished\n", "0 > 0 initialize\n",
+        "0 > 0 initialize\n0 > 1 start task=1\n0 = finished\n", "0 ! 0 handle=h1\n0 = finished\n",
+        "0 > 2 fd_get task=1\n0 < 2 CS_OK\n0 = finished\n"}) {
+    EXPECT_TRUE(IsHarnessTrace(Judge(plan, trace, {}))) << trace;
+  }
+}
+
 TEST(JudgeTest, BlamesTheHarnessForMissingSteps) {
   const std::string half = kTrace.substr(0, kTrace.find("0 @ 4"));
   EXPECT_TRUE(IsHarnessTrace(Judge(PlanOf(kSteps), half + "0 = finished\n", {})));

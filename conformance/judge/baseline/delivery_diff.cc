@@ -33,7 +33,7 @@ struct Told {
   auto operator<=>(const Told&) const = default;
 };
 
-struct History {
+struct KeyHistory {
   std::vector<Happened> happened;
   std::vector<Told> told;
   bool cut = false;  // more happened, but is left out
@@ -164,14 +164,14 @@ class Comparison {
   }
 
   // Returns the key's history up to event `end`, or until `most` things have happened.
-  static History HistoryOf(const RunRecord& run, const TrackerEvents& events, size_t end,
-                           size_t most, std::string_view key) {
+  static KeyHistory HistoryOf(const RunRecord& run, const TrackerEvents& events, size_t end,
+                              size_t most, std::string_view key) {
     std::vector<size_t> indexes = events.of_all_keys;
     if (const auto at = events.of_key.find(key); at != events.of_key.end()) {
       const auto middle = indexes.insert(indexes.end(), at->second.begin(), at->second.end());
       std::inplace_merge(indexes.begin(), middle, indexes.end());
     }
-    History history;
+    KeyHistory history;
     for (const size_t i : indexes) {
       if (i >= end) break;
       const TraceEvent& event = run.events[i];
@@ -283,14 +283,14 @@ class Comparison {
     if (end == 0) return;
     const size_t baseline_end = EmptiedAt(baseline_, tracker.connection);
     for (const std::string_view key : KeysTold()) {
-      const History run = HistoryOf(run_, in_run_, end, SIZE_MAX, key);
-      const History expected =
+      const KeyHistory run = HistoryOf(run_, in_run_, end, SIZE_MAX, key);
+      const KeyHistory expected =
           HistoryOf(baseline_, in_baseline_, baseline_end, run.happened.size(), key);
       if (expected.happened == run.happened) CompareKey(expected, run.told, tracker, key);
     }
   }
 
-  void CompareKey(const History& baseline, std::vector<Told> told, const Step& tracker,
+  void CompareKey(const KeyHistory& baseline, std::vector<Told> told, const Step& tracker,
                   std::string_view key) {
     std::vector<Told> expected = baseline.told;
     if (expected == told) return;

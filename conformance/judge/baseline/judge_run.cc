@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "conformance/judge/baseline/delivery_diff.h"
-#include "conformance/judge/baseline/service_timeline.h"
+#include "conformance/judge/function_clauses.h"
+#include "conformance/judge/history.h"
+#include "conformance/judge/model/service_model.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 #include "sim/plan/operations.h"
@@ -55,7 +57,9 @@ class RunJudging {
         baseline_(judge.baseline_),
         faults_(faults),
         run_(run),
-        story_(judge.steps_, faults, run) {}
+        history_(ReadHistory(judge.steps_, faults, run.events)),
+        open_step_(CallAt(history_.moments.back())),
+        open_(FunctionOf(open_step_)) {}
 
   std::vector<RunFinding> Judge() {
     Follow();
@@ -79,30 +83,46 @@ class RunJudging {
     findings_.push_back({std::move(kind), std::move(function), std::move(detail)});
   }
 
-  static std::string FunctionOf(const Step& step) {
-    std::string name = (IsOfLibrary(step.op) ? "cmap_" : "") + std::string(OpName(step.op));
-    if (step.op == Op::kDispatch) name += " " + DispatchModeName(step.mode);
+  static std::string FunctionOf(const Step* step) {
+    if (step == nullptr) return "between calls";
+    std::string name = (IsOfLibrary(step->op) ? "cmap_" : "") + std::string(OpName(step->op));
+    if (step->op == Op::kDispatch) name += " " + DispatchModeName(step->mode);
     return name;
   }
 
-  // Notes which call was open when the last fault struck, and which at the end.
+  // Returns the call that the line is about, or that was open at it. Null: there is none.
+  const Step* CallAt(const Moment& moment) const {
+    return moment.operation ? history_.operations[moment.operation].step : nullptr;
+  }
+
+  // Notes the call in which the last fault struck, and what became of the service and of the
+  // connections.
   void Follow() {
-    std::vector<const Step*> open;
-    for (const TraceEvent& event : run_.events) {
-      if (event.mark == '>') open.push_back(judge_.steps_.Of(event));
-      if (event.mark == '<' && !open.empty()) open.pop_back();
-      if (event.mark == '*') {
-        struck_in_ =
-            open.empty() || open.back() == nullptr ? "between calls" : FunctionOf(*open.back());
+    std::set<int32_t> connections;  // that are open, or being opened
+    for (const Moment& moment : history_.moments) {
+      const int32_t epoch = service_.epoch();
+      service_.Follow(moment);
+      if (service_.epoch() != epoch)
+        died_with_service_ += std::ssize(std::exchange(connections, {}));
+      if (service_.SurelyDead()) open_one_is_gone_ = true;
+      const Step* const call = CallAt(moment);
+      if (moment.event->mark == '*') struck_in_ = FunctionOf(call);
+      if (call == nullptr) continue;
+      const bool returns = moment.kind == Moment::Kind::kReturn;
+      if (moment.kind == Moment::Kind::kCall && MakesConnection(call->op)) {
+        connections.insert(call->connection);
+      }
+      if (returns && call->op == Op::kFinalize) connections.erase(call->connection);
+      if (open_step_ == nullptr || call->connection != open_step_->connection) continue;
+      if (moment.event->word == "service.connection.close") open_one_is_gone_ = true;
+      if (returns && call->op == Op::kInitialize && moment.event->word == "CS_OK") {
+        open_one_is_gone_ = false;
       }
     }
-    open_step_ = open.empty() ? nullptr : open.back();
-    open_ = open_step_ == nullptr ? "between calls" : FunctionOf(*open_step_);
   }
 
   void JudgeEnding() {
-    std::string detail;
-    for (const TraceField& field : run_.events.back().fields) detail += std::string(field.value);
+    const std::string detail(history_.ending_detail);
     switch (run_.ending) {
       case EndingKind::kFinished:
       case EndingKind::kUntil:  // only programs end so, and they are not judged here
@@ -124,8 +144,7 @@ class RunJudging {
   bool MayWaitForEvents() const {
     if (open_step_ == nullptr) return false;
     if (open_step_->op == Op::kPoll) return true;
-    return open_step_->op == Op::kDispatch &&
-           (open_step_->mode == kDispatchOne || open_step_->mode == kDispatchBlocking);
+    return open_step_->op == Op::kDispatch && MayWait(open_step_->mode, /*callbacks=*/0);
   }
 
   std::optional<int32_t> WaitingConnection() const {
@@ -134,79 +153,54 @@ class RunJudging {
     return open_step_->connection;
   }
 
-  // Tells whether the connection of the open call is gone: the service died or closed it, and the
-  // client did not connect again.
-  bool ConnectionIsGone() const {
-    bool gone = false;
-    std::vector<const Step*> open;
-    for (size_t i = 0; i < run_.events.size(); ++i) {
-      const TraceEvent& event = run_.events[i];
-      const Step* step = judge_.steps_.Of(event);
-      if (event.mark == '>') open.push_back(step);
-      if (event.mark == '<' && !open.empty()) open.pop_back();
-      if (event.mark == '*' && event.word == "service.connection.close" && !open.empty() &&
-          open.back() != nullptr && open.back()->connection == open_step_->connection) {
-        gone = true;
-      }
-      if (story_.At(i) == ServiceTimeline::State::kDead) gone = true;
-      if (event.mark == '<' && step != nullptr && step->op == Op::kInitialize &&
-          event.word == "CS_OK" && step->connection == open_step_->connection) {
-        gone = false;
-      }
-    }
-    return gone;
-  }
-
   void JudgeWaiting(const std::string& detail) {
     if (!OnlyOfCorrectService(faults_)) return;
-    if (open_step_ != nullptr) {
-      const bool stopped = story_.AtEnd() == ServiceTimeline::State::kStopped;
-      if (stopped && AsksService(open_step_->op)) return;
-      // Missing events are a finding of their own.
-      if (MayWaitForEvents() && !ConnectionIsGone()) return;
-    }
+    if (open_step_ != nullptr && service_.PerhapsStopped() && AsksService(open_step_->op)) return;
+    // Missing events are a finding of their own.
+    if (MayWaitForEvents() && !open_one_is_gone_) return;
     Add("waits", open_, detail);
   }
 
   // --- Values ------------------------------------------------------------------------------------
 
-  void CheckKeyAndValue(std::string_view key, std::string_view value, std::string function) {
+  void CheckKeyAndValue(std::string_view key, std::string_view value, const Step* call) {
     const auto known = judge_.values_.find(key);
     if (known == judge_.values_.end()) {
-      return Add("wrong value", std::move(function), "the key " + std::string(key));
+      return Add("wrong value", FunctionOf(call), "the key " + std::string(key));
     }
     if (value.empty() || value.starts_with("unset") || judge_.counters_.count(key) != 0) return;
     if (known->second.count(std::string(value)) != 0) return;
-    Add("wrong value", std::move(function), std::string(key) + " = " + std::string(value));
+    Add("wrong value", FunctionOf(call), std::string(key) + " = " + std::string(value));
   }
 
-  void CheckSize(std::string_view key, const TraceEvent& event, std::string function) {
+  void CheckSize(std::string_view key, const TraceEvent& event, const Step* call) {
     const auto known = judge_.sizes_.find(key);
     if (known == judge_.sizes_.end()) {
-      return Add("wrong value", std::move(function), "the key " + std::string(key));
+      return Add("wrong value", FunctionOf(call), "the key " + std::string(key));
     }
     const std::string size = SizeText(event.Field("type"), event.Field("len"));
     if (known->second.count(size) != 0) return;
-    Add("wrong value", std::move(function), std::string(key) + ": " + size);
+    Add("wrong value", FunctionOf(call), std::string(key) + ": " + size);
   }
 
   void JudgeValues() {
-    for (const TraceEvent& event : run_.events) {
+    const Step* dispatch = nullptr;  // the last one
+    for (const Moment& moment : history_.moments) {
+      const TraceEvent& event = *moment.event;
+      const Step* const step = moment.step;
       if (event.mark == '!' && !event.Field("key").empty()) {
-        CheckKeyAndValue(event.Field("key"), event.Field("new"), open_at_callback_);
-        CheckKeyAndValue(event.Field("key"), event.Field("old"), open_at_callback_);
+        CheckKeyAndValue(event.Field("key"), event.Field("new"), dispatch);
+        CheckKeyAndValue(event.Field("key"), event.Field("old"), dispatch);
       }
-      const Step* step = judge_.steps_.Of(event);
-      if (step == nullptr) continue;
-      if (event.mark == '>' && step->op == Op::kDispatch) open_at_callback_ = FunctionOf(*step);
-      if (event.mark != '<' || event.word != "CS_OK") continue;
-      if (step->op == Op::kIterNext) CheckSize(event.Field("key"), event, FunctionOf(*step));
+      if (moment.kind == Moment::Kind::kCall && step->op == Op::kDispatch) dispatch = step;
+      if (moment.kind != Moment::Kind::kReturn || event.word != "CS_OK") continue;
+      if (step->op == Op::kIterNext) CheckSize(event.Field("key"), event, step);
       if (!step->key) continue;
       const std::string key = KeyText(*step->key);
       if (EffectOf(step->op) == OpEffect::kReads) {
-        CheckKeyAndValue(key, event.Field("value"), FunctionOf(*step));
+        CheckKeyAndValue(key, event.Field("value"), step);
       }
-      if (step->op == Op::kGet) CheckSize(key, event, FunctionOf(*step));
+      if (step->op == Op::kGet) CheckSize(key, event, step);
     }
   }
 
@@ -217,13 +211,6 @@ class RunJudging {
     bool finalized = false;  // and not initialized again
     std::string error;       // of the last finalize that failed
   };
-
-  // A later connection must work once all faults have struck and the service is up.
-  void JudgeInitialize(const Step& step, const TraceEvent& event, bool struck_within) {
-    if (event.word == "CS_OK" || struck_within || faults_struck_ < faults_.size()) return;
-    if (BaselineResult(event.step) != "CS_OK" || !was_up_) return;
-    Add("stays broken", struck_in_, FunctionOf(step) + " later: " + std::string(event.word));
-  }
 
   std::string_view BaselineResult(int32_t step) const {
     for (const TraceEvent& event : baseline_.events) {
@@ -243,24 +230,28 @@ class RunJudging {
       if (ok && slot.finalized) Add("handle kept", struck_in_, "finalized twice");
       if (ok) slot = {.open = false, .finalized = true, .error = {}};
     } else if (ok && slot.finalized && BaselineResult(event.step) != "CS_OK") {
-      Add("handle kept", struck_in_, FunctionOf(step) + " works after cmap_finalize");
+      Add("handle kept", struck_in_, FunctionOf(&step) + " works after cmap_finalize");
     }
   }
 
   void JudgeCalls() {
-    bool struck_within = false;
-    for (size_t i = 0; i < run_.events.size(); ++i) {
-      const TraceEvent& event = run_.events[i];
-      if (event.mark == '*') {
-        struck_within = true;
-        ++faults_struck_;
+    ServiceModel service;
+    size_t faults_struck = 0;
+    bool undisturbed = true;  // since the last call began, no fault struck, and the service was up
+    for (const Moment& moment : history_.moments) {
+      const TraceEvent& event = *moment.event;
+      service.Follow(moment);
+      if (event.mark == '*') ++faults_struck;
+      if (event.mark == '>') undisturbed = true;
+      if (event.mark == '*' || service.SurelyDead() || service.PerhapsStopped())
+        undisturbed = false;
+      if (moment.kind != Moment::Kind::kReturn) continue;
+      // A later connection must work once all faults have struck and the service is up.
+      if (moment.step->op == Op::kInitialize && event.word != "CS_OK" && undisturbed &&
+          faults_struck >= faults_.size() && BaselineResult(event.step) == "CS_OK") {
+        Add("stays broken", struck_in_, "cmap_initialize later: " + std::string(event.word));
       }
-      if (event.mark == '>') struck_within = false;
-      was_up_ = (was_up_ || event.mark == '>') && story_.At(i) == ServiceTimeline::State::kUp;
-      const Step* step = event.mark == '<' ? judge_.steps_.Of(event) : nullptr;
-      if (step == nullptr) continue;
-      if (step->op == Op::kInitialize) JudgeInitialize(*step, event, struck_within);
-      JudgeReturn(*step, event);
+      JudgeReturn(*moment.step, event);
     }
     for (const auto& [number, slot] : slots_) {
       if (!slot.open || slot.error.empty() || run_.ending != EndingKind::kFinished) continue;
@@ -302,7 +293,7 @@ class RunJudging {
   // fail.
   int64_t connections_not_cleaned() const {
     const int64_t misled = FailedCalls(faults_, {LibcCall::poll, LibcCall::kill});
-    return std::min(misled, story_.connections_at_death());
+    return std::min(misled, died_with_service_);
   }
 
   void JudgeLeft() {
@@ -316,7 +307,7 @@ class RunJudging {
     CheckDamage();
     // The service removes these, and a stopped one does so later. If the service died, the client
     // removes the files once it learns of the death.
-    if (story_.AtEnd() == ServiceTimeline::State::kStopped) return;
+    if (service_.PerhapsStopped()) return;
     const int64_t unremoved = closing + connections_not_cleaned();
     CheckLeft("files", left.files, expected.files,
               kFilesOfConnection * unremoved + FilesThatCannotGo());
@@ -329,13 +320,14 @@ class RunJudging {
   const RunRecord& baseline_;
   std::span<const Fault> faults_;
   const RunRecord& run_;
-  ServiceTimeline story_;
-  std::string struck_in_ = "between calls";
-  std::string open_at_callback_ = "between calls";
-  const Step* open_step_ = nullptr;
-  std::string open_;
-  size_t faults_struck_ = 0;
-  bool was_up_ = true;  // the service, since the open call began
+  const History history_;
+  const Step* const open_step_;  // the call in which the run ended, or null
+  const std::string open_;       // its function
+  std::string struck_in_ = FunctionOf(nullptr);
+  ServiceModel service_;           // at the end of the run
+  int64_t died_with_service_ = 0;  // connections
+  // The service died, or closed the open call's connection, and the client did not connect again.
+  bool open_one_is_gone_ = false;
   bool lost_handle_ = false;
   std::map<int32_t, Slot> slots_;
   std::vector<RunFinding> findings_;

@@ -209,29 +209,12 @@ cases:
       CONNECTED
       TRACKED
       > 2 set
+      * 0 service.process.kill nth=2
       < 2 CS_ERR_LIBRARY
       > 3 dispatch
       < 3 CS_ERR_LIBRARY
       = finished
     conforms: cmap_set.errors.CS_ERR_LIBRARY [] CS_ERR_LIBRARY
-  - name: what the library lacks asks the service nothing
-    plan: |
-      faults:
-      - {fault: service.process.kill, nth: 2}
-    steps: |
-      {op: initialize}
-      {op: inc, key: test.a}
-      {op: set, key: test.a, value: uint8:1}
-    trace: |
-      CONNECTED
-      > 1 inc
-      < 1 NOT_OFFERED
-      > 2 set
-      < 2 CS_ERR_LIBRARY
-      = finished
-    departs:
-      - cmap_initialize.connects [] CS_ERR_LIBRARY
-      - cmap_set.returns [] CS_ERR_LIBRARY
   - name: success of the request at which the service dies
     plan: |
       faults:
@@ -244,6 +227,7 @@ cases:
       CONNECTED
       TRACKED
       > 2 set
+      * 0 service.process.kill nth=2
       < 2 CS_OK
       = finished
     departs: cmap_set.errors.CS_ERR_LIBRARY [] CS_OK
@@ -296,6 +280,7 @@ cases:
     trace: |
       CONNECTED
       > 1 set
+      * 0 service.process.stop nth=1
       9 = stall sem_timedwait
     records: undocumented.stopped_service [] waits
   - name: a late reply changes nothing

@@ -4,10 +4,9 @@
 #include <string>
 #include <utility>
 
-#include "conformance/judge/concurrent/history.h"
-#include "conformance/judge/concurrent/history_queries.h"
 #include "conformance/judge/concurrent/linearization.h"
 #include "conformance/judge/concurrent/linearizer.h"
+#include "conformance/judge/concurrent/relations.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/operations.h"
@@ -54,7 +53,7 @@ class HistoryJudge {
       case Moment::Kind::kOther:
         return OnOther(At(moment.operation));
       case Moment::Kind::kFault:
-        return OnFault(*moment.event);
+        return OnFault(*moment.fault);
       case Moment::Kind::kHandler:
         return Shake();
       case Moment::Kind::kEnding:
@@ -106,8 +105,7 @@ class HistoryJudge {
     return true;
   }
 
-  void OnFault(const TraceEvent& event) {
-    const Fault& fault = *FaultOf(history_.plan->faults, event);
+  void OnFault(const Fault& fault) {
     if (OnlyDelays(fault)) return;
     ++faults_;
     Shake();
@@ -164,7 +162,7 @@ class HistoryJudge {
       told_ = lost_;
     }
     if (lost_) return;
-    if (operation.result == "NOT_OFFERED") return;
+    if (operation.result == kNotOfferedResult) return;
     if (step.op == Op::kDispatch) return OnDispatch(operation);
     if (!TakesPart(operation)) return;
     const bool right = operation.unknown || worlds_.Return(operation.index);
@@ -461,12 +459,9 @@ class HistoryJudge {
 
 }  // namespace
 
-bool JudgeHistory(Observations& observations, const Plan& plan, std::span<const TraceEvent> events,
-                  int32_t from) {
-  const auto history = ReadHistory(plan, events);
-  if (!history) return false;
-  HistoryJudge(observations, *history, from).Judge();
-  return true;
+void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from) {
+  RelateOperations(plan, history);
+  HistoryJudge(observations, history, from).Judge();
 }
 
 }  // namespace cmapsim::judge

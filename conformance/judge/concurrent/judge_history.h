@@ -1,7 +1,7 @@
 // Judges a run in which several tasks called, a signal's handler ran, or a fault struck that the
 // walk (sequential/walk.h) does not follow.
 //
-//   JudgeHistory(observations, plan, events, 0);      // observations from line 0 on
+//   JudgeHistory(observations, plan, history, 0);     // observations from line 0 on
 //
 // A run is correct if some order of its operations explains all results (linearizer.h). Each order
 // leads to a *world* (linearization.h). An operation that rules out the last world departs. It does
@@ -21,17 +21,15 @@
 #pragma once
 
 #include <cstdint>
-#include <span>
 
+#include "conformance/judge/history.h"
 #include "conformance/judge/observations.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline judge {
 
-// Returns false if the trace does not fit the plan. Lines before `from` are followed, but give no
+// The history must have an ending, and no misfits. Lines before `from` are followed, but give no
 // observations.
-[[nodiscard]] bool JudgeHistory(Observations& observations, const Plan& plan,
-                                std::span<const TraceEvent> events, int32_t from);
+void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from);
 
 }  // namespace cmapsim::judge

@@ -62,7 +62,7 @@ std::optional<bool> Linearization::ByConnection(const Operation& operation) {
 
 bool Linearization::Apply(const Operation& operation) {
   const Step& step = *operation.step;
-  if (operation.result == "NOT_OFFERED") return true;
+  if (operation.result == kNotOfferedResult) return true;
   if (operation.ByOther()) {
     if (service_dead_ && step.op != Op::kService) return true;
   } else if (UsesConnection(step.op)) {
@@ -91,19 +91,10 @@ bool Linearization::Apply(const Operation& operation) {
       return operation.Ok() || step.null_output;
     case OpEffect::kOfService:
       return ApplyService(step.action);
-    // No page promises which keys an iterator returns while keys come and go.
-    case OpEffect::kIterates:
-    case OpEffect::kFinalizes:
-    case OpEffect::kDispatches:
-    case OpEffect::kPolls:
-    case OpEffect::kTasks:
-    case OpEffect::kSleeps:
-    case OpEffect::kHandlers:
-    case OpEffect::kOfOthers:
-    case OpEffect::kOfCluster:
+    default:
+      // Iterators are among these. No page promises which keys they return while keys come and go.
       return true;
   }
-  return true;
 }
 
 bool Linearization::ApplyChange(const Operation& operation) {
@@ -206,22 +197,9 @@ bool Linearization::CarryOut(const Operation& operation) {
       // It is unknown whether the library or the service still has the tracker.
       return !std::exchange(tracker->second.perhaps, true);
     }
-    case OpEffect::kConnects:
-    case OpEffect::kDescriptor:
-    case OpEffect::kDispatches:
-    case OpEffect::kContext:
-    case OpEffect::kReads:
-    case OpEffect::kIterates:
-    case OpEffect::kPolls:
-    case OpEffect::kSleeps:
-    case OpEffect::kOfService:
-    case OpEffect::kTasks:
-    case OpEffect::kHandlers:
-    case OpEffect::kOfOthers:
-    case OpEffect::kOfCluster:
+    default:
       return false;
   }
-  return false;
 }
 
 // --- notifications

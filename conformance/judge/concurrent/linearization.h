@@ -15,7 +15,7 @@
 #include <optional>
 #include <vector>
 
-#include "conformance/judge/concurrent/history.h"
+#include "conformance/judge/history.h"
 #include "conformance/judge/model/map_model.h"
 
 namespace cmapsim::inline judge {

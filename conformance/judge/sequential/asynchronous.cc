@@ -1,14 +1,23 @@
-#include "conformance/judge/sequential/asynchronous.h"
-
+// Follows steps of the peer and the service that are in flight while the client goes on.
+//
+// On the virtual host an "@" line tells exactly when such a step took effect. Beside a real daemon
+// the step takes effect at some time after the client reached it, and before its "@" line. The line
+// may even come later than the callbacks that the step caused. Such a callback proves that the step
+// took effect before.
 #include <algorithm>
 
-#include "conformance/judge/sequential/callback_match.h"
+#include "conformance/judge/sequential/rules.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim::inline judge {
 namespace {
 
 bool ChangesKey(const Step& step) { return step.key && cmapsim::ChangesKey(step.op); }
+
+auto FindUnderWay(RunState& state, const Step& step) {
+  return std::find_if(state.under_way.begin(), state.under_way.end(),
+                      [&](const UnderWay& u) { return u.step == &step; });
+}
 
 void Commit(RunState& state, UnderWay& under_way, Nanos now_ns, Nanos due_ns) {
   under_way.committed = true;
@@ -19,14 +28,14 @@ void Commit(RunState& state, UnderWay& under_way, Nanos now_ns, Nanos due_ns) {
 }  // namespace
 
 void BeginUnderWay(RunState& state, const Step& step) {
+  if (FindUnderWay(state, step) != state.under_way.end()) return;
   if (step.op == Op::kService) state.service.UnderWay(step.action, 1);
   NoteRace(state, step);
   state.under_way.push_back({.step = &step, .since = state.delivery.changes().next()});
 }
 
 bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns) {
-  const auto at = std::find_if(state.under_way.begin(), state.under_way.end(),
-                               [&](const UnderWay& u) { return u.step == &step; });
+  const auto at = FindUnderWay(state, step);
   if (at == state.under_way.end()) return false;
   if (step.op == Op::kService) state.service.UnderWay(step.action, -1);
   if (succeeded && ChangesKey(step)) {

@@ -6,10 +6,12 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/judge/history.h"
 #include "conformance/judge/observations.h"
 #include "conformance/judge/sequential/delivery.h"
 #include "sim/trace/trace.h"
@@ -17,13 +19,20 @@
 namespace cmapsim::inline judge {
 
 struct Call : StepObserver {
-  Call(Observations& observations, const Step& of) : StepObserver(observations, of.id), step(&of) {}
+  Call(Observations& observations, const Operation& of, Nanos at_ns)
+      : StepObserver(observations, of.step->id),
+        step(of.step),
+        serial(of.called),
+        begun_ns(at_ns),
+        result(of.result),
+        outputs(of.outputs) {}
 
   const Step* step;
-  int32_t serial = 0;
-  Nanos begun_ns = 0;
-  std::string_view result = {};         // what the call returned
-  const TraceEvent* outputs = nullptr;  // the line of its return
+  int32_t serial;  // differs between the calls of a run
+  Nanos begun_ns;
+  std::string_view result;                 // empty: it never returns
+  const TraceEvent* outputs;               // the line of its return
+  std::span<const Step> steps_after = {};  // in its task or reaction
 
   Connection* connection = nullptr;  // null: the handle belongs to no live connection
   bool handle_of_finalized = false;
@@ -34,7 +43,7 @@ struct Call : StepObserver {
   bool perhaps_dead = false;
   bool perhaps_stopped = false;
   bool died = false;
-  std::vector<const TraceEvent*> others = {};  // "@" lines while the service had its request
+  std::vector<const Operation*> others = {};  // "@" lines while the service had its request
   // A fault of the plan made the service reply with this error. Empty text: with any error.
   std::optional<std::string> answer = {};
 

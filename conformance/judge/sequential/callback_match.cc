@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "conformance/judge/sequential/asynchronous.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {

@@ -1,8 +1,6 @@
-#include "conformance/judge/sequential/judge_calls.h"
-
 #include <fmt/format.h>
 
-#include "conformance/judge/function_clauses.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 
@@ -60,11 +58,8 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
   const FunctionRow& row = FunctionClauses(call.step->op);
   const bool refused = call.result == "CS_ERR_LIBRARY";
   if (!call.surely_dead && !call.died) {
-    const bool perhaps = call.perhaps_dead || state.service.PerhapsDead();
-    if (perhaps && call.Ok()) state.service.Answered();
-    if (!perhaps || !refused) return false;
-    state.service.FoundDead();
-    state.ServiceDied();
+    if (!refused || !state.service.PerhapsDead()) return false;
+    state.KillService();  // the error shows that the kill in flight took effect
   }
   if (refused) {
     call.Conforms(row.dead, call.result);
@@ -77,6 +72,19 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
       row.dead, call.result,
       fmt::format("expected CS_ERR_LIBRARY, because the service is gone; got {}", call.result));
   return true;
+}
+
+void JudgeAnswer(const Call& call) {
+  const FunctionRow& row = FunctionClauses(call.step->op);
+  if (row.returns.empty()) return;
+  const bool any = call.answer->empty();
+  if (any ? !call.Ok() : call.result == *call.answer) {
+    return call.Conforms(row.returns, "an error", SituationId::kAnsweredWithError);
+  }
+  call.Departs(row.returns, call.result,
+               fmt::format("expected {} of {}, got {}", any ? "an error" : *call.answer,
+                           row.function, call.result),
+               SituationId::kAnsweredWithError);
 }
 
 void RecordOutputsAfterError(const Call& call) {

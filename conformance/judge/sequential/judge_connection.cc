@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_calls.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {
@@ -72,13 +71,9 @@ SituationId GoneSituation(const RunState& state) {
                                                     : SituationId::kServiceGone;
 }
 
-void JudgePollOfTheDead(const RunState& state, const Call& call, bool ready) {
-  if (call.surely_dead && !ready) {
-    call.Departs("cmap_fd_get.poll", "not ready though the service is gone",
-                 "cmap_dispatch would return at once", GoneSituation(state));
-  } else if (call.surely_dead || call.died) {
-    call.Conforms("cmap_fd_get.poll", ready ? "ready" : "not ready", GoneSituation(state));
-  }
+void NotReadyThoughGone(const RunState& state, const Call& call) {
+  call.Departs("cmap_fd_get.poll", "not ready though the service is gone",
+               "cmap_dispatch would return at once", GoneSituation(state));
 }
 
 }  // namespace
@@ -168,9 +163,11 @@ void JudgePoll(RunState& state, const Call& call) {
     return call.Departs("cmap_fd_get.poll", "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
-  if (call.surely_dead || call.died || state.service.PerhapsDead(c.epoch)) {
-    return JudgePollOfTheDead(state, call, ready);
+  if (call.surely_dead && !ready) return NotReadyThoughGone(state, call);
+  if (call.surely_dead || call.died) {
+    return call.Conforms("cmap_fd_get.poll", ready ? "ready" : "not ready", GoneSituation(state));
   }
+  if (state.service.PerhapsDead(c.epoch)) return;
   const Nanos now_ns = call.outputs->at_ns;
   const Pending pending = state.delivery.Look(c, now_ns);
   if (pending.due > 0) {
@@ -194,10 +191,7 @@ void JudgeBlockedPoll(RunState& state, const Call& call) {
   if (call.connection == nullptr) return;
   const Connection& c = *call.connection;
   if (!c.modelled) return;
-  if (state.service.SurelyDead(c.epoch)) {
-    return call.Departs("cmap_fd_get.poll", "not ready though the service is gone",
-                        "cmap_dispatch would return at once", GoneSituation(state));
-  }
+  if (state.service.SurelyDead(c.epoch)) return NotReadyThoughGone(state, call);
   if (state.delivery.CountDue(c, kNever) > 0) {
     return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", kNever);
   }

@@ -1,13 +1,9 @@
-#include "conformance/judge/sequential/judge_dispatch.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_callback.h"
-#include "conformance/judge/sequential/judge_calls.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {

@@ -1,12 +1,9 @@
-#include "conformance/judge/sequential/judge_ending.h"
-
+// Judges how a run ended. A call may block for ever only if its page allows it.
 #include <fmt/format.h>
 
 #include <string>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_calls.h"
-#include "conformance/judge/sequential/judge_dispatch.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {
@@ -61,50 +58,27 @@ void JudgeServiceEnd(RunState& state, std::string_view detail, const Step* last_
 bool JudgeBlocked(RunState& state) {
   const Call* call = state.Running();
   if (call == nullptr) return false;
-  switch (EffectOf(call->step->op)) {
-    case OpEffect::kDispatches:
-      JudgeBlockedDispatch(state, *call);
-      return true;
-    case OpEffect::kPolls:
-      JudgeBlockedPoll(state, *call);
-      return call->step->duration_ns < 0;
-    case OpEffect::kSleeps:
-    case OpEffect::kOfService:
-    case OpEffect::kTasks:
-    case OpEffect::kHandlers:
-    case OpEffect::kOfOthers:
-    case OpEffect::kOfCluster:
-      return false;
-    case OpEffect::kConnects:
-    case OpEffect::kFinalizes:
-    case OpEffect::kDescriptor:
-    case OpEffect::kContext:
-    case OpEffect::kSets:
-    case OpEffect::kReads:
-    case OpEffect::kDeletes:
-    case OpEffect::kCounts:
-    case OpEffect::kIterates:
-    case OpEffect::kTracks:
-    case OpEffect::kUntracks:
-      JudgeBlockedRequest(state.service, *call);
-      return true;
+  const Op op = call->step->op;
+  if (op == Op::kPoll) {
+    JudgeBlockedPoll(state, *call);
+    return call->step->duration_ns < 0;
   }
-  return false;
+  if (op == Op::kDispatch) {
+    JudgeBlockedDispatch(state, *call);
+  } else if (IsOfLibrary(op)) {
+    JudgeBlockedRequest(state.service, *call);
+  }
+  return IsOfLibrary(op);
 }
 
 }  // namespace
 
 bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail, const Step* last_call) {
-  switch (kind) {
-    case EndingKind::kFinished:
-      JudgeServiceEnd(state, detail, last_call);
-      return state.calls.empty();
-    case EndingKind::kDeadlock:
-    case EndingKind::kStall:
-      return JudgeBlocked(state);
-    default:
-      break;
+  if (kind == EndingKind::kFinished) {
+    JudgeServiceEnd(state, detail, last_call);
+    return state.calls.empty();
   }
+  if (kind == EndingKind::kDeadlock || kind == EndingKind::kStall) return JudgeBlocked(state);
   const Step* open = state.calls.empty() ? last_call : state.calls.back().step;
   return open != nullptr && JudgeBreakdown({state.observations, open->id}, *open,
                                            BreakdownOutcome(kind, detail), detail);

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_calls.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {

@@ -1,7 +1,9 @@
-#include "conformance/judge/sequential/judge_leftovers.h"
-
+// Judges what a run leaves behind when every connection is finalized. cmap_finalize(3) closes the
+// connection, so nothing may be left. Only a trace of the host level shows what is left.
 #include <algorithm>
 #include <string>
+
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {

@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/asynchronous.h"
-#include "conformance/judge/sequential/judge_calls.h"
+#include "conformance/judge/sequential/rules.h"
 #include "conformance/spec/part_words.h"
 
 namespace cmapsim::inline judge {

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_calls.h"
+#include "conformance/judge/sequential/rules.h"
 #include "conformance/spec/statistics.h"
 #include "sim/core/text.h"
 
@@ -179,20 +178,7 @@ void JudgeOtherMap(RunState& state, const Call& call) {
       if (own) return JudgeStatisticChange(state, call);
       if (step.key->size() > kLongestKey) return JudgeLongName(call);
       return call.Records("undocumented.stats_map", call.result, InFunction(step.op));
-    case OpEffect::kConnects:
-    case OpEffect::kFinalizes:
-    case OpEffect::kDescriptor:
-    case OpEffect::kDispatches:
-    case OpEffect::kContext:
-    case OpEffect::kTracks:
-    case OpEffect::kUntracks:
-    case OpEffect::kPolls:
-    case OpEffect::kSleeps:
-    case OpEffect::kOfService:
-    case OpEffect::kTasks:
-    case OpEffect::kHandlers:
-    case OpEffect::kOfOthers:
-    case OpEffect::kOfCluster:
+    default:
       return;
   }
 }

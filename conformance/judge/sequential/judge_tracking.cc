@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "conformance/judge/function_clauses.h"
-#include "conformance/judge/sequential/judge_calls.h"
+#include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim::inline judge {
 namespace {

@@ -9,7 +9,6 @@ RunState::RunState(const Plan& plan, const JudgeOptions& options)
     : plan(plan),
       options(options),
       steps(plan),
-      service(plan),
       map(plan, options.live),
       delivery(plan, options.live, service, trackers),
       lost(delivery) {}
@@ -35,7 +34,9 @@ void RunState::Finalize(Connection& connection) {
   for (Call& call : calls) call.finalized = call.finalized || call.connection == &connection;
 }
 
-void RunState::ServiceDied() {
+void RunState::KillService() {
+  if (service.SurelyDead()) return;
+  service.Carried(ServiceAction::kKill);
   delivery.Doubt([](const Event& e) { return e.state == Event::State::kWaiting; });
   for (Call& call : calls) call.died = true;
   map.Reset();

@@ -48,8 +48,8 @@ struct RunState {
 
   // Applies a successful step to the map. Returns the change, if the step made one.
   Index<MapChange> Change(const Step& step, Nanos now_ns);
-  // The service died. Pending events may be lost, and the map has its first keys again.
-  void ServiceDied();
+  // The service dies. Pending events may be lost, and the map has its first keys again.
+  void KillService();
 
   // Returns the innermost open call. Null: client code is running, perhaps in a callback.
   [[nodiscard]] Call* Running() {

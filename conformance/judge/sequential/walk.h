@@ -1,69 +1,54 @@
-// Walks through a trace and its plan. It knows the open call, the running callback, and all changes
-// with their times.
+// Walks through the history of one task, and has the rules (rules.h) judge each line. It knows the
+// open call, the running callback, and all changes with their times.
 //
-//   Walk walk(state);
-//   for (const TraceEvent& e : events) if (!walk.Next(e)) ...   // the trace does not fit the plan
-//   walk.Complete()
+//   Walk walk(state, history);
+//   for (const Moment& m : history.moments) if (!walk.Next(m)) ...   // it does not fit the plan
 #pragma once
 
 #include <map>
-#include <set>
-#include <vector>
+#include <optional>
+#include <span>
 
+#include "conformance/judge/history.h"
 #include "conformance/judge/sequential/run_state.h"
 
 namespace cmapsim::inline judge {
 
+// Tells whether the walk can follow the fault: a delay, a kill or a stop at a request, an answer
+// with an error, or a refused connection.
+[[nodiscard]] bool WalkFollows(const Fault& fault);
+[[nodiscard]] bool WalkFollows(const Plan& plan);
+
 class Walk {
  public:
-  explicit Walk(RunState& state);
+  Walk(RunState& state, const History& history);
 
   // Returns false if the line cannot follow the lines before it, or fits no step.
-  [[nodiscard]] bool Next(const TraceEvent& event);
-  // Skips a call that was not made because the library lacks the function.
-  [[nodiscard]] bool SkipCall(const TraceEvent& call);
-  // Tells whether the trace had an ending that fits its lines.
-  [[nodiscard]] bool Complete() const { return ended_; }
+  [[nodiscard]] bool Next(const Moment& moment);
 
  private:
-  struct Place {  // of a step in the plan
-    const std::vector<Step>* siblings = nullptr;
-    size_t index = 0;
-    int32_t tracker_step = kNone;  // the track_add whose reaction has the step
-  };
+  bool OnCall(const Operation& operation, Nanos now_ns);
+  void OnReturn();
+  void OnFault(const Moment& moment);
+  bool OnCallback(const Moment& moment);
+  void OnOther(const Operation& operation);
+  bool OnEnding();
 
-  void Locate(const std::vector<Step>& steps, int32_t tracker_step);
-  bool OnCall(const TraceEvent& event);
-  bool OnFault(const TraceEvent& event);
-  bool OnReturn(const TraceEvent& event);
-  bool OnCallback(const TraceEvent& event);
-  bool OnCallbackEnd(const TraceEvent& event);
-  bool OnOther(const TraceEvent& event);
-  bool OnEnding(const TraceEvent& event);
-
-  // Returns the client's step that makes the call. Null: the plan does not allow this step next.
-  [[nodiscard]] const Step* CalledStep(const TraceEvent& call);
-  [[nodiscard]] bool FollowsPlan(const Step& step);
-  void CountRequest(const Call& call);
-  // Notes the service's state when the call is made.
-  void NoteService(Call& call);
+  // Returns the steps behind this one of the client. Nothing: the plan does not allow it next.
+  [[nodiscard]] std::optional<std::span<const Step>> StepsAfter(const Step& step);
+  // Notes the state of the call's connection, and of the service, when the call is made.
+  void NoteBeginning(Call& call);
   void JudgeReturn(const Call& call);
-  void Carry(const TraceEvent& event);
-  // In a live run, puts the asynchronous steps from `index` up to the client's next step in flight.
-  void ReachFrom(const std::vector<Step>& siblings, size_t index);
-  // Like ReachFrom, from the step after this one.
-  void ReachAfter(const Step& step);
-  const std::vector<Step>* ReactionOf(const Step& step);
+  void Carry(const Operation& other);
+  // In a live run, puts the asynchronous steps before the client's next one in flight.
+  void Reach(std::span<const Step> steps);
 
   RunState& state_;
-  std::vector<Place> places_;             // by step id
+  const History& history_;
+  std::span<const Step> steps_left_;      // of the top level
   std::map<int32_t, int64_t> callbacks_;  // count by tracker slot, since its last track_add
-  std::set<int32_t> reached_;
-  size_t top_level_ = 0;  // index of the next top-level step of the client
-  int32_t next_serial_ = 0;
   const Step* last_call_ = nullptr;
   Nanos last_ns_ = 0;
-  bool ended_ = false;
 };
 
 }  // namespace cmapsim::judge

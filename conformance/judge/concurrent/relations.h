@@ -1,6 +1,7 @@
-// Answers questions about a history without a search for an order: which calls were open, and what
-// had ended their connections.
+// Tells how the operations of a history bear on each other, without a search for an order: which
+// were open at once, which a fault struck, and what had ended their connections.
 //
+//   RelateOperations(plan, history);                     // first
 //   if (const Operation* finalize = FinalizeBefore(history, dispatch, dispatch.returned)) ...
 //   if (KilledBefore(history, dispatch, line)) ...       // its connection is gone
 //
@@ -9,9 +10,15 @@
 
 #include <cstdint>
 
-#include "conformance/judge/concurrent/history.h"
+#include "conformance/judge/history.h"
 
 namespace cmapsim::inline judge {
+
+// Completes a history without misfits. The plan must outlive it.
+void RelateOperations(const Plan& plan, History& history);
+
+// Tells whether the fault only delays calls, so that none fails.
+[[nodiscard]] bool OnlyDelays(const Fault& fault);
 
 // Returns a finalize on the connection of `call` that began before line `before`, and succeeded or
 // may have succeeded. Null: there is none.

@@ -1,12 +1,15 @@
-// Judges all functions except cmap_dispatch: connections, tracking, the map, and poll steps.
+// The rules of the manual pages, by which the walk (walk.h) judges each call, callback and ending.
 //
-//   JudgeGet(state, call);     // after the call has returned and left state.calls
+//   JudgeGet(state, call);               // the call has returned, and has left state.calls
+//   JudgeBlockedDispatch(state, call);   // the run ended in it, as a deadlock or a stall
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string_view>
 
+#include "conformance/judge/function_clauses.h"
+#include "conformance/judge/sequential/callback_match.h"
 #include "conformance/judge/sequential/run_state.h"
 
 namespace cmapsim::inline judge {
@@ -18,6 +21,16 @@ void JudgeFdGet(RunState& state, const Call& call);
 void JudgeContext(RunState& state, const Call& call);
 void JudgePoll(RunState& state, const Call& call);
 void JudgeBlockedPoll(RunState& state, const Call& call);
+
+// judge_dispatch.cc: how many callbacks each type runs, its result, and whether it may block.
+void JudgeDispatch(RunState& state, const Call& call);
+void JudgeBlockedDispatch(RunState& state, const Call& call);
+
+// judge_callback.cc: whether a callback may run at all, and each of its arguments.
+void JudgeCallback(RunState& state, Call& call, const TraceEvent& event);
+// The pages do not say whether trackers of NULL are told of changes. Returns the situation in which
+// the outcome is recorded.
+[[nodiscard]] SituationId NullKeySituation(const Tracker& t);
 
 // judge_tracking.cc: cmap_track_add, cmap_track_delete.
 void JudgeTrackAdd(RunState& state, const Call& call);
@@ -39,7 +52,25 @@ void JudgeOtherMap(RunState& state, const Call& call);
 void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const TraceEvent& event);
 void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call);
 
-// --- shared
+// judge_ending.cc. Returns false if the ending does not fit the trace before it.
+[[nodiscard]] bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail,
+                               const Step* last_call);
+// judge_leftovers.cc
+void JudgeLeftovers(RunState& state, std::string_view trace);
+
+// --- asynchronous.cc: steps of the peer and the service that are in flight, in live runs
+
+// The client reached a step with `after`.
+void BeginUnderWay(RunState& state, const Step& step);
+// The step's "@" line came, so the step is complete. Returns whether its change had been committed
+// before.
+bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns);
+// If the callback reports the change of a step in flight, commits that change.
+bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns);
+// `step` changes a key. If a step in flight changes the same key, the order of the two is unknown.
+void NoteRace(RunState& state, const Step& step);
+
+// --- judge_calls.cc: what several pages have in common
 
 // The number of the map of statistics in cmap_initialize_map.
 inline constexpr int32_t kStatistics = 1;
@@ -62,6 +93,10 @@ void NoteConnection(const Call& call);
 
 // Judges a call that must return CS_OK.
 void JudgeOk(const Call& call);
+
+// Judges a call whose request got an error as its reply, or whose connection was refused. The
+// function must return that error.
+void JudgeAnswer(const Call& call);
 
 // Records whether a failed call touched its outputs.
 void RecordOutputsAfterError(const Call& call);

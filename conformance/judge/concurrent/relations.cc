@@ -1,0 +1,279 @@
+#include "conformance/judge/concurrent/relations.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "sim/plan/operations.h"
+
+namespace cmapsim::inline judge {
+namespace {
+
+// Tells whether the result is a reply to the request. Other errors mean that the call failed on the
+// way.
+bool IsAnswer(std::string_view result) {
+  constexpr std::array<std::string_view, 6> kAnswers = {
+      "CS_ERR_NOT_EXIST",     "CS_ERR_ACCESS",      "CS_ERR_INVALID_PARAM",
+      "CS_ERR_NAME_TOO_LONG", "CS_ERR_NO_SECTIONS", kNotOfferedResult};
+  return std::find(kAnswers.begin(), kAnswers.end(), result) != kAnswers.end();
+}
+
+// Tells whether the service died at this line.
+bool IsKill(const Moment& moment) {
+  if (moment.fault != nullptr) return MeaningOf(moment.fault->kind) == FaultMeaning::kKills;
+  return moment.kind == Moment::Kind::kOther && moment.step->op == Op::kService &&
+         moment.step->action == ServiceAction::kKill;
+}
+
+class Relating {
+ public:
+  explicit Relating(History& history) : history_(history) {}
+
+  void Relate() {
+    for (Moment& moment : history_.moments) {
+      Follow(moment);
+      ++line_;
+    }
+    for (Operation& operation : history_.operations) Weigh(operation);
+  }
+
+ private:
+  // A slot of the plan: what it holds, and how many calls are filling it now.
+  struct Slot {
+    Index<Operation> holds;
+    int32_t giving = 0;
+  };
+
+  Operation& At(Index<Operation> index) { return history_.operations[index]; }
+  void EndAt(int32_t line) { history_.beyond = std::min(history_.beyond, line); }
+
+  void Follow(Moment& moment) {
+    if (moment.kind == Moment::Kind::kCall) OnCall(At(moment.operation));
+    if (moment.kind == Moment::Kind::kReturn) OnReturn(At(moment.operation));
+    if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerNamed(moment);
+    if (moment.kind == Moment::Kind::kOther && moment.step->op == Op::kSignal) Strike();
+    if (moment.kind == Moment::Kind::kHandler) {
+      history_.signalled = true;
+      if (moment.operation) Strike(At(moment.operation).task);
+    }
+    if (moment.kind != Moment::Kind::kFault) return;
+    const FaultMeaning meaning = MeaningOf(moment.fault->kind);
+    if (meaning == FaultMeaning::kLies || meaning == FaultMeaning::kRestarts) EndAt(line_);
+    // The trace does not say which task the fault struck.
+    if (!OnlyDelays(*moment.fault)) Strike();
+  }
+
+  void OnCall(Operation& operation) {
+    const Step& step = *operation.step;
+    if (operation.interrupts) operation.confused = SituationId::kHandlerWithinCall;
+    if (UsesConnection(step.op)) {
+      operation.connection = HeldBy(connections_[step.connection], step.raw_handle.has_value());
+    }
+    if (step.op == Op::kTrackDelete) {
+      operation.tracker = HeldBy(trackers_[step.tracker], step.raw_track.has_value());
+    }
+    if (Slot* slot = FilledBy(step)) ++slot->giving;
+    for (const Operation* other : open_) NoteCrowd(operation, *other);
+    open_.push_back(&operation);
+  }
+
+  void OnReturn(Operation& operation) {
+    std::erase(open_, &operation);
+    Slot* const slot = FilledBy(*operation.step);
+    if (slot == nullptr) return;
+    --slot->giving;
+    if (operation.Ok()) slot->holds = operation.index;
+    // If the call failed, the slot may hold its old handle or none.
+    if (!operation.Ok() && slot->holds) EndAt(line_ + 1);
+  }
+
+  Slot* FilledBy(const Step& step) {
+    if (MakesConnection(step.op)) return &connections_[step.connection];
+    return step.op == Op::kTrackAdd ? &trackers_[step.tracker] : nullptr;
+  }
+
+  // `raw`: the plan gives a number in place of the slot's handle.
+  Index<Operation> HeldBy(const Slot& slot, bool raw) {
+    if (raw || slot.giving > 0) EndAt(line_);
+    return raw ? Index<Operation>() : slot.holds;
+  }
+
+  // Notes open calls that can disturb each other: two that make connections, or two requests on one
+  // connection.
+  void NoteCrowd(const Operation& later, const Operation& earlier) {
+    if (MakesConnection(later.step->op) && MakesConnection(earlier.step->op)) {
+      at_once_.insert({later.index, earlier.index});
+    }
+    const bool same = later.connection && later.connection == earlier.connection;
+    if (same && AsksService(later.step->op) && AsksService(earlier.step->op)) {
+      // The earlier call counts from its beginning: others may have seen its effect before the
+      // later one began.
+      shared_.emplace(later.connection, earlier.called);
+    }
+  }
+
+  // Finds the track_add by user_data. If the step ran several times, the track handle decides.
+  Index<Operation> TrackerNamed(const Moment& callback) {
+    Index<Operation> found;
+    for (const Operation& add : history_.operations) {
+      if (add.called > line_) break;
+      if (add.step != callback.step || add.step->op != Op::kTrackAdd) continue;
+      found = add.index;
+      const bool returned = add.returned < line_;
+      if (returned && add.outputs->Field("track") == callback.event->Field("track")) break;
+    }
+    return found;
+  }
+
+  // Strikes the open calls of one task, or of all.
+  void Strike(std::optional<int32_t> task = std::nullopt) {
+    for (Operation* operation : open_) {
+      if (task && operation->task != task) continue;
+      operation->struck = true;
+      shaken_.emplace(ConnectionOf(*operation), line_);
+    }
+  }
+
+  // Returns the connection that the operation uses or makes.
+  static Index<Operation> ConnectionOf(const Operation& operation) {
+    return MakesConnection(operation.step->op) ? operation.index : operation.connection;
+  }
+
+  // Sets the members that depend on the whole trace.
+  void Weigh(Operation& operation) {
+    if (operation.ByOther()) return;
+    const auto before_return = [&](const std::map<Index<Operation>, int32_t>& lines) {
+      const auto at = lines.find(operation.connection);
+      return operation.connection && at != lines.end() && at->second < operation.returned;
+    };
+    operation.shaken = before_return(shaken_);
+    operation.unknown = IsUnknown(operation);
+    if (before_return(shared_)) operation.confused = SituationId::kSharedHandle;
+    if (at_once_.contains(ConnectionOf(operation))) {
+      operation.confused = SituationId::kConnectedAtOnce;
+    }
+    if (!operation.connection) return;
+    if (cut_off_.contains(operation.connection)) {
+      operation.confused = SituationId::kAfterCutOffRequest;
+    }
+    const bool error = operation.returned == kNotReturned || !operation.Ok();
+    if (operation.struck && error) cut_off_.insert(operation.connection);
+  }
+
+  bool IsUnknown(const Operation& operation) {
+    if (operation.returned == kNotReturned) return true;
+    if (operation.Ok()) return false;
+    if (operation.struck) return true;
+    if (IsAnswer(operation.result)) return false;
+    return operation.shaken || OverlapsEnd(operation);
+  }
+
+  // Tells whether its connection was finalized by another call, or the service was killed, stopped
+  // or started, while it was open.
+  bool OverlapsEnd(const Operation& operation) {
+    return std::any_of(
+        history_.operations.begin(), history_.operations.end(), [&](const Operation& other) {
+          if (other.called > operation.returned || other.returned < operation.called) return false;
+          if (other.step->op == Op::kService) return true;
+          return other.step->op == Op::kFinalize && operation.step->op != Op::kFinalize &&
+                 other.connection == operation.connection;
+        });
+  }
+
+  History& history_;
+  int32_t line_ = 0;
+  std::vector<Operation*> open_;
+  std::map<int32_t, Slot> connections_;  // by slot
+  std::map<int32_t, Slot> trackers_;
+  std::map<Index<Operation>, int32_t> shaken_;  // by connection: the line of the first strike
+  std::map<Index<Operation>, int32_t> shared_;  // where the first of two requests at once began
+  std::set<Index<Operation>> cut_off_;          // connections with a struck request that failed
+  std::set<Index<Operation>> at_once_;
+};
+
+}  // namespace
+
+void RelateOperations(const Plan& plan, History& history) {
+  const auto holds_events_up = [](const Fault& fault) {
+    return MeaningOf(fault.kind) != FaultMeaning::kDelays && OnlyDelays(fault);
+  };
+  const auto stops = [](const Step* step) {
+    return step->op == Op::kService && step->action == ServiceAction::kStop;
+  };
+  history.plan = &plan;
+  history.beyond = static_cast<int32_t>(history.moments.size());
+  history.timely = std::ranges::none_of(plan.faults, holds_events_up) &&
+                   std::ranges::none_of(StepsById(plan), stops);
+  Relating(history).Relate();
+}
+
+bool OnlyDelays(const Fault& fault) {
+  const FaultMeaning meaning = MeaningOf(fault.kind);
+  return meaning == FaultMeaning::kDelays || meaning == FaultMeaning::kDelaysEvents ||
+         meaning == FaultMeaning::kStops || meaning == FaultMeaning::kPauses;
+}
+
+const Operation* FinalizeBefore(const History& history, const Operation& call, int32_t before) {
+  for (const Operation& other : history.operations) {
+    if (other.called >= before) break;
+    const bool here = other.step->op == Op::kFinalize && other.connection == call.connection;
+    if (here && (other.Ok() || other.returned > before || other.unknown)) return &other;
+  }
+  return nullptr;
+}
+
+bool KilledBefore(const History& history, const Operation& call, int32_t before) {
+  return std::any_of(history.moments.begin() + history.operations[call.connection].called,
+                     history.moments.begin() + before, &IsKill);
+}
+
+int64_t OtherDispatches(const History& history, const Operation& dispatch, int32_t from,
+                        int32_t line) {
+  return std::count_if(history.operations.begin(), history.operations.end(),
+                       [&](const Operation& other) {
+                         return other.index != dispatch.index && other.step->op == Op::kDispatch &&
+                                other.connection == dispatch.connection && other.called < line &&
+                                other.returned > from;
+                       });
+}
+
+bool IsOpen(const History& history, const Operation& operation) {
+  if (operation.returned != kNotReturned) return false;
+  return std::none_of(history.operations.begin(), history.operations.end(),
+                      [&](const Operation& later) {
+                        return operation.index < later.index && later.task == operation.task &&
+                               !later.ByOther() && later.returned == kNotReturned;
+                      });
+}
+
+const Operation& Suspect(const History& history, Index<Operation> last) {
+  const Operation* asking = nullptr;
+  for (const Operation& other : history.operations) {
+    if (last < other.index) break;
+    if (other.ByOther() || !AsksService(other.step->op) || !IsOpen(history, other)) continue;
+    if (other.MayBeConfused() || asking == nullptr || !asking->MayBeConfused()) asking = &other;
+  }
+  return asking != nullptr ? *asking : history.operations[last];
+}
+
+bool EndedBySignal(const History& history) {
+  const std::string_view name = history.ending_detail;
+  const auto steps = StepsById(*history.plan);
+  const auto is = [&](int32_t number) { return SignalName(number) == name; };
+  const bool handled = std::any_of(steps.begin(), steps.end(), [&](const Step* step) {
+    return step->op == Op::kSigaction && is(step->signal);
+  });
+  const auto& faults = history.plan->faults;
+  const bool sent =
+      std::any_of(steps.begin(), steps.end(),
+                  [&](const Step* step) { return step->op == Op::kSignal && is(step->signal); }) ||
+      std::any_of(faults.begin(), faults.end(), [&](const Fault& fault) {
+        return fault.kind == FaultKind::kHostSignal && is(fault.number);
+      });
+  return sent && !handled;
+}
+
+}  // namespace cmapsim::judge

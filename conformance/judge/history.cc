@@ -1,0 +1,152 @@
+#include "conformance/judge/history.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/core/text.h"
+
+namespace cmapsim::inline judge {
+namespace {
+
+// Returns the task of a line. It is the first task, unless the line ends with another number.
+int32_t TaskOf(const TraceEvent& event) {
+  if (event.fields.empty() || event.fields.back().name != "task") return 0;
+  // These calls also have an argument named `task`, which comes first.
+  const bool argument = event.mark == '>' && (event.word == "start" || event.word == "join");
+  if (argument && event.fields.size() == 1) return 0;
+  return ParseNumber<int32_t>(event.fields.back().value).value_or(0);
+}
+
+class HistoryReader {
+ public:
+  using Kind = Moment::Kind;
+
+  explicit HistoryReader(History& history) : history_(history) {}
+
+  // Returns what the line means, and completes the moment.
+  Kind Read(Moment& moment) {
+    const TraceEvent& event = *moment.event;
+    const std::string_view first = event.fields.empty() ? "" : event.fields[0].value;
+    task_ = TaskOf(event);
+    if (history_.ending) return Kind::kMisfit;
+    if (event.mark == '>') return OnCall(moment);
+    if (event.mark == '!') return OnCallback(moment);
+    if (event.mark == '<' || event.mark == '~') return OnLeave(moment);
+    if (event.mark == '@') {
+      if (!NamesItsStep(moment) || !IsOtherStep(*moment.step)) return Kind::kMisfit;
+      Return(Add(moment), first, event);
+      return Kind::kOther;
+    }
+    for (const Frame& frame : open_) {
+      if (frame.kind == Kind::kCall) moment.operation = frame.operation;
+    }
+    if (event.mark != '=') return moment.fault != nullptr ? Kind::kFault : Kind::kMisfit;
+    history_.ending = ParseEnding(event.word);
+    history_.ending_detail = first;
+    return history_.ending ? Kind::kEnding : Kind::kMisfit;
+  }
+
+ private:
+  // A call, a callback or a handler that has not returned.
+  struct Frame {
+    Kind kind;
+    int32_t task;
+    Index<Operation> operation;  // empty: a handler that interrupted no call
+    int32_t step;
+    int32_t since;  // when it began, or its last callback returned
+  };
+
+  [[nodiscard]] int32_t line() const { return static_cast<int32_t>(history_.moments.size()); }
+
+  // Returns the innermost frame of the line's task, or null.
+  Frame* Innermost() {
+    const auto at = std::find_if(open_.rbegin(), open_.rend(),
+                                 [this](const Frame& frame) { return frame.task == task_; });
+    return at == open_.rend() ? nullptr : &*at;
+  }
+
+  static bool NamesItsStep(const Moment& moment) {
+    return moment.step != nullptr && moment.event->word == OpName(moment.step->op);
+  }
+
+  Operation& Add(Moment& moment) {
+    moment.operation = history_.operations.Add({});
+    Operation& operation = history_.operations.back();
+    operation.index = moment.operation;
+    operation.step = moment.step;
+    operation.task = task_;
+    operation.called = line();
+    return operation;
+  }
+
+  void Return(Operation& operation, std::string_view result, const TraceEvent& event) const {
+    operation.returned = line();
+    operation.result = result;
+    operation.outputs = &event;
+  }
+
+  Kind OnCall(Moment& moment) {
+    const Frame* const within = Innermost();
+    if (!NamesItsStep(moment) || IsOtherStep(*moment.step)) return Kind::kMisfit;
+    if (within != nullptr && within->kind == Kind::kCall) return Kind::kMisfit;
+    Add(moment).interrupts = std::any_of(open_.begin(), open_.end(), [this](const Frame& frame) {
+      return frame.task == task_ && frame.kind == Kind::kHandler && frame.operation;
+    });
+    return Enter(Kind::kCall, moment);
+  }
+
+  Kind OnCallback(Moment& moment) {
+    const Frame* const within = Innermost();
+    if (within != nullptr) moment.operation = within->operation;
+    if (!moment.event->Field("signal").empty()) return Enter(Kind::kHandler, moment);
+    if (within == nullptr || within->kind != Kind::kCall) return Kind::kMisfit;
+    ++history_.operations[moment.operation].callbacks;
+    moment.since = within->since;
+    return Enter(Kind::kCallback, moment);
+  }
+
+  Kind Enter(Kind kind, const Moment& moment) {
+    open_.push_back({kind, task_, moment.operation, moment.event->step, line()});
+    return kind;
+  }
+
+  // A call returns ("<"), or a callback or a handler does ("~").
+  Kind OnLeave(Moment& moment) {
+    const TraceEvent& event = *moment.event;
+    const Frame* const frame = Innermost();
+    if (frame == nullptr || frame->step != event.step) return Kind::kMisfit;
+    const Kind left = frame->kind;
+    if ((left == Kind::kCall) != (event.mark == '<')) return Kind::kMisfit;
+    moment.operation = frame->operation;
+    open_.erase(open_.begin() + (frame - open_.data()));
+    if (left == Kind::kCallback) Innermost()->since = line();
+    if (left != Kind::kCall) return Kind::kBack;
+    Return(history_.operations[moment.operation], event.word, event);
+    return Kind::kReturn;
+  }
+
+  History& history_;
+  std::vector<Frame> open_;  // of all tasks, the newest last
+  int32_t task_ = 0;         // of the line that is read
+};
+
+}  // namespace
+
+History ReadHistory(const PlanSteps& steps, std::span<const Fault> faults,
+                    std::span<const TraceEvent> events) {
+  History history;
+  history.moments.reserve(events.size());
+  history.operations.Reserve(events.size() / 2);
+  HistoryReader reader(history);
+  for (const TraceEvent& event : events) {
+    Moment moment;
+    moment.event = &event;
+    moment.step = steps.Of(event);
+    moment.fault = FaultOf(faults, event);
+    moment.kind = reader.Read(moment);
+    history.moments.push_back(moment);
+  }
+  return history;
+}
+
+}  // namespace cmapsim::judge
