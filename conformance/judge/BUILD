@@ -18,19 +18,9 @@ cc_room(
     name = "judge",
     srcs = glob(
         ["**/*.cc"],
-        exclude = [
-            "**/*_test.cc",
-            "judge_case.cc",
-            "judge_case_file.cc",
-        ],
+        exclude = ["**/*_test.cc"],
     ),
-    hdrs = glob(
-        ["**/*.h"],
-        exclude = [
-            "judge_case.h",
-            "judge_case_file.h",
-        ],
-    ),
+    hdrs = glob(["**/*.h"]),
     deps = [
         "//conformance/spec",
         "//sim/core:text",
@@ -45,56 +35,6 @@ cc_room(
     ],
 )
 
-# Separate from :judge, because :oracle makes observations too.
-cc_library(
-    name = "judge_case",
-    testonly = 1,
-    srcs = ["judge_case.cc"],
-    hdrs = ["judge_case.h"],
-    deps = [
-        ":judge",
-        "//conformance/spec",
-        "//sim/core:sha256",
-        "//sim/plan:plan_yaml",
-        "@system//:gtest",
-    ],
-)
-
-# Tests that a file of cases cannot express.
-cc_test(
-    name = "judge_case_test",
-    size = "small",
-    srcs = ["judge_case_test.cc"],
-    deps = [
-        ":judge_case",
-        "@system//:gtest_main",
-    ],
-)
-
-cc_library(
-    name = "judge_case_file",
-    testonly = 1,
-    srcs = ["judge_case_file.cc"],
-    hdrs = ["judge_case_file.h"],
-    deps = [
-        ":judge_case",
-        "//conformance/spec",
-        "//sim/core:words",
-        "//sim/core:yaml_tree",
-        "@system//:expected",
-    ],
-)
-
-cc_test(
-    name = "judge_case_file_test",
-    size = "small",
-    srcs = ["judge_case_file_test.cc"],
-    deps = [
-        ":judge_case_file",
-        "@system//:gtest_main",
-    ],
-)
-
 # Runs every case of the files, each as a test.
 cc_test(
     name = "judge_cases_test",
@@ -102,9 +42,12 @@ cc_test(
     srcs = ["judge_cases_test.cc"],
     data = glob(["cases/*.yaml"]),
     deps = [
-        ":judge_case",
-        ":judge_case_file",
-        "@system//:gtest",
+        ":judge",
+        "//conformance/spec",
+        "//sim/core:sha256",
+        "//sim/core:text",
+        "//sim/plan:plan_yaml",
+        "@system//:gtest_main",
     ],
 )
 
