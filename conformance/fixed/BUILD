@@ -1,4 +1,3 @@
-load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:precompiled.bzl", "cc_room", "cc_test")
 
@@ -21,10 +20,7 @@ cc_room(
     name = "fixed",
     srcs = glob(
         ["*.cc"],
-        exclude = [
-            "*_test.cc",
-            "record_dispatch_matrix.cc",
-        ],
+        exclude = ["*_test.cc"],
     ) + [
         ":dispatch_record_texts",
         ":error_code_texts",
@@ -95,19 +91,6 @@ embed_texts(
     symbol = "kDispatchRecordTexts",
 )
 
-cc_binary(
-    name = "record_dispatch_matrix",
-    srcs = ["record_dispatch_matrix.cc"],
-    data = [
-        "//sim/host:worker",
-        "@system//:libcmap",
-    ],
-    deps = [
-        ":fixed",
-        "//conformance/targets:simulated_target",
-    ],
-)
-
 # --- Traces of the project's plans -------------------------------------------
 
 [embed_texts(
@@ -172,8 +155,8 @@ cc_test(
     ],
     deps = [
         ":fixed",
+        "//conformance/spec:embedded",
         "//conformance/targets:test_support",
-        "//sim/plan:host_calls",
         "@system//:gtest_main",
     ],
 )

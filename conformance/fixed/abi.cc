@@ -3,63 +3,39 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
-#include <utility>
 
 namespace cmapsim::inline fixed {
 namespace {
-
-constexpr char kSonameClause[] = "undocumented.abi.soname";
-constexpr char kVersionsClause[] = "undocumented.abi.symbol_versions";
-constexpr char kFunctionsClause[] = "undocumented.abi.functions";
 
 constexpr std::string_view kSoname = "libcmap.so.4";
 // The symbol version of every release since 2.0.
 constexpr std::string_view kVersion = "COROSYNC_CMAP_1.0";
 
-FixedCase NewCase(const char* clause, std::string detail) {
-  FixedCase fresh;
-  fresh.clause = clause;
-  fresh.property = "abi";
-  fresh.detail = std::move(detail);
-  return fresh;
-}
-
-// `outcome`: what was seen, in a few words. `detail`: what it means for programs.
-FixedCase SeenAbi(const char* clause, std::string outcome, std::string detail = {}) {
-  FixedCase one = NewCase(clause, detail);
-  one.seen = Observation{.clause = clause,
-                         .situation = {},
-                         .outcome = std::move(outcome),
-                         .conformity = Conformity::kConforms,
-                         .step = -1,
-                         .detail = std::move(detail)};
-  return one;
-}
-
-FixedCase Unlike(FixedCase one) {
-  one.unlike_corosync = true;
-  return one;
+FixedCase AbiCase(const std::string& topic) {
+  return {.clause = "undocumented.abi." + topic, .property = "abi"};
 }
 
 FixedCase OfSoname(const DynamicSymbols& symbols) {
-  if (symbols.soname == kSoname) return SeenAbi(kSonameClause, symbols.soname);
+  const FixedCase one = AbiCase("soname");
+  if (symbols.soname == kSoname) return one.Saw(symbols.soname);
   if (symbols.soname.empty()) {
     // A library that is preloaded before the genuine one needs no soname.
-    return SeenAbi(kSonameClause, "no soname",
+    return one.Saw("no soname",
                    "the file has no soname: programs find it by the name libcmap.so.4 alone");
   }
-  return Unlike(
-      SeenAbi(kSonameClause, symbols.soname,
-              "expected the soname libcmap.so.4, got " + symbols.soname +
-                  ": programs that are linked with corosync's libcmap do not find it; link it "
-                  "with -Wl,-soname,libcmap.so.4"));
+  return one.SawUnlikeCorosync(
+      symbols.soname,
+      "expected the soname libcmap.so.4, got " + symbols.soname +
+          ": programs that are linked with corosync's libcmap do not find it; link it "
+          "with -Wl,-soname,libcmap.so.4");
 }
 
 FixedCase OfVersions(const DynamicSymbols& symbols) {
+  const FixedCase one = AbiCase("symbol_versions");
   const std::string expected = "expected the symbol version " + std::string(kVersion) + ", ";
   if (symbols.versions.empty()) {
     FixedCase none =
-        SeenAbi(kVersionsClause, "no symbol versions",
+        one.Saw("no symbol versions",
                 expected +
                     "got none: programs that are linked with corosync's libcmap start, "
                     "and the dynamic linker warns \"no version information available\"");
@@ -69,9 +45,10 @@ FixedCase OfVersions(const DynamicSymbols& symbols) {
   }
   if (std::find(symbols.versions.begin(), symbols.versions.end(), kVersion) ==
       symbols.versions.end()) {
-    return Unlike(SeenAbi(kVersionsClause, "without " + std::string(kVersion),
-                          expected + "got " + symbols.versions.front() +
-                              ": programs that are linked with corosync's libcmap do not start"));
+    return one.SawUnlikeCorosync(
+        "without " + std::string(kVersion),
+        expected + "got " + symbols.versions.front() +
+            ": programs that are linked with corosync's libcmap do not start");
   }
   for (size_t i = 0; i < symbols.exports.size(); ++i) {
     const std::string& version = symbols.versions_of_exports[i];
@@ -83,20 +60,21 @@ FixedCase OfVersions(const DynamicSymbols& symbols) {
     std::string detail = expected + "got ";
     detail += symbols.exports[i] + "@" + version;
     detail += ": programs that are linked with corosync's libcmap do not find it";
-    return Unlike(SeenAbi(kVersionsClause, symbols.exports[i] + " has another version", detail));
+    return one.SawUnlikeCorosync(symbols.exports[i] + " has another version", detail);
   }
-  return SeenAbi(kVersionsClause, std::string(kVersion));
+  return one.Saw(std::string(kVersion));
 }
 
 FixedCase OfFunctions(const std::vector<std::string>& missing) {
-  if (missing.empty()) return SeenAbi(kFunctionsClause, "all functions");
+  const FixedCase one = AbiCase("functions");
+  if (missing.empty()) return one.Saw("all functions");
   std::string names;
   for (const std::string& name : missing) names += (names.empty() ? "" : ", ") + name;
-  return Unlike(
-      SeenAbi(kFunctionsClause, std::to_string(missing.size()) + " missing",
-              "expected every function of corosync/cmap.h, " + names +
-                  (missing.size() == 1 ? " is" : " are") +
-                  " missing: a program that calls one does not start, or ends at the call"));
+  return one.SawUnlikeCorosync(
+      std::to_string(missing.size()) + " missing",
+      "expected every function of corosync/cmap.h, " + names +
+          (missing.size() == 1 ? " is" : " are") +
+          " missing: a program that calls one does not start, or ends at the call");
 }
 
 }  // namespace
@@ -118,12 +96,8 @@ std::vector<FixedCase> CheckAbi(const TargetInfo& target) {
     }
     why = target.library + ": " + symbols.error();
   }
-  std::vector<FixedCase> skipped;
-  for (const char* clause : {kSonameClause, kVersionsClause, kFunctionsClause}) {
-    skipped.push_back(NewCase(clause, why));
-    skipped.back().skipped = true;
-  }
-  return skipped;
+  return {AbiCase("soname").Skipped(why), AbiCase("symbol_versions").Skipped(why),
+          AbiCase("functions").Skipped(why)};
 }
 
 }  // namespace cmapsim::fixed

@@ -1,90 +1,115 @@
 #include "conformance/fixed/dispatch_errnos.h"
 
-#include <algorithm>
-#include <string>
-#include <utility>
-#include <vector>
+#include <fmt/core.h>
 
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim::inline fixed {
 namespace {
 
-std::string PropertyOf(const DispatchKey& key) {
-  return "dispatch-errno/" + std::string(LibcCallName(key.call)) + "/" +
-         std::to_string(key.occurrence);
-}
+using Cells = std::vector<DispatchCell>;
 
-Situation SituationOf(const DispatchKey& key) {
+Situation SituationOf(const DispatchCell& cell) {
   return {SituationId::kDispatchCell,
-          DispatchModeName(key.mode) + (key.pending ? ".pending." : ".nothing.") +
-              std::string(LibcCallName(key.call)) + "." + std::to_string(key.occurrence) + "." +
-              ErrnoName(key.error)};
+          fmt::format("{}.{}.{}.{}.{}", DispatchModeName(cell.mode),
+                      cell.pending ? "pending" : "nothing", LibcCallName(cell.call),
+                      cell.occurrence, ErrnoName(cell.error))};
 }
 
-std::string Words(const DispatchKey& key) { return SituationOf(key).Sentence(); }
-
-FixedCase NewCase(const DispatchKey& key) {
-  FixedCase fresh;
-  fresh.clause = kDispatchErrnoClause;
-  fresh.property = PropertyOf(key);
-  fresh.cases = 0;
-  fresh.seen = Observation{.clause = kDispatchErrnoClause,
-                           .situation = {},
-                           .outcome = "as corosync 3.1.7",
-                           .conformity = Conformity::kConforms,
-                           .step = -1,
-                           .detail = {}};
-  return fresh;
+bool IsUnrecorded(const DispatchCell& cell) { return cell.of_corosync == nullptr; }
+bool Differs(const DispatchCell& cell) {
+  return !IsUnrecorded(cell) && *cell.of_corosync != cell.outcome;
 }
 
-// Describes the first difference, and counts the others.
-void Enter(const DispatchCell& cell, const DispatchCell* known, FixedCase& fixed) {
-  ++fixed.cases;
-  Observation& seen = *fixed.seen;
-  if (known != nullptr && known->Agrees(cell)) return;
-  if (known == nullptr) {
-    if (fixed.unlike_corosync || seen.conformity == Conformity::kUndocumented) return;
-    seen.conformity = Conformity::kUndocumented;
-    seen.outcome = OutcomeOf(cell);
-    seen.situation = SituationOf(cell.key);
-    fixed.detail = "corosync 3.1.7 was not seen to make this call: " + Words(cell.key) + ": " +
-                   OutcomeOf(cell);
-    return;
+// Describes the first cell that differs, or else the first that the record does not have.
+FixedCase CompareCall(FixedCase one, const Cells& cells) {
+  auto cell = std::ranges::find_if(cells, &Differs);
+  if (cell == cells.end()) cell = std::ranges::find_if(cells, &IsUnrecorded);
+  if (cell == cells.end()) return one.Saw("as corosync 3.1.7");
+  const Situation situation = SituationOf(*cell);
+  const std::string outcome = cell->outcome.Sentence();
+  if (IsUnrecorded(*cell)) {
+    return one.Saw(
+        outcome,
+        "corosync 3.1.7 was not seen to make this call: " + situation.Sentence() + ": " + outcome,
+        situation, Conformity::kUndocumented);
   }
-  if (fixed.unlike_corosync) return;
-  fixed.unlike_corosync = true;
-  seen.situation = SituationOf(cell.key);
-  seen.outcome = OutcomeOf(cell);
-  seen.detail = "expected " + OutcomeOf(*known) + " as corosync 3.1.7, got " + OutcomeOf(cell) +
-                ": " + Words(cell.key);
-  fixed.detail = seen.detail;
-  fixed.finding = DispatchCellPlan(cell.key);
+  one.finding = cell->MakePlan();
+  return one.SawUnlikeCorosync(
+      outcome,
+      fmt::format("expected {} as corosync 3.1.7, got {}: {}", cell->of_corosync->Sentence(),
+                  outcome, situation.Sentence()),
+      situation);
+}
+
+// --- The table for people
+
+// "second recv"
+std::string CallWords(const DispatchCell& cell) {
+  const int32_t n = cell.occurrence;
+  return (n == 1   ? "first "
+          : n == 2 ? "second "
+                   : std::to_string(n) + "th ") +
+         std::string(LibcCallName(cell.call));
+}
+
+std::string ErrnoWords(const DispatchCell& cell) {
+  const auto named = DocumentedErrnos(cell.call);
+  const bool documented = std::find(named.begin(), named.end(), cell.error) != named.end();
+  return ErrnoName(cell.error) + (documented ? "" : "*");
+}
+
+std::string OutcomeLine(const DispatchCell& cell, std::string_view modes) {
+  std::string line = fmt::format("      {} pending, {}: {}", cell.pending ? "event" : "nothing",
+                                 modes, cell.outcome.Sentence());
+  if (IsUnrecorded(cell)) line += "   (not in the record of corosync 3.1.7)";
+  if (Differs(cell)) line += "   (corosync 3.1.7: " + cell.of_corosync->Sentence() + ")";
+  return line + "\n";
+}
+
+// Returns a line for each outcome of one errno, with its modes.
+std::string OutcomeLines(const std::pair<std::string, Cells>& of_errno) {
+  const auto without_mode = [](const DispatchCell& cell) { return OutcomeLine(cell, ""); };
+  std::string text;
+  for (const auto& [line, cells] : GroupedByName(of_errno.second, without_mode)) {
+    std::string modes;
+    for (const DispatchCell& cell : cells) {
+      modes += (modes.empty() ? "" : " ") + DispatchModeName(cell.mode);
+    }
+    text +=
+        OutcomeLine(cells[0], cells.size() == DispatchModeNames().size() ? "every mode" : modes);
+  }
+  return text;
 }
 
 }  // namespace
 
-std::vector<FixedCase> CompareDispatchCells(const std::vector<DispatchCell>& cells,
-                                            const DispatchRecord& record) {
+std::vector<FixedCase> CompareDispatchCells(const Cells& cells) {
+  const auto property_of = [](const DispatchCell& cell) {
+    return fmt::format("dispatch-errno/{}/{}", LibcCallName(cell.call), cell.occurrence);
+  };
   std::vector<FixedCase> cases;
-  for (const DispatchCell& cell : cells) {
-    const std::string property = PropertyOf(cell.key);
-    auto at = std::find_if(cases.begin(), cases.end(),
-                           [&](const FixedCase& c) { return c.property == property; });
-    if (at == cases.end()) at = cases.insert(at, NewCase(cell.key));
-    Enter(cell, record.Find(cell.key), *at);
+  for (const auto& [property, of_call] : GroupedByName(cells, property_of)) {
+    cases.push_back(CompareCall(
+        {.clause = kDispatchErrnoClause, .property = property, .cases = std::ssize(of_call)},
+        of_call));
   }
   return cases;
 }
 
-ErrorOr<FixedCases> CheckDispatchErrnos(Target& target) {
-  const auto cells = DispatchMatrix(target);
-  if (!cells) return Error(cells.error());
-  const DispatchRecord& record = CorosyncDispatchRecord(target.info().transport);
-  FixedCases checked;
-  checked.cases = CompareDispatchCells(*cells, record);
-  checked.tables.push_back(FormatDispatchTable(*cells, record));
-  return checked;
+std::string FormatDispatchTable(const Cells& cells) {
+  std::string text =
+      "  cmap_dispatch by the errno of a call that it makes (* where the call's manual page does "
+      "not name the errno)\n";
+  for (const auto& [call, of_call] : GroupedByName(cells, &CallWords)) {
+    const auto of_errnos = GroupedByName(of_call, &ErrnoWords);
+    for (const auto& [lines, errnos] : GroupedByName(of_errnos, &OutcomeLines)) {
+      text += "    " + call + ":";
+      for (const auto& of_errno : errnos) text += " " + of_errno.first;
+      text += "\n" + lines;
+    }
+  }
+  return text;
 }
 
 }  // namespace cmapsim::fixed

@@ -1,28 +1,42 @@
 // Compares what cmap_dispatch does after every errno with what corosync 3.1.7 does.
 //
-//   auto checked = CheckDispatchErrnos(target);
+//   CompareDispatchCells(*DispatchMatrix(target))
 //   // one case for each call: "dispatch-errno/recv/1", 456 cells
 //
 // If a cell differs, undocumented.dispatch_errno fails as `compatible`, with a plan that shows it.
 // Calls that corosync 3.1.7 does not make are not judged.
 #pragma once
 
+#include <algorithm>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "conformance/fixed/dispatch_matrix.h"
-#include "conformance/fixed/dispatch_record.h"
 #include "conformance/fixed/fixed_case.h"
-#include "conformance/targets/target.h"
-#include "sim/core/error_or.h"
 
 namespace cmapsim::inline fixed {
 
 inline constexpr char kDispatchErrnoClause[] = "undocumented.dispatch_errno";
 
-[[nodiscard]] ErrorOr<FixedCases> CheckDispatchErrnos(Target& target);
+[[nodiscard]] std::vector<FixedCase> CompareDispatchCells(const std::vector<DispatchCell>& cells);
 
-// Returns the cases for cells that were run already.
-[[nodiscard]] std::vector<FixedCase> CompareDispatchCells(const std::vector<DispatchCell>& cells,
-                                                          const DispatchRecord& record);
+// Formats the cells for people. For each call it groups errnos with equal outcomes, and shows the
+// outcome in each mode. It marks differences from the record.
+[[nodiscard]] std::string FormatDispatchTable(const std::vector<DispatchCell>& cells);
+
+// Groups items for which `name` returns the same text. The groups keep the order of their first
+// items.
+template <typename T, typename Name>
+[[nodiscard]] auto GroupedByName(const std::vector<T>& items, Name name) {
+  std::vector<std::pair<std::string, std::vector<T>>> groups;
+  for (const T& item : items) {
+    const std::string text = name(item);
+    auto at = std::ranges::find_if(groups, [&](const auto& group) { return group.first == text; });
+    if (at == groups.end()) at = groups.insert(at, {text, {}});
+    at->second.push_back(item);
+  }
+  return groups;
+}
 
 }  // namespace cmapsim::fixed

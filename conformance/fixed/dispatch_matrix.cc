@@ -1,17 +1,24 @@
 #include "conformance/fixed/dispatch_matrix.h"
 
+#include <fmt/core.h>
+
 #include <map>
-#include <optional>
 #include <string_view>
 #include <utility>
 
 #include "conformance/fixed/breakdowns.h"
 #include "conformance/generate/steps.h"
+#include "conformance/judge/history.h"
+#include "conformance/spec/embedded.h"
+#include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline fixed {
+
+extern const EmbeddedTexts kDispatchRecordTexts;
+
 namespace {
 
 constexpr char kKey[] = "test.a";
@@ -31,21 +38,18 @@ Plan BasePlan(int32_t mode, bool pending) {
   return plan;
 }
 
-// The steps of the dispatch with the fault, and of the dispatch after it.
-int32_t JudgedStep(const Plan& plan) { return plan.steps[plan.steps.size() - 2].id; }
-int32_t LaterStep(const Plan& plan) { return plan.steps.back().id; }
+// The step of the dispatch with the fault.
+const Step& JudgedStep(const Plan& plan) { return plan.steps[plan.steps.size() - 2]; }
 
-// A call in the trace, with its number in the whole run.
-struct Made {
-  LibcCall call;
-  int64_t nth;
-};
-
-// Returns the calls inside the dispatch. A call that waits for ever is in the ending.
-std::vector<Made> CallsOf(std::string_view trace, int32_t step) {
-  std::vector<Made> made;
-  std::map<LibcCall, int64_t> counts;
-  const std::string id = std::to_string(step);
+// Adds a cell for each errno of each call inside the dispatch. A call that waits for ever is in the
+// ending.
+void AddCells(std::string_view trace, const Step& dispatch, bool pending,
+              std::vector<DispatchCell>& cells) {
+  // Only the first few calls of a kind get faults: corosync's dispatch makes none more than twice.
+  constexpr int32_t kMostOccurrences = 4;
+  std::map<LibcCall, int64_t> in_run;
+  std::map<LibcCall, int32_t> in_dispatch;
+  const std::string id = std::to_string(dispatch.id);
   bool inside = false;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
@@ -54,133 +58,116 @@ std::vector<Made> CallsOf(std::string_view trace, int32_t step) {
     if (line.mark != '|' && !waits) continue;
     const auto call = ParseLibcCall(line.Word(waits ? 1 : 0));
     if (!call) continue;
-    const int64_t nth = ++counts[*call];
-    if (inside) made.push_back({*call, nth});
-  }
-  return made;
-}
-
-// Only the first few calls of a kind get faults: corosync's dispatch makes none more than twice.
-constexpr int32_t kMostOccurrences = 4;
-
-void AddKeys(const std::vector<Made>& made, int32_t mode, bool pending,
-             std::vector<DispatchKey>& keys) {
-  std::map<LibcCall, int32_t> occurrences;
-  for (const Made& one : made) {
-    const int32_t occurrence = ++occurrences[one.call];
-    if (occurrence > kMostOccurrences) continue;
-    for (const auto errnos : {DocumentedErrnos(one.call), RobustnessErrnos(one.call)}) {
+    ++in_run[*call];
+    if (!inside || ++in_dispatch[*call] > kMostOccurrences) continue;
+    for (const auto errnos : {DocumentedErrnos(*call), RobustnessErrnos(*call)}) {
       for (const int error : errnos) {
-        keys.push_back({one.call, occurrence, error, mode, pending, one.nth});
+        cells.push_back({*call, in_dispatch[*call], in_run[*call], error, dispatch.mode, pending});
       }
     }
   }
 }
 
-std::string EndingWords(const TraceEvent& ending) {
-  const auto kind = ParseEnding(ending.word);
+std::string EndingWords(const History& history) {
+  if (!history.ending) return {};
+  const EndingKind kind = *history.ending;
   if (kind == EndingKind::kDeadlock || kind == EndingKind::kStall) return "waits";
   if (kind == EndingKind::kLivelock) return std::string(Breakdowns::kLoops);
-  std::string words(ending.word);
-  if (!ending.fields.empty()) {
-    const std::string_view detail = ending.fields[0].value;
-    words += " " + std::string(detail.substr(0, detail.find(' ')));
-  }
-  return words;
+  std::string_view detail = history.ending_detail;
+  const std::string name(EndingName(kind));
+  return detail.empty() ? name : name + " " + std::string(TakeTo(detail, " "));
 }
 
-// What the trace says about the two dispatches.
-struct SeenCallbacks {
-  std::string judged;  // empty: the dispatch did not return
-  std::string later;
-  std::string ending;
-  int32_t callbacks = 0;
-  int32_t later_callbacks = 0;
-  bool struck = false;
-};
-
-SeenCallbacks Read(const std::vector<TraceEvent>& events, const Plan& plan) {
-  SeenCallbacks seen;
-  int32_t open = -1;
-  for (const TraceEvent& event : events) {
-    const bool of_judged = open == JudgedStep(plan);
-    if (event.mark == '>') open = event.step;
-    if (event.mark == '*' && of_judged) seen.struck = true;
-    if (event.mark == '!') ++(of_judged ? seen.callbacks : seen.later_callbacks);
-    if (event.mark == '<' && event.step == JudgedStep(plan)) seen.judged = event.word;
-    if (event.mark == '<' && event.step == LaterStep(plan)) seen.later = event.word;
-    if (event.mark == '=') seen.ending = EndingWords(event);
+// Returns the outcomes of the record by the first five columns and an errno.
+std::map<std::string, CellOutcome> ReadRecord(std::string_view text) {
+  std::map<std::string, CellOutcome> record;
+  while (!text.empty()) {
+    std::string_view row = TakeTo(text, "\n");
+    const auto next = [&row] { return std::string(TakeTo(row, ",")); };
+    std::string columns;
+    for (int i = 0; i < 5; ++i) columns += next() + ",";
+    std::string_view errnos = TakeTo(row, ",");
+    const CellOutcome outcome = {next(), next(), next(), next()};
+    while (!errnos.empty()) record.emplace(columns + std::string(TakeTo(errnos, " ")), outcome);
   }
-  return seen;
-}
-
-std::string EventWords(const DispatchKey& key, const SeenCallbacks& seen) {
-  if (!key.pending) return "none";
-  if (seen.callbacks > 0) return "dispatched";
-  if (seen.judged.empty()) return "stuck";
-  return seen.later_callbacks > 0 ? "kept" : "lost";
+  return record;
 }
 
 }  // namespace
 
-bool DispatchCell::Agrees(const DispatchCell& other) const {
-  return result == other.result && callbacks == other.callbacks && event == other.event &&
-         later == other.later;
+std::string CellOutcome::Sentence() const {
+  std::string text = result + ", " + callbacks + (callbacks == "1" ? " callback" : " callbacks");
+  if (event != "none") text += ", event " + event;
+  if (later != "-") text += ", later " + later;
+  return text;
 }
 
-Plan DispatchCellPlan(const DispatchKey& key) {
-  Plan plan = BasePlan(key.mode, key.pending);
-  Fault fault;
+std::string DispatchCell::Columns(Transport transport) const {
+  return fmt::format("{},{},{},{},{},", TransportName(transport), LibcCallName(call), occurrence,
+                     DispatchModeName(mode), pending ? "pending" : "nothing");
+}
+
+Plan DispatchCell::MakePlan() const {
+  Plan plan = BasePlan(mode, pending);
+  Fault& fault = plan.faults.emplace_back();
   fault.kind = FaultKind::kHostErrno;
-  fault.call = key.call;
-  fault.nth = key.nth;
-  fault.number = key.error;
-  plan.faults.push_back(fault);
+  fault.call = call;
+  fault.nth = nth;
+  fault.number = error;
   return plan;
 }
 
-ErrorOr<std::vector<DispatchKey>> DispatchKeys(Target& target) {
-  std::vector<DispatchKey> keys;
+ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
+  const Plan plan = cell.MakePlan();
+  const auto trace = target.Run(plan, TraceLevel::kApi);
+  if (!trace) return Error(trace.error());
+  const auto events = ParseTrace(*trace);
+  if (!events) return Error("a line of the trace is not a trace line: " + std::string(*trace));
+  const History history = ReadHistory(PlanSteps(plan), plan.faults, *events);
+  Operation judged;
+  Operation later;
+  for (const Operation& operation : history.operations) {
+    if (operation.step == &JudgedStep(plan)) judged = operation;
+    if (operation.step == &plan.steps.back()) later = operation;
+  }
+  const auto result_of = [&](const Operation& of) {
+    return of.result.empty() ? EndingWords(history) : std::string(of.result);
+  };
+  const bool struck = std::ranges::any_of(history.moments, [&](const Moment& moment) {
+    return moment.fault != nullptr && moment.operation && moment.operation == judged.index;
+  });
+  const char* const event = !cell.pending           ? "none"
+                            : judged.callbacks > 0  ? "dispatched"
+                            : judged.result.empty() ? "stuck"
+                            : later.callbacks > 0   ? "kept"
+                                                    : "lost";
+  return CellOutcome{struck ? result_of(judged) : "not struck", std::to_string(judged.callbacks),
+                     event, judged.result.empty() ? "-" : result_of(later)};
+}
+
+ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
+  static const std::map<std::string, CellOutcome> record = ReadRecord(kDispatchRecordTexts[0].text);
+  std::vector<DispatchCell> cells;
   for (const int32_t mode : kModes) {
     for (const bool pending : {true, false}) {
       const Plan plan = BasePlan(mode, pending);
       const auto trace = target.Run(plan, TraceLevel::kHost);
       if (!trace) return Error(trace.error());
-      AddKeys(CallsOf(*trace, JudgedStep(plan)), mode, pending, keys);
+      AddCells(*trace, JudgedStep(plan), pending, cells);
     }
   }
-  return keys;
-}
-
-ErrorOr<DispatchCell> RunDispatchCell(Target& target, const DispatchKey& key) {
-  const Plan plan = DispatchCellPlan(key);
-  const auto trace = target.Run(plan, TraceLevel::kApi);
-  if (!trace) return Error(trace.error());
-  const auto events = ParseTrace(*trace);
-  if (!events) return Error("a line of the trace is not a trace line: " + std::string(*trace));
-  const SeenCallbacks seen = Read(*events, plan);
-  DispatchCell cell;
-  cell.key = key;
-  cell.result = !seen.struck ? "not struck" : seen.judged.empty() ? seen.ending : seen.judged;
-  cell.callbacks = seen.callbacks;
-  cell.event = EventWords(key, seen);
-  cell.later = seen.judged.empty() ? "-" : seen.later.empty() ? seen.ending : seen.later;
-  return cell;
-}
-
-ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
-  const auto keys = DispatchKeys(target);
-  if (!keys) return Error(keys.error());
-  std::vector<DispatchCell> cells;
-  cells.reserve(keys->size());
   Breakdowns breakdowns;
-  for (const DispatchKey& key : *keys) {
-    if (breakdowns.Enough()) break;
-    auto cell = RunDispatchCell(target, key);
-    if (!cell) return Error(cell.error());
-    breakdowns.Count(cell->result);
-    cells.push_back(std::move(*cell));
+  size_t done = 0;
+  for (; done < cells.size() && !breakdowns.Enough(); ++done) {
+    DispatchCell& cell = cells[done];
+    auto outcome = RunDispatchCell(target, cell);
+    if (!outcome) return Error(outcome.error());
+    breakdowns.Count(outcome->result);
+    cell.outcome = std::move(*outcome);
+    const auto known = record.find(cell.Columns(target.info().transport) + ErrnoName(cell.error));
+    if (known != record.end()) cell.of_corosync = &known->second;
   }
+  cells.resize(done);
   return cells;
 }
 

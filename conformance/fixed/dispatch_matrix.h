@@ -8,8 +8,12 @@
 // errnos are those of the call's manual page, and those that libqb or corosync translates. A target
 // beside a real service can run the cells of a simulated one:
 //
-//   auto keys = DispatchKeys(*simulated);
-//   for (const DispatchKey& key : *keys) auto cell = RunDispatchCell(*live, key);
+//   for (const DispatchCell& cell : *cells) if (RunDispatchCell(*live, cell) != cell.outcome) ...
+//
+// What corosync 3.1.7 does is in fixtures/expectations/dispatch_matrix_corosync_3_1_7.csv, which is
+// compiled in. dispatch_matrix_test.cc writes it. Errnos of a call with one outcome share a row:
+//
+//   shm,recv,1,ONE,pending,EINTR,CS_ERR_INTERRUPT,0,lost,CS_OK
 #pragma once
 
 #include <cstdint>
@@ -23,42 +27,42 @@
 
 namespace cmapsim::inline fixed {
 
-// The call that fails, and the situation.
-struct DispatchKey {
-  LibcCall call = LibcCall::poll;
-  int32_t occurrence = 1;  // in the dispatch, from 1
-  int32_t error = 0;
-  int32_t mode = kDispatchOne;
-  bool pending = false;  // an event is pending
-
-  int64_t nth = 1;  // the same occurrence counted over the whole run
-};
-
-struct DispatchCell {
-  DispatchKey key;
+// The last four columns of a row.
+struct CellOutcome {
   // What the dispatch returned, or how the run ended in it: "waits" (for ever), "loops" (calls
   // without end), or "crash SIGSEGV". "not struck": the call was not made.
   std::string result;
-  int32_t callbacks = 0;
+  std::string callbacks;  // their number
   // What happened to the event: "dispatched", "kept" for a later dispatch without faults, or
   // "lost". "none": no event was pending. "stuck": the run ended in the dispatch.
   std::string event;
   // What the later dispatch ALL returned. "-": the run was over.
   std::string later;
 
-  // Tells whether both cells have the same outcome.
-  [[nodiscard]] bool Agrees(const DispatchCell& other) const;
+  bool operator==(const CellOutcome&) const = default;
+  // "CS_ERR_INTERRUPT, 0 callbacks, event lost, later CS_OK"
+  [[nodiscard]] std::string Sentence() const;
 };
 
-// The plan of a cell: connect, track, have an event, dispatch with the fault, dispatch without.
-[[nodiscard]] Plan DispatchCellPlan(const DispatchKey& key);
+struct DispatchCell {
+  LibcCall call = LibcCall::poll;  // that fails
+  int32_t occurrence = 1;          // in the dispatch, from 1
+  int64_t nth = 1;                 // the same occurrence counted over the whole run
+  int32_t error = 0;
+  int32_t mode = kDispatchOne;
+  bool pending = false;  // an event is pending
+  CellOutcome outcome = {};
+  const CellOutcome* of_corosync = nullptr;  // null: the record does not have the cell
 
-// Returns the calls that can fail, in each situation. The target's traces must have the host level.
-[[nodiscard]] ErrorOr<std::vector<DispatchKey>> DispatchKeys(Target& target);
+  // The first five columns of its row: "shm,recv,1,ONE,pending,".
+  [[nodiscard]] std::string Columns(Transport transport) const;
+  // Connects, tracks, has an event, dispatches with the fault, and dispatches without.
+  [[nodiscard]] Plan MakePlan() const;
+};
 
-// An error means that the target could not be run. The matrix ends early if many cells crash or
-// hang.
-[[nodiscard]] ErrorOr<DispatchCell> RunDispatchCell(Target& target, const DispatchKey& key);
+// An error means that the target could not be run. Its traces must have the host level. The matrix
+// ends early if many cells crash or hang.
 [[nodiscard]] ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target);
+[[nodiscard]] ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell);
 
 }  // namespace cmapsim::fixed

@@ -1,21 +1,16 @@
 #include "conformance/fixed/error_codes.h"
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 #include <utility>
 
+#include "conformance/fixed/project_plans.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/text.h"
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/yaml/plan_yaml.h"
-
-namespace cmapsim::inline spec {
-extern const EmbeddedTexts kErrorPlanTexts;
-}  // namespace cmapsim::spec
 
 namespace cmapsim::inline fixed {
 
@@ -23,38 +18,24 @@ extern const EmbeddedTexts kErrorCodeTexts;
 
 namespace {
 
-constexpr std::string_view kFolder = "fixtures/plans/errors/";
-constexpr std::string_view kExtension = ".yaml";
 constexpr std::string_view kErrors = ".errors.";
-
-// The table is compiled into the program, so a mistake in it is a defect of cmapsim, and ends the
-// program.
-[[noreturn]] void Broken(const std::string& what) {
-  std::fprintf(stderr, "the table of error codes is broken: %s\n", what.c_str());
-  std::abort();
-}
 
 struct Reason {
   Glob glob;
   std::string text;
 };
 
-std::vector<Reason> ReadReasons() {
+ErrorOr<std::vector<Reason>> ReadReasons() {
+  const EmbeddedText& file = kErrorCodeTexts[0];
+  const YamlNode root = Embedded(ReadYaml(file.text, file.name));
   std::vector<Reason> reasons;
-  for (const EmbeddedText& file : kErrorCodeTexts) {
-    const auto root = ReadYaml(file.text, file.name);
-    if (!root) Broken(root.error());
-    FieldReader fields(*root, file.name);
-    for (const YamlNode* node : fields.Maps("not_reached")) {
-      FieldReader row(*node, file.name);
-      auto glob = Glob::Parse(row.Text("clause"));
-      if (!glob) row.Refuse("clause", glob.error());
-      std::string text = row.Text("reason");
-      if (auto error = row.Finish()) Broken(*error);
-      reasons.push_back({std::move(*glob), std::move(text)});
-    }
-    if (auto error = fields.Finish()) Broken(*error);
+  FieldReader fields(root, file.name);
+  for (const YamlNode* node : fields.Maps("not_reached")) {
+    FieldReader row(*node, file.name);
+    reasons.push_back({Embedded(Glob::Parse(row.Text("clause"))), row.Text("reason")});
+    if (auto error = row.Finish()) return Error(*error);
   }
+  if (auto error = fields.Finish()) return Error(*error);
   return reasons;
 }
 
@@ -66,89 +47,58 @@ bool IsPossible(const Fault& fault) {
   return std::find(documented.begin(), documented.end(), fault.number) != documented.end();
 }
 
-ErrorWitness ReadWitness(const EmbeddedText& file, std::string_view way) {
-  ErrorWitness witness;
-  witness.path = std::string(kFolder) + std::string(file.name);
-  witness.way = way;
-  witness.means = FirstComment(file.text);
-  if (witness.means.empty()) {
-    Broken(witness.path + ": expected a first line \"# <what makes the code come about>\"");
-  }
-  auto plan = ParsePlan(file.text, witness.path);
-  if (!plan) Broken(plan.error());
-  witness.plan = std::move(*plan);
-  witness.possible =
-      std::all_of(witness.plan.faults.begin(), witness.plan.faults.end(), &IsPossible);
-  return witness;
-}
-
-// Returns the way from a file name: "overload" from "cmap_set.CS_ERR_TRY_AGAIN.overload.yaml".
-// Nothing: the file belongs to another pair.
-std::optional<std::string_view> WayOf(const ErrorPair& pair, std::string_view name) {
-  const std::string stem = pair.function + "." + pair.code;
-  if (!name.starts_with(stem) || !name.ends_with(kExtension)) return std::nullopt;
-  name = name.substr(stem.size(), name.size() - stem.size() - kExtension.size());
-  if (name.empty()) return name;
-  if (name.front() != '.') return std::nullopt;
-  return name.substr(1);
-}
-
-std::vector<ErrorPair> MakePairs() {
-  const std::vector<Reason> reasons = ReadReasons();
+struct ErrorTable {
   std::vector<ErrorPair> pairs;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    const auto names = ParseErrorClause(clause.id);
-    if (!names) continue;
-    ErrorPair pair;
-    pair.clause = &clause;
-    pair.function = names->function;
-    pair.code = names->code;
-    for (const EmbeddedText& file : kErrorPlanTexts) {
-      if (const auto way = WayOf(pair, file.name)) {
-        pair.witnesses.push_back(ReadWitness(file, *way));
-      }
+  std::vector<std::string> idle;
+
+  ErrorTable() {
+    for (const Clause& clause : ClauseRegister::Get().clauses()) {
+      const size_t at = clause.id.find(kErrors);
+      if (at == std::string::npos) continue;
+      pairs.push_back({&clause, clause.id.substr(0, at), clause.id.substr(at + kErrors.size())});
     }
-    const auto reason = std::find_if(reasons.begin(), reasons.end(),
-                                     [&](const Reason& r) { return r.glob.Matches(clause.id); });
-    if (pair.witnesses.empty() && reason != reasons.end()) pair.reason = reason->text;
-    pairs.push_back(std::move(pair));
+    for (auto& [file, plan] : ParseAll(PlansIn("errors"))) Add(file, std::move(plan));
+    for (const Reason& reason : Embedded(ReadReasons())) Add(reason);
   }
-  return pairs;
-}
+
+  void Add(const ProjectPlan& file, Plan plan) {
+    const std::string stem = file.stem();
+    std::string_view way = stem;
+    const std::string_view function = TakeTo(way, ".");
+    const std::string_view code = TakeTo(way, ".");
+    const auto pair = std::ranges::find_if(
+        pairs, [&](const ErrorPair& p) { return p.function == function && p.code == code; });
+    if (pair == pairs.end()) return idle.push_back(file.path);
+    const bool possible = std::ranges::all_of(plan.faults, &IsPossible);
+    pair->witnesses.push_back({file.path, std::string(way), std::string(FirstComment(file.text)),
+                               std::move(plan), possible});
+  }
+
+  void Add(const Reason& reason) {
+    bool needed = false;
+    for (ErrorPair& pair : pairs) {
+      if (!pair.witnesses.empty() || !pair.reason.empty()) continue;
+      if (!reason.glob.Matches(pair.clause->id)) continue;
+      pair.reason = reason.text;
+      needed = true;
+    }
+    if (!needed) idle.push_back(reason.glob.text());
+  }
+};
 
 }  // namespace
 
 bool ErrorWitness::IsOf(Transport transport) const {
-  return (way != TransportName(Transport::kShm) && way != TransportName(Transport::kSocket)) ||
-         way == TransportName(transport);
+  return way != TransportName(transport == Transport::kShm ? Transport::kSocket : Transport::kShm);
 }
 
 const std::vector<ErrorPair>& ErrorPairs() {
-  static const std::vector<ErrorPair> pairs = MakePairs();
-  return pairs;
+  static const ErrorTable table;
+  return table.pairs;
 }
 
-std::optional<ErrorClause> ParseErrorClause(std::string_view id) {
-  const size_t at = id.find(kErrors);
-  if (at == std::string_view::npos) return std::nullopt;
-  return ErrorClause{id.substr(0, at), id.substr(at + kErrors.size())};
-}
+bool IsErrorClause(const Clause* clause) { return clause->id.find(kErrors) != std::string::npos; }
 
-std::vector<std::string> IdleErrorEntries() {
-  std::vector<std::string> idle;
-  for (const Reason& reason : ReadReasons()) {
-    const bool needed =
-        std::any_of(ErrorPairs().begin(), ErrorPairs().end(),
-                    [&](const ErrorPair& pair) { return pair.reason == reason.text; });
-    if (!needed) idle.push_back(reason.glob.text());
-  }
-  for (const EmbeddedText& file : kErrorPlanTexts) {
-    const bool needed =
-        std::any_of(ErrorPairs().begin(), ErrorPairs().end(),
-                    [&](const ErrorPair& pair) { return WayOf(pair, file.name).has_value(); });
-    if (!needed) idle.emplace_back(file.name);
-  }
-  return idle;
-}
+std::vector<std::string> IdleErrorEntries() { return ErrorTable().idle; }
 
 }  // namespace cmapsim::fixed

@@ -10,9 +10,7 @@
 // error_codes.yaml.
 #pragma once
 
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "conformance/spec/clause.h"
@@ -36,19 +34,15 @@ struct ErrorPair {
   const Clause* clause = nullptr;
   std::string function;  // "cmap_set"
   std::string code;      // "CS_ERR_TRY_AGAIN"
-  std::vector<ErrorWitness> witnesses;
-  std::string reason;  // if there are no witnesses: why
+  std::vector<ErrorWitness> witnesses = {};
+  std::string reason = {};  // if there are no witnesses: why
 };
 
 // In the register's order.
 [[nodiscard]] const std::vector<ErrorPair>& ErrorPairs();
 
-// Function and code of "cmap_set.errors.CS_ERR_TRY_AGAIN"; nothing for other clauses.
-struct ErrorClause {
-  std::string_view function;
-  std::string_view code;
-};
-[[nodiscard]] std::optional<ErrorClause> ParseErrorClause(std::string_view id);
+// Tells whether the clause is like "cmap_set.errors.CS_ERR_TRY_AGAIN".
+[[nodiscard]] bool IsErrorClause(const Clause* clause);
 
 // Returns reasons and plans that belong to no pair. A test checks that there are none.
 [[nodiscard]] std::vector<std::string> IdleErrorEntries();

@@ -30,6 +30,9 @@ TEST(ErrorCodes, EachHasAPlanOrAReason) {
     EXPECT_TRUE(!pair.witnesses.empty() || !pair.reason.empty())
         << pair.clause->id << ": write a plan fixtures/plans/errors/" << pair.function << "."
         << pair.code << ".yaml, or a reason into conformance/fixed/error_codes.yaml";
+    for (const ErrorWitness& witness : pair.witnesses) {
+      EXPECT_NE(witness.means, "") << witness.path << ": begin with \"# <what causes the code>\"";
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 // Fixed cases are the same in every check. Their plans are written in files, not drawn.
 //
-//   runner_options.fixed_cases = &RunFixedCases;   // fixed_cases.h
+//   const FixedCase soname = {.clause = "undocumented.abi.soname", .property = "abi"};
+//   return is_driver ? soname.Skipped("no library is loaded") : soname.Saw("libcmap.so.4");
 //
 // Each case gives one result for one clause: what was seen, or why nothing was seen.
 #pragma once
@@ -11,7 +12,6 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/plan_traces.h"
 #include "conformance/judge/judge.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
@@ -20,22 +20,39 @@
 namespace cmapsim::inline fixed {
 
 struct FixedCase {
-  std::string clause;
-  std::string property;  // "errors/cmap_set/CS_ERR_TRY_AGAIN"
-  std::string plan;      // its path; empty: there is none
+  std::string clause = {};
+  std::string property = {};  // "errors/cmap_set/CS_ERR_TRY_AGAIN"
+  std::string plan = {};      // its path; empty: there is none
   // Nothing: the case was not reached or skipped, and `detail` says why.
-  std::optional<Observation> seen;
+  std::optional<Observation> seen = {};
   bool skipped = false;
   // The target keeps the promise, but behaves differently from corosync 3.1.
   bool unlike_corosync = false;
   // The target behaves differently from corosync 3.1, but programs still work; this says why. It
   // counts as a known departure of every target.
   std::string tolerated = {};
-  int64_t cases = 1;   // the number of cases behind this result
-  std::string detail;  // the explanation, even for a pass
+  int64_t cases = 1;        // the number of cases behind this result
+  std::string detail = {};  // the explanation, even for a pass
   // The plan of a finding that no file has yet.
-  std::optional<Plan> finding;
+  std::optional<Plan> finding = {};
+
+  // These return the case with its result. `outcome`: what was seen, in a few words.
+  [[nodiscard]] FixedCase Saw(std::string outcome, std::string why = {}, Situation situation = {},
+                              Conformity conformity = Conformity::kConforms) const;
+  [[nodiscard]] FixedCase SawUnlikeCorosync(std::string outcome, std::string why,
+                                            Situation situation = {}) const;
+  [[nodiscard]] FixedCase SawNothing(std::string why) const;
+  [[nodiscard]] FixedCase Skipped(std::string why) const;
 };
+
+// What a simulated target does in one of the project's plans, at the API level. With it, users
+// compare two builds line by line.
+struct PlanTrace {
+  std::string plan;
+  std::string digest;              // SHA-256 of the whole trace, in hexadecimal
+  std::vector<std::string> lines;  // the first kMostTraceLines of it
+};
+inline constexpr size_t kMostTraceLines = 200;
 
 struct FixedCases {
   std::vector<FixedCase> cases;

@@ -10,10 +10,14 @@
 #include "conformance/fixed/dispatch_errnos.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/fixed/errors.h"
-#include "conformance/fixed/plan_traces.h"
+#include "conformance/fixed/project_plans.h"
 #include "conformance/fixed/recorded_runs.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/expectations.h"
 #include "sim/core/match/glob.h"
+#include "sim/core/sha256.h"
+#include "sim/core/text.h"
+#include "sim/trace/ending.h"
 
 namespace cmapsim::inline fixed {
 namespace {
@@ -23,16 +27,38 @@ constexpr char kOnlyWhereAsked[] =
     "is judged live where it is asked for: --clause=undocumented.dispatch_errno";
 constexpr std::string_view kDispatchErrors = "cmap_dispatch.errors.CS_ERR_INTERRUPT";
 
-FixedCase Skipped(std::string_view clause, const char* property, const char* why) {
-  FixedCase skipped;
-  skipped.clause = clause;
-  skipped.property = property;
-  skipped.skipped = true;
-  skipped.detail = why;
-  return skipped;
+// There are hundreds of plans for error codes. Only those are traced that are evidence of a known
+// departure.
+std::vector<ProjectPlan> TracedPlans() {
+  std::vector<ProjectPlan> plans = ProjectPlans();
+  std::erase_if(plans, [](const ProjectPlan& plan) {
+    return plan.path.starts_with("fixtures/plans/errors/") &&
+           std::ranges::none_of(CorosyncExpectations().list(),
+                                [&](const Expectation& one) { return one.evidence == plan.path; });
+  });
+  return plans;
 }
 
-bool IsErrorCode(const Clause* clause) { return ParseErrorClause(clause->id).has_value(); }
+// For simulated targets only, because beside a real service two runs of a plan may differ.
+ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target) {
+  constexpr int kMostHangs = 2;
+  static const ParsedPlans plans = ParseAll(TracedPlans());
+  std::vector<PlanTrace> traces;
+  int hangs = 0;
+  for (const auto& [file, plan] : plans) {
+    // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
+    if (hangs == kMostHangs) break;
+    const auto trace = target.Run(plan, TraceLevel::kApi);
+    if (!trace) return Error(trace.error());
+    const auto ending = EndingOf(*trace);
+    if (ending && ending->kind == EndingKind::kHang) ++hangs;
+    PlanTrace& one = traces.emplace_back(PlanTrace{file.path, Sha256Hex(*trace), {}});
+    for (std::string_view rest = *trace; !rest.empty() && one.lines.size() < kMostTraceLines;) {
+      one.lines.emplace_back(TakeTo(rest, "\n"));
+    }
+  }
+  return traces;
+}
 
 bool IsDispatchErrno(const Clause* clause) { return clause->id == kDispatchErrnoClause; }
 
@@ -40,13 +66,13 @@ bool IsDispatchErrno(const Clause* clause) { return clause->id == kDispatchErrno
 
 bool AsksForErrorCodes(std::string_view clause_glob) {
   const auto asked = ClauseRegister::Get().Match(clause_glob);
-  return !asked.empty() && std::all_of(asked.begin(), asked.end(), &IsErrorCode);
+  return !asked.empty() && std::all_of(asked.begin(), asked.end(), &IsErrorClause);
 }
 
 bool AsksForDispatchErrnos(std::string_view clause_glob) {
   const auto asked = ClauseRegister::Get().Match(clause_glob);
   const bool in_particular = std::all_of(asked.begin(), asked.end(), [](const Clause* clause) {
-    return IsErrorCode(clause) || IsDispatchErrno(clause);
+    return IsErrorClause(clause) || IsDispatchErrno(clause);
   });
   return in_particular && std::any_of(asked.begin(), asked.end(), [](const Clause* clause) {
            return clause->id == kDispatchErrors || IsDispatchErrno(clause);
@@ -75,15 +101,14 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
   const bool compare = asked.Matches(kDispatchErrnoClause);
   const bool show = AsksForDispatchErrnos(options.clause_glob);
   if (options.live && compare && !show) {
-    all.cases.push_back(Skipped(kDispatchErrnoClause, "dispatch-errno", kOnlyWhereAsked));
+    const FixedCase matrix = {.clause = kDispatchErrnoClause, .property = "dispatch-errno"};
+    all.cases.push_back(matrix.Skipped(kOnlyWhereAsked));
   }
   if (!show && (options.live || !compare)) return all;
-  auto dispatch = CheckDispatchErrnos(target);
-  if (!dispatch) return Error(dispatch.error());
-  if (compare) {
-    std::move(dispatch->cases.begin(), dispatch->cases.end(), std::back_inserter(all.cases));
-  }
-  if (show) all.tables = std::move(dispatch->tables);
+  const auto cells = DispatchMatrix(target);
+  if (!cells) return Error(cells.error());
+  if (compare) std::ranges::move(CompareDispatchCells(*cells), std::back_inserter(all.cases));
+  if (show) all.tables = {FormatDispatchTable(*cells)};
   return all;
 }
 

@@ -1,9 +1,11 @@
 #include "conformance/fixed/project_plans.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "conformance/spec/embedded.h"
+#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim::inline spec {
 extern const EmbeddedTexts kErrorPlanTexts;
@@ -14,21 +16,40 @@ namespace cmapsim::inline fixed {
 extern const EmbeddedTexts kScenarioPlanTexts;
 extern const EmbeddedTexts kExpectationPlanTexts;
 extern const EmbeddedTexts kTaskPlanTexts;
+extern const EmbeddedTexts kRecordedPlanTexts;
+
+std::string ProjectPlan::stem() const {
+  const size_t begin = path.rfind('/') + 1;
+  return path.substr(begin, path.rfind(".yaml") - begin);
+}
+
+ParsedPlans ParseAll(const std::vector<ProjectPlan>& files) {
+  ParsedPlans plans;
+  for (const ProjectPlan& file : files)
+    plans.emplace_back(file, Embedded(ParsePlan(file.text, file.path)));
+  return plans;
+}
+
+std::vector<ProjectPlan> PlansIn(std::string_view folder) {
+  const std::map<std::string_view, EmbeddedTexts> folders = {
+      {"scenarios", kScenarioPlanTexts},
+      {"expectations", kExpectationPlanTexts},
+      {"tasks", kTaskPlanTexts},
+      {"errors", kErrorPlanTexts},
+      {"recorded", kRecordedPlanTexts}};
+  std::vector<ProjectPlan> plans;
+  for (const EmbeddedText& text : folders.at(folder)) {
+    plans.push_back(
+        {"fixtures/plans/" + std::string(folder) + "/" + std::string(text.name), text.text});
+  }
+  return plans;
+}
 
 const std::vector<ProjectPlan>& ProjectPlans() {
   static const std::vector<ProjectPlan> all = [] {
-    const std::pair<std::string_view, EmbeddedTexts> folders[] = {
-        {"scenarios", kScenarioPlanTexts},
-        {"expectations", kExpectationPlanTexts},
-        {"tasks", kTaskPlanTexts},
-        {"errors", kErrorPlanTexts},
-    };
     std::vector<ProjectPlan> plans;
-    for (const auto& [folder, texts] : folders) {
-      for (const EmbeddedText& text : texts) {
-        plans.push_back(
-            {"fixtures/plans/" + std::string(folder) + "/" + std::string(text.name), text.text});
-      }
+    for (const char* folder : {"scenarios", "expectations", "tasks", "errors"}) {
+      for (ProjectPlan& plan : PlansIn(folder)) plans.push_back(std::move(plan));
     }
     return plans;
   }();

@@ -1,22 +1,33 @@
 // The project's own plans, as texts that are compiled in.
 //
-//   for (const ProjectPlan& plan : ProjectPlans()) Parse(plan.text, plan.path);
+//   for (const auto& [file, plan] : ParseAll(PlansIn("recorded"))) ...
 //   FindProjectPlan("fixtures/plans/scenarios/whole.yaml")
 #pragma once
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
+
+#include "sim/plan/plan.h"
 
 namespace cmapsim::inline fixed {
 
 struct ProjectPlan {
   std::string path;  // "fixtures/plans/expectations/one-deleted-tracker.yaml"
   std::string_view text;
+
+  [[nodiscard]] std::string stem() const;  // "one-deleted-tracker"
 };
+
+// Returns the plans of a folder of fixtures/plans, in the order of their names.
+[[nodiscard]] std::vector<ProjectPlan> PlansIn(std::string_view folder);
 
 // Returns the plans of fixtures/plans/{scenarios,expectations,tasks,errors}, in this order.
 [[nodiscard]] const std::vector<ProjectPlan>& ProjectPlans();
+
+using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
+[[nodiscard]] ParsedPlans ParseAll(const std::vector<ProjectPlan>& files);
 
 // Returns null if no plan has this path.
 [[nodiscard]] const ProjectPlan* FindProjectPlan(std::string_view path);

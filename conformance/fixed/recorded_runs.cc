@@ -2,63 +2,31 @@
 
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 #include "conformance/fixed/breakdowns.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/daemon/service_offer.h"
-#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline fixed {
 
-extern const EmbeddedTexts kRecordedPlanTexts;
 extern const EmbeddedTexts kRecordingTexts;
 
 namespace {
 
-constexpr std::string_view kRecordedFolder = "fixtures/plans/recorded/";
-constexpr std::string_view kPlanExtension = ".yaml";
 constexpr size_t kLongestRecording = 40'000;  // in bytes
 constexpr int kLinesOfADigest = 100;
 
-std::string_view RecordedStem(std::string_view name) {
-  return name.substr(0, name.size() - kPlanExtension.size());
-}
-
-// Returns null if there is no recording.
-const EmbeddedText* FindRecording(std::string_view name) {
-  const auto at = std::find_if(kRecordingTexts.begin(), kRecordingTexts.end(),
-                               [name](const EmbeddedText& text) { return text.name == name; });
-  return at == kRecordingTexts.end() ? nullptr : &*at;
-}
-
-// Most recordings are valid for both transports.
-std::string_view FindRecordingOf(std::string_view stem, Transport transport) {
-  const std::string name(stem);
-  const EmbeddedText* found = FindRecording(name + "." + std::string(TransportName(transport)));
-  if (found == nullptr) found = FindRecording(name);
-  return found == nullptr ? std::string_view() : found->text;
-}
-
-// Returns "tree" for "fixtures/plans/recorded/tree.yaml".
-std::string_view StemOfPath(std::string_view path) {
-  return RecordedStem(path.substr(kRecordedFolder.size()));
-}
-
-std::vector<RecordedPlan> ReadPlans(Transport transport) {
-  std::vector<RecordedPlan> plans;
-  for (const EmbeddedText& text : kRecordedPlanTexts) {
-    RecordedPlan recorded;
-    recorded.path = std::string(kRecordedFolder) + std::string(text.name);
-    recorded.means = FirstComment(text.text);
-    recorded.plan = Embedded(ParsePlan(text.text, recorded.path));
-    recorded.recording = FindRecordingOf(RecordedStem(text.name), transport);
-    plans.push_back(std::move(recorded));
+// Most recordings are valid for both transports. Empty: there is none.
+std::string_view FindRecording(const std::string& stem, Transport transport) {
+  for (const std::string& name : {stem + "." + std::string(TransportName(transport)), stem}) {
+    for (const EmbeddedText& text : kRecordingTexts) {
+      if (text.name == name) return text.text;
+    }
   }
-  return plans;
+  return {};
 }
 
 // Tells whether a real daemon of any version, also one that has served others, must give the
@@ -101,63 +69,40 @@ std::string RecordingOf(std::string_view trace) {
   return text.size() > kLongestRecording ? DigestsOf(text) : text;
 }
 
-const std::vector<RecordedPlan>& RecordedPlans(Transport transport) {
-  static const std::vector<RecordedPlan> shm = ReadPlans(Transport::kShm);
-  static const std::vector<RecordedPlan> socket = [] {
-    std::vector<RecordedPlan> plans = shm;
-    for (RecordedPlan& plan : plans) {
-      plan.recording = FindRecordingOf(StemOfPath(plan.path), Transport::kSocket);
-    }
-    return plans;
-  }();
-  return transport == Transport::kShm ? shm : socket;
-}
-
-FixedCase CompareWithRecording(const RecordedPlan& plan, std::string_view trace) {
-  const std::string stem(StemOfPath(plan.path));
-  FixedCase compared;
-  compared.clause = kRecordedRunsClause;
-  compared.property = "recorded/" + stem;
-  compared.plan = plan.path;
-  compared.detail = plan.means;
-  const std::string seen = RecordingOf(trace);
+FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
+                               std::string_view trace) {
+  const FixedCase one = {
+      .clause = kRecordedRunsClause, .property = "recorded/" + plan.stem(), .plan = plan.path};
   if (trace.find(" NOT_OFFERED") != trace.npos) {
-    compared.detail = "not offered: a function that the plan calls";
-    return compared;
+    return one.SawNothing("not offered: a function that the plan calls");
   }
-  compared.seen = Observation{.clause = kRecordedRunsClause,
-                              .situation = {SituationId::kPlan, stem},
-                              .outcome = "as corosync 3.1.7",
-                              .conformity = Conformity::kConforms,
-                              .step = -1,
-                              .detail = {}};
-  std::string_view is = seen;
-  std::string_view was = plan.recording;
-  while (!is.empty() || !was.empty()) {
-    const std::string_view is_line = TakeLine(is).text;
-    const std::string_view was_line = TakeLine(was).text;
-    if (is_line == was_line) continue;
-    compared.unlike_corosync = true;
-    compared.seen->outcome = "another run";
-    compared.detail = "expected " + Quoted(was_line) + " as corosync 3.1.7, got " +
-                      Quoted(is_line) + ": " + plan.means;
-    compared.seen->detail = compared.detail;
-    break;
+  const std::string means(FirstComment(plan.text));
+  const Situation situation(SituationId::kPlan, plan.stem());
+  const std::string seen = RecordingOf(trace);
+  for (std::string_view rest = seen; !rest.empty() || !recording.empty();) {
+    const std::string_view is = TakeLine(rest).text;
+    const std::string_view was = TakeLine(recording).text;
+    if (is == was) continue;
+    return one.SawUnlikeCorosync(
+        "another run",
+        "expected " + Quoted(was) + " as corosync 3.1.7, got " + Quoted(is) + ": " + means,
+        situation);
   }
-  return compared;
+  return one.Saw("as corosync 3.1.7", means, situation);
 }
 
 ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target) {
+  static const ParsedPlans plans = ParseAll(PlansIn("recorded"));
+  const TargetInfo& info = target.info();
   std::vector<FixedCase> cases;
   Breakdowns breakdowns;
-  for (const RecordedPlan& recorded : RecordedPlans(target.info().transport)) {
+  for (const auto& [file, plan] : plans) {
     if (breakdowns.Enough()) break;
-    const TargetInfo& info = target.info();
-    if (info.live() && !CanRunLive(StemOfPath(recorded.path), recorded.plan, info)) continue;
-    const auto trace = target.Run(recorded.plan, TraceLevel::kApi);
-    if (!trace) return Error(recorded.path + ": " + trace.error());
+    if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
+    const auto trace = target.Run(plan, TraceLevel::kApi);
+    if (!trace) return Error(file.path + ": " + trace.error());
     if (const auto ending = EndingOf(*trace)) breakdowns.Count(ending->words);
-    cases.push_back(CompareWithRecording(recorded, *trace));
+    cases.push_back(CompareWithRecording(file, FindRecording(file.stem(), info.transport), *trace));
   }
   return cases;
 }

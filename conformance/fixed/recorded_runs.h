@@ -17,29 +17,23 @@
 #include <vector>
 
 #include "conformance/fixed/fixed_case.h"
+#include "conformance/fixed/project_plans.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline fixed {
 
-inline constexpr std::string_view kRecordedRunsClause = "undocumented.recorded_runs";
+inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 
 // For simulated targets only. The plans run in the order of their names, so a later one also shows
 // what an earlier one left behind.
 [[nodiscard]] ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target);
 
-struct RecordedPlan {
-  std::string path;   // "fixtures/plans/recorded/tree.yaml"
-  std::string means;  // the plan's first comment, which describes it
-  Plan plan;
-  std::string_view recording;  // empty: there is none
-};
-[[nodiscard]] const std::vector<RecordedPlan>& RecordedPlans(Transport transport);
-
 // Returns the recording of a trace: its lines without times, or their digest if there are too many.
 [[nodiscard]] std::string RecordingOf(std::string_view trace);
 
-// Compares a trace with the recording.
-[[nodiscard]] FixedCase CompareWithRecording(const RecordedPlan& plan, std::string_view trace);
+// Compares a trace of the plan with its recording.
+[[nodiscard]] FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
+                                             std::string_view trace);
 
 }  // namespace cmapsim::fixed

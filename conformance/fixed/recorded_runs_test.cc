@@ -40,11 +40,10 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
   const auto target = OpenForTest(GetParam());
   ASSERT_NE(target, nullptr);
   if (const char* const folder = std::getenv("CMAPSIM_RECORD")) {
-    for (const RecordedPlan& recorded : RecordedPlans(GetParam())) {
-      const auto trace = target->Run(recorded.plan, TraceLevel::kApi);
+    for (const auto& [file, plan] : ParseAll(PlansIn("recorded"))) {
+      const auto trace = target->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(trace.has_value()) << trace.error();
-      Record(std::string(folder) + "/" + std::string(std::filesystem::path(recorded.path).stem()),
-             GetParam(), RecordingOf(*trace));
+      Record(std::string(folder) + "/" + file.stem(), GetParam(), RecordingOf(*trace));
     }
     return;
   }
@@ -59,34 +58,31 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
   }
 }
 
+FixedCase Compared(const std::string& recording, const std::string& trace) {
+  return CompareWithRecording({"a.yaml", "# One key is read.\n"}, recording, trace);
+}
+
 TEST(RecordedRunTest, ALongRunIsRecordedByDigests) {
   std::string trace;
   for (int i = 0; i < 10'000; ++i) trace += "0 < 1 CS_OK\n";
   const std::string recording = RecordingOf(trace);
   EXPECT_LT(recording.size(), trace.size() / 20);
-  const RecordedPlan plan = {
-      .path = "fixtures/plans/recorded/a.yaml", .means = {}, .plan = {}, .recording = recording};
-  EXPECT_FALSE(CompareWithRecording(plan, trace).unlike_corosync);
-  EXPECT_TRUE(CompareWithRecording(plan, trace + "0 = finished\n").unlike_corosync);
+  EXPECT_FALSE(Compared(recording, trace).unlike_corosync);
+  EXPECT_TRUE(Compared(recording, trace + "0 = finished\n").unlike_corosync);
   trace[trace.size() / 2 + 4] = '2';
-  EXPECT_TRUE(CompareWithRecording(plan, trace).detail.starts_with("expected \"lines 5001-5100: "));
+  EXPECT_TRUE(Compared(recording, trace).detail.starts_with("expected \"lines 5001-5100: "));
 }
 
 TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
-  const RecordedPlan plan = {.path = "fixtures/plans/recorded/a.yaml",
-                             .means = "One key is read.",
-                             .plan = {},
-                             .recording = "- > 0 get\n- < 0 CS_OK\n- = finished\n"};
-  EXPECT_FALSE(
-      CompareWithRecording(plan, "0 > 0 get\n7 < 0 CS_OK\n7 = finished\n").unlike_corosync);
-  const FixedCase other =
-      CompareWithRecording(plan, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
+  const std::string recording = "- > 0 get\n- < 0 CS_OK\n- = finished\n";
+  EXPECT_FALSE(Compared(recording, "0 > 0 get\n7 < 0 CS_OK\n7 = finished\n").unlike_corosync);
+  const FixedCase other = Compared(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
   EXPECT_TRUE(other.unlike_corosync);
   EXPECT_EQ(
       other.detail,
       "expected \"- < 0 CS_OK\" as corosync 3.1.7, got \"- < 0 CS_ERR_ACCESS\": One key is read.");
-  EXPECT_TRUE(CompareWithRecording(plan, "0 > 0 get\n").unlike_corosync);
-  EXPECT_FALSE(CompareWithRecording(plan, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
+  EXPECT_TRUE(Compared(recording, "0 > 0 get\n").unlike_corosync);
+  EXPECT_FALSE(Compared(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
 }
 
 INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest,

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/plan_traces.h"
+#include "conformance/fixed/fixed_case.h"
 #include "conformance/judge/verdict.h"
 #include "conformance/targets/target.h"
 

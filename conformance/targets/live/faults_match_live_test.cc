@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "conformance/fixed/dispatch_matrix.h"
-#include "conformance/fixed/dispatch_record.h"
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
@@ -95,19 +94,15 @@ TEST_P(FaultsMatchLiveTest, TheSameCallsAreCountedInTheSameOrder) {
 // No cell of the matrix differs today. If one does, correct the simulation, or list the cell here
 // with its reason.
 TEST_P(FaultsMatchLiveTest, DispatchMakesTheSameOfEveryErrnoInEveryMode) {
-  const auto keys = DispatchKeys(*simulated_);
-  ASSERT_TRUE(keys.has_value()) << keys.error();
-  for (const DispatchKey& key : *keys) {
-    const auto simulated = RunDispatchCell(*simulated_, key);
-    const auto live = RunDispatchCell(*live_, key);
-    ASSERT_TRUE(simulated.has_value()) << simulated.error();
+  const auto cells = DispatchMatrix(*simulated_);
+  ASSERT_TRUE(cells.has_value()) << cells.error();
+  for (const DispatchCell& cell : *cells) {
+    const auto live = RunDispatchCell(*live_, cell);
     ASSERT_TRUE(live.has_value()) << live.error();
-    EXPECT_TRUE(live->Agrees(*simulated))
-        << LibcCallName(key.call) << " " << key.occurrence << " " << ErrnoName(key.error) << " "
-        << DispatchModeName(key.mode) << (key.pending ? " with an event" : "") << ": live "
-        << OutcomeOf(*live) << "; simulated " << OutcomeOf(*simulated);
+    EXPECT_EQ(live->Sentence(), cell.outcome.Sentence())
+        << cell.Columns(live_->info().transport) << ErrnoName(cell.error);
   }
-  EXPECT_GT(keys->size(), 500U);
+  EXPECT_GT(cells->size(), 500U);
 }
 
 // A plan for only one transport names it in its text or in its file name.
