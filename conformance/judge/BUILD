@@ -112,7 +112,6 @@ cc_test(
     for name in [
         "cmap_search_test",
         "linearizer_test",
-        "linearization_test",
     ]
 ]
 

@@ -58,6 +58,17 @@ cases:
       < 8 CS_OK task=1
       = finished
     departs: cmap_inc.returns [concurrent.tasks] no order explains it
+  - name: a finalize that failed excuses nothing
+    plan: TASK_1
+    steps: STEPS
+    trace: |
+      BEGUN
+      > 2 dispatch
+      > 6 finalize task=1
+      < 6 NOT_OFFERED task=1
+      < 2 CS_OK
+      = finished
+    departs: cmap_dispatch.blocking [concurrent.tasks] CS_OK, 0 callbacks
   - name: a read only key is refused
     plan: TASK_1
     steps: STEPS

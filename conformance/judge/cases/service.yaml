@@ -196,6 +196,20 @@ cases:
       < 9 CS_OK
       = finished
     conforms: cmap_dispatch.all [] CS_OK, 1 callback
+  - name: a new service does not mend an old connection
+    steps: |
+      {op: initialize}
+      KILL
+      {op: service, action: start}
+      {op: set, key: test.a, value: uint8:1}
+    trace: |
+      CONNECTED
+      @ 1 service CS_OK
+      @ 2 service CS_OK
+      > 3 set
+      < 3 CS_OK
+      = finished
+    departs: cmap_set.errors.CS_ERR_LIBRARY [] CS_OK
   - name: the service dies at a request
     plan: |
       faults:
