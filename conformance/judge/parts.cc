@@ -19,13 +19,6 @@ constexpr size_t kShortestName = 3;
 constexpr size_t kLongestName = 255;
 constexpr std::string_view kOk = "CS_OK";
 
-// A set of parts that a clause can have. `names` returns all of them, and `shown` those that an
-// observation shows.
-struct Dimension {
-  Names (*names)();
-  void (*shown)(const Observation& seen, const Step* step, const Sink& show);
-};
-
 // --- parts that the judge names in its observations
 
 void ToldByJudge(const Observation& seen, const Step*, const Sink& show) { show(seen.part); }
@@ -193,71 +186,53 @@ Names StatisticsOf() {
 Names Cleared() { return {ClearableStatistics().begin(), ClearableStatistics().end()}; }
 Names ComingAndGoing() { return {"ADD", "DELETE"}; }
 
-constexpr Dimension kAllowedCharacters = {&AllowedPlaced, &Allowed};
-constexpr Dimension kRefusedCharacters = {&RefusedPlaced, &Refused};
-constexpr Dimension kRefusedLengths = {&RefusedLengths, &RefusedLength};
-constexpr Dimension kLimits = {&Limits, &LimitOfLength};
-constexpr Dimension kLimitsTaken = {&Limits, &LimitOfLengthTaken};
-constexpr Dimension kLengthLimits = {&LengthLimits, &LimitOfValue};
-constexpr Dimension kValueLimits = {&ValueLimits, &ToldByJudge};
-constexpr Dimension kPairsOfTypes = {&PairsOfTypes, &ToldByJudge};
-constexpr Dimension kTypes = {&AllTypes, &ToldByJudge};
-constexpr Dimension kIntegers = {&Integers, &ToldByJudge};
-constexpr Dimension kNoIntegers = {&NoIntegers, &ToldByJudge};
-constexpr Dimension kBuffers = {&Buffers, &ToldByJudge};
-constexpr Dimension kTracked = {&Tracked, &ToldByJudge};
-constexpr Dimension kMaps = {&Maps, &ToldByJudge};
-constexpr Dimension kUsesOfMap = {&UsesOfMap, &ToldByJudge};
-constexpr Dimension kChangesOfMap = {&ChangesOfMap, &ToldBySituation};
-constexpr Dimension kModes = {&Modes, &ModeOf};
-constexpr Dimension kTotem = {&StatisticsOf<StatisticGroup::kTotem>, &ToldByJudge};
-constexpr Dimension kLinks = {&StatisticsOf<StatisticGroup::kLink>, &ToldByJudge};
-constexpr Dimension kConnections = {&StatisticsOf<StatisticGroup::kConnections>, &ToldByJudge};
-constexpr Dimension kConnection = {&StatisticsOf<StatisticGroup::kConnection>, &ToldByJudge};
-constexpr Dimension kCleared = {&Cleared, &ToldByJudge};
-constexpr Dimension kChanges = {&ChangesOfMap, &ToldByJudge};
-constexpr Dimension kComingAndGoing = {&ComingAndGoing, &ToldByJudge};
+// A set of parts that a clause has. `names` returns all of them, and `shown` those that an
+// observation shows.
+struct Dimension {
+  std::string_view clause;
+  Names (*names)();
+  void (*shown)(const Observation& seen, const Step* step, const Sink& show) = &ToldByJudge;
+};
 
-// The clauses with parts, each with its sets of parts.
-constexpr std::pair<std::string_view, const Dimension*> kDimensionsOfClauses[] = {
-    {"cmap_set.returns", &kAllowedCharacters},
-    {"cmap_set.returns", &kLengthLimits},
-    {"cmap_set.key_characters", &kRefusedCharacters},
-    {"cmap_set.key_length", &kRefusedLengths},
-    {"cmap_set.key_limits", &kLimits},
-    {"cmap_get.returns", &kLimitsTaken},
-    {"cmap_get.value", &kValueLimits},
-    {"cmap_get.short_buffer", &kBuffers},
-    {"cmap_get.shortcuts.other_type", &kPairsOfTypes},
-    {"cmap_delete.returns", &kLimitsTaken},
-    {"cmap_inc.returns", &kLimitsTaken},
-    {"cmap_inc.increases", &kIntegers},
-    {"cmap_inc.overflow", &kIntegers},
-    {"cmap_inc.types", &kNoIntegers},
-    {"cmap_dec.returns", &kLimitsTaken},
-    {"cmap_dec.decreases", &kIntegers},
-    {"cmap_dec.overflow", &kIntegers},
-    {"cmap_dec.types", &kNoIntegers},
-    {"cmap_iter_init.returns", &kLimitsTaken},
-    {"cmap_iter_init.prefix", &kMaps},
-    {"cmap_iter_next.type", &kTypes},
-    {"cmap_iter_next.value_len", &kTypes},
-    {"cmap_track_add.returns", &kLimitsTaken},
-    {"cmap_track_add.track_type.add", &kTracked},
-    {"cmap_track_add.track_type.delete", &kTracked},
-    {"cmap_track_add.track_type.modify", &kTracked},
-    {"cmap_track_add.callback.new_value", &kTypes},
-    {"cmap_track_add.callback.old_value", &kTypes},
-    {"cmap_dispatch.dispatches", &kModes},
-    {"cmap_initialize_map.stats", &kUsesOfMap},
-    {"undocumented.stats_map", &kChangesOfMap},
-    {"cmap_keys.stats.read_only", &kChanges},
-    {"cmap_keys.stats.srp", &kTotem},
-    {"cmap_keys.stats.knet", &kLinks},
-    {"cmap_keys.stats.ipcs", &kConnections},
-    {"cmap_keys.stats.connection", &kConnection},
-    {"cmap_keys.stats.clear", &kCleared},
-    {"cmap_keys.stats.tracked_prefix", &kComingAndGoing},
+constexpr Dimension kDimensions[] = {
+    {"cmap_set.returns", &AllowedPlaced, &Allowed},
+    {"cmap_set.returns", &LengthLimits, &LimitOfValue},
+    {"cmap_set.key_characters", &RefusedPlaced, &Refused},
+    {"cmap_set.key_length", &RefusedLengths, &RefusedLength},
+    {"cmap_set.key_limits", &Limits, &LimitOfLength},
+    {"cmap_get.returns", &Limits, &LimitOfLengthTaken},
+    {"cmap_get.value", &ValueLimits},
+    {"cmap_get.short_buffer", &Buffers},
+    {"cmap_get.shortcuts.other_type", &PairsOfTypes},
+    {"cmap_delete.returns", &Limits, &LimitOfLengthTaken},
+    {"cmap_inc.returns", &Limits, &LimitOfLengthTaken},
+    {"cmap_inc.increases", &Integers},
+    {"cmap_inc.overflow", &Integers},
+    {"cmap_inc.types", &NoIntegers},
+    {"cmap_dec.returns", &Limits, &LimitOfLengthTaken},
+    {"cmap_dec.decreases", &Integers},
+    {"cmap_dec.overflow", &Integers},
+    {"cmap_dec.types", &NoIntegers},
+    {"cmap_iter_init.returns", &Limits, &LimitOfLengthTaken},
+    {"cmap_iter_init.prefix", &Maps},
+    {"cmap_iter_next.type", &AllTypes},
+    {"cmap_iter_next.value_len", &AllTypes},
+    {"cmap_track_add.returns", &Limits, &LimitOfLengthTaken},
+    {"cmap_track_add.track_type.add", &Tracked},
+    {"cmap_track_add.track_type.delete", &Tracked},
+    {"cmap_track_add.track_type.modify", &Tracked},
+    {"cmap_track_add.callback.new_value", &AllTypes},
+    {"cmap_track_add.callback.old_value", &AllTypes},
+    {"cmap_dispatch.dispatches", &Modes, &ModeOf},
+    {"cmap_initialize_map.stats", &UsesOfMap},
+    {"undocumented.stats_map", &ChangesOfMap, &ToldBySituation},
+    {"cmap_keys.stats.read_only", &ChangesOfMap},
+    {"cmap_keys.stats.srp", &StatisticsOf<StatisticGroup::kTotem>},
+    {"cmap_keys.stats.knet", &StatisticsOf<StatisticGroup::kLink>},
+    {"cmap_keys.stats.ipcs", &StatisticsOf<StatisticGroup::kConnections>},
+    {"cmap_keys.stats.connection", &StatisticsOf<StatisticGroup::kConnection>},
+    {"cmap_keys.stats.clear", &Cleared},
+    {"cmap_keys.stats.tracked_prefix", &ComingAndGoing},
 };
 
 struct Entry {
@@ -266,14 +241,14 @@ struct Entry {
   std::vector<const Dimension*> dimensions;
 };
 
-using Table = std::map<std::string_view, Entry, std::less<>>;
-const Table& Get() {
-  static const Table table = [] {
-    Table made;
-    for (const auto& [clause, dimension] : kDimensionsOfClauses) {
-      Entry& entry = made[clause];
-      entry.dimensions.push_back(dimension);
-      for (std::string& name : dimension->names()) {
+using Entries = std::map<std::string_view, Entry, std::less<>>;
+const Entries& Get() {
+  static const Entries table = [] {
+    Entries made;
+    for (const Dimension& dimension : kDimensions) {
+      Entry& entry = made[dimension.clause];
+      entry.dimensions.push_back(&dimension);
+      for (std::string& name : dimension.names()) {
         entry.places.emplace(name, entry.names.size());
         entry.names.push_back(std::move(name));
       }
