@@ -263,10 +263,11 @@ class RunJudging {
 
   // --- What is left open -------------------------------------------------------------------------
 
-  void CheckLeft(std::string_view what, int64_t left, int64_t expected, int64_t excused) {
-    if (left <= expected + excused) return;
+  void CheckLeft(std::string_view what, std::string_view field, int64_t excused) {
+    const int64_t more = run_.Left(field) - baseline_.Left(field);
+    if (more <= excused) return;
     Add("left open: " + std::string(what), struck_in_,
-        std::to_string(left - expected) + " more than in the baseline run");
+        std::to_string(more) + " more than in the baseline run");
   }
 
   // The client must not change the files of a living service in /dev/shm. The only excuse is a
@@ -276,8 +277,8 @@ class RunJudging {
       return fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::kill &&
              fault.number == ESRCH;
     });
-    if (run_.left.damaged == 0 || told_dead) return;
-    Add("damages files", struck_in_, std::to_string(run_.left.damaged) + " times");
+    if (run_.Left("damaged") == 0 || told_dead) return;
+    Add("damages files", struck_in_, std::to_string(run_.Left("damaged")) + " times");
   }
 
   // Returns how many files may be left because calls of the clean-up failed. If the folder cannot
@@ -298,22 +299,19 @@ class RunJudging {
 
   void JudgeLeft() {
     if (!run_.has_summary || !baseline_.has_summary || lost_handle_) return;
-    const Left& left = run_.left;
-    const Left& expected = baseline_.left;
     const int64_t closing = FailedCalls(faults_, {LibcCall::close, LibcCall::shutdown});
-    CheckLeft("descriptors", left.fds, expected.fds, FailedCalls(faults_, {LibcCall::close}));
-    CheckLeft("mappings", left.maps, expected.maps, 2 * FailedCalls(faults_, {LibcCall::munmap}));
-    CheckLeft("memory", left.heap_blocks, expected.heap_blocks, 0);
+    CheckLeft("descriptors", "fds", FailedCalls(faults_, {LibcCall::close}));
+    CheckLeft("mappings", "maps", 2 * FailedCalls(faults_, {LibcCall::munmap}));
+    CheckLeft("memory", "heap_blocks", 0);
     CheckDamage();
     // The service removes these, and a stopped one does so later. If the service died, the client
     // removes the files once it learns of the death.
     if (service_.PerhapsStopped()) return;
     const int64_t unremoved = closing + connections_not_cleaned();
-    CheckLeft("files", left.files, expected.files,
-              kFilesOfConnection * unremoved + FilesThatCannotGo());
-    CheckLeft("empty folders", left.empty_folders, expected.empty_folders,
+    CheckLeft("files", "files", kFilesOfConnection * unremoved + FilesThatCannotGo());
+    CheckLeft("empty folders", "empty_folders",
               unremoved + FailedCalls(faults_, {LibcCall::rmdir}));
-    CheckLeft("connections", left.connections, expected.connections, closing);
+    CheckLeft("connections", "connections", closing);
   }
 
   const RunJudge& judge_;

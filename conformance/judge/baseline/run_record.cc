@@ -3,38 +3,18 @@
 #include "sim/core/text.h"
 
 namespace cmapsim::inline judge {
-namespace {
-
-template <typename Fn>
-void ForEachNumber(std::string_view fields, Fn fn) {
-  while (!fields.empty()) {
-    const TraceField field = TakeField(fields);
-    if (const auto number = ParseNumber<int64_t>(field.value)) fn(field.name, *number);
-  }
-}
-
-void ReadLeft(std::string_view fields, Left& left) {
-  ForEachNumber(fields, [&](std::string_view name, int64_t number) {
-    if (name == "fds") left.fds = number;
-    if (name == "maps") left.maps = number;
-    if (name == "files") left.files = number;
-    if (name == "heap_blocks") left.heap_blocks = number;
-    if (name == "connections") left.connections = number;
-    if (name == "empty_folders") left.empty_folders = number;
-    if (name == "damaged") left.damaged = number;
-  });
-}
-
-}  // namespace
 
 void ReadOccurrences(std::string_view fields, Occurrences& out) {
-  ForEachNumber(fields, [&](std::string_view name, int64_t number) {
-    if (const auto call = ParseLibcCall(name)) {
-      out.calls[static_cast<size_t>(*call)] = number;
-    } else if (const FaultRow* row = FindFaultRow(name)) {
-      out.kinds[static_cast<size_t>(row->kind)] = number;
+  while (!fields.empty()) {
+    const TraceField field = TakeField(fields);
+    const auto number = ParseNumber<int64_t>(field.value);
+    if (!number) continue;
+    if (const auto call = ParseLibcCall(field.name)) {
+      out.calls[static_cast<size_t>(*call)] = *number;
+    } else if (const FaultRow* row = FindFaultRow(field.name)) {
+      out.kinds[static_cast<size_t>(row->kind)] = *number;
     }
-  });
+  }
 }
 
 std::optional<RunRecord> ReadRun(std::string_view trace) {
@@ -48,9 +28,8 @@ std::optional<RunRecord> ReadRun(std::string_view trace) {
   ReadOccurrences(SummaryIn(trace, "counts"), run.counts);
   ReadOccurrences(SummaryIn(trace, "reached"), run.counts);
   ReadOccurrences(SummaryIn(trace, "struck-at"), run.at_strike);
-  const std::string_view left = SummaryIn(trace, "left");
-  ReadLeft(left, run.left);
-  run.has_summary = !left.empty();
+  run.left = SummaryIn(trace, "left");
+  run.has_summary = !run.left.empty();
   return run;
 }
 

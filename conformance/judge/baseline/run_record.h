@@ -4,7 +4,7 @@
 //   const auto run = ReadRun(trace);             // views into the trace
 //   run->ending == EndingKind::kFinished
 //   run->counts.calls[size_t(LibcCall::poll)]    // how many polls there were
-//   run->left.fds                                // descriptors that the client left open
+//   run->Left("fds")                             // descriptors that the client left open
 #pragma once
 
 #include <array>
@@ -25,23 +25,19 @@ struct Occurrences {
   std::array<int64_t, kFaultKindCount> kinds{};
 };
 
-struct Left {
-  int64_t fds = 0;
-  int64_t maps = 0;
-  int64_t files = 0;
-  int64_t heap_blocks = 0;
-  int64_t connections = 0;
-  int64_t empty_folders = 0;  // in /dev/shm
-  int64_t damaged = 0;        // how often the client damaged files of a living service
-};
-
 struct RunRecord {
   std::vector<TraceEvent> events;  // events of the API level; the last one is the ending
   EndingKind ending = EndingKind::kFinished;
   bool has_summary = false;  // not after a crash or a hang
   Occurrences counts;
   Occurrences at_strike;  // the counts at the last strike
-  Left left;
+  // The fields of what the run left: fds, maps, files, heap_blocks, connections, empty_folders (in
+  // /dev/shm), and damaged (how often the client damaged files of a living service).
+  std::string_view left;
+
+  [[nodiscard]] int64_t Left(std::string_view name) const {
+    return NumberIn(left, name).value_or(0);
+  }
 };
 
 // Reads fields such as "poll=3 service.reply.delay=2".
