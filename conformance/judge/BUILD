@@ -1,4 +1,4 @@
-load("//tools/bazel:precompiled.bzl", "cc_room", "cc_test", cc_library = "cc_library_rapidcheck")
+load("//tools/bazel:precompiled.bzl", "cc_room", "cc_test")
 
 package(default_visibility = [
     "//conformance/fixed:__subpackages__",

@@ -17,8 +17,8 @@
 //         = finished
 //       departs: cmap_finalize.returns [] CS_ERR_LIBRARY
 //
-// A case has the fields of JudgeCase. A single observation needs no list. In `plan`, `steps`, `trace`
-// and in later parts, a line with the name of a part stands for that part.
+// A case has the fields of JudgeCase. A single observation needs no list. In `plan`, `steps`,
+// `trace` and in later parts, a line with the name of a part stands for that part.
 //
 // If the environment variable CMAPSIM_JUDGED names a file, each case appends its observations to it
 // (observation_text.h), behind its name and a hash of its plan and trace. tools/baseline uses this.
