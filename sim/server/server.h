@@ -6,9 +6,14 @@
 //
 // The server has one thread and one epoll, and it never waits for a client. A client that sends
 // invalid data, does not complete its set-up or never reads loses only its own connection.
-// docs/architecture.md says why this is not libqb's server ("A service on a real machine"). The
-// state machine is that of the virtual host (sim/cmap), and so are the messages (sim/wire). A
-// leader (service_process.h) sends commands over `control`.
+// The state machine is that of the virtual host (sim/cmap), and so are the messages (sim/wire). A
+// leader (service_process.h) sends commands over `control`. It is a process of its own, because
+// clients look at the service's process, which is therefore really killed and stopped.
+//
+// This is not libqb's server (qb_ipcs), because one client can stop that for all others. After it
+// has read a request from a ring, it waits for the request's byte without a limit. A shared file
+// that a client cuts short kills it by SIGBUS. fixtures/programs/hostile does both. Besides, faults
+// that lie need the bytes of messages, which qb_ipcs does not give out.
 //
 // The server removes its files in /dev/shm when a client has gone, and at its own end.
 #pragma once

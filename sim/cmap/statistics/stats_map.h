@@ -10,7 +10,7 @@
 // other statistics keep the values of a fresh daemon until Set changes them. Trackers are
 // told of a new value at the next Update; the owner calls it every kStatsPeriod (types.h) if
 // UpdateDue. For what was observed and what is missing see docs/observed.md ("Maps") and
-// docs/limitations.md.
+// docs/plans.md ("The simulated service").
 #pragma once
 
 #include <cstdint>

@@ -114,6 +114,7 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
   return ending_;
 }
 
+// Client code is left, and gets no errno: so a library cannot hide a deadlock by trying again.
 void VirtualHost::End(EndingKind kind, std::string_view detail) {
   SetClient(Caller::kNone);
   WriteEnding(kind, detail);

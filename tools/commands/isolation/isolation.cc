@@ -54,6 +54,7 @@ void CloseOthers(int kept) {
 }
 
 // Process 1 of a namespace. It adopts only the keeper's own orphans, and ends with the keeper.
+// The keeper itself is not process 1, because some daemons take such a parent for a sign.
 [[noreturn]] void Init(pid_t keeper, int control) {
   prctl(PR_SET_NAME, "sandbox-init");
   close(control);

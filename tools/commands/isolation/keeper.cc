@@ -1,3 +1,5 @@
+// The keeper is the program's parent for two reasons. Only an ancestor can adopt orphans. And a
+// parent may read its children's memory where containers allow nothing else.
 #include "tools/commands/isolation/keeper.h"
 
 #include <fcntl.h>
