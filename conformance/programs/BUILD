@@ -26,6 +26,7 @@ cc_room(
         "//sim/core:text",
         "//sim/core:time",
         "//sim/core:value",
+        "//sim/core:words",
         "//sim/plan",
         "//sim/plan:fault",
         "//sim/plan:fresh_corosync",

@@ -1,8 +1,8 @@
-// Finds the faults that break a program: strikes every fault at every point of its run, one at a
-// time.
+// Finds the faults that break a program: strikes every fault at every point of its run, one or
+// two at a time. A pair is a finding only if neither of the two shows the same alone.
 //
 //   const auto report = SweepProgram(plan, runners, options, [](const auto&) { return true; });
-//   report->counts.Complete();          // all faults struck at all points
+//   report->singles.Complete();         // all faults struck at all points
 //   report->causes.front().finding      // the worst; defects of the client libraries are separate
 //
 // Runners work at the same time. The report does not depend on how many there are.
@@ -21,7 +21,7 @@
 #include "conformance/programs/baseline.h"
 #include "conformance/programs/findings/causes.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/sweep/sweep.h"
+#include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 
@@ -53,18 +53,13 @@ struct SweepState {
   int64_t last_new = 0;                     // the last run that showed a new cause
 };
 
-struct ProgramSweepReport {
+struct ProgramSweepReport : Swept {
   Baseline baseline;
-  SweepCounts counts;
-  SweepCounts pairs;
-  std::vector<std::string> not_taken;      // the first faults that did not strike
   std::vector<ProgramCause> causes;        // the worst first
   std::vector<ProgramCause> of_libraries;  // defects of libcmap and libqb, which affect any program
-  std::string trouble;                     // why a part of the sweep is missing
-  bool stopped = false;                    // the caller ended the sweep early
 };
 
-// Called after each run. False: end the sweep.
+// Called before each run. False: end the sweep.
 using SweepProgress = std::function<bool(const SweepState& state)>;
 
 // The error says why there is no baseline.

@@ -2,34 +2,45 @@
 
 #include <utility>
 
-#include "conformance/judge/baseline/judge_run.h"
-#include "conformance/judge/baseline/run_record.h"
 #include "conformance/sweep/points.h"
 
 namespace cmapsim::inline sweep {
 
-ErrorOr<std::vector<std::string>> SignaturesOf(Plan plan, Target& target) {
+ErrorOr<void> PlanBaseline::Take(Plan given, Target& target) {
+  plan = std::move(given);
   plan.transport = target.info().transport;
-  const std::vector<Fault> faults = std::exchange(plan.faults, {NoFault()});
+  plan.faults = {NoFault()};
   const auto without = target.Run(plan, TraceLevel::kHost);
   if (!without) return Error(without.error());
-  const std::string baseline_text(*without);  // the next run takes its place
-  const auto baseline = ReadRun(baseline_text);
-  if (!baseline || !baseline->has_summary) {
-    return Error("without its faults the plan does not come to an end");
-  }
-  const RunJudge judge(plan, *baseline);
-  plan.faults = faults;
+  trace = *without;  // the next run takes its place
+  run = ReadRun(trace);
+  if (run && run->has_summary) judge.emplace(plan, *run);
+  return {};
+}
+
+ErrorOr<RunRecord> PlanBaseline::RunWith(std::span<const Fault> faults, Target& target) {
+  plan.faults.assign(faults.begin(), faults.end());
   const auto with = target.Run(plan, TraceLevel::kHost);
   if (!with) return Error(with.error());
-  const auto run = ReadRun(*with);
-  if (!run) return Error("the trace cannot be read");
-  std::string behind;
-  for (const Fault& fault : faults) behind += (behind.empty() ? ": " : " + ") + FaultText(fault);
-  behind += ": " + std::string(TransportName(plan.transport));
+  auto read = ReadRun(*with);
+  if (!read) return Error("the trace cannot be read with " + FaultsText(faults));
+  return std::move(*read);
+}
+
+std::string PlanBaseline::SignatureOf(const RunFinding& finding, const std::string& faults) const {
+  return finding.kind + ": " + finding.function + ": " + faults + ": " +
+         std::string(TransportName(plan.transport));
+}
+
+ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target) {
+  PlanBaseline baseline;
+  if (auto taken = baseline.Take(plan, target); !taken) return Error(taken.error());
+  if (!baseline.judge) return Error("without its faults the plan does not come to an end");
+  const auto run = baseline.RunWith(plan.faults, target);
+  if (!run) return Error(run.error());
   std::vector<std::string> signatures;
-  for (const RunFinding& finding : judge.Judge(faults, *run)) {
-    signatures.push_back(finding.kind + ": " + finding.function + behind);
+  for (const RunFinding& finding : baseline.judge->Judge(plan.faults, *run)) {
+    signatures.push_back(baseline.SignatureOf(finding, FaultsText(plan.faults)));
   }
   return signatures;
 }

@@ -1,21 +1,42 @@
-// Judges a plan with faults like a sweep: compares its run with the run of the same plan without
-// faults.
+// Judges runs of a plan with faults by the run of the same plan without faults.
 //
 //   const auto seen = SignaturesOf(plan, *target);
 //   // {"event lost: cmap_dispatch ONE: host.recv.errno EINTR: shm"}
+//
+// A signature names the finding, the function, the faults and the transport. It is the same on
+// every machine.
 #pragma once
 
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "conformance/judge/baseline/judge_run.h"
+#include "conformance/judge/baseline/run_record.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim::inline sweep {
 
-// Uses the target's transport, not the plan's. The error says why the plan cannot be judged. For
-// example, it does not finish without faults, so there is nothing to compare with.
-[[nodiscard]] ErrorOr<std::vector<std::string>> SignaturesOf(Plan plan, Target& target);
+// Do not move it, because its parts point into each other.
+struct PlanBaseline {
+  // Runs the plan without its faults, over the target's transport. An error means that the target
+  // could not be run.
+  [[nodiscard]] ErrorOr<void> Take(Plan given, Target& target);
+  // Runs it with these faults. The result is valid until the target's next run.
+  [[nodiscard]] ErrorOr<RunRecord> RunWith(std::span<const Fault> faults, Target& target);
+  // `faults`: their text.
+  [[nodiscard]] std::string SignatureOf(const RunFinding& finding, const std::string& faults) const;
+
+  Plan plan;  // with the faults of the last run
+  std::string trace;
+  std::optional<RunRecord> run;   // nothing: the trace cannot be read
+  std::optional<RunJudge> judge;  // nothing: the run does not finish, so nothing can be compared
+};
+
+// The error says why the plan cannot be judged.
+[[nodiscard]] ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target);
 
 }  // namespace cmapsim::sweep

@@ -3,9 +3,8 @@
 #include <iterator>
 #include <utility>
 
-#include "conformance/judge/baseline/judge_run.h"
-#include "conformance/judge/baseline/run_record.h"
 #include "conformance/judge/judge.h"
+#include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
 #include "sim/trace/trace.h"
@@ -56,25 +55,17 @@ void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown
   }
 }
 
-ErrorOr<void> PlanJudge::JudgeFaults(Plan plan, std::vector<PlanFinding>& unknown,
+ErrorOr<void> PlanJudge::JudgeFaults(const Plan& plan, std::vector<PlanFinding>& unknown,
                                      std::vector<PlanFinding>& known) {
-  const std::vector<Fault> faults = std::exchange(plan.faults, {NoFault()});
   const auto run = ReadRun(trace_);
   // Two runs with several tasks also differ in their turns. Live runs do not count fault points.
-  if (faults.empty() || live_ || !plan.tasks.empty() || !run) return {};
-  const auto without = target_.Run(plan, TraceLevel::kHost);
-  if (!without) return Error(without.error());
-  const std::string text(*without);
-  const auto baseline = ReadRun(text);
-  if (!baseline || !baseline->has_summary) return {};
-  std::string broken;
-  for (const Fault& fault : faults) broken += (broken.empty() ? "" : " + ") + FaultText(fault);
-  plan.transport = target_.info().transport;
-  for (RunFinding& found : RunJudge(plan, *baseline).Judge(faults, *run)) {
+  if (plan.faults.empty() || live_ || !plan.tasks.empty() || !run) return {};
+  PlanBaseline baseline;
+  if (auto taken = baseline.Take(plan, target_); !taken || !baseline.judge) return taken;
+  for (RunFinding& found : baseline.judge->Judge(plan.faults, *run)) {
+    const KnownFinding* entry =
+        CorosyncKnownFindings().Find(baseline.SignatureOf(found, FaultsText(plan.faults)));
     PlanFinding finding = {found.kind + ": " + found.function, {}, std::move(found.detail), {}};
-    const std::string signature = found.kind + ": " + found.function + ": " + broken + ": " +
-                                  std::string(TransportName(plan.transport));
-    const KnownFinding* entry = CorosyncKnownFindings().Find(signature);
     if (entry != nullptr) finding.reason = entry->reason;
     (entry != nullptr ? known : unknown).push_back(std::move(finding));
   }

@@ -40,7 +40,7 @@ class PlanJudge {
   void JudgeEnding(std::vector<PlanFinding>& findings) const;
   void JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                     std::vector<PlanFinding>& known) const;
-  [[nodiscard]] ErrorOr<void> JudgeFaults(Plan plan, std::vector<PlanFinding>& unknown,
+  [[nodiscard]] ErrorOr<void> JudgeFaults(const Plan& plan, std::vector<PlanFinding>& unknown,
                                           std::vector<PlanFinding>& known);
 
   Target& target_;

@@ -222,6 +222,12 @@ std::string FaultText(const Fault& fault) {
   return text;
 }
 
+std::string FaultsText(std::span<const Fault> faults) {
+  std::string text;
+  for (const Fault& fault : faults) text += (text.empty() ? "" : " + ") + FaultText(fault);
+  return text;
+}
+
 Fault NoFault() {
   Fault fault;
   fault.kind = FaultKind::kServiceReplyDelay;

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,8 @@ void PassOver(const Fault& first, Occurrences& after);
 [[nodiscard]] std::string PointClass(const Fault& fault);
 // "host.poll.errno EINTR", without the occurrence.
 [[nodiscard]] std::string FaultText(const Fault& fault);
+// Joins their texts by " + ".
+[[nodiscard]] std::string FaultsText(std::span<const Fault> faults);
 // Returns a fault that never strikes. The simulated service counts its fault points only in runs
 // with a fault.
 [[nodiscard]] Fault NoFault();

@@ -33,9 +33,9 @@ std::string Count(int64_t number, std::string_view what) {
   return Count(number) + " " + std::string(what) + (number == 1 ? "" : "s");
 }
 
-std::string FormatClasses(const SweepCounts& counts) {
+std::string FormatClasses(const UnitReport& report) {
   std::string text;
-  for (const auto& [name, of_class] : counts.classes) {
+  for (const auto& [name, of_class] : report.classes) {
     std::string line = "  " + name;
     line.resize(std::max<size_t>(line.size() + 1, 30), ' ');
     std::string points = Count(of_class.points);
@@ -98,7 +98,7 @@ const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fa
                               const KnownFindings& known) {
   const KnownFinding* entry = known.Find(signature);
   if (entry != nullptr || faults.size() < 2) return entry;
-  const std::string both = FaultText(faults[0]) + " + " + FaultText(faults[1]);
+  const std::string both = FaultsText(faults);
   const size_t at = signature.find(both);
   if (at == std::string::npos) return nullptr;
   for (const Fault& fault : faults) {
@@ -168,10 +168,12 @@ ErrorOr<std::map<std::string, std::string>> WriteFindings(const UnitReport& repo
 std::string FormatSweep(const UnitReport& report, const SweepVerdict& verdict,
                         const std::map<std::string, std::string>& paths) {
   std::string text = "call or fault                   points    faults\n";
-  text += FormatClasses(report.singles);
+  text += FormatClasses(report);
   text += FormatSweepCounts("one at a time", report.singles);
   if (report.pairs.faults > 0) text += FormatSweepCounts("two at a time", report.pairs);
-  for (const std::string& one : report.not_taken) text += "not taken: " + one + "\n";
+  SweepCounts all = report.singles;
+  all.Add(report.pairs);
+  for (const std::string& one : all.not_taken) text += "not taken: " + one + "\n";
   for (const auto& [entry, count] : verdict.known) {
     text += "known: " + entry + " (" + Count(count, "time") + ")\n";
   }

@@ -6,26 +6,13 @@
 #include <optional>
 #include <set>
 #include <span>
-#include <thread>
 #include <utility>
 
-#include "conformance/judge/baseline/judge_run.h"
-#include "conformance/judge/baseline/run_record.h"
+#include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/repeated_points.h"
 
 namespace cmapsim::inline sweep {
 namespace {
-
-// A report lists at most this many faults that did not strike. The others are only counted.
-constexpr size_t kNotTakenKept = 20;
-
-bool IsSignal(const Fault& fault) { return fault.kind == FaultKind::kHostSignal; }
-
-std::string TextOf(std::span<const Fault> faults) {
-  std::string text;
-  for (const Fault& fault : faults) text += (text.empty() ? "" : " + ") + FaultText(fault);
-  return text;
-}
 
 // Tells whether each of the faults struck. A signal struck if its handler ran.
 bool AllStruck(std::span<const Fault> faults, const RunRecord& run) {
@@ -37,343 +24,231 @@ bool AllStruck(std::span<const Fault> faults, const RunRecord& run) {
       struck[static_cast<size_t>(event.step)] = true;
     }
   }
-  if (IsSignal(faults.front()) && !handled) return false;
+  if (faults.front().kind == FaultKind::kHostSignal && !handled) return false;
   return std::find(struck.begin(), struck.end(), false) == struck.end();
 }
 
-// A plan with the judge of its runs. Do not move it, because the judge points into it.
-struct Variant {
-  Plan plan;
-  std::string suffix;  // behind the text of each fault
-  std::string baseline_text;
-  RunRecord baseline;
-  std::optional<RunJudge> judge;
-  std::optional<RepeatedPoints> repeated;  // of a long plan
-};
+bool BeginsPair(const Fault& fault) {
+  return fault.kind != FaultKind::kHostSignal && fault.kind != FaultKind::kHostDelay &&
+         fault.kind != FaultKind::kHostClockJump;
+}
 
-// Adds a handler for the signal to the plan. The handler does nothing.
-Plan WithHandler(const Plan& plan, bool restart) {
-  Plan with = plan;
+std::vector<Trial> EachAlone(const std::vector<Fault>& faults) {
+  std::vector<Trial> trials;
+  trials.reserve(faults.size());
+  for (const Fault& fault : faults) trials.push_back({{fault}, {}});
+  return trials;
+}
+
+// For signals the plan first sets a handler, which does nothing.
+enum class Handler : uint8_t { kNone, kPlain, kRestarts };
+
+Plan WithHandler(Plan plan, Handler handler) {
+  if (handler == Handler::kNone) return plan;
   Step step;
   step.op = Op::kSigaction;
   step.signal = kSweepSignal;
-  step.restart = restart;
-  with.steps.insert(with.steps.begin(), std::move(step));
-  NumberSteps(with);
-  return with;
+  step.restart = handler == Handler::kRestarts;
+  plan.steps.insert(plan.steps.begin(), std::move(step));
+  NumberSteps(plan);
+  return plan;
 }
 
-class Unit {
+// A scenario with one kind of handler, on one target. It adds what it finds to the report.
+class PlanSubject : public SweepSubject {
  public:
-  Unit(const Scenario& scenario, Target& target, const SweepOptions& options)
-      : scenario_(scenario), target_(target), options_(options) {}
+  PlanSubject(const Scenario& scenario, Handler handler, Target& target,
+              const SweepOptions& options, UnitReport& report)
+      : scenario_(scenario),
+        handler_(handler),
+        suffix_(handler == Handler::kRestarts ? " SA_RESTART" : ""),
+        target_(target),
+        options_(options),
+        report_(report),
+        sweeper_(*this, 1, options.most_hangs) {}
 
-  ErrorOr<UnitReport> Sweep() {
-    ErrorOr<void> done = SweepPlain();
-    if (done) done = SweepSignals(false);
-    if (done) done = SweepSignals(true);
-    if (done) done = SweepPairs();
-    if (!done) return Error(scenario_.name + ": " + done.error());
-    return std::move(report_);
+  void SweepSingles() {
+    if (auto taken = TakeBaseline(); !taken) {
+      report_.trouble = taken.error();
+      return;
+    }
+    const FaultChoice choice = ChoiceFor(report_.singles);
+    const Occurrences& counts = baseline_.run->counts;
+    const std::vector<Fault> faults =
+        handler_ == Handler::kNone ? FaultsAfter({}, counts, choice) : SignalsOf(counts, choice);
+    std::map<std::string, std::vector<Fault>> classes;
+    for (const Fault& fault : faults) classes[PointClass(fault) + suffix_].push_back(fault);
+    for (const auto& [name, of_class] : classes) {
+      report_.classes[name].points += CountPoints(of_class);
+      report_.classes[name].faults += std::ssize(of_class);
+    }
+    sweeper_.StrikeEach(EachAlone(faults));
+    report_.singles.Add(sweeper_.swept().singles);
+    report_.trouble = sweeper_.swept().trouble;
+  }
+
+  void SweepPairs() {
+    static_cast<void>(SecondsIn({}, baseline_.run->counts));  // counts first points that repeat
+    sweeper_.StrikePairs();
+    report_.pairs.Add(sweeper_.swept().pairs);
+    report_.trouble = sweeper_.swept().trouble;
+  }
+
+  [[nodiscard]] std::string TextOf(const Trial& trial) const override {
+    return FaultsText(trial.faults) + suffix_;
+  }
+
+  bool GoesOn(const Swept& swept) override {
+    const int64_t runs = swept.singles.faults + swept.pairs.faults;
+    return options_.go_on(runs - std::exchange(known_runs_, runs));
+  }
+
+  ErrorOr<Tried> Try(const Trial& trial, const SweepTurn& turn) override {
+    const auto run = baseline_.RunWith(trial.faults, target_);
+    if (!run) return Error(run.error());
+    const Fault& last = trial.faults.back();
+    const bool struck = AllStruck(trial.faults, *run);
+    Tried tried = {.takes_point = struck, .costly = run->ending == EndingKind::kHang};
+    if (!struck) {
+      tried.not_taken = scenario_.name + ": " + TextOf(trial) + " nth=" + std::to_string(last.nth);
+    }
+    for (RunFinding& finding : baseline_.judge->Judge(trial.faults, *run)) {
+      const auto shows_alone = [&](const Fault& one) {
+        return of_one_.contains(finding.kind + ": " + FaultText(one));
+      };
+      if (turn.is_pair && std::ranges::any_of(trial.faults, shows_alone)) {
+        ++tried.of_one;
+        continue;
+      }
+      if (!turn.is_pair) of_one_.insert(finding.kind + ": " + FaultText(last));
+      Found& found = report_.found[baseline_.SignatureOf(finding, TextOf(trial))];
+      if (++found.count == 1)
+        found = {1, std::move(finding.detail), scenario_.name, baseline_.plan};
+    }
+    if (!options_.pairs || turn.is_pair || !struck || !BeginsPair(last)) return tried;
+    tried.ended_early = !run->has_summary || run->ending != EndingKind::kFinished;
+    if (tried.ended_early) return tried;
+    Occurrences after = run->at_strike;
+    PassOver(last, after);
+    tried.seconds = [this, after, until = run->counts] { return SecondsIn(after, until); };
+    return tried;
   }
 
  private:
-  ErrorOr<void> SweepPlain() {
-    if (auto taken = TakeBaseline(scenario_.plan, "", plain_); !taken) return taken;
-    return SweepSingles(plain_,
-                        FaultsAfter({}, plain_.baseline.counts, ChoiceOf(plain_, report_.singles)));
-  }
-
-  ErrorOr<void> SweepSignals(bool restart) {
-    if (!options_.choice.signals || report_.singles.stopped) return {};
-    Variant variant;
-    const std::string suffix = restart ? " SA_RESTART" : "";
-    const Plan plan = WithHandler(scenario_.plan, restart);
-    if (auto taken = TakeBaseline(plan, suffix, variant); !taken) return taken;
-    return SweepSingles(variant,
-                        SignalsOf(variant.baseline.counts, ChoiceOf(variant, report_.singles)));
-  }
-
-  ErrorOr<void> TakeBaseline(Plan plan, std::string suffix, Variant& variant) {
-    if (!plan.faults.empty()) {
+  ErrorOr<void> TakeBaseline() {
+    if (!scenario_.plan.faults.empty()) {
       return Error("the plan has faults of its own: a sweep takes one without");
     }
-    variant.plan = std::move(plan);
-    variant.suffix = std::move(suffix);
-    variant.plan.transport = target_.info().transport;
-    variant.plan.faults = {NoFault()};
-    auto trace = target_.Run(variant.plan, TraceLevel::kHost);
-    if (!trace) return Error(trace.error());
-    variant.baseline_text = *trace;
-    auto run = ReadRun(variant.baseline_text);
-    if (!run) return Error("the trace cannot be read");
-    variant.baseline = std::move(*run);
-    if (!variant.baseline.has_summary) {
-      return Error("without any fault the run ends as " +
-                   std::string(EndingName(variant.baseline.ending)) +
-                   ": there is nothing to sweep");
+    if (auto taken = baseline_.Take(WithHandler(scenario_.plan, handler_), target_); !taken) {
+      return taken;
     }
-    variant.judge.emplace(variant.plan, variant.baseline);
+    if (!baseline_.run) return Error("the trace cannot be read");
+    if (!baseline_.judge) {
+      return Error("without any fault the run ends as " +
+                   std::string(EndingName(baseline_.run->ending)) + ": there is nothing to sweep");
+    }
     if (!options_.every_point && StepsById(scenario_.plan).size() > kStepsOfShortPlan) {
-      variant.repeated.emplace(variant.baseline_text, variant.baseline.counts);
+      repeated_.emplace(baseline_.trace, baseline_.run->counts);
     }
     return {};
   }
 
   // The choice counts the points that it leaves out.
-  FaultChoice ChoiceOf(const Variant& variant, SweepCounts& counts) const {
+  FaultChoice ChoiceFor(SweepCounts& counts) const {
     FaultChoice choice = options_.choice;
-    if (!variant.repeated) return choice;
-    choice.leaves_out = [&variant, &counts](const Fault& fault) {
-      const bool repeats = variant.repeated->Has(fault);
+    if (!repeated_) return choice;
+    choice.leaves_out = [this, &counts](const Fault& fault) {
+      const bool repeats = repeated_->Has(fault);
       counts.repeated += repeats ? 1 : 0;
       return repeats;
     };
     return choice;
   }
 
-  bool GoesOn(size_t more_runs) {
-    bool& stopped = report_.singles.stopped;
-    stopped = stopped || !options_.go_on(static_cast<int64_t>(more_runs));
-    return !stopped;
-  }
-
-  ErrorOr<void> SweepSingles(Variant& variant, const std::vector<Fault>& faults) {
-    CountPointsOf(faults, variant.suffix, report_.singles);
-    if (!faults.empty() && !GoesOn(faults.size())) return {};
-    std::vector<Fault> taken;
-    for (const Fault& fault : faults) {
-      if (!GoesOn(0)) break;
-      const auto struck = RunWith(variant, {&fault, 1}, report_.singles);
-      if (!struck) return Error(struck.error());
-      if (*struck) taken.push_back(fault);
-    }
-    report_.singles.points_taken += CountPoints(taken);
-    return {};
-  }
-
-  // Strikes each fault once more, and after it each fault that is possible then.
-  ErrorOr<void> SweepPairs() {
-    if (!options_.pairs) return {};
-    FaultChoice choice = ChoiceOf(plain_, report_.pairs);
+  std::vector<Trial> SecondsIn(const Occurrences& after, const Occurrences& until) {
+    FaultChoice choice = ChoiceFor(report_.pairs);
     choice.timing = false;
-    SweepCounts again;
-    for (const Fault& first : FaultsAfter({}, plain_.baseline.counts, choice)) {
-      if (!GoesOn(1) || !GoesOn(0)) break;
-      const auto struck = RunWith(plain_, {&first, 1}, again);
-      if (!struck) return Error(struck.error());
-      if (!*struck) continue;
-      if (auto swept = SweepSeconds(first, choice); !swept) return swept;
-    }
-    return {};
-  }
-
-  ErrorOr<void> SweepSeconds(const Fault& first, const FaultChoice& choice) {
-    if (!run_.has_summary || run_.ending != EndingKind::kFinished) {
-      ++report_.pairs.ended_early;
-      return {};
-    }
-    Occurrences after = run_.at_strike;
-    PassOver(first, after);
-    const std::vector<Fault> seconds = FaultsAfter(after, run_.counts, choice);
-    CountPointsOf(seconds, "", report_.pairs);
-    if (!seconds.empty() && !GoesOn(seconds.size())) return {};
-    std::vector<Fault> taken;
-    for (const Fault& second : seconds) {
-      if (!GoesOn(0)) break;
-      const Fault both[] = {first, second};
-      const auto struck = RunWith(plain_, both, report_.pairs);
-      if (!struck) return Error(struck.error());
-      if (*struck) taken.push_back(second);
-    }
-    report_.pairs.points_taken += CountPoints(taken);
-    return {};
-  }
-
-  static void CountPointsOf(const std::vector<Fault>& faults, const std::string& suffix,
-                            SweepCounts& counts) {
-    counts.points += CountPoints(faults);
-    counts.faults += static_cast<int64_t>(faults.size());
-    std::map<std::string, std::vector<Fault>> classes;
-    for (const Fault& fault : faults) classes[PointClass(fault) + suffix].push_back(fault);
-    for (const auto& [name, of_class] : classes) {
-      counts.classes[name].points += CountPoints(of_class);
-      counts.classes[name].faults += static_cast<int64_t>(of_class.size());
-    }
-  }
-
-  // Runs the plan with these faults and judges the run. Returns whether all faults struck.
-  ErrorOr<bool> RunWith(Variant& variant, std::span<const Fault> faults, SweepCounts& counts) {
-    const std::string key = TextOf(faults) + variant.suffix;
-    if (hangs_[key] >= options_.most_hangs) {
-      ++counts.left_out;
-      return false;
-    }
-    variant.plan.faults.assign(faults.begin(), faults.end());
-    auto trace = target_.Run(variant.plan, TraceLevel::kHost);
-    if (!trace) return Error(trace.error());
-    auto run = ReadRun(*trace);
-    if (!run) return Error("the trace cannot be read with " + key);
-    ++counts.runs;
-    run_ = std::move(*run);
-    if (run_.ending == EndingKind::kHang) ++hangs_[key];
-    const bool struck = AllStruck(faults, run_);
-    if (struck) {
-      ++counts.taken;
-    } else if (report_.not_taken.size() < kNotTakenKept) {
-      report_.not_taken.push_back(scenario_.name + ": " + key +
-                                  " nth=" + std::to_string(faults.back().nth));
-    }
-    if (&counts == &report_.singles || faults.size() > 1) NoteFindings(variant, faults, key);
-    return struck;
-  }
-
-  void NoteFindings(const Variant& variant, std::span<const Fault> faults, const std::string& key) {
-    for (RunFinding& finding : variant.judge->Judge(faults, run_)) {
-      if (faults.size() == 1) {
-        of_one_.insert(finding.kind + ": " + key);
-      } else if (std::any_of(faults.begin(), faults.end(), [&](const Fault& one) {
-                   return of_one_.count(finding.kind + ": " + FaultText(one)) != 0;
-                 })) {
-        ++report_.pairs.of_one;
-        continue;
-      }
-      Note(variant, key, std::move(finding));
-    }
-  }
-
-  void Note(const Variant& variant, const std::string& faults, RunFinding finding) {
-    const std::string signature = finding.kind + ": " + finding.function + ": " + faults + ": " +
-                                  std::string(TransportName(variant.plan.transport));
-    Found& found = report_.found[signature];
-    if (++found.count > 1) return;
-    found.detail = std::move(finding.detail);
-    found.scenario = scenario_.name;
-    found.plan = variant.plan;
+    return EachAlone(FaultsAfter(after, until, choice));
   }
 
   const Scenario& scenario_;
+  const Handler handler_;
+  const std::string suffix_;  // behind the text of each fault
   Target& target_;
   const SweepOptions& options_;
-  Variant plain_;
-  RunRecord run_;  // the last one
-  std::map<std::string, int64_t> hangs_;
+  UnitReport& report_;
+  Sweeper sweeper_;
+  PlanBaseline baseline_;
+  std::optional<RepeatedPoints> repeated_;  // of a long plan
   std::set<std::string> of_one_;  // kinds of findings with the fault that makes them alone
-  UnitReport report_;
-};
-
-// Distributes the units to threads, and joins the reports in the order of the units.
-class WorkerPool {
- public:
-  WorkerPool(const std::vector<Scenario>& scenarios, const std::vector<Transport>& transports,
-             const OpenTarget& open, const SweepOptions& options)
-      : scenarios_(scenarios),
-        transports_(transports),
-        open_(open),
-        options_(options),
-        reports_(scenarios.size() * transports.size()) {}
-
-  void Work(const std::function<void(int64_t, int64_t)>& progress) {
-    std::unique_ptr<Target> target;
-    for (size_t unit = next_++; unit < reports_.size() && !failed_; unit = next_++) {
-      auto report = Sweep(unit, target);
-      const std::lock_guard<std::mutex> lock(mutex_);
-      if (!report) failed_ = true;
-      reports_[unit] = std::move(report);
-      progress(++done_, static_cast<int64_t>(reports_.size()));
-    }
-  }
-
-  ErrorOr<UnitReport> Together() {
-    UnitReport all;
-    bool any = false;
-    for (auto& report : reports_) {
-      if (!report) continue;
-      if (*report) {
-        all.Add(std::move(**report));
-        any = true;
-      } else if (all.trouble.empty()) {
-        all.trouble = report->error();
-      }
-    }
-    if (!any && !all.trouble.empty()) return Error(all.trouble);
-    return all;
-  }
-
- private:
-  ErrorOr<UnitReport> Sweep(size_t unit, std::unique_ptr<Target>& target) {
-    const Transport transport = transports_[unit / scenarios_.size()];
-    if (target == nullptr || target->info().transport != transport) {
-      auto opened = open_(transport);
-      if (!opened) return Error(opened.error());
-      target = std::move(*opened);
-    }
-    return SweepUnit(scenarios_[unit % scenarios_.size()], *target, options_);
-  }
-
-  const std::vector<Scenario>& scenarios_;
-  const std::vector<Transport>& transports_;
-  const OpenTarget& open_;
-  const SweepOptions& options_;
-  std::vector<std::optional<ErrorOr<UnitReport>>> reports_;
-  std::atomic<size_t> next_ = 0;
-  std::atomic<bool> failed_ = false;
-  std::mutex mutex_;
-  int64_t done_ = 0;
+  int64_t known_runs_ = 0;
 };
 
 }  // namespace
 
-void SweepCounts::Add(const SweepCounts& other) {
-  points += other.points;
-  points_taken += other.points_taken;
-  faults += other.faults;
-  runs += other.runs;
-  taken += other.taken;
-  left_out += other.left_out;
-  repeated += other.repeated;
-  stopped = stopped || other.stopped;
-  ended_early += other.ended_early;
-  of_one += other.of_one;
+void UnitReport::Add(UnitReport other) {
+  singles.Add(other.singles);
+  pairs.Add(other.pairs);
   for (const auto& [name, counts] : other.classes) {
     classes[name].points += counts.points;
     classes[name].faults += counts.faults;
   }
-}
-
-void UnitReport::Add(UnitReport other) {
-  singles.Add(other.singles);
-  pairs.Add(other.pairs);
-  for (std::string& text : other.not_taken) {
-    if (not_taken.size() < kNotTakenKept) not_taken.push_back(std::move(text));
-  }
   for (auto& [signature, one] : other.found) {
-    const auto at = found.find(signature);
-    if (at == found.end()) {
-      found.emplace(signature, std::move(one));
-      continue;
-    }
-    const int64_t count = at->second.count + one.count;
-    if (one.plan.steps.size() < at->second.plan.steps.size()) at->second = std::move(one);
-    at->second.count = count;
+    Found& kept = found[signature];
+    const int64_t count = kept.count + one.count;
+    if (kept.count == 0 || one.plan.steps.size() < kept.plan.steps.size()) kept = std::move(one);
+    kept.count = count;
   }
 }
 
 ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
                               const SweepOptions& options) {
-  return Unit(scenario, target, options).Sweep();
+  UnitReport report;
+  PlanSubject plain(scenario, Handler::kNone, target, options, report);
+  plain.SweepSingles();
+  for (const Handler handler : {Handler::kPlain, Handler::kRestarts}) {
+    if (!options.choice.signals || report.ended()) break;
+    PlanSubject(scenario, handler, target, options, report).SweepSingles();
+  }
+  if (options.pairs && !report.ended()) plain.SweepPairs();
+  if (!report.trouble.empty()) return Error(scenario.name + ": " + report.trouble);
+  return report;
 }
 
 ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
                              const std::vector<Transport>& transports, const OpenTarget& open,
                              const SweepOptions& options, int jobs,
                              const std::function<void(int64_t done, int64_t total)>& progress) {
-  WorkerPool crew(scenarios, transports, open, options);
-  std::vector<std::thread> threads;
-  for (int i = 1; i < jobs; ++i) threads.emplace_back([&] { crew.Work(progress); });
-  crew.Work(progress);
-  for (std::thread& thread : threads) thread.join();
-  return crew.Together();
+  std::vector<std::unique_ptr<Target>> targets(static_cast<size_t>(jobs));
+  const auto sweep = [&](std::unique_ptr<Target>& target, size_t unit) -> ErrorOr<UnitReport> {
+    const Transport transport = transports[unit / scenarios.size()];
+    if (target == nullptr || target->info().transport != transport) {
+      auto opened = open(transport);
+      if (!opened) return Error(opened.error());
+      target = std::move(*opened);
+    }
+    return SweepUnit(scenarios[unit % scenarios.size()], *target, options);
+  };
+  std::vector<ErrorOr<UnitReport>> reports(scenarios.size() * transports.size());
+  std::atomic<bool> failed = false;
+  std::mutex mutex;
+  int64_t done = 0;
+  int64_t good = 0;
+  InThreads(reports.size(), targets.size(), [&](size_t job, size_t unit) {
+    if (failed) return;
+    reports[unit] = sweep(targets[job], unit);
+    if (!reports[unit]) failed = true;
+    const std::lock_guard lock(mutex);
+    good += reports[unit] ? 1 : 0;
+    progress(++done, std::ssize(reports));
+  });
+  UnitReport all;
+  for (ErrorOr<UnitReport>& report : reports) {
+    if (!report && all.trouble.empty()) all.trouble = report.error();
+    if (report) all.Add(std::move(*report));
+  }
+  if (good == 0 && failed) return Error(all.trouble);
+  return all;
 }
 
 }  // namespace cmapsim::sweep

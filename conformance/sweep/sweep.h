@@ -8,13 +8,8 @@
 // had alone, at any occurrence, belongs to that one. Pairs have no signals, delays or clock jumps.
 //
 //   UnitReport report = *SweepUnit({"a.yaml", plan}, *target, {.pairs = false});
-//   report.points == report.points_taken     // nothing was left out
-//   report.found                             // by signature
-//
-// A signature names the finding, the function, the fault and the transport. It is the same on every
-// machine:
-//
-//   event lost: cmap_dispatch ONE: host.recv.errno EINTR: shm
+//   report.singles.Complete()     // nothing was left out
+//   report.found                  // by signature (judge_plan.h)
 #pragma once
 
 #include <cstdint>
@@ -25,6 +20,7 @@
 #include <vector>
 
 #include "conformance/generate/scenarios.h"
+#include "conformance/sweep/engine.h"
 #include "conformance/sweep/points.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
@@ -39,8 +35,8 @@ struct SweepOptions {
   // others are left out, and the report says so.
   int64_t most_hangs = 3;
   bool every_point = false;  // also those of a long plan that repeat others (repeated_points.h)
-  // Called with the number of runs that are newly known to come, and with 0 after each run. If it
-  // returns false, the sweep stops. Several threads may call it.
+  // Called before each run, with the number of runs that are newly known to come. If it returns
+  // false, the sweep stops. Several threads may call it.
   std::function<bool(int64_t more_runs)> go_on = [](int64_t) { return true; };
 };
 
@@ -57,32 +53,9 @@ struct ClassCounts {  // of "poll", "service.reply.error", ...
   int64_t faults = 0;
 };
 
-struct SweepCounts {
-  int64_t points = 0;
-  int64_t points_taken = 0;
-  int64_t faults = 0;  // single faults, or second faults after each first one
-  int64_t runs = 0;
-  int64_t taken = 0;        // runs in which all their faults struck
-  int64_t left_out = 0;     // faults that were left out because of hangs
-  int64_t repeated = 0;     // points of long plans that were left out, because they repeat others
-  int64_t ended_early = 0;  // first faults of pairs after which the run did not finish
-  int64_t of_one = 0;       // findings of pairs that one of the two shows alone
-  bool stopped = false;     // by go_on
-  std::map<std::string, ClassCounts> classes;
-
-  void Add(const SweepCounts& other);
-  [[nodiscard]] bool Complete() const {
-    return runs == taken && left_out == 0 && points == points_taken && !stopped;
-  }
-};
-
-struct UnitReport {
-  SweepCounts singles;
-  SweepCounts pairs;
-  std::vector<std::string> not_taken;  // faults that did not strike
-  std::map<std::string, Found> found;  // by signature
-  // Why some scenarios are missing. Empty: none is missing.
-  std::string trouble;
+struct UnitReport : Swept {
+  std::map<std::string, ClassCounts> classes;  // of single faults
+  std::map<std::string, Found> found;          // by signature
 
   void Add(UnitReport other);
 };

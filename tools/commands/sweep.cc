@@ -88,7 +88,7 @@ class SweepWatch {
   bool GoOn(int64_t more_runs) {
     const std::lock_guard lock(mutex_);
     known_ += more_runs;
-    done_ += more_runs == 0 ? 1 : 0;
+    ++done_;
     // The units that have not begun are taken to be like the others.
     progress_.Update(done_, known_ * units_ / std::min(units_, units_done_ + jobs_));
     return !Interrupted() && (for_ns_ == 0 || std::chrono::steady_clock::now() - begin_ <
@@ -189,7 +189,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   }
   if (!paths) return Error(paths.error());
   if (Interrupted()) return kInterruptedStatus;
-  if (report->singles.stopped) {
+  if (report->stopped()) {
     return Error("the sweep is not complete: the time was over; give it more with --for");
   }
   return verdict.Good(*report) ? kConforms : kFinding;

@@ -60,7 +60,7 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
   return key + "|" + TroubleKind(trial) + "|" + struck.function + "|" + struck.program;
 }
 
-void CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,
+bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,
                      const Trial& trial) {
   const auto [at, fresh] = entries_.try_emplace(CauseKey(finding, run, trial));
   Entry& entry = at->second;
@@ -69,20 +69,21 @@ void CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramO
     entry = {index, {finding, StrikeSite(run), std::move(faults), trial, {}, run, {}, false}};
   }
   ++entry.cause.faults[TroubleText(trial)];
+  return fresh;
 }
 
 std::vector<ProgramCause> CauseTable::Take() {
-  std::vector<Entry> sorted;
-  sorted.reserve(entries_.size());
-  for (auto& [key, entry] : entries_) sorted.push_back(std::move(entry));
-  entries_.clear();
-  std::sort(sorted.begin(), sorted.end(), [](const Entry& a, const Entry& b) {
-    return std::pair(a.cause.finding.kind, a.index) < std::pair(b.cause.finding.kind, b.index);
-  });
+  std::multimap<size_t, ProgramCause*> in_order;
+  for (auto& [key, entry] : entries_) in_order.emplace(entry.index, &entry.cause);
   std::vector<ProgramCause> causes;
-  causes.reserve(sorted.size());
-  for (Entry& entry : sorted) causes.push_back(std::move(entry.cause));
+  for (const auto& [index, cause] : in_order) causes.push_back(std::move(*cause));
+  entries_.clear();
+  SortByKind(causes);
   return causes;
+}
+
+void SortByKind(std::vector<ProgramCause>& causes) {
+  std::ranges::stable_sort(causes, {}, [](const ProgramCause& one) { return one.finding.kind; });
 }
 
 }  // namespace cmapsim::programs

@@ -32,8 +32,9 @@ struct ProgramCause {
 
 class CauseTable {
  public:
-  // `index`: the number of the run. The first run of each cause is kept.
-  void Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,
+  // `index`: the number of the run. The first run of each cause is kept. Returns whether the
+  // cause is new.
+  bool Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,
            const Trial& trial);
   [[nodiscard]] std::vector<ProgramCause> Take();
 
@@ -44,6 +45,9 @@ class CauseTable {
   };
   std::map<std::string, Entry> entries_;  // by CauseKey
 };
+
+// Puts the worst first. Causes of one kind keep their order.
+void SortByKind(std::vector<ProgramCause>& causes);
 
 // Returns where the first fault struck.
 [[nodiscard]] CallSite StrikeSite(const ProgramOutcome& run);

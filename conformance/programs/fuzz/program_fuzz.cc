@@ -1,12 +1,10 @@
 #include "conformance/programs/fuzz/program_fuzz.h"
 
 #include <algorithm>
-#include <atomic>
 #include <map>
 #include <numeric>
 #include <optional>
 #include <set>
-#include <thread>
 #include <utility>
 
 #include "conformance/programs/findings/reproduce.h"
@@ -54,10 +52,7 @@ class Fuzzer {
       RunRound(round);
       round = DrawRound();
     } while (!round.empty() && report_.trouble.empty() && !watch_.Enough(report_.state));
-    const auto worse = [](const ProgramCause& a, const ProgramCause& b) {
-      return a.finding.kind < b.finding.kind;
-    };
-    std::stable_sort(report_.causes.begin(), report_.causes.end(), worse);
+    SortByKind(report_.causes);
     return std::move(report_);
   }
 
@@ -110,16 +105,8 @@ class Fuzzer {
 
   void RunRound(const std::vector<FuzzCase>& round) {
     std::vector<Result> results(round.size());
-    std::atomic<size_t> next = 0;
-    const auto work = [&](ProgramRunner& runner) {
-      for (size_t i = next++; i < round.size(); i = next++) results[i] = RunCase(round[i], runner);
-    };
-    std::vector<std::thread> threads;
-    for (size_t i = 1; i < runners_.size(); ++i) {
-      threads.emplace_back([&work, runner = runners_[i]] { work(*runner); });
-    }
-    work(*runners_.front());
-    for (std::thread& thread : threads) thread.join();
+    InThreads(round.size(), runners_.size(),
+              [&](size_t job, size_t i) { results[i] = RunCase(round[i], *runners_[job]); });
     for (size_t i = 0; i < round.size() && report_.trouble.empty(); ++i) Take(round[i], results[i]);
   }
 

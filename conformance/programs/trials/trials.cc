@@ -291,8 +291,7 @@ std::string TroubleText(const Trial& trial) {
   if (const int signal = LostSignal(trial); signal != 0) {
     return "host.signal " + SignalName(signal) + " before it waits";
   }
-  std::string text;
-  for (const Fault& fault : trial.faults) text += (text.empty() ? "" : " + ") + FaultText(fault);
+  std::string text = FaultsText(trial.faults);
   Op before = Op::kSleep;
   for (const Step& step : trial.steps) {
     const bool service = step.op == Op::kService;

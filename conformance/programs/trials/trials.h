@@ -1,5 +1,4 @@
-// Makes the trials of a sweep. A trial is what goes wrong in one run: faults, outages of the
-// service, or changes of keys by others.
+// Makes the trials (conformance/sweep/engine.h) of a program's sweep.
 //
 //   const std::vector<Trial> trials = TrialsOf(baseline, counts, /*unfair=*/false);
 //   const Plan plan = PlanOf(baseline.plan, trials[0]);
@@ -15,18 +14,11 @@
 #include "conformance/judge/baseline/run_record.h"
 #include "conformance/programs/baseline.h"
 #include "conformance/programs/trials/alike.h"
+#include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim::inline programs {
-
-struct Trial {
-  std::vector<Fault> faults;
-  std::vector<Step> steps;
-  std::vector<Switch> switches = {};  // forced changes of the turn between the program's threads
-
-  [[nodiscard]] size_t size() const { return faults.size() + steps.size() + switches.size(); }
-};
 
 // `counts`: the fault points of the baseline's run, with those of the service. Long-running
 // programs also get outages of the service, and changes that they may not expect: a key is deleted,

@@ -143,17 +143,17 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
     }
   }
   if (!report) return Error(search->command.Text() + ": " + report.error());
-  const SweepCounts& counts = report->counts;
+  const SweepCounts& counts = report->singles;
   std::string head;
   if (sweep.faults) head += "only faults that match " + options.faults + "\n";
   if (sweep.shards > 1) head += "part " + options.shard + "\n";
   head += FormatSweepCounts("one at a time", counts);
   if (options.pairs) head += FormatSweepCounts("two at a time", report->pairs);
-  for (const std::string& one : report->not_taken) head += "not taken: " + one + "\n";
+  for (const std::string& one : counts.not_taken) head += "not taken: " + one + "\n";
   std::string trouble = report->trouble;
   const std::string done = std::to_string(counts.runs + report->pairs.runs) + " of " +
                            std::to_string(counts.faults + report->pairs.faults);
-  if (report->stopped) {
+  if (report->stopped()) {
     trouble = (Interrupted() ? "it was interrupted after " : "the time was over after ") + done +
               " runs" + (Interrupted() ? "" : "; give it more with --for, or parts with --shard");
   }

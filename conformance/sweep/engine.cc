@@ -1,0 +1,159 @@
+#include "conformance/sweep/engine.h"
+
+#include <atomic>
+#include <iterator>
+#include <thread>
+#include <utility>
+
+#include "conformance/sweep/points.h"
+
+namespace cmapsim::inline sweep {
+namespace {
+
+// A report lists at most this many faults that did not strike. The others are only counted.
+constexpr size_t kNotTakenKept = 20;
+constexpr size_t kSecondBits = 32;  // of the order of a pair
+
+// A trial without a fault is a point of its own.
+int64_t PointsOf(const std::vector<Trial>& trials) {
+  std::vector<Fault> faults;
+  int64_t others = 0;
+  for (const Trial& trial : trials) {
+    faults.insert(faults.end(), trial.faults.begin(), trial.faults.end());
+    if (trial.faults.empty()) ++others;
+  }
+  return others + CountPoints(faults);
+}
+
+}  // namespace
+
+void SweepCounts::Add(const SweepCounts& other) {
+  points += other.points;
+  points_taken += other.points_taken;
+  faults += other.faults;
+  runs += other.runs;
+  taken += other.taken;
+  left_out += other.left_out;
+  repeated += other.repeated;
+  ended_early += other.ended_early;
+  of_one += other.of_one;
+  stopped = stopped || other.stopped;
+  not_taken.insert(not_taken.end(), other.not_taken.begin(), other.not_taken.end());
+  if (not_taken.size() > kNotTakenKept) not_taken.resize(kNotTakenKept);
+}
+
+void Sweeper::StrikeEach(const std::vector<Trial>& trials) {
+  const size_t before = singles_.size();
+  singles_.insert(singles_.end(), trials.begin(), trials.end());
+  swept_.singles.faults = std::ssize(singles_);
+  swept_.singles.points = PointsOf(singles_);
+  const auto groups = GroupsOf(trials);
+  InThreads(groups.size(), jobs_, [&](size_t job, size_t group) {
+    int64_t hangs = 0;
+    for (const size_t i : groups[group]) {
+      if (!Strike(trials[i], {job, before + i, false}, hangs)) continue;
+      const std::lock_guard lock(mutex_);
+      taken_.push_back(trials[i]);
+    }
+  });
+  swept_.singles.points_taken = PointsOf(taken_);
+  TellNotTaken(swept_.singles);
+}
+
+void Sweeper::CountPairs() {
+  for (auto& [order, first] : firsts_) SecondsOf(first);
+}
+
+void Sweeper::StrikePairs() {
+  const auto groups = GroupsOf(singles_);
+  InThreads(groups.size(), jobs_, [&](size_t job, size_t group) {
+    std::map<std::string, int64_t> hangs;  // by the second fault
+    for (const size_t order : groups[group]) {
+      const auto first = firsts_.find(order);
+      if (first == firsts_.end()) continue;
+      std::vector<Trial> taken;
+      SweepTurn turn = {job, order << kSecondBits, true};
+      for (Trial& second : SecondsOf(first->second)) {
+        Trial both = singles_[order];
+        both.faults.insert(both.faults.end(), second.faults.begin(), second.faults.end());
+        if (Strike(both, turn, hangs[subject_.TextOf(second)])) taken.push_back(std::move(second));
+        ++turn.order;
+      }
+      const std::lock_guard lock(mutex_);
+      swept_.pairs.points_taken += PointsOf(taken);
+    }
+  });
+  TellNotTaken(swept_.pairs);
+}
+
+std::vector<std::vector<size_t>> Sweeper::GroupsOf(std::span<const Trial> trials) const {
+  std::vector<std::vector<size_t>> groups;
+  std::map<std::string, size_t> by_text;
+  for (size_t i = 0; i < trials.size(); ++i) {
+    const auto [group, is_new] = by_text.try_emplace(subject_.TextOf(trials[i]), groups.size());
+    if (is_new) groups.emplace_back();
+    groups[group->second].push_back(i);
+  }
+  return groups;
+}
+
+bool Sweeper::Strike(const Trial& trial, const SweepTurn& turn, int64_t& hangs) {
+  SweepCounts& counts = turn.is_pair ? swept_.pairs : swept_.singles;
+  std::unique_lock lock(mutex_);
+  if (!swept_.ended()) counts.stopped = !subject_.GoesOn(swept_);
+  if (swept_.ended()) return false;
+  if (hangs >= most_hangs_) {
+    ++counts.left_out;
+    return false;
+  }
+  lock.unlock();
+  ErrorOr<Tried> tried = subject_.Try(trial, turn);
+  lock.lock();
+  if (!tried) {
+    swept_.trouble = tried.error();
+    return false;
+  }
+  ++counts.runs;
+  if (tried->not_taken.empty()) {
+    ++counts.taken;
+  } else {
+    not_taken_.emplace(turn.order, std::move(tried->not_taken));
+    if (not_taken_.size() > kNotTakenKept) not_taken_.erase(std::prev(not_taken_.end()));
+  }
+  if (tried->costly) ++hangs;
+  if (tried->ended_early) ++swept_.pairs.ended_early;
+  if (tried->seconds) firsts_[turn.order].seconds = std::move(tried->seconds);
+  counts.of_one += tried->of_one;
+  return tried->takes_point;
+}
+
+// All pairs together would not fit into memory, so they are listed anew each time.
+std::vector<Trial> Sweeper::SecondsOf(First& first) {
+  if (const std::lock_guard lock(mutex_); swept_.ended()) return {};
+  std::vector<Trial> seconds = first.seconds();
+  if (std::exchange(first.is_counted, true)) return seconds;
+  const std::lock_guard lock(mutex_);
+  swept_.pairs.faults += std::ssize(seconds);
+  swept_.pairs.points += PointsOf(seconds);
+  return seconds;
+}
+
+void Sweeper::TellNotTaken(SweepCounts& counts) {
+  SweepCounts more;
+  for (auto& [order, text] : std::exchange(not_taken_, {})) more.not_taken.push_back(text);
+  counts.Add(more);
+}
+
+void InThreads(size_t count, size_t jobs,
+               const std::function<void(size_t job, size_t index)>& work) {
+  std::atomic<size_t> next = 0;
+  const auto take = [&](size_t job) {
+    for (size_t index = next++; index < count; index = next++) work(job, index);
+  };
+  std::vector<std::thread> threads;
+  for (size_t job = 1; job < jobs; ++job) threads.emplace_back(take, job);
+  take(0);
+  for (std::thread& thread : threads) thread.join();
+}
+
+}  // namespace cmapsim::sweep

@@ -1,0 +1,135 @@
+// The engine of all sweeps: it strikes each trial, and then each fault that is possible after one.
+// It knows neither plans nor programs. A SweepSubject runs and judges a trial, and keeps findings.
+//
+//   Sweeper sweeper(subject, jobs, most_hangs);
+//   sweeper.StrikeEach(trials);
+//   sweeper.StrikePairs();
+//   sweeper.swept().singles.Complete();      // all faults struck at all points
+//
+// The counts do not depend on the number of jobs. One job takes all trials with the same first
+// fault, in order, so that the number of earlier hangs does not depend on other jobs.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim::inline sweep {
+
+// What goes wrong in one run: faults, outages of the service, or changes of keys by others.
+struct Trial {
+  std::vector<Fault> faults;
+  std::vector<Step> steps;
+  std::vector<Switch> switches = {};  // forced changes of the turn between a program's threads
+
+  [[nodiscard]] size_t size() const { return faults.size() + steps.size() + switches.size(); }
+  bool operator==(const Trial&) const = default;
+};
+
+struct SweepCounts {
+  int64_t points = 0;
+  int64_t points_taken = 0;
+  int64_t faults = 0;  // single faults, or second faults after each first one
+  int64_t runs = 0;
+  int64_t taken = 0;        // runs in which all their faults struck
+  int64_t left_out = 0;     // faults that were left out because of hangs
+  int64_t repeated = 0;     // points of long plans that were left out, because they repeat others
+  int64_t ended_early = 0;  // first faults of pairs after which the run did not finish
+  int64_t of_one = 0;       // findings of pairs that one of the two shows alone
+  bool stopped = false;     // by the subject
+  std::vector<std::string> not_taken;  // the first faults that did not strike
+
+  void Add(const SweepCounts& other);
+  [[nodiscard]] bool Complete() const {
+    return runs == taken && left_out == 0 && points == points_taken && !stopped;
+  }
+};
+
+struct Swept {
+  SweepCounts singles;
+  SweepCounts pairs;
+  std::string trouble;  // why a part is missing, such as a worker that was killed
+
+  [[nodiscard]] bool stopped() const { return singles.stopped || pairs.stopped; }
+  [[nodiscard]] bool ended() const { return stopped() || !trouble.empty(); }
+};
+
+// What came of one run.
+struct Tried {
+  std::string not_taken = {};  // names the trial, if not all its faults struck
+  bool takes_point = true;     // its point counts as taken
+  bool costly = false;         // it hung, or reached a bound
+  bool ended_early = false;    // a second fault should follow, but the run did not finish
+  int64_t of_one = 0;          // findings of a pair that one of the two shows alone
+  // Lists the faults that can strike after this trial. Empty: no pair begins with it.
+  std::function<std::vector<Trial>()> seconds = {};
+};
+
+struct SweepTurn {
+  size_t job = 0;
+  size_t order = 0;  // among single trials or among pairs, whatever the number of jobs
+  bool is_pair = false;
+};
+
+class SweepSubject {
+ public:
+  virtual ~SweepSubject() = default;
+  // Describes a trial without its point: "host.poll.errno EINTR".
+  [[nodiscard]] virtual std::string TextOf(const Trial& trial) const = 0;
+  // All jobs call it at the same time. An error ends the sweep.
+  [[nodiscard]] virtual ErrorOr<Tried> Try(const Trial& trial, const SweepTurn& turn) = 0;
+  // One job at a time asks this before each run. False: the sweep stops.
+  [[nodiscard]] virtual bool GoesOn(const Swept& swept) = 0;
+};
+
+class Sweeper {
+ public:
+  // Hangs cost time. After `most_hangs` with one text, its other points are left out and counted.
+  Sweeper(SweepSubject& subject, size_t jobs, int64_t most_hangs)
+      : subject_(subject), jobs_(jobs), most_hangs_(most_hangs) {}
+
+  // A second call adds to the first.
+  void StrikeEach(const std::vector<Trial>& trials);
+  // Counts all pairs at once. Without it, the counts grow while the pairs are struck.
+  void CountPairs();
+  void StrikePairs();
+
+  // Returns the indices of the trials with each text, in the order of their first ones.
+  [[nodiscard]] std::vector<std::vector<size_t>> GroupsOf(std::span<const Trial> trials) const;
+  [[nodiscard]] const Swept& swept() const { return swept_; }
+
+ private:
+  struct First {
+    std::function<std::vector<Trial>()> seconds;
+    bool is_counted = false;
+  };
+
+  // Returns whether the trial has taken its point.
+  bool Strike(const Trial& trial, const SweepTurn& turn, int64_t& hangs);
+  std::vector<Trial> SecondsOf(First& first);
+  void TellNotTaken(SweepCounts& counts);
+
+  SweepSubject& subject_;
+  const size_t jobs_;
+  const int64_t most_hangs_;
+  std::vector<Trial> singles_;
+  std::mutex mutex_;  // guards all below
+  std::vector<Trial> taken_;
+  std::map<size_t, First> firsts_;           // by order
+  std::map<size_t, std::string> not_taken_;  // by order
+  Swept swept_;
+};
+
+// Calls `work` once with each index below `count`, on `jobs` threads. Job 0 is the caller's thread.
+void InThreads(size_t count, size_t jobs,
+               const std::function<void(size_t job, size_t index)>& work);
+
+}  // namespace cmapsim::sweep
