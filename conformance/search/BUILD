@@ -103,9 +103,9 @@ cc_room(
 )
 
 cc_test(
-    name = "finding_index_test",
+    name = "finding_files_test",
     size = "small",
-    srcs = ["findings/finding_index_test.cc"],
+    srcs = ["findings/finding_files_test.cc"],
     deps = [
         ":search",
         "@system//:gtest_main",

@@ -1,30 +1,13 @@
 #include "conformance/sweep/report.h"
 
 #include <algorithm>
-#include <cctype>
-#include <filesystem>
-#include <system_error>
-#include <utility>
 
-#include "conformance/search/findings/atomic_file.h"
+#include "conformance/search/findings/finding_files.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim::inline sweep {
 namespace {
-
-// Joins the words of the signature by "-".
-std::string FileNameOf(const std::string& signature) {
-  std::string name;
-  for (const char c : signature) {
-    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '_') {
-      name += c;
-    } else if (!name.empty() && name.back() != '-') {
-      name += '-';
-    }
-  }
-  return name + ".yaml";
-}
 
 std::string Count(int64_t number) { return std::to_string(number); }
 
@@ -148,16 +131,14 @@ ErrorOr<std::map<std::string, std::string>> WriteFindings(const UnitReport& repo
   std::map<std::string, std::string> paths;
   for (const std::string& signature : verdict.fresh) {
     const Found& found = report.found.at(signature);
-    const std::string path = folder + "/sweep/" + FileNameOf(signature);
-    std::error_code error;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
-    if (error) return Error(path + ": cannot make its folder: " + error.message());
-    const std::string text = "# finding: " + signature + "\n# detail: " + found.detail +
-                             "\n# scenario: " + found.scenario + "\n# library: " + target.library +
-                             "\n# library sha256: " + target.library_sha256 +
-                             "\n# replay: " + ReplayCommand(target, path) + "\n" +
-                             FormatPlan(found.plan);
-    if (auto written = WriteFileAtomically(path, text); !written) {
+    const std::string path = folder + "/sweep/" + FileNameOf(signature) + ".yaml";
+    const std::string head = HeadOf({{"finding", signature},
+                                     {"detail", found.detail},
+                                     {"scenario", found.scenario},
+                                     {"library", target.library},
+                                     {"library sha256", target.library_sha256},
+                                     {"replay", ReplayCommand(target, path)}});
+    if (auto written = WriteFindingFile(path, head + FormatPlan(found.plan)); !written) {
       return Error(written.error());
     }
     paths.emplace(signature, path);

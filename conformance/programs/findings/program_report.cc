@@ -1,13 +1,12 @@
 #include "conformance/programs/findings/program_report.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <system_error>
 
 #include "conformance/programs/lines.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/findings/atomic_file.h"
+#include "conformance/search/findings/finding_files.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/shell.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -90,17 +89,12 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
 // Removes old folders of findings, and nothing else. A folder of a known finding stays, because the
 // user's expectations may refer to it.
 void RemoveOld(const std::string& folder, const std::vector<ToldCause>& told) {
-  std::set<std::string> stay;
+  std::set<std::string> old = ReadFindingIds(folder).value_or(std::set<std::string>());
   for (const ToldCause& one : told) {
-    if (!one.known.empty()) stay.insert(one.id);
+    if (!one.known.empty()) old.erase(one.id);
   }
   std::error_code error;
-  std::vector<fs::path> old;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
-    if (stay.count(entry.path().filename()) != 0) continue;
-    if (fs::exists(entry.path() / kText, error)) old.push_back(entry.path());
-  }
-  for (const fs::path& path : old) fs::remove_all(path, error);
+  for (const std::string& id : old) fs::remove_all(fs::path(folder) / id, error);
 }
 
 // Returns the trial alone, as a plan. `sweep --again` adds it to the plan of a new baseline run.
@@ -108,18 +102,11 @@ std::string TrialText(const ProgramCause& cause) {
   return FormatPlan(TrialPlan(cause.trial, cause.plan.transport));
 }
 
-// An argument can have several lines. Each is a comment in the plan.
-std::string Commented(const std::string& text) {
-  std::string comment;
-  for (const char c : text) comment += c == '\n' ? "\n# " : std::string(1, c);
-  return comment;
-}
-
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                        const std::string& folder) {
   const std::pair<std::string, std::string> files[] = {
-      {"plan.yaml", "# finding: " + Headline(cause) + "\n# program: " + Commented(command.Text()) +
-                        "\n" + FormatPlan(cause.plan)},
+      {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
+                        FormatPlan(cause.plan)},
       {std::string(kTrialFile), TrialText(cause)},
       {std::string(kText), Describe(cause, command, folder)},
       {"output.diff", "--- without the fault, standard output\n+++ with it\n" +
@@ -132,8 +119,8 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                                      DiffOf(cause.baseline.files, cause.run.files))},
       {"trace.txt", cause.run.trace}};
   for (const auto& [name, text] : files) {
-    const std::string path = std::string(folder).append("/").append(name);
-    if (auto written = WriteFileAtomically(path, text); !written) return written;
+    const auto written = WriteFindingFile(fs::path(folder) / name, text);
+    if (!written) return Error(written.error());
   }
   return {};
 }
@@ -160,13 +147,7 @@ std::string ProgramCommand::Name() const { return program.substr(program.rfind('
 std::string CauseId(const ProgramCause& cause) {
   std::string id(FindingKindName(cause.finding.kind));
   if (!cause.site.function.empty()) id += "-" + cause.site.function;
-  id += "-" + cause.faults.begin()->first;
-  std::string word;
-  for (const char c : id) {
-    const bool plain = std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '.';
-    if (plain || !word.ends_with('-')) word += plain ? c : '-';
-  }
-  return word;
+  return FileNameOf(id + "-" + cause.faults.begin()->first);
 }
 
 std::vector<ToldCause> TellCauses(std::vector<ProgramCause> causes,
@@ -190,9 +171,6 @@ ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::str
   for (ToldCause& one : told) {
     if (!one.known.empty()) continue;
     const std::string path = folder + "/" + one.id;
-    std::error_code error;
-    fs::create_directories(path, error);
-    if (error) return Error(path + ": cannot make this folder: " + error.message());
     auto written = WriteOne(one.cause, command, path);
     if (written) {
       one.folder = path;

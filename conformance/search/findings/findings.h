@@ -46,7 +46,6 @@ class FindingFolder {
  private:
   [[nodiscard]] std::string PathOf(const Finding& finding, std::string_view which) const;
   [[nodiscard]] std::string Head(const Finding& finding, const std::string& path) const;
-  [[nodiscard]] ErrorOr<std::string> Write(const std::string& path, std::string text) const;
 
   std::string folder_;
   const TargetInfo& target_;

@@ -1,7 +1,6 @@
 #include "tools/commands/cluster/cluster_search.h"
 
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
@@ -16,6 +15,7 @@
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/findings/finding_files.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/duration_problem.h"
@@ -34,13 +34,6 @@ namespace {
 std::string ResultOfRun(const ClusterPlan& plan, const Builds& builds) {
   const auto trace = RunCluster(plan, builds);
   return trace ? FormatClusterTrace(*trace) : trace.error();
-}
-
-std::string FileNameOf(std::string id) {
-  for (char& c : id) {
-    if (std::isalnum(static_cast<unsigned char>(c)) == 0 && c != '_' && c != '.') c = '-';
-  }
-  return id;
 }
 
 class Searcher {
@@ -180,19 +173,13 @@ class Searcher {
     }
     const std::string folder = options_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
                                std::to_string(search_.seed);
-    std::error_code error;
-    std::filesystem::create_directories(folder, error);
-    if (error) return Error(folder + ": " + error.message());
     const std::string name = folder + "/" + FileNameOf(cause.id);
     cause.path = name + ".yaml";
     cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
-    std::string head = cause.id + ": " + cause.text + "\nreplay: " + cause.replay;
-    std::string comment;
-    for (std::string_view rest = head; !rest.empty();) {
-      comment.append("# ").append(TakeTo(rest, "\r\n")).append("\n");
-    }
-    if (auto written = WriteOutput(name + ".trace", cause.trace); !written) return written;
-    return WriteOutput(cause.path, comment + cause.plan);
+    const std::string head = Commented(cause.id + ": " + cause.text + "\nreplay: " + cause.replay);
+    auto written = WriteFindingFile(name + ".trace", cause.trace);
+    if (written) written = WriteFindingFile(cause.path, head + cause.plan);
+    return written ? ErrorOr<void>() : Error(written.error());
   }
 
   void Describe() {

@@ -1,11 +1,13 @@
-#include "conformance/search/findings/finding_index.h"
+#include "conformance/search/findings/finding_files.h"
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 #include <filesystem>
-#include <string_view>
 #include <system_error>
 
 #include "conformance/search/findings/atomic_file.h"
+#include "sim/core/text.h"
 
 namespace cmapsim::inline search {
 namespace {
@@ -18,14 +20,47 @@ constexpr size_t kDigits = 12;
 constexpr std::array<std::string_view, 3> kOurs = {".yaml", ".trace", ".c"};
 
 bool IsOurs(const fs::path& path) {
-  const std::string extension = path.extension();
-  for (const std::string_view ours : kOurs) {
-    if (extension == ours) return true;
-  }
-  return path.filename() == kIndex;
+  return std::ranges::count(kOurs, path.extension().string()) > 0 || path.filename() == kIndex;
 }
 
 }  // namespace
+
+std::string FileNameOf(std::string_view text) {
+  std::string name;
+  for (const char c : text) {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '_') {
+      name += c;
+    } else if (!name.empty() && name.back() != '-') {
+      name += '-';
+    }
+  }
+  return name;
+}
+
+std::string Commented(std::string_view text) {
+  std::string comment;
+  while (!text.empty()) comment.append("# ").append(TakeTo(text, "\r\n")).append("\n");
+  return comment;
+}
+
+std::string HeadOf(const FindingFacts& facts) {
+  std::string head;
+  for (const auto& [label, text] : facts) {
+    head.append("# ").append(label).append(": ");
+    for (const char c : text) head += c == '\n' || c == '\r' ? ' ' : c;
+    head += '\n';
+  }
+  return head;
+}
+
+ErrorOr<std::string> WriteFindingFile(const std::string& path, std::string_view text) {
+  const std::string folder = fs::path(path).parent_path();
+  std::error_code error;
+  fs::create_directories(folder, error);
+  if (error) return Error(folder + ": cannot make this folder: " + error.message());
+  if (auto written = WriteFileAtomically(path, text); !written) return Error(written.error());
+  return path;
+}
 
 std::string FindingFolderOf(const std::string& folder, const std::string& library_sha256,
                             uint64_t seed) {
