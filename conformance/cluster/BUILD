@@ -12,6 +12,7 @@ cc_room(
     hdrs = glob(["**/*.h"]),
     copts = ["-O1"],
     deps = [
+        "//conformance/search",
         "//conformance/spec:embedded",
         "//sim/core:error_or",
         "//sim/core:glob",

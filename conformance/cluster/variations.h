@@ -28,7 +28,7 @@ struct DrawOptions {
                                                   const ClusterTrace& baseline);
 
 // Takes steps, settings and nodes away while `shows` holds. Asks it at most `runs` times.
-[[nodiscard]] ClusterPlan ShrinkClusterPlan(ClusterPlan plan, int runs,
+[[nodiscard]] ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
                                             const std::function<bool(const ClusterPlan&)>& shows);
 
 }  // namespace cmapsim::inline cluster

@@ -211,10 +211,10 @@ class ProgramSubject : public SweepSubject {
   // The worst causes come first, and of one kind single faults come before pairs.
   ProgramSweepReport Report(const Swept& swept, const Plan& plan) {
     ProgramSweepReport report = {swept, baseline_, {}, {}};
-    Reproducer reproducer(*runners_.front(), options_.baseline, plan);
+
     for (CauseTable* const table : {&of_singles_, &of_pairs_}) {
       for (ProgramCause& cause : table->Take()) {
-        reproducer.Confirm(baseline_, cause, !swept.ended());
+        Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, !swept.ended()});
         if (table == &of_pairs_ &&
             !alone_.insert(CauseKey(cause.finding, cause.run, cause.trial)).second) {
           report.pairs.of_one += cause.count();

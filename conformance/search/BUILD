@@ -2,6 +2,7 @@ load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:precompiled.bzl", "cc_room", "cc_test", cc_library = "cc_library_rapidcheck")
 
 package(default_visibility = [
+    "//conformance/cluster:__subpackages__",
     "//conformance/programs:__subpackages__",
     "//conformance/report:__subpackages__",
     "//conformance/search:__subpackages__",

@@ -1,7 +1,6 @@
 // Runs a finding again, and removes the faults and steps that it does not need.
 //
-//   Reproducer reproducer(runner, options, given_plan);
-//   reproducer.Confirm(baseline, cause);
+//   Confirm(cause, baseline, {runner, options, given_plan});
 //   cause.repeated;     // a second run showed it
 //   cause.plan;         // the smallest plan that was found
 #pragma once
@@ -14,28 +13,14 @@
 
 namespace cmapsim::inline programs {
 
-class Reproducer {
- public:
-  // `given`: the user's plan, without the steps that the baseline adds.
-  Reproducer(ProgramRunner& runner, const BaselineOptions& options, const Plan& given)
-      : runner_(runner), options_(options), given_(given) {}
-
-  // `smaller`: also looks for a smaller plan, which takes up to a hundred runs.
-  void Confirm(const Baseline& baseline, ProgramCause& cause, bool smaller = true);
-
- private:
-  template <typename T>
-  void DropNeedless(Plan& plan, std::vector<T>& list, const std::string& key, ProgramCause& cause);
-  template <typename T>
-  void DropTrouble(const Baseline& baseline, std::vector<T> Trial::*list, ProgramCause& cause);
-  bool Shows(const Baseline& baseline, const Trial& trial, const std::string& key,
-             ProgramCause& cause, bool afresh = false);
-
-  ProgramRunner& runner_;
-  const BaselineOptions& options_;
-  const Plan& given_;
-  int tries_ = 0;
+struct Reproduction {
+  ProgramRunner& runner;
+  const BaselineOptions& options;
+  const Plan& given;    // the user's plan, without the steps that the baseline adds
+  bool smaller = true;  // also look for a smaller plan, which takes up to a hundred runs
 };
+
+void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& how);
 
 // A note about a finding that a second run did not show.
 [[nodiscard]] std::string NotRepeated(const ProgramCause& cause);

@@ -149,8 +149,8 @@ class Fuzzer {
     cause.run = std::move(result.run);
     Plan given = given_;
     given.transport = one.transport;
-    Reproducer(*runners_.front(), options_.baseline, given)
-        .Confirm(grounds_.at(one.transport).baseline, cause);
+    Confirm(cause, grounds_.at(one.transport).baseline,
+            {*runners_.front(), options_.baseline, given});
     if (cause.finding.library.empty() && !cause.repeated) {
       report_.baseline.told.push_back(NotRepeated(cause));
       return;
