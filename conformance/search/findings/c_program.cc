@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
+#include <optional>
 #include <vector>
 
 #include "sim/core/shell.h"
-#include "sim/trace/trace.h"
+#include "sim/core/text.h"
 
 namespace cmapsim::inline search {
 namespace {
@@ -26,28 +26,68 @@ constexpr std::string_view kHead = R"(
 static void said(int step, const char *call, cs_error_t result) {
   printf("%d %s: ", step, call);
   switch (result) {
-    case CS_OK: printf("CS_OK"); break;
-    case CS_ERR_LIBRARY: printf("CS_ERR_LIBRARY"); break;
-    case CS_ERR_TRY_AGAIN: printf("CS_ERR_TRY_AGAIN"); break;
-    case CS_ERR_INVALID_PARAM: printf("CS_ERR_INVALID_PARAM"); break;
-    case CS_ERR_NO_MEMORY: printf("CS_ERR_NO_MEMORY"); break;
-    case CS_ERR_BAD_HANDLE: printf("CS_ERR_BAD_HANDLE"); break;
-    case CS_ERR_BUSY: printf("CS_ERR_BUSY"); break;
-    case CS_ERR_ACCESS: printf("CS_ERR_ACCESS"); break;
-    case CS_ERR_NOT_EXIST: printf("CS_ERR_NOT_EXIST"); break;
-    case CS_ERR_NAME_TOO_LONG: printf("CS_ERR_NAME_TOO_LONG"); break;
-    case CS_ERR_EXIST: printf("CS_ERR_EXIST"); break;
-    case CS_ERR_NO_SPACE: printf("CS_ERR_NO_SPACE"); break;
-    case CS_ERR_INTERRUPT: printf("CS_ERR_INTERRUPT"); break;
-    case CS_ERR_NO_RESOURCES: printf("CS_ERR_NO_RESOURCES"); break;
-    case CS_ERR_NOT_SUPPORTED: printf("CS_ERR_NOT_SUPPORTED"); break;
-    case CS_ERR_MESSAGE_ERROR: printf("CS_ERR_MESSAGE_ERROR"); break;
-    case CS_ERR_NO_SECTIONS: printf("CS_ERR_NO_SECTIONS"); break;
-    default: printf("%d", (int)result); break;
+)";
+// The results that the program prints by name.
+constexpr std::string_view kNamedResults =
+    "OK ERR_LIBRARY ERR_TRY_AGAIN ERR_INVALID_PARAM ERR_NO_MEMORY ERR_BAD_HANDLE ERR_BUSY "
+    "ERR_ACCESS ERR_NOT_EXIST ERR_NAME_TOO_LONG ERR_EXIST ERR_NO_SPACE ERR_INTERRUPT "
+    "ERR_NO_RESOURCES ERR_NOT_SUPPORTED ERR_MESSAGE_ERROR ERR_NO_SECTIONS";
+constexpr std::string_view kHeadsEnd = R"(    default: printf("%d", (int)result); break;
   }
   printf("\n");
 }
 )";
+
+// How a step is written in C. Statement has the meaning of each {name}. {out} is `output`, or NULL
+// if the step passes no place for its result. With `before`, the statement is a block.
+struct StepInC {
+  Page page;
+  bool typed;  // a shortcut, such as cmap_get_uint8
+  const char* call;
+  const char* output = "";
+  const char* before = "";
+  const char* after = "";
+};
+// clang-format off
+constexpr StepInC kStepsInC[] = {
+    {Page::kInitialize, false, "cmap_initialize({out})", "&connection[{connection}]"},
+    {Page::kInitializeMap, false, "cmap_initialize_map({out}, (cmap_map_t){map})", "&connection[{connection}]"},
+    {Page::kFinalize, false, "cmap_finalize({handle})"},
+    {Page::kContextSet, false, "cmap_context_set({handle}, (const void *)(uintptr_t)UINT64_C({context}))"},
+    {Page::kContextGet, false, "cmap_context_get({handle}, {out})", "&context",
+     "const void *context = NULL;", "(void)context;"},
+    {Page::kFdGet, false, "cmap_fd_get({handle}, {out})", "&fd", "int fd = -1;", "(void)fd;"},
+    {Page::kDispatch, false, "cmap_dispatch({handle}, {mode})"},
+    {Page::kSet, false, "cmap_set({handle}, {key}, {value})", "", "{variable}"},
+    {Page::kSet, true, "cmap_{op}({handle}, {key}, {value})"},
+    {Page::kGet, false, "cmap_get({handle}, {key}, {buffer}, {len}, {type})", "",
+     "static char value[{size}]; size_t len = {given_len}; cmap_value_types_t type = CMAP_VALUETYPE_UINT8;",
+     "(void)value; (void)len; (void)type;"},
+    {Page::kGet, true, "cmap_{op}({handle}, {key}, {out})", "&value", "{variable}", "{release}"},
+    {Page::kDelete, false, "cmap_delete({handle}, {key})"},
+    {Page::kInc, false, "cmap_inc({handle}, {key})"},
+    {Page::kDec, false, "cmap_dec({handle}, {key})"},
+    {Page::kIterInit, false, "cmap_iter_init({handle}, {key}, {out})", "&iterator[{iterator}]"},
+    {Page::kIterNext, false, "cmap_iter_next({handle}, {iter}, {out}, {len}, {type})", "key",
+     R"(char key[CMAP_KEYNAME_MAXLEN + 1] = ""; size_t len = 0; cmap_value_types_t type = CMAP_VALUETYPE_UINT8;)",
+     "(void)key; (void)len; (void)type;"},
+    {Page::kIterFinalize, false, "cmap_iter_finalize({handle}, {iter})"},
+    {Page::kTrackAdd, false, "cmap_track_add({handle}, {key}, {mask}, {notify}, NULL, {out})", "&tracker[{tracker}]"},
+    {Page::kTrackDelete, false, "cmap_track_delete({handle}, {track})"},
+    {Page::kPoll, false, "result", "",
+     "struct pollfd entry = {{ -1, POLLIN, 0 }}; cs_error_t result = cmap_fd_get({handle}, &entry.fd); "
+     "if (result == CS_OK) poll(&entry, 1, {ms});"},
+    {Page::kSleep, false, "CS_OK", "", "struct timespec time = {{ {s}, {ns} }}; nanosleep(&time, NULL);"}};
+// clang-format on
+
+// Null: no C program can take this step.
+const StepInC* InC(const Step& step) {
+  const bool typed = RowOf(step.op).type != ValueType::kUnset;
+  for (const StepInC& row : kStepsInC) {
+    if (row.page == PageOf(step.op) && row.typed == typed) return &row;
+  }
+  return nullptr;
+}
 
 // Returns the bytes as a C string literal. It uses octal escapes, because hexadecimal ones can have
 // any length.
@@ -65,8 +105,6 @@ std::string Literal(std::string_view bytes) {
   }
   return text + "\"";
 }
-
-std::string KeyOf(const Step& step) { return step.key ? Literal(*step.key) : "NULL"; }
 
 std::string TypeOf(ValueType type) {
   std::string name(ValueTypeName(type));
@@ -92,18 +130,9 @@ std::string NumberOf(const Value& value) {
   return value.type == ValueType::kUInt32 ? digits + "U" : digits;
 }
 
-std::string HandleOf(const Step& step) {
-  if (step.by == Actor::kPeer) return "peer";
-  if (step.raw_handle) return fmt::format("UINT64_C({})", *step.raw_handle);
-  return fmt::format("connection[{}]", step.connection);
-}
-std::string TrackOf(const Step& step) {
-  return step.raw_track ? fmt::format("UINT64_C({})", *step.raw_track)
-                        : fmt::format("tracker[{}]", step.tracker);
-}
-std::string IteratorOf(const Step& step) {
-  return step.raw_iterator ? fmt::format("UINT64_C({})", *step.raw_iterator)
-                           : fmt::format("iterator[{}]", step.iterator);
+// Returns the handle that a step names by its number, or else that of its slot.
+std::string HandleOf(const std::optional<uint64_t>& raw, std::string_view array, int32_t slot) {
+  return raw ? fmt::format("UINT64_C({})", *raw) : fmt::format("{}[{}]", array, slot);
 }
 
 std::string ModeOf(int32_t mode) {
@@ -128,12 +157,83 @@ std::string MaskOf(int32_t mask) {
                                    : text;
 }
 
+// What a setter or a typed getter passes.
+struct Passed {
+  std::string arguments;
+  std::string variable = {};  // a declaration that the call needs
+};
+
+Passed ForSet(const Value& value) {
+  if (!IsInteger(value.type) || value.bytes.size() != FixedValueSize(value.type)) {
+    return {
+        fmt::format("{}, {}, {}", Literal(value.bytes), value.bytes.size(), TypeOf(value.type))};
+  }
+  return {"&value, sizeof value, " + TypeOf(value.type),
+          fmt::format("const {}_t value = {};", ValueTypeName(value.type), NumberOf(value))};
+}
+
+Passed PassedBy(const Step& step) {
+  const ValueType type = RowOf(step.op).type;
+  const bool is_text = type == ValueType::kString;
+  if (type == ValueType::kUnset) {
+    return step.value ? ForSet(*step.value) : Passed{"NULL, 0, CMAP_VALUETYPE_UINT8"};
+  }
+  if (PageOf(step.op) == Page::kGet) {
+    if (is_text) return {"", "char *value = NULL;"};
+    return {"", fmt::format("{}{} value = 0;", ValueTypeName(type), IsFloating(type) ? "" : "_t")};
+  }
+  if (!step.value) return {is_text ? "NULL" : "0"};
+  return {is_text ? Literal(step.value->bytes.c_str()) : NumberOf(*step.value)};
+}
+
+std::string Block(const std::string& before, const std::string& statement,
+                  const std::string& after) {
+  if (before.empty()) return statement;
+  return "{ " + before + " " + statement + (after.empty() ? "" : " ") + after + " }";
+}
+
+std::string Statement(const Step& step) {
+  using fmt::arg;
+  const StepInC& row = *InC(step);
+  const Passed passed = PassedBy(step);
+  const uint64_t size = step.buffer_size.value_or(0);
+  const bool by_peer = step.by == Actor::kPeer;
+  const auto fill = [&](const char* text, const std::string& out = {}) {
+    return fmt::format(
+        fmt::runtime(text), arg("out", out), arg("op", OpName(step.op)),
+        arg("connection", step.connection), arg("tracker", step.tracker),
+        arg("iterator", step.iterator),
+        arg("handle", by_peer ? "peer" : HandleOf(step.raw_handle, "connection", step.connection)),
+        arg("track", HandleOf(step.raw_track, "tracker", step.tracker)),
+        arg("iter", HandleOf(step.raw_iterator, "iterator", step.iterator)),
+        arg("key", step.key ? Literal(*step.key) : "NULL"), arg("value", passed.arguments),
+        arg("variable", passed.variable), arg("map", step.mode), arg("mode", ModeOf(step.mode)),
+        arg("release", RowOf(step.op).type == ValueType::kString ? "free(value);" : "(void)value;"),
+        arg("context", step.context), arg("mask", MaskOf(step.track)),
+        arg("notify", step.null_notify ? "NULL" : fmt::format("notify_{}", step.id)),
+        arg("buffer", step.buffer_size ? "value" : "NULL"),
+        arg("size", std::max<uint64_t>(size, 1)), arg("given_len", step.value_len.value_or(size)),
+        arg("len", step.null_value_len ? "NULL" : "&len"),
+        arg("type", step.null_type ? "NULL" : "&type"),
+        arg("ms", step.duration_ns < 0 ? -1 : step.duration_ns / kMillisecond),
+        arg("s", step.duration_ns / kSecond), arg("ns", step.duration_ns % kSecond));
+  };
+  const std::string call = fill(row.call, step.null_output ? "NULL" : fill(row.output));
+  return Block(fill(row.before),
+               fmt::format("said({}, \"{}\", {});", step.id, OpName(step.op), call),
+               fill(row.after));
+}
+
+std::string Body(const std::vector<Step>& steps, const std::string& indent) {
+  std::string text;
+  for (const Step& step : steps) text += indent + Statement(step) + "\n";
+  return text;
+}
+
 // Returns an error if a C program cannot make this step.
 ErrorOr<void> CheckPossible(const Step& step) {
   if (step.after_ns) return Error("a step happens while the client waits");
-  if (!IsOfLibrary(step.op) && step.op != Op::kPoll && step.op != Op::kSleep) {
-    return Error("it needs " + std::string(OpName(step.op)) + " steps");
-  }
+  if (InC(step) == nullptr) return Error("it needs " + std::string(OpName(step.op)) + " steps");
   if (step.duration_ns > kLongestSleep) return Error("it takes longer than a minute");
   if (step.value && step.value->bytes.size() > kLongestLiteral) return Error("a value is too long");
   const auto shortcut = TypeSetBy(step.op);
@@ -176,10 +276,16 @@ class Program {
     std::string main_body;
     if (NeedsPeer()) main_body += "  if (cmap_initialize(&peer) != CS_OK) return 2;\n";
     for (const FirstKey& key : plan_.keys.value_or(std::vector<FirstKey>())) {
-      main_body += "  " + SetCall("peer", Literal(key.key), key.value, "(void)") + "\n";
+      const Passed passed = ForSet(key.value);
+      const std::string call = "(void)cmap_set(peer, " + Literal(key.key) + ", " + passed.arguments;
+      main_body += "  " + Block(passed.variable, call + ");", "") + "\n";
     }
     main_body += Body(plan_.steps, "  ");
-    return comment + std::string(kHead) + Variables() + Notifies() +
+    std::string head(kHead);
+    for (std::string_view names = kNamedResults; !names.empty();) {
+      head += fmt::format("    case CS_{0}: printf(\"CS_{0}\"); break;\n", TakeTo(names, " "));
+    }
+    return comment + head + std::string(kHeadsEnd) + Variables() + Notifies() +
            "\nint main(void) {\n  setvbuf(stdout, NULL, _IOLBF, 0);\n" + main_body +
            "  return 0;\n}\n";
   }
@@ -191,27 +297,11 @@ class Program {
                        [](const Step* step) { return step->by == Actor::kPeer; });
   }
 
-  // Returns a call of a setter as one expression. `prefix` stands before the call, to use its
-  // result.
-  static std::string SetCall(const std::string& handle, const std::string& key, const Value& value,
-                             const std::string& prefix) {
-    const bool closed = prefix.ends_with(", ");
-    const std::string end = closed ? "));" : ");";
-    if (IsInteger(value.type) && value.bytes.size() == FixedValueSize(value.type)) {
-      return fmt::format(
-          "{{ const {}_t value = {}; {}cmap_set({}, {}, &value, sizeof value, {}{} }}",
-          ValueTypeName(value.type), NumberOf(value), prefix, handle, key, TypeOf(value.type), end);
-    }
-    return fmt::format("{}cmap_set({}, {}, {}, {}, {}{}", prefix, handle, key, Literal(value.bytes),
-                       value.bytes.size(), TypeOf(value.type), end);
-  }
-
-  // Returns the size of an array that has all slots of this kind.
-  template <typename Slot>
-  size_t SlotsOf(const Slot& slot) const {
+  // Declares an array that has all slots of this kind.
+  [[nodiscard]] std::string Slots(std::string_view array, int32_t Step::*slot) const {
     int32_t most = 0;
-    for (const Step* step : steps_) most = std::max(most, slot(*step));
-    return static_cast<size_t>(most) + 1;
+    for (const Step* step : steps_) most = std::max(most, step->*slot);
+    return fmt::format("{}[{}];\n", array, most + 1);
   }
 
   bool Uses(std::initializer_list<Op> ops) const {
@@ -223,15 +313,12 @@ class Program {
   [[nodiscard]] std::string Variables() const {
     std::string text = "\n";
     if (NeedsPeer()) text += "static cmap_handle_t peer;\n";
-    text += fmt::format("cmap_handle_t connection[{}];\n",
-                        SlotsOf([](const Step& s) { return s.connection; }));
+    text += Slots("cmap_handle_t connection", &Step::connection);
     if (Uses({Op::kTrackAdd, Op::kTrackDelete})) {
-      text += fmt::format("cmap_track_handle_t tracker[{}];\n",
-                          SlotsOf([](const Step& s) { return s.tracker; }));
+      text += Slots("cmap_track_handle_t tracker", &Step::tracker);
     }
     if (Uses({Op::kIterInit, Op::kIterNext, Op::kIterFinalize})) {
-      text += fmt::format("cmap_iter_handle_t iterator[{}];\n",
-                          SlotsOf([](const Step& s) { return s.iterator; }));
+      text += Slots("cmap_iter_handle_t iterator", &Step::iterator);
     }
     return text;
   }
@@ -271,155 +358,6 @@ class Program {
       if (reaction.nth == 0) break;  // later reactions never run
     }
     return text;
-  }
-
-  [[nodiscard]] std::string Body(const std::vector<Step>& steps, const std::string& indent) const {
-    std::string text;
-    for (const Step& step : steps) text += indent + Statement(step) + "\n";
-    return text;
-  }
-
-  [[nodiscard]] static std::string Said(const Step& step, const std::string& call) {
-    return fmt::format("said({}, \"{}\", {});", step.id, OpName(step.op), call);
-  }
-
-  [[nodiscard]] std::string Statement(const Step& step) const {
-    const std::string handle = HandleOf(step);
-    const ValueType type = RowOf(step.op).type;
-    const bool typed = type != ValueType::kUnset;
-    switch (PageOf(step.op)) {
-      case Page::kInitialize:
-        return Said(step, fmt::format("cmap_initialize({})", OutputOf(step, HandlePlace(step))));
-      case Page::kInitializeMap:
-        return Said(step, fmt::format("cmap_initialize_map({}, (cmap_map_t){})",
-                                      OutputOf(step, HandlePlace(step)), step.mode));
-      case Page::kContextSet:
-        return Said(step, fmt::format("cmap_context_set({}, (const void *)(uintptr_t)UINT64_C({}))",
-                                      handle, step.context));
-      case Page::kContextGet:
-        return fmt::format("{{ const void *context = NULL; {} (void)context; }}",
-                           Said(step, fmt::format("cmap_context_get({}, {})", handle,
-                                                  OutputOf(step, "&context"))));
-      case Page::kFdGet:
-        return fmt::format(
-            "{{ int fd = -1; {} (void)fd; }}",
-            Said(step, fmt::format("cmap_fd_get({}, {})", handle, OutputOf(step, "&fd"))));
-      case Page::kDispatch:
-        return Said(step, fmt::format("cmap_dispatch({}, {})", handle, ModeOf(step.mode)));
-      case Page::kFinalize:
-        return Said(step, fmt::format("cmap_finalize({})", handle));
-      case Page::kSet:
-        return typed ? SetTyped(step, type) : Set(step);
-      case Page::kGet:
-        return typed ? GetTyped(step, type) : Get(step);
-      case Page::kDelete:
-      case Page::kInc:
-      case Page::kDec:
-        return Said(step,
-                    fmt::format("cmap_{}({}, {})", OpName(step.op), HandleOf(step), KeyOf(step)));
-      case Page::kIterInit:
-        return Said(step, fmt::format("cmap_iter_init({}, {}, {})", HandleOf(step), KeyOf(step),
-                                      OutputOf(step, fmt::format("&iterator[{}]", step.iterator))));
-      case Page::kIterNext:
-        return IterNext(step);
-      case Page::kIterFinalize:
-        return Said(step,
-                    fmt::format("cmap_iter_finalize({}, {})", HandleOf(step), IteratorOf(step)));
-      case Page::kTrackAdd:
-        return Said(step, fmt::format("cmap_track_add({}, {}, {}, {}, NULL, {})", HandleOf(step),
-                                      KeyOf(step), MaskOf(step.track),
-                                      step.null_notify ? "NULL" : fmt::format("notify_{}", step.id),
-                                      OutputOf(step, fmt::format("&tracker[{}]", step.tracker))));
-      case Page::kTrackDelete:
-        return Said(step, fmt::format("cmap_track_delete({}, {})", HandleOf(step), TrackOf(step)));
-      case Page::kPoll:
-        return Poll(step);
-      case Page::kSleep:
-        return Sleep(step);
-      case Page::kService:
-      case Page::kStart:
-      case Page::kJoin:
-      case Page::kSigaction:
-      case Page::kSignal:
-      case Page::kInput:
-      case Page::kReload:
-      case Page::kMember:
-      case Page::kSync:
-        break;
-    }
-    return {};  // CheckPossible
-  }
-
-  static std::string OutputOf(const Step& step, const std::string& place) {
-    return step.null_output ? "NULL" : place;
-  }
-  static std::string HandlePlace(const Step& step) {
-    return fmt::format("&connection[{}]", step.connection);
-  }
-
-  static std::string SetTyped(const Step& step, ValueType type) {
-    const std::string value =
-        type == ValueType::kString
-            ? (step.value ? Literal(std::string(step.value->bytes.c_str())) : "NULL")
-            : (step.value ? NumberOf(*step.value) : "0");
-    return Said(step, fmt::format("cmap_{}({}, {}, {})", OpName(step.op), HandleOf(step),
-                                  KeyOf(step), value));
-  }
-
-  static std::string Set(const Step& step) {
-    const std::string prefix = fmt::format("said({}, \"set\", ", step.id);
-    if (step.value) return SetCall(HandleOf(step), KeyOf(step), *step.value, prefix);
-    return fmt::format("{}cmap_set({}, {}, NULL, 0, CMAP_VALUETYPE_UINT8));", prefix,
-                       HandleOf(step), KeyOf(step));
-  }
-
-  static std::string Get(const Step& step) {
-    const uint64_t size = step.buffer_size.value_or(0);
-    return fmt::format(
-        "{{ static char value[{}]; size_t len = {}; cmap_value_types_t type = "
-        "CMAP_VALUETYPE_UINT8; {} (void)value; (void)len; (void)type; }}",
-        std::max<uint64_t>(size, 1), step.value_len.value_or(size),
-        Said(step,
-             fmt::format("cmap_get({}, {}, {}, {}, {})", HandleOf(step), KeyOf(step),
-                         step.buffer_size ? "value" : "NULL", step.null_value_len ? "NULL" : "&len",
-                         step.null_type ? "NULL" : "&type")));
-  }
-
-  static std::string GetTyped(const Step& step, ValueType type) {
-    const bool string = type == ValueType::kString;
-    const std::string name = IsFloating(type) ? std::string(ValueTypeName(type))
-                                              : std::string(ValueTypeName(type)) + "_t";
-    return fmt::format(
-        "{{ {}value = {}; {} {} }}", string ? "char *" : name + " ", string ? "NULL" : "0",
-        Said(step, fmt::format("cmap_{}({}, {}, {})", OpName(step.op), HandleOf(step), KeyOf(step),
-                               OutputOf(step, "&value"))),
-        string ? "free(value);" : "(void)value;");
-  }
-
-  static std::string IterNext(const Step& step) {
-    return fmt::format(
-        "{{ char key[CMAP_KEYNAME_MAXLEN + 1] = \"\"; size_t len = 0; cmap_value_types_t type = "
-        "CMAP_VALUETYPE_UINT8; {} (void)key; (void)len; (void)type; }}",
-        Said(step,
-             fmt::format("cmap_iter_next({}, {}, {}, {}, {})", HandleOf(step), IteratorOf(step),
-                         OutputOf(step, "key"), step.null_value_len ? "NULL" : "&len",
-                         step.null_type ? "NULL" : "&type")));
-  }
-
-  static std::string Poll(const Step& step) {
-    const int64_t ms = step.duration_ns < 0 ? -1 : step.duration_ns / kMillisecond;
-    return fmt::format(
-        "{{ struct pollfd entry = {{ -1, POLLIN, 0 }}; cs_error_t result = cmap_fd_get({}, "
-        "&entry.fd); "
-        "if (result == CS_OK) poll(&entry, 1, {}); said({}, \"poll\", result); }}",
-        HandleOf(step), ms, step.id);
-  }
-
-  static std::string Sleep(const Step& step) {
-    return fmt::format(
-        "{{ struct timespec time = {{ {}, {} }}; nanosleep(&time, NULL); said({}, \"sleep\", "
-        "CS_OK); }}",
-        step.duration_ns / kSecond, step.duration_ns % kSecond, step.id);
   }
 
   const Plan& plan_;
