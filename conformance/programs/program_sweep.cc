@@ -78,7 +78,7 @@ class ProgramSubject : public SweepSubject {
     return progress_(state_);
   }
 
-  ErrorOr<Tried> Try(const Trial& trial, const SweepTurn& turn) override {
+  ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) override {
     ProgramRunner& runner = *runners_[turn.job];
     Plan plan = PlanOf(baseline_, trial);
     const size_t faults = plan.faults.size();
@@ -90,7 +90,7 @@ class ProgramSubject : public SweepSubject {
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurther(baseline_, trial);
     const auto ending = ParseEnding(run->ending);
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
-    Tried tried;
+    TrialResult tried;
     tried.costly =
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
     if (!NeverStruck(run->trace, faults).empty()) {
@@ -179,7 +179,7 @@ class ProgramSubject : public SweepSubject {
                     {});
   }
 
-  void AddSeconds(const Trial& first, const ProgramOutcome& run, Tried& tried) const {
+  void AddSeconds(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {
     const auto record = ReadRun(run.trace);
     const bool ends =
         ParseEnding(run.ending) == EndingKind::kExit || run.ending == baseline_.run.ending;

@@ -107,7 +107,7 @@ bool Sweeper::Strike(const Trial& trial, const SweepTurn& turn, int64_t& hangs) 
     return false;
   }
   lock.unlock();
-  ErrorOr<Tried> tried = subject_.Try(trial, turn);
+  ErrorOr<TrialResult> tried = subject_.Try(trial, turn);
   lock.lock();
   if (!tried) {
     swept_.trouble = tried.error();

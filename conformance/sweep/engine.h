@@ -63,7 +63,7 @@ struct Swept {
 };
 
 // What came of one run.
-struct Tried {
+struct TrialResult {
   std::string not_taken = {};  // names the trial, if not all its faults struck
   bool takes_point = true;     // its point counts as taken
   bool costly = false;         // it hung, or reached a bound
@@ -85,7 +85,7 @@ class SweepSubject {
   // Describes a trial without its point: "host.poll.errno EINTR".
   [[nodiscard]] virtual std::string TextOf(const Trial& trial) const = 0;
   // All jobs call it at the same time. An error ends the sweep.
-  [[nodiscard]] virtual ErrorOr<Tried> Try(const Trial& trial, const SweepTurn& turn) = 0;
+  [[nodiscard]] virtual ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) = 0;
   // One job at a time asks this before each run. False: the sweep stops.
   [[nodiscard]] virtual bool GoesOn(const Swept& swept) = 0;
 };

@@ -132,12 +132,12 @@ ErrorOr<std::map<std::string, std::string>> WriteFindings(const UnitReport& repo
   for (const std::string& signature : verdict.fresh) {
     const Found& found = report.found.at(signature);
     const std::string path = folder + "/sweep/" + FileNameOf(signature) + ".yaml";
-    const std::string head = HeadOf({{"finding", signature},
-                                     {"detail", found.detail},
-                                     {"scenario", found.scenario},
-                                     {"library", target.library},
-                                     {"library sha256", target.library_sha256},
-                                     {"replay", ReplayCommand(target, path)}});
+    const std::string head = FindingHead({{"finding", signature},
+                                          {"detail", found.detail},
+                                          {"scenario", found.scenario},
+                                          {"library", target.library},
+                                          {"library sha256", target.library_sha256},
+                                          {"replay", ReplayCommand(target, path)}});
     if (auto written = WriteFindingFile(path, head + FormatPlan(found.plan)); !written) {
       return Error(written.error());
     }

@@ -103,12 +103,12 @@ class PlanSubject : public SweepSubject {
     return options_.go_on(runs - std::exchange(known_runs_, runs));
   }
 
-  ErrorOr<Tried> Try(const Trial& trial, const SweepTurn& turn) override {
+  ErrorOr<TrialResult> Try(const Trial& trial, const SweepTurn& turn) override {
     const auto run = baseline_.RunWith(trial.faults, target_);
     if (!run) return Error(run.error());
     const Fault& last = trial.faults.back();
     const bool struck = AllStruck(trial.faults, *run);
-    Tried tried = {.takes_point = struck, .costly = run->ending == EndingKind::kHang};
+    TrialResult tried = {.takes_point = struck, .costly = run->ending == EndingKind::kHang};
     if (!struck) {
       tried.not_taken = scenario_.name + ": " + TextOf(trial) + " nth=" + std::to_string(last.nth);
     }

@@ -43,7 +43,7 @@ std::string Commented(std::string_view text) {
   return comment;
 }
 
-std::string HeadOf(const FindingFacts& facts) {
+std::string FindingHead(const FindingFacts& facts) {
   std::string head;
   for (const auto& [label, text] : facts) {
     head.append("# ").append(label).append(": ");

@@ -1,7 +1,7 @@
 // Names and writes the files of findings, for all searches: of plans, programs and clusters.
 //
 //   const std::string path = folder + "/" + FileNameOf("crash: cmap_get") + ".yaml";
-//   WriteFindingFile(path, HeadOf({{"finding", "crash: cmap_get"}}) + FormatPlan(plan));
+//   WriteFindingFile(path, FindingHead({{"finding", "crash: cmap_get"}}) + FormatPlan(plan));
 //
 // The folder of a check also has an index, which lists the findings, their files and the command.
 #pragma once
@@ -23,7 +23,7 @@ namespace cmapsim::inline search {
 [[nodiscard]] std::string Commented(std::string_view text);
 // Returns one comment "# label: text" for each fact, even if its text has several lines.
 using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
-[[nodiscard]] std::string HeadOf(const FindingFacts& facts);
+[[nodiscard]] std::string FindingHead(const FindingFacts& facts);
 
 // Makes the file's folder, and writes the file completely or not at all. Returns `path`.
 [[nodiscard]] ErrorOr<std::string> WriteFindingFile(const std::string& path, std::string_view text);

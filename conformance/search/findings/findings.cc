@@ -26,7 +26,7 @@ std::string FindingFolder::Head(const Finding& finding, const std::string& path)
   facts.emplace_back("property", finding.property + ", seed " + std::to_string(seed_) + ", case " +
                                      std::to_string(finding.failing.case_index));
   facts.emplace_back("replay", ReplayCommand(target_, path));
-  return HeadOf(facts);
+  return FindingHead(facts);
 }
 
 ErrorOr<std::string> FindingFolder::WriteTrace(const std::string& plan,
@@ -53,7 +53,7 @@ ErrorOr<std::string> FindingFolder::WriteShrunk(const Finding& finding, const Sh
                                              (shrunk.complete ? "" : ", then the time was up")}};
   if (!reproduced)
     facts.emplace_back("note", "it did not fail in this way when it was run once more");
-  return WriteFindingFile(path, Head(finding, path) + HeadOf(facts) + FormatPlan(shrunk.plan));
+  return WriteFindingFile(path, Head(finding, path) + FindingHead(facts) + FormatPlan(shrunk.plan));
 }
 
 }  // namespace cmapsim::search

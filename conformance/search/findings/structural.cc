@@ -40,6 +40,11 @@ std::vector<Step*> StepsOf(Plan& plan) {
   return steps;
 }
 
+template <typename T>
+T* At(const std::vector<T*>& all, size_t index) {
+  return index < all.size() ? all[index] : nullptr;
+}
+
 // Returns numbers below `now`, the smallest first: the round ones, and others that come closer and
 // closer to `now`.
 template <typename Number>
@@ -132,12 +137,14 @@ class PlanShrinker : public Shrinker<Plan> {
   void RemoveParts() {
     for (size_t i = best_.tasks.size(); i-- > 0;) Try([i](Plan& plan) { RemoveTask(plan, i); });
     Remove([](Plan& plan) { return &plan.faults; });
-    // What goes from a list changes only the lists behind it.
     for (size_t i = 0; !IsSpent() && i < ListsOf(best_).size(); ++i) {
-      Remove([i](Plan& plan) { return ListsOf(plan)[i]; });
+      Remove([i](Plan& plan) { return At(ListsOf(plan), i); });
     }
     for (size_t i = 0; !IsSpent() && i < StepsOf(best_).size(); ++i) {
-      Remove([i](Plan& plan) { return &StepsOf(plan)[i]->on_callback; });
+      Remove([i](Plan& plan) {
+        Step* const step = At(StepsOf(plan), i);
+        return step == nullptr ? nullptr : &step->on_callback;
+      });
     }
     if (best_.keys) Try([](Plan& plan) { plan.keys.reset(); });
     Remove([](Plan& plan) { return plan.keys ? &*plan.keys : nullptr; });
