@@ -8,7 +8,9 @@
 #include <utility>
 
 #include "conformance/programs/daemons/daemon_trials.h"
-#include "conformance/programs/other_maps.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/statements.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/text.h"
@@ -32,14 +34,8 @@ constexpr Nanos kHarmlessWait = 1100 * kMillisecond;  // long enough to change p
 // A difference that changes each field of a date.
 constexpr Nanos kOtherTime = (400 * 24 + 11) * kHour + 17 * 60 * kSecond + 23 * kSecond;
 
-Nanos LastStep(const Plan& plan) {
-  Nanos last_ns = 0;
-  for (const Step& step : plan.steps) last_ns = std::max(last_ns, TimeOf(step));
-  return last_ns;
-}
-
 void GiveHorizon(Plan& plan) {
-  if (plan.horizon_ns == 0) plan.horizon_ns = LastStep(plan) + kQuiet;
+  if (plan.horizon_ns == 0) plan.horizon_ns = LastStep(plan.steps) + kQuiet;
   if (!plan.clock_reading_ns) plan.clock_reading_ns = kMicrosecond;  // the default of `run`
 }
 
@@ -59,70 +55,45 @@ Value Changed(const Value& value) {
 
 // Returns the first key of the map that the tracker covers, with another value. If there is none,
 // returns a new key.
-std::optional<std::pair<std::string, Value>> ChangeFor(const TrackedKey& tracked,
-                                                       const std::vector<std::string>& keys) {
+std::optional<FirstKey> ChangeFor(const TrackedKey& tracked, const std::vector<FirstKey>& keys) {
   const bool prefix = (tracked.mask & kTrackPrefix) != 0;
-  for (const std::string& line : keys) {
-    std::string_view rest = line;
-    const auto key = ParseTraceKey(TakeWord(rest));
-    const auto value = ParseValue(rest);
-    if (!key || !value || (tracked.mask & kTrackModify) == 0) continue;
-    if (prefix ? key->starts_with(tracked.key) : *key == tracked.key) {
-      return std::pair(*key, Changed(*value));
-    }
+  for (const FirstKey& one : keys) {
+    const bool covers = prefix ? one.key.starts_with(tracked.key) : one.key == tracked.key;
+    if (covers && (tracked.mask & kTrackModify) != 0) return FirstKey{one.key, Changed(one.value)};
   }
   if ((tracked.mask & kTrackAdd) == 0) return std::nullopt;
-  return std::pair(prefix ? tracked.key + "cmapsim" : tracked.key,
-                   Value::Integer(ValueType::kUInt32, 7));
+  return FirstKey{prefix ? tracked.key + "cmapsim" : tracked.key,
+                  Value::Integer(ValueType::kUInt32, 7)};
 }
 
-// Returns the keys that the program reads or lists again and again, as if it tracked them.
-std::vector<TrackedKey> PolledKeys(std::string_view trace, Nanos settled_ns) {
-  std::vector<TrackedKey> polled;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '>' || ParseNumber<Nanos>(line.time).value_or(0) < settled_ns) continue;
-    const auto op = ParseOp(line.Word(1));
-    const bool reads = op && EffectOf(*op) == OpEffect::kReads;
-    if (!reads && op != Op::kIterInit) continue;
-    const auto key = ParseTraceKey(FieldIn(line.rest, "key"));
-    const int32_t mask = reads ? kTrackAdd | kTrackModify : kTrackAdd | kTrackPrefix;
-    if (reads && !key) continue;
-    const TrackedKey one = {key.value_or(std::string()), mask};
-    const bool there = std::any_of(polled.begin(), polled.end(), [&one](const TrackedKey& other) {
-      return other.key == one.key && other.mask == one.mask;
-    });
-    if (!there) polled.push_back(one);
+// Returns the program's trackers, and the keys that it reads or lists again and again, as if it
+// tracked them.
+std::vector<TrackedKey> WatchedKeys(const ProgramOutcome& run, Nanos settled_ns) {
+  std::vector<TrackedKey> watched = run.tracked;
+  std::set<std::pair<std::string, int32_t>> met;
+  for (const Call& call : run.history().calls) {
+    const bool reads = call.Reads() && call.name != kTraceNull;
+    if (call.begin_ns < settled_ns || (!reads && call.op != Op::kIterInit)) continue;
+    const int32_t mask = kTrackAdd | (reads ? kTrackModify : kTrackPrefix);
+    if (met.emplace(call.key, mask).second) watched.push_back({call.key, mask});
   }
-  return polled;
+  return watched;
 }
 
 void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
   const int64_t lines = std::count(waiting.trace.begin(), waiting.trace.end(), '\n');
   const Nanos quiet_ns =
       std::clamp(kQuiet / std::max<int64_t>(lines / kLinesEnough, 1), kQuietLeast, kQuiet);
-  const Nanos begin_ns = LastStep(plan) + quiet_ns;
-  const std::vector<std::string> keys = SplitLines(waiting.keys);
+  const Nanos begin_ns = LastStep(plan.steps) + quiet_ns;
+  const std::vector<FirstKey> keys = KeysAtEnd(waiting);
   std::set<std::string> changed;
-  std::vector<TrackedKey> watched = waiting.tracked;
-  const auto polled = PolledKeys(waiting.trace, LastStep(plan) + quiet_ns / 2);
-  watched.insert(watched.end(), polled.begin(), polled.end());
-  for (const TrackedKey& tracked : watched) {
-    auto change = ChangeFor(tracked, keys);
-    if (!change || changed.size() == kChangesMax || !changed.insert(change->first).second) continue;
-    Step step;
-    step.op = Op::kSet;
-    step.by = Actor::kService;  // the service may change all keys
-    step.after_ns = begin_ns + static_cast<Nanos>(changed.size()) * kSecond;
-    step.key = change->first;
-    step.value = std::move(change->second);
-    plan.steps.push_back(std::move(step));
+  for (const TrackedKey& tracked : WatchedKeys(waiting, LastStep(plan.steps) + quiet_ns / 2)) {
+    const auto change = ChangeFor(tracked, keys);
+    if (!change || changed.size() == kChangesMax || !changed.insert(change->key).second) continue;
+    plan.steps.push_back(
+        ChangeAt(change->key, change->value, begin_ns + std::ssize(changed) * kSecond));
   }
-  Step end;
-  end.op = Op::kSignal;
-  end.signal = SIGTERM;
-  end.after_ns = begin_ns + quiet_ns;
-  plan.steps.push_back(std::move(end));
+  plan.steps.push_back(SignalAt(SIGTERM, begin_ns + quiet_ns));
   plan.horizon_ns = begin_ns + 2 * quiet_ns;
   NumberSteps(plan);
 }
@@ -139,25 +110,17 @@ bool IsCorosyncs(std::string_view key) {
 }
 
 void AddDaemonsEnd(const ProgramOutcome& waiting, Plan& plan) {
-  Step step;
-  step.op = Op::kSignal;
-  step.signal = SIGTERM;
-  const Nanos signal_ns = LastStep(plan) + kDaemonsTime;
-  step.after_ns = signal_ns;
-  const std::vector<std::string> keys = SplitLines(waiting.keys);
+  const Nanos signal_ns = LastStep(plan.steps) + kDaemonsTime;
+  const std::vector<FirstKey> keys = KeysAtEnd(waiting);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : waiting.tracked) {
-    auto change = ChangeFor(tracked, keys);
-    if (!change || IsCorosyncs(change->first) || changed.size() == kChangesMax) continue;
-    if (!changed.insert(change->first).second) continue;
-    Step& set = plan.steps.emplace_back();
-    set.op = Op::kSet;
-    set.by = Actor::kPeer;
-    set.after_ns = signal_ns - kLastChanges;
-    set.key = change->first;
-    set.value = std::move(change->second);
+    const auto change = ChangeFor(tracked, keys);
+    if (!change || IsCorosyncs(change->key) || changed.size() == kChangesMax) continue;
+    if (!changed.insert(change->key).second) continue;
+    plan.steps.push_back(ChangeAt(change->key, change->value, signal_ns - kLastChanges));
+    plan.steps.back().by = Actor::kPeer;
   }
-  plan.steps.push_back(std::move(step));
+  plan.steps.push_back(SignalAt(SIGTERM, signal_ns));
   plan.horizon_ns = signal_ns + kSettle;
   NumberSteps(plan);
 }
@@ -271,7 +234,8 @@ class Maker {
     Plan& plan = baseline.plan;
     const bool has_signal = EndSignalOf(plan) >= 0;
     const Nanos given_ns = plan.horizon_ns;
-    if (given_ns == 0) plan.horizon_ns = LastStep(plan) + (has_signal ? kSettle : kDaemonsTime);
+    if (given_ns == 0)
+      plan.horizon_ns = LastStep(plan.steps) + (has_signal ? kSettle : kDaemonsTime);
     GiveHorizon(plan);
     if (!RunAfresh(plan, baseline.run)) return false;
     const bool ends = EndsItself(baseline.run);
@@ -292,7 +256,7 @@ class Maker {
       daemon.daemon = life;
       baseline = std::move(daemon);
     } else if (given_ns == 0) {
-      plan.horizon_ns = LastStep(plan) + kDaemonsTime + kSettle;
+      plan.horizon_ns = LastStep(plan.steps) + kDaemonsTime + kSettle;
     }
     return true;
   }
@@ -341,7 +305,7 @@ class Maker {
 
   // Does not compare lines that a harmless change of the plan changes.
   static void LeaveOut(Baseline& baseline, const ProgramOutcome& run, const std::string& why) {
-    const auto lines = Lacking(baseline.lines, CountLines(ShownBy(run), baseline.ignored));
+    const auto lines = Lacking(baseline.lines, baseline.Shown(run));
     for (const std::string& line : lines) baseline.lines.erase(line);
     if (lines.empty()) return;
     baseline.told.push_back("not compared, because " + why + ": \"" + lines.front() + "\"");
@@ -371,14 +335,11 @@ class Maker {
   }
 
   bool FindStatements(Baseline& baseline) {
-    const auto count = [&](const ProgramOutcome& run) {
-      return CountLines(ShownBy(run), baseline.ignored);
-    };
-    baseline.statements = Statements(count(baseline.run));
+    baseline.statements = Statements(baseline.Shown(baseline.run));
     for (const Plan& plan : OtherMaps(baseline.plan, baseline.run)) {
       ProgramOutcome run;
       if (!Run(plan, run)) return false;
-      baseline.statements.Compare(count(run));
+      baseline.statements.Compare(baseline.Shown(run));
     }
     baseline.ignored_in_responses = baseline.ignored;
     baseline.ignored_in_responses.counters = baseline.statements.Counters();
@@ -386,10 +347,8 @@ class Maker {
   }
 
   bool FindReaction(Baseline& baseline) {
-    for (const Step& step : baseline.plan.steps) {
-      if (IsChange(step)) baseline.change_ns = std::max(baseline.change_ns, TimeOf(step));
-      if (step.op == Op::kSignal) baseline.signal_ns = std::max(baseline.signal_ns, TimeOf(step));
-    }
+    baseline.change_ns = LastTime(baseline.plan.steps, IsChange);
+    baseline.signal_ns = std::max(baseline.signal_ns, LastSignal(baseline.plan));
     if (baseline.change_ns <= 0 || baseline.change_ns > baseline.run.end_ns) {
       baseline.change_ns = -1;
     }
@@ -421,7 +380,7 @@ std::string NotDone(const Baseline& baseline, const std::vector<std::string>& la
   const std::string& line = lacking.front();
   if (line.starts_with("cmap_")) return "does not call " + line;
   const std::vector<std::string> files = SplitLines(baseline.run.files);
-  const bool written = std::any_of(files.begin(), files.end(), [&](const std::string& one) {
+  const bool written = std::ranges::any_of(files, [&](const std::string& one) {
     return baseline.ignored.Masked(one) == line ||
            baseline.ignored_in_responses.Masked(one) == line;
   });

@@ -20,7 +20,7 @@
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/outcome.h"
-#include "conformance/programs/reactions/responses.h"
+#include "conformance/programs/responses.h"
 #include "conformance/programs/statements.h"
 #include "conformance/programs/trials/between.h"
 #include "sim/core/error_or.h"
@@ -54,6 +54,15 @@ struct Baseline {
   bool waits = false;               // not even the signal ends it
   std::optional<Life> daemon;       // of a daemon, until the signal
   std::vector<std::string> told;    // notes for the user
+
+  // Returns the lines of a run's standard output and files, without what is ignored.
+  [[nodiscard]] LineCounts Shown(const ProgramOutcome& one) const {
+    return CountLines(ShownBy(one), ignored);
+  }
+  // Returns what a run did, without what is ignored in responses.
+  [[nodiscard]] LineCounts Done(const ProgramOutcome& one) const {
+    return DoneIn(one, ignored_in_responses);
+  }
 };
 
 // The error says why nothing can be compared with such a run.

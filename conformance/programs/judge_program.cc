@@ -1,7 +1,6 @@
 #include "conformance/programs/judge_program.h"
 
 #include <algorithm>
-#include <array>
 #include <csignal>
 #include <map>
 #include <set>
@@ -10,22 +9,13 @@
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
-#include "conformance/programs/judges/judge_between.h"
-#include "conformance/programs/judges/judge_dropped.h"
-#include "conformance/programs/judges/judge_expected.h"
-#include "conformance/programs/judges/judge_forgotten.h"
-#include "conformance/programs/judges/judge_growth.h"
-#include "conformance/programs/judges/judge_sanitizer.h"
-#include "conformance/programs/judges/judge_undone.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/library_fault.h"
-#include "conformance/programs/reactions/judge_misread.h"
-#include "conformance/programs/reactions/judge_responses.h"
+#include "conformance/programs/responses.h"
 #include "conformance/programs/subject.h"
-#include "conformance/programs/trials/repetitions.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/match/pattern.h"
-#include "sim/core/text.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
@@ -64,19 +54,17 @@ class Judge {
         run_(run),
         ending_(ParseEnding(run.ending).value_or(EndingKind::kExit)),
         meaning_(MeaningOf(trial)),
-        output_(CountLines(ShownBy(run), baseline.ignored)),
+        output_(baseline.Shown(run)),
         errors_(CountLines(SaidBy(run), baseline.ignored)) {}
 
-  std::optional<ProgramFinding> Find() {
+  MaybeFinding Find() {
     auto finding = FindAny();
     if (finding) finding->library = LibraryFault(baseline_, trial_, run_, finding->kind);
     return finding;
   }
 
  private:
-  using Finding = std::optional<ProgramFinding>;
-
-  Finding FindAny() {
+  MaybeFinding FindAny() {
     if (baseline_.daemon) return FindOfDaemon();
     // The trace was full before the run ended, so nobody knows what the program did in the end.
     if (run_.ending == "limit trace") return {};
@@ -102,9 +90,7 @@ class Judge {
     if (!Told() && !ReportsTrouble()) {
       if (auto finding = JudgeOutput()) return finding;
       if (auto finding = JudgeMap()) return finding;
-      if (std::string misread = JudgeMisread(baseline_, trial_, run_); !misread.empty()) {
-        return ProgramFinding{FindingKind::kWrongAnswer, std::move(misread), {}};
-      }
+      if (auto finding = JudgeMisread(baseline_, trial_, run_)) return finding;
     }
     if (auto finding = JudgeStale()) return finding;
     if (auto finding = JudgeHandles()) return finding;
@@ -112,10 +98,10 @@ class Judge {
   }
 
   // daemons/judge_daemon.h has the rest.
-  Finding FindOfDaemon() {
+  MaybeFinding FindOfDaemon() {
     // Its baseline has a minute or so.
     if (run_.ending == "limit trace") {
-      return ProgramFinding{FindingKind::kSpins, "its calls fill the trace", {}};
+      return ProgramFinding{FindingKind::kSpins, "its calls fill the trace"};
     }
     if (run_.trace.find(" reboots=1") != std::string::npos) return {};
     // One that corosync holds up cannot end, and it is not known what waits for a process that was
@@ -126,25 +112,24 @@ class Judge {
     return JudgeHandles();
   }
 
-  Finding JudgeEnding() {
+  MaybeFinding JudgeEnding() {
     const bool child_crashed = run_.crashed != baseline_.run.crashed && !run_.crashed.empty();
     if (child_crashed && ending_ != EndingKind::kCrash) {
       if (meaning_.exhausts && GivesUp("crash " + run_.crashed)) return {};
-      return ProgramFinding{
-          FindingKind::kCrash, "one of its processes ends by " + run_.crashed + Where(), {}};
+      return ProgramFinding{FindingKind::kCrash,
+                            "one of its processes ends by " + run_.crashed + Where()};
     }
     switch (ending_) {
       case EndingKind::kCrash:
         return JudgeCrash();
       case EndingKind::kHang:
-        return ProgramFinding{FindingKind::kHang, "it stops making calls" + Where(), {}};
+        return ProgramFinding{FindingKind::kHang, "it stops making calls" + Where()};
       case EndingKind::kLivelock:
-        return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + Where(), {}};
+        return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + Where()};
       case EndingKind::kLimit:
         return ProgramFinding{
             run_.ending == "limit processes" ? FindingKind::kForks : FindingKind::kFloods,
-            "it ends as " + run_.ending,
-            {}};
+            "it ends as " + run_.ending};
       case EndingKind::kDeadlock:
       case EndingKind::kStall:
       case EndingKind::kUntil:
@@ -154,7 +139,7 @@ class Judge {
     }
   }
 
-  Finding JudgeCrash() {
+  MaybeFinding JudgeCrash() {
     if (run_.ending == baseline_.run.ending) return {};
     // The program does not handle the signal that the fault sends, which is no defect.
     for (const Fault& fault : trial_.faults) {
@@ -168,10 +153,9 @@ class Judge {
       if (step.op != Op::kSignal || !(meaning_.takes_time || baseline_.daemon)) continue;
       if (run_.ending == "crash " + SignalName(step.signal)) return {};
     }
-    const bool lacks =
-        std::any_of(trial_.faults.begin(), trial_.faults.end(), [](const Fault& fault) {
-          return MeaningOf(Trial{{fault}, {}}).exhausts;
-        });
+    const bool lacks = std::ranges::any_of(trial_.faults, [](const Fault& fault) {
+      return MeaningOf(Trial{{fault}, {}}).exhausts;
+    });
     if (lacks && GivesUp(run_.ending)) return {};
     std::string detail = run_.ending + Where();
     if (FreesLeftovers()) {
@@ -179,20 +163,15 @@ class Judge {
           ": it frees the pointer that a failed cmap_get_string left, which libcmap has freed "
           "already; forget the pointer after an error";
     }
-    return ProgramFinding{FindingKind::kCrash, std::move(detail), {}};
+    return ProgramFinding{FindingKind::kCrash, std::move(detail)};
   }
 
   // A failed cmap_get_string may leave a pointer to freed memory (docs/observed.md).
   [[nodiscard]] bool FreesLeftovers() const {
     if (run_.errors.find("free()") == std::string::npos) return false;
-    std::string_view number;
-    for (std::string_view trace = run_.trace; !trace.empty();) {
-      const TraceLine line = TakeLine(trace);
-      if (line.mark == '>') number = line.Word(1) == "get_string" ? line.Word(0) : "";
-      if (line.mark != '<' || number.empty() || line.Word(0) != number) continue;
-      if (line.Word(1) != "CS_OK") return true;
-    }
-    return false;
+    return std::ranges::any_of(run_.history().calls, [](const Call& call) {
+      return call.op == Op::kGetString && !call.result.empty() && !call.IsOk();
+    });
   }
 
   // Returns the first function that was called with a finalized handle, such as "cmap_finalize".
@@ -216,12 +195,11 @@ class Judge {
     return {};
   }
 
-  Finding JudgeHandles() const {
+  MaybeFinding JudgeHandles() const {
     const std::string function = MisuseIn(run_.trace);
     if (function.empty() || !MisuseIn(baseline_.run.trace).empty()) return {};
     return ProgramFinding{FindingKind::kMisuses,
                           "it calls " + function + " with a handle that it has finalized before",
-                          {},
                           function};
   }
 
@@ -233,49 +211,33 @@ class Judge {
     return says && !DamagedMemory(baseline_, run_);
   }
 
-  Finding JudgeWaiting() {
+  MaybeFinding JudgeWaiting() {
     if (meaning_.service_waits || baseline_.waits) return {};
     const bool signalled = baseline_.signal_ns >= 0 && run_.end_ns >= baseline_.signal_ns;
     // A program may ask again and again for what never comes back.
-    const bool lasts =
-        meaning_.service_gone || TroubleEnd(baseline_, trial_, run_.trace) == INT64_MAX;
+    const bool lasts = meaning_.service_gone || TroubleEnd(baseline_, trial_, run_) == INT64_MAX;
     if (lasts && !signalled && ending_ != EndingKind::kDeadlock) return {};
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
-        (signalled ? "it goes on after SIGTERM: " : "it never ends: ") + run_.ending + Where(),
-        {}};
+        (signalled ? "it goes on after SIGTERM: " : "it never ends: ") + run_.ending + Where()};
   }
 
-  Finding JudgeReactions() {
+  MaybeFinding JudgeReactions() {
     // If the C library had no memory to open a file or to print, the program need not try again.
-    const CallSite struck =
-        SiteOf(run_.struck.empty() ? "" : std::string_view(run_.struck.front()));
+    const CallSite struck = StrikeSite(run_);
     if (meaning_.exhausts && struck.calls_system && !struck.in_library) return {};
-    auto broken = JudgeResponses(baseline_, trial_, run_, Told());
-    if (!broken) return {};
-    switch (broken->kind) {
-      case BrokenResponse::Kind::kStopped:
-        return ProgramFinding{
-            FindingKind::kStopped, std::move(broken->detail), {}, std::move(broken->place)};
-      case BrokenResponse::Kind::kNotRecovered:
-        return ProgramFinding{
-            FindingKind::kNoRecovery, std::move(broken->detail), {}, std::move(broken->place)};
-      case BrokenResponse::Kind::kRepeated:
-        return ProgramFinding{
-            FindingKind::kWrongAnswer, std::move(broken->detail), {}, std::move(broken->place)};
-    }
-    return {};
+    return JudgeResponses(baseline_, trial_, run_, Told());
   }
 
   // Tells whether the program printed anything about an error.
   bool Told() {
     if (!Lacking(errors_, baseline_.errors).empty()) return true;
-    const auto added = Lacking(output_, CountLines(ShownBy(baseline_.run), baseline_.ignored));
+    const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     // A new line that differs from a usual one only in its numbers is no error message, such as
     // "token timeout: 1000 ms".
     std::set<std::string> usual;
     for (const auto& [line, count] : baseline_.lines) usual.insert(WithoutDigits(line));
-    return std::any_of(added.begin(), added.end(), [&usual](const std::string& line) {
+    return std::ranges::any_of(added, [&usual](const std::string& line) {
       return TellsError(line) && usual.count(WithoutDigits(line)) == 0;
     });
   }
@@ -283,8 +245,8 @@ class Judge {
   // Tells whether the program prints a new line that no map causes, such as "corosync_up 0".
   [[nodiscard]] bool ReportsTrouble() const {
     if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only threads took turns
-    const auto added = Lacking(output_, CountLines(ShownBy(baseline_.run), baseline_.ignored));
-    return std::any_of(added.begin(), added.end(), [this](const std::string& line) {
+    const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
+    return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 && !baseline_.statements.IsOfMap(line);
     });
   }
@@ -294,7 +256,7 @@ class Judge {
     return line;
   }
 
-  Finding JudgeOutput() {
+  MaybeFinding JudgeOutput() {
     // The program may have missed changes that other clients made.
     if (meaning_.surprises) return {};
     const bool lives = baseline_.change_ns >= 0;
@@ -305,7 +267,7 @@ class Judge {
           "it ends as " + run_.ending + " and says nothing, but " + NotDone(baseline_, lacking);
       const auto added = Lacking(output_, baseline_.lines);
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
-      return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail), {}};
+      return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail)};
     }
     if (lives) return {};  // after a new connection it may print everything again
     for (const auto& [line, count] : baseline_.lines) {
@@ -313,8 +275,7 @@ class Judge {
       if (times <= count || !baseline_.statements.IsOfMap(line)) continue;
       return ProgramFinding{FindingKind::kWrongAnswer,
                             "it says nothing of an error, but prints " + QuotedLine(line) + " " +
-                                std::to_string(times) + " times, not " + std::to_string(count),
-                            {}};
+                                std::to_string(times) + " times, not " + std::to_string(count)};
     }
     return {};
   }
@@ -323,7 +284,7 @@ class Judge {
   [[nodiscard]] bool HadTime() const {
     if (meaning_.takes_time || meaning_.service_goes) return false;
     if (baseline_.responses.empty()) return true;
-    return baseline_.responses.front().at_ns - TroubleEnd(baseline_, trial_, run_.trace) >= kSettle;
+    return baseline_.responses.front().at_ns - TroubleEnd(baseline_, trial_, run_) >= kSettle;
   }
 
   // Returns the lines that do not depend on changes. JudgeResponses checks the others.
@@ -337,7 +298,7 @@ class Judge {
 
   // Finds an empty output file. A program that opens the file before it has the new content
   // destroys the old content, which others may still read.
-  Finding JudgeEmptied() const {
+  MaybeFinding JudgeEmptied() const {
     if (meaning_.signals) return {};
     constexpr std::string_view kEmpty = " is empty";
     for (const std::string& line : SplitLines(run_.files)) {
@@ -346,20 +307,18 @@ class Judge {
       if (("\n" + baseline_.run.files).find("\n" + name + ": ") == std::string::npos) continue;
       return ProgramFinding{FindingKind::kEmptied,
                             "it ends as " + run_.ending + " and leaves " + name +
-                                " empty: it opened the file before it had the new content",
-                            {}};
+                                " empty: it opened the file before it had the new content"};
     }
     return {};
   }
 
-  Finding JudgeMap() {
+  MaybeFinding JudgeMap() {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
     if (run_.keys.empty()) return {};
     if (const std::string key = StillThere(); !key.empty()) {
       return ProgramFinding{
           FindingKind::kLostChange,
-          "it ends as " + run_.ending + " and says nothing, but the map still has " + key,
-          {}};
+          "it ends as " + run_.ending + " and says nothing, but the map still has " + key};
     }
     auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
     std::erase_if(lacking,
@@ -367,27 +326,26 @@ class Judge {
     if (lacking.empty()) return {};
     return ProgramFinding{FindingKind::kLostChange,
                           "it ends as " + run_.ending +
-                              " and says nothing, but the map has not: " + QuotedLines(lacking),
-                          {}};
+                              " and says nothing, but the map has not: " + QuotedLines(lacking)};
   }
 
   // Tells whether the program itself changes the key of a line of the map.
   [[nodiscard]] bool IsOwn(const std::string& line) const {
     const std::string key = " " + line.substr(0, line.find(' ') + 1);
     const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
-    return std::any_of(done.begin(), done.end(), [&key](const auto& one) {
+    return std::ranges::any_of(done, [&key](const auto& one) {
       return one.first.starts_with("cmap_") && one.first.find(key) == one.first.find(' ');
     });
   }
 
   // Finds a key that the program sets from time to time, and does not set again after an error. The
   // map then keeps an older value of the program's own.
-  Finding JudgeStale() const {
+  MaybeFinding JudgeStale() const {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
-    if (run_.end_ns - TroubleEnd(baseline_, trial_, run_.trace) < kSettle) return {};
+    if (run_.end_ns - TroubleEnd(baseline_, trial_, run_) < kSettle) return {};
     const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
     const auto sets = [&](const std::string& line) {
-      return std::any_of(done.begin(), done.end(), [&](const auto& one) {
+      return std::ranges::any_of(done, [&](const auto& one) {
         return one.first.starts_with("cmap_set") && one.first.ends_with(" " + line) &&
                !Responds(one.first);
       });
@@ -402,8 +360,7 @@ class Judge {
       if (SetsLater(line)) continue;
       return ProgramFinding{FindingKind::kLostChange,
                             "it goes on after the error, but never sets " + *owed +
-                                ": the map still has its older value, " + line.substr(key.size()),
-                            {}};
+                                ": the map still has its older value, " + line.substr(key.size())};
     }
     return {};
   }
@@ -412,42 +369,35 @@ class Judge {
   // should, though a counter may lack what it could not count.
   [[nodiscard]] bool SetsLater(const std::string& line) const {
     const std::string_view key = std::string_view(line).substr(0, line.find(' '));
-    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_.trace);
-    std::string_view call;
-    for (std::string_view trace = run_.trace; !trace.empty();) {
-      const TraceLine one = TakeLine(trace);
-      if (ParseNumber<Nanos>(one.time).value_or(0) < over_ns) continue;
-      const bool sets = one.mark == '>' && one.Word(1).starts_with("set");
-      if (sets && FieldIn(one.rest, "key") == key) call = one.Word(0);
-      if (one.mark == '<' && one.Word(0) == call && one.Word(1) == "CS_OK") return true;
-    }
-    return false;
+    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_);
+    return std::ranges::any_of(run_.history().calls, [&](const Call& call) {
+      return EffectOf(call.op) == OpEffect::kSets && call.name == key && call.begin_ns >= over_ns &&
+             call.IsOk();
+    });
   }
 
   // Tells whether the program does this in response to a change by others.
   [[nodiscard]] bool Responds(const std::string& line) const {
-    return std::any_of(baseline_.responses.begin(), baseline_.responses.end(),
-                       [&line](const Response& one) { return one.lines.count(line) != 0; });
+    return std::ranges::any_of(baseline_.responses,
+                               [&line](const Response& one) { return one.lines.count(line) != 0; });
   }
 
   // Returns the first key that the program should have deleted.
   [[nodiscard]] std::string StillThere() const {
-    constexpr std::string_view kDelete = "cmap_delete ";
-    const auto has = [](const ProgramOutcome& run, const std::string& key) {
-      return ("\n" + run.keys).find("\n" + key + " ") != std::string::npos;
-    };
-    for (const auto& [change, count] : DoneIn(baseline_.run, baseline_.ignored)) {
-      if (!change.starts_with(kDelete)) continue;
-      std::string key = change.substr(kDelete.size());
-      key.erase(key.find(' '));
-      if (has(run_, key) && !has(baseline_.run, key)) return key;
+    std::set<std::string_view> names;
+    for (const Call& call : baseline_.run.history().calls) {
+      if (call.op == Op::kDelete && call.IsOk()) names.insert(call.name);
+    }
+    for (const std::string_view name : names) {
+      if (ValueIn(run_.keys, name).empty() || !ValueIn(baseline_.run.keys, name).empty()) continue;
+      return std::string(name);
     }
     return {};
   }
 
   // Judges what is left open only if the run ended like the baseline. After an early end the kernel
   // closes everything.
-  Finding JudgeLeft() {
+  MaybeFinding JudgeLeft() {
     const std::string_view before = SummaryIn(baseline_.run.trace, "left");
     const std::string_view after = SummaryIn(run_.trace, "left");
     if (before.empty() || after.empty() || run_.ending != baseline_.run.ending) return {};
@@ -462,7 +412,7 @@ class Judge {
         left += (left.empty() ? "" : ", ") + std::to_string(more) + " " + std::string(name);
     }
     if (left.empty()) return {};
-    return ProgramFinding{FindingKind::kLeftOpen, "at its end are left: " + left, {}};
+    return ProgramFinding{FindingKind::kLeftOpen, "at its end are left: " + left};
   }
 
   [[nodiscard]] std::string Where() const {
@@ -492,20 +442,17 @@ std::string_view FindingKindSentence(FindingKind kind) {
   return kSentences[static_cast<size_t>(kind)];
 }
 
-std::optional<ProgramFinding> JudgeProgram(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run) {
+MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (!run.corosync_failed.empty()) {
-    return ProgramFinding{
-        FindingKind::kCrash, "corosync itself ends with " + run.corosync_failed, {}, "corosync"};
+    return ProgramFinding{FindingKind::kCrash, "corosync itself ends with " + run.corosync_failed,
+                          "corosync"};
   }
   if (std::string report = SanitizerReport(run.errors); !report.empty()) {
-    return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, {}, report};
+    return ProgramFinding{FindingKind::kCrash, "a sanitizer reports " + report, report};
   }
   if (Repetitions(trial) > 0) return JudgeGrowth(baseline, trial, run);
   if (auto finding = Judge(baseline, trial, run).Find()) return finding;
-  std::string broken = BrokenExpectation(baseline, trial, run);
-  if (broken.empty()) return {};
-  return ProgramFinding{FindingKind::kUnexpected, std::move(broken), {}};
+  return JudgeExpected(baseline, trial, run);
 }
 
 }  // namespace cmapsim::programs

@@ -58,16 +58,16 @@ enum class FindingKind : uint8_t {
 struct ProgramFinding {
   FindingKind kind;
   std::string detail;
-  // Why this is a defect of the client libraries, whatever the program does. Empty: it is the
-  // program's.
-  std::string library;
   // Distinguishes findings of one kind if the run's call stacks do not.
   std::string place = {};
+  // Why this is a defect of the client libraries, whatever the program does. Empty: it is the
+  // program's.
+  std::string library = {};
 };
+using MaybeFinding = std::optional<ProgramFinding>;
 
 // Judges `run`, which is a run of the baseline's plan with `trial`.
-[[nodiscard]] std::optional<ProgramFinding> JudgeProgram(const Baseline& baseline,
-                                                         const Trial& trial,
-                                                         const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run);
 
 }  // namespace cmapsim::programs

@@ -10,12 +10,12 @@
 
 #include "conformance/programs/daemons/judge_daemon.h"
 #include "conformance/programs/judges/judge_further.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
-#include "conformance/programs/reactions/responses.h"
-#include "conformance/programs/situations/callbacks.h"
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
@@ -67,7 +67,7 @@ Busy BusyAt(std::string_view trace, Nanos at_ns) {
 Plan Late(const Plan& plan, Nanos from_ns, Nanos late_ns, const Busy& busy, bool before) {
   Plan order = plan;
   for (Step& step : order.steps) {
-    const Nanos at_ns = step.after_ns.value_or(0);
+    const Nanos at_ns = TimeOf(step);
     if (at_ns <= from_ns) continue;
     step.after_ns = std::max<Nanos>(at_ns - late_ns, 0);
     if (*step.after_ns > busy.end_ns || *step.after_ns < busy.begin_ns) continue;
@@ -84,20 +84,17 @@ Plan Late(const Plan& plan, Nanos from_ns, Nanos late_ns, const Busy& busy, bool
 std::string LikeThese(std::string_view keys, const std::string& others) {
   std::string lines;
   for (const std::string& line : SplitLines(keys)) {
-    const std::string key = "\n" + line.substr(0, line.find(' ') + 1);
-    if (("\n" + others).find(key) != std::string::npos) lines += line + "\n";
+    if (!ValueIn(others, line.substr(0, line.find(' '))).empty()) lines += line + "\n";
   }
   return lines;
 }
-
-bool IsSignal(const Step& step) { return step.op == Op::kSignal; }
 
 // Removes the steps that a program need not notice if it looks only at the end of a time: earlier
 // changes of a key, and earlier signals of a number. The signals that stay come after the changes.
 // `each_change`: keeps earlier changes, which a program may get as events.
 void KeepLast(Plan& plan, Nanos begin_ns, Nanos end_ns, Nanos last_signal_ns, bool each_change) {
   const auto is_between = [&](const Step& step) {
-    const Nanos at_ns = step.after_ns.value_or(0);
+    const Nanos at_ns = TimeOf(step);
     return at_ns > begin_ns && at_ns <= end_ns && (IsChange(step) || IsSignal(step)) &&
            !(IsSignal(step) && at_ns == last_signal_ns);
   };
@@ -111,7 +108,7 @@ void KeepLast(Plan& plan, Nanos begin_ns, Nanos end_ns, Nanos last_signal_ns, bo
     if (!later.insert(name).second && (IsSignal(step) || !each_change)) {
       plan.steps.erase(plan.steps.begin() + static_cast<std::ptrdiff_t>(i));
     } else if (IsChange(step)) {
-      change_ns = std::max(change_ns, step.after_ns.value_or(0));
+      change_ns = std::max(change_ns, TimeOf(step));
     }
   }
   for (Step& step : plan.steps) {
@@ -132,59 +129,55 @@ bool TracksBefore(std::string_view trace, Nanos at_ns) {
 }
 
 // Tells whether the program looked at each key that changes in this time after its last change.
-bool ReadsAfterChanges(const Plan& plan, std::string_view trace, Nanos begin_ns, Nanos end_ns) {
-  std::map<std::string, Nanos> unread;  // by key as in the trace: when it changes
+bool ReadsAfterChanges(const Plan& plan, const ProgramOutcome& run, Nanos begin_ns, Nanos end_ns) {
+  std::map<std::string, Nanos> unread;  // by key: when it changes
   for (const Step& step : plan.steps) {
-    const Nanos at_ns = step.after_ns.value_or(0);
-    if (!IsChange(step) || !step.key || at_ns <= begin_ns || at_ns > end_ns) continue;
-    std::string name;
-    AppendTraceKey(*step.key, name);
-    unread[name] = at_ns;
+    const Nanos at_ns = TimeOf(step);
+    if (IsChange(step) && step.key && at_ns > begin_ns && at_ns <= end_ns)
+      unread[*step.key] = at_ns;
   }
-  while (!trace.empty() && !unread.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '>' || !line.Word(1).starts_with("get")) continue;
-    const auto key = unread.find(std::string(FieldIn(line.rest, "key")));
-    if (key == unread.end()) continue;
-    if (ParseNumber<Nanos>(line.time).value_or(0) >= key->second) unread.erase(key);
+  for (const Call& call : run.history().calls) {
+    const auto key = unread.find(call.key);
+    if (call.Reads() && key != unread.end() && call.begin_ns >= key->second) unread.erase(key);
   }
   return unread.empty();
+}
+
+// Removes the changes that a service loses if it comes back at `over_ns`.
+Plan WithoutLost(Plan plan, Nanos over_ns) {
+  std::erase_if(plan.steps,
+                [&](const Step& step) { return IsChange(step) && TimeOf(step) <= over_ns; });
+  return plan;
 }
 
 // The orders for a program that goes on until a signal. While there is trouble it may miss what
 // lasts only for a short time, but not the last change of a key.
 std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
                                   const ProgramOutcome& run) {
-  const Nanos over_ns = TroubleEnd(baseline, trial, run.trace);
+  const Nanos over_ns = TroubleEnd(baseline, trial, run);
   if (over_ns == INT64_MAX) return {};
-  Nanos begin_ns = FirstStrike(run.trace);
-  for (const Step& step : trial.steps) begin_ns = std::min(begin_ns, step.after_ns.value_or(0));
+  Nanos begin_ns = TroubleBegin(trial, run);
   const bool tracks = TracksBefore(run.trace, begin_ns);
   const Busy busy = BusyAt(run.trace, begin_ns);
   begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // with the change that woke the program
   std::vector<Plan> orders = {baseline.plan};
-  if (MeaningOf(trial).loses_state) {
-    std::erase_if(orders.back().steps, [over_ns](const Step& step) {
-      return IsChange(step) && step.after_ns.value_or(0) <= over_ns;
-    });
-    orders.push_back(orders.back());
-  }
+  if (MeaningOf(trial).loses_state) orders.assign(2, WithoutLost(baseline.plan, over_ns));
   const Plan usual = orders.back();
   KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
   // The program may take signals before it looks at the changes.
   orders.push_back(orders.back());
   for (Step& step : orders.back().steps) {
-    const Nanos at_ns = step.after_ns.value_or(0);
+    const Nanos at_ns = TimeOf(step);
     if (!IsSignal(step) || at_ns <= begin_ns || at_ns == baseline.signal_ns) continue;
     if (busy.end_ns != INT64_MAX) step.after_ns = busy.end_ns + kWait / 2;
   }
   orders.push_back(usual);
   KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, false);
-  if (tracks && !ReadsAfterChanges(baseline.plan, run.trace, begin_ns, over_ns)) return orders;
+  if (tracks && !ReadsAfterChanges(baseline.plan, run, begin_ns, over_ns)) return orders;
   // The program may begin after the changes.
   orders.push_back(orders.back());
   for (Step& step : orders.back().steps) {
-    const Nanos at_ns = step.after_ns.value_or(0);
+    const Nanos at_ns = TimeOf(step);
     if (IsChange(step) && at_ns > begin_ns && at_ns <= over_ns) {
       step.after_ns = std::max<Nanos>(busy.begin_ns - kWait / 2, 0);
     }
@@ -196,14 +189,11 @@ std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
 std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
                                  const ProgramOutcome& run) {
   std::vector<Plan> orders;
-  const Nanos over_ns = TroubleEnd(baseline, trial, run.trace);
+  const Nanos over_ns = TroubleEnd(baseline, trial, run);
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
-    orders.push_back(baseline.plan);
-    std::erase_if(orders.back().steps, [over_ns](const Step& step) {
-      return IsChange(step) && step.after_ns.value_or(0) <= over_ns;
-    });
+    orders.push_back(WithoutLost(baseline.plan, over_ns));
   }
-  const Nanos struck_ns = FirstStrike(run.trace);
+  const Nanos struck_ns = run.history().first_strike();
   if (struck_ns == INT64_MAX) return orders;
   std::vector<Nanos> delays = {run.end_ns - baseline.run.end_ns};
   for (const Fault& fault : trial.faults) {
@@ -228,16 +218,15 @@ bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
 // Tells whether the run did what the twin did. What comes again and again may come less often.
 bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
-  LineCounts owed = DoneIn(twin.run, twin.ignored_in_responses);
+  LineCounts owed = twin.Done(twin.run);
   for (auto& [line, count] : owed) count = std::min(count, kOften);
-  return run.ending == twin.run.ending &&
-         Lacking(owed, DoneIn(run, twin.ignored_in_responses)).empty();
+  return run.ending == twin.run.ending && Lacking(owed, twin.Done(run)).empty();
 }
 
 }  // namespace
 
-std::optional<ProgramFinding> RunJudge::FindFurther(const Trial& trial, const ProgramOutcome& run,
-                                                    ProgramRunner& runner) {
+MaybeFinding RunJudge::FindFurther(const Trial& trial, const ProgramOutcome& run,
+                                   ProgramRunner& runner) {
   const FurtherPlans plans = FurtherPlansOf(baseline_, trial);
   const auto unchanged = TwinOf(plans.unchanged, runner);
   const auto usual = TwinOf(plans.usual, runner);
@@ -246,8 +235,7 @@ std::optional<ProgramFinding> RunJudge::FindFurther(const Trial& trial, const Pr
   return JudgeFurther(baseline_, trial, run, unchanged->run, usual->run, usual_unchanged->run);
 }
 
-std::optional<ProgramFinding> RunJudge::Find(const Trial& trial, const ProgramOutcome& run,
-                                             ProgramRunner& runner) {
+MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
   if (baseline_.daemon) {
     auto finding = JudgeProgram(baseline_, trial, run);
     return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
@@ -262,8 +250,8 @@ std::optional<ProgramFinding> RunJudge::Find(const Trial& trial, const ProgramOu
 }
 
 // Judges what the program shows after changes by others.
-std::optional<ProgramFinding> RunJudge::FindState(const Trial& trial, const ProgramOutcome& run,
-                                                  ProgramRunner& runner) {
+MaybeFinding RunJudge::FindState(const Trial& trial, const ProgramOutcome& run,
+                                 ProgramRunner& runner) {
   const auto begun = FromStart(baseline_.plan, trial);
   const auto usual = FromStart(baseline_.plan, {});
   if (trial.steps.empty() || !begun || !usual || baseline_.signal_ns < 0) return {};
@@ -281,14 +269,14 @@ bool RunJudge::SaysMore(const ProgramOutcome& run) const {
   return !Lacking(CountLines(SaidBy(run), baseline_.ignored), baseline_.errors).empty();
 }
 
-std::optional<ProgramFinding> RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
-                                                  ProgramRunner& runner) {
+MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
+                                 ProgramRunner& runner) {
   auto finding = JudgeProgram(baseline_, trial, run);
   if (!finding || !finding->library.empty()) return finding;
   const bool waits = WaitsForLost(*finding, trial);
   if (!waits && !Compares(*finding)) return finding;
   const auto& steps = baseline_.plan.steps;
-  if (MeaningOf(trial).surprises || std::none_of(steps.begin(), steps.end(), IsChange)) {
+  if (MeaningOf(trial).surprises || std::ranges::none_of(steps, IsChange)) {
     return finding;
   }
   const bool ends = EndsByItself(baseline_);
@@ -320,7 +308,7 @@ std::shared_ptr<const Baseline> RunJudge::TwinOf(const Plan& order, ProgramRunne
     twin = std::make_shared<Baseline>(baseline_);
     twin->plan = order;
     twin->run = std::move(*run);
-    twin->lines = CountLines(ShownBy(twin->run), twin->ignored);
+    twin->lines = twin->Shown(twin->run);
     twin->errors = CountLines(twin->run.errors, twin->ignored);
     twin->steady_keys = LikeThese(twin->run.keys, baseline_.steady_keys);
     twin->responses.clear();

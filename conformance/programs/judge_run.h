@@ -13,7 +13,6 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <string>
 
 #include "conformance/programs/baseline.h"
@@ -29,20 +28,17 @@ class RunJudge {
   explicit RunJudge(const Baseline& baseline) : baseline_(baseline) {}
 
   // `runner`: runs the twins.
-  [[nodiscard]] std::optional<ProgramFinding> Find(const Trial& trial, const ProgramOutcome& run,
-                                                   ProgramRunner& runner);
+  [[nodiscard]] MaybeFinding Find(const Trial& trial, const ProgramOutcome& run,
+                                  ProgramRunner& runner);
 
  private:
   // Judges a trial of FurtherTrials.
-  [[nodiscard]] std::optional<ProgramFinding> FindFurther(const Trial& trial,
-                                                          const ProgramOutcome& run,
-                                                          ProgramRunner& runner);
-  [[nodiscard]] std::optional<ProgramFinding> FindUsual(const Trial& trial,
-                                                        const ProgramOutcome& run,
-                                                        ProgramRunner& runner);
-  [[nodiscard]] std::optional<ProgramFinding> FindState(const Trial& trial,
-                                                        const ProgramOutcome& run,
-                                                        ProgramRunner& runner);
+  [[nodiscard]] MaybeFinding FindFurther(const Trial& trial, const ProgramOutcome& run,
+                                         ProgramRunner& runner);
+  [[nodiscard]] MaybeFinding FindUsual(const Trial& trial, const ProgramOutcome& run,
+                                       ProgramRunner& runner);
+  [[nodiscard]] MaybeFinding FindState(const Trial& trial, const ProgramOutcome& run,
+                                       ProgramRunner& runner);
   // Tells whether the program wrote a new line on standard error.
   [[nodiscard]] bool SaysMore(const ProgramOutcome& run) const;
   // Returns the baseline of a twin run. Null: the program could not be run.

@@ -4,7 +4,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <string_view>
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
@@ -13,8 +12,6 @@
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/match/pattern.h"
-#include "sim/core/text.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -47,32 +44,6 @@ std::string Untyped(const std::string& function) {
   return function;
 }
 
-// Returns the function of libcmap that was running at the `nth` strike of a fault, from 0.
-std::string CallAtStrike(std::string_view trace, size_t nth) {
-  std::string_view op;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '>') op = line.Word(1);
-    if (line.mark == '<') op = {};
-    if (line.mark == '*' && nth-- == 0)
-      return op.empty() ? std::string() : "cmap_" + std::string(op);
-  }
-  return {};
-}
-
-// Returns the indices of the trial's faults in the order in which they struck. The plan has
-// `before` other faults, whose strikes get a number that no fault of the trial has.
-std::vector<size_t> StrikesIn(std::string_view trace, size_t before) {
-  std::vector<size_t> order;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '*') continue;
-    const auto index = ParseNumber<size_t>(line.Word(0));
-    order.push_back(index && *index >= before ? *index - before : SIZE_MAX);
-  }
-  return order;
-}
-
 class LibraryJudge {
  public:
   LibraryJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -81,7 +52,7 @@ class LibraryJudge {
         trial_(trial),
         run_(run),
         kind_(kind),
-        struck_(SiteOf(run.struck.empty() ? std::string_view() : run.struck.front())),
+        struck_(StrikeSite(run)),
         ended_(SiteOf(run.where)) {}
 
   [[nodiscard]] std::string Find() const {
@@ -91,7 +62,7 @@ class LibraryJudge {
     }
     // A program that got no handle has nothing to finalize.
     if (kind_ == FindingKind::kLeftOpen &&
-        std::any_of(run_.struck.begin(), run_.struck.end(), [](const std::string& place) {
+        std::ranges::any_of(run_.struck, [](const std::string& place) {
           return SiteOf(place).function.starts_with("cmap_initialize");
         })) {
       return "a connection that could not be made stays open";
@@ -136,9 +107,9 @@ class LibraryJudge {
   // Tells whether a signal handler called the libraries while they were running. No manual page
   // allows that.
   [[nodiscard]] bool Interrupted() const {
-    return ended_.from_library &&
-           std::any_of(trial_.faults.begin(), trial_.faults.end(),
-                       [](const Fault& fault) { return fault.kind == FaultKind::kHostSignal; });
+    return ended_.from_library && std::ranges::any_of(trial_.faults, [](const Fault& fault) {
+             return fault.kind == FaultKind::kHostSignal;
+           });
   }
 
   [[nodiscard]] bool Suffers(Suffering suffering) const {
@@ -157,10 +128,10 @@ class LibraryJudge {
   }
 
   [[nodiscard]] std::string Known() const {
-    const std::vector<size_t> order = StrikesIn(run_.trace, baseline_.plan.faults.size());
-    for (size_t i = 0; i < std::min(order.size(), run_.struck.size()); ++i) {
-      if (order[i] >= trial_.faults.size()) continue;
-      std::string reason = KnownAfter(trial_.faults[order[i]], i);
+    const std::vector<Strike>& strikes = run_.history().strikes;
+    for (size_t i = 0; i < std::min(strikes.size(), run_.struck.size()); ++i) {
+      const Fault* const fault = FaultOf(strikes[i], baseline_, trial_);
+      std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
       if (!reason.empty()) return reason;
     }
     return {};
@@ -178,7 +149,10 @@ class LibraryJudge {
     // The request is already in the ring, so the service still answers it.
     const CallSite site = SiteOf(struck);
     // A static function of libcmap has no name in a call stack.
-    const std::string called = site.in_library ? CallAtStrike(run_.trace, nth) : site.function;
+    const std::string during(run_.history().strikes[nth].during);
+    const std::string called = !site.in_library ? site.function
+                               : during.empty() ? ""
+                                                : "cmap_" + during;
     if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
         baseline_.plan.transport == Transport::kShm && !called.empty()) {
       return "after a send that failed libqb takes each reply for that of the next request";
@@ -217,8 +191,7 @@ bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
       *Pattern::Parse("free\\(\\)|malloc\\(\\)|realloc\\(\\)|corrupt|smashing|overflow|Sanitizer",
                       Pattern::Case::kIgnored));
   const auto said = Lacking(CountLines(run.errors, baseline.ignored), baseline.errors);
-  return std::any_of(said.begin(), said.end(),
-                     [](const std::string& line) { return damaged->IsIn(line); });
+  return std::ranges::any_of(said, [](const std::string& line) { return damaged->IsIn(line); });
 }
 
 }  // namespace cmapsim::programs

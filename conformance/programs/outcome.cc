@@ -31,6 +31,25 @@ std::string SaidBy(const ProgramOutcome& run) {
   return said;
 }
 
+std::string_view ValueIn(std::string_view keys, std::string_view name) {
+  while (!keys.empty()) {
+    std::string_view line = TakeLine(keys).text;
+    if (TakeWord(line) == name) return line;
+  }
+  return {};
+}
+
+std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run) {
+  std::vector<FirstKey> all;
+  for (std::string_view keys = run.keys; !keys.empty();) {
+    std::string_view line = TakeLine(keys).text;
+    auto key = ParseTraceKey(TakeWord(line));
+    auto value = ParseValue(line);
+    if (key && value) all.push_back({std::move(*key), std::move(*value)});
+  }
+  return all;
+}
+
 void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
   bool has_crashed = false;
   while (!notes.empty()) {

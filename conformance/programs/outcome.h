@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/programs/history.h"
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
@@ -51,6 +52,9 @@ struct ProgramOutcome {
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;
+
+  LazyHistory read;
+  [[nodiscard]] const History& history() const { return read.Of(trace); }
 };
 
 // Returns the program's standard output, followed by the content of its files.
@@ -59,6 +63,11 @@ struct ProgramOutcome {
 // Returns the program's standard error without exceptions that Python has printed and ignored, as
 // in a callback of ctypes. The program does not know of them.
 [[nodiscard]] std::string SaidBy(const ProgramOutcome& run);
+
+// Returns the value of a key in lines such as `keys`, as traces show both. Empty: there is none.
+[[nodiscard]] std::string_view ValueIn(std::string_view keys, std::string_view name);
+// Returns the service's map at the end, in its order.
+[[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
 
 // Reads the run's notes (sim/host/process/run_notes.h) into `outcome`.
 void ReadNotes(std::string_view notes, ProgramOutcome& outcome);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <mutex>
-#include <optional>
 #include <set>
 #include <utility>
 
@@ -11,13 +10,11 @@
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judge_run.h"
 #include "conformance/programs/judges/judge_further.h"
-#include "conformance/programs/reactions/judge_misread.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
-#include "conformance/programs/trials/alike.h"
-#include "conformance/programs/trials/early_calls.h"
-#include "conformance/programs/trials/repetitions.h"
+#include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/words.h"
@@ -170,13 +167,12 @@ class ProgramSubject : public SweepSubject {
   // A program can be wrong without any fault.
   void JudgeBaseline() {
     if (baseline_.waits) {
-      of_singles_.Add(0, {FindingKind::kNoEnd, "it goes on after SIGTERM, without any fault", {}},
+      of_singles_.Add(0, {FindingKind::kNoEnd, "it goes on after SIGTERM, without any fault"},
                       baseline_.run, {});
     }
     std::string wrong = baseline_.daemon ? "" : JudgeShownValues(baseline_);
     if (wrong.empty()) return;
-    of_singles_.Add(0, {FindingKind::kWrongAnswer, std::move(wrong), {}, "shown"}, baseline_.run,
-                    {});
+    of_singles_.Add(0, {FindingKind::kWrongAnswer, std::move(wrong), "shown"}, baseline_.run, {});
   }
 
   void AddSeconds(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {

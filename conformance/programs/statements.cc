@@ -3,7 +3,16 @@
 #include <algorithm>
 #include <cctype>
 #include <cstddef>
+#include <map>
+#include <set>
+#include <string>
 #include <string_view>
+#include <utility>
+
+#include "conformance/programs/lines.h"
+#include "conformance/programs/steps.h"
+#include "sim/plan/operations.h"
+#include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -36,6 +45,84 @@ bool StandsAlone(const std::string& line, std::string_view number) {
   return at == 0 || (std::isalpha(static_cast<unsigned char>(line[at - 1])) == 0 &&
                      line[at - 1] != '_' && line[at - 1] != '.');
 }
+
+constexpr size_t kKeysMost = 400;
+
+// Returns the keys of which the program learns, without those that it changes itself.
+std::set<std::string> KeysRead(const History& history) {
+  std::set<std::string> read;
+  for (const Callback& one : history.callbacks) read.insert(ParseTraceKey(one.name).value_or(""));
+  for (const Call& call : history.calls) {
+    if (call.Finds()) read.insert(call.key);
+  }
+  for (const Call& call : history.calls) {
+    if (call.Changes()) read.erase(call.key);
+  }
+  read.erase("");
+  return read;
+}
+
+class MapMaker {
+ public:
+  MapMaker(const Plan& plan, const ProgramOutcome& run)
+      : plan_(plan), keys_(KeysRead(run.history())) {
+    for (FirstKey& one : KeysAtEnd(run)) values_.emplace(std::move(one.key), std::move(one.value));
+    for (const Step& step : plan.steps) {
+      if (IsChange(step) && step.key) changed_.insert(*step.key);
+    }
+    for (const FirstKey& first : plan.keys.value_or(std::vector<FirstKey>())) {
+      given_.insert(first.key);
+    }
+    for (const FirstKey& first : plan.added_keys) given_.insert(first.key);
+  }
+
+  [[nodiscard]] Plan WithOtherValues() const {
+    Plan other = plan_;
+    const auto change = [&](std::vector<FirstKey>& firsts) {
+      for (FirstKey& first : firsts) {
+        if (keys_.count(first.key) != 0) first.value = OtherValue(first.value);
+      }
+    };
+    if (other.keys) change(*other.keys);
+    change(other.added_keys);
+    for (Step& step : other.steps) {
+      if (step.op == Op::kSet && step.value) step.value = OtherValue(*step.value);
+    }
+    AddSteps(Op::kSet, other);
+    return other;
+  }
+
+  [[nodiscard]] Plan WithoutKeys() const {
+    Plan other = plan_;
+    const auto read = [&](const FirstKey& first) { return keys_.count(first.key) != 0; };
+    if (other.keys) std::erase_if(*other.keys, read);
+    std::erase_if(other.added_keys, read);
+    AddSteps(Op::kDelete, other);
+    return other;
+  }
+
+ private:
+  // Changes the keys that the plan does not name, before the program begins.
+  void AddSteps(Op op, Plan& plan) const {
+    std::vector<Step> steps;
+    for (const std::string& key : keys_) {
+      const auto value = values_.find(key);
+      if (value == values_.end() || given_.count(key) != 0 || changed_.count(key) != 0) continue;
+      if (steps.size() == kKeysMost) break;
+      steps.push_back(ChangeAt(
+          key, op == Op::kSet ? std::optional(OtherValue(value->second)) : std::nullopt, 0));
+      steps.back().map = MapOfKey(key);
+    }
+    plan.steps.insert(plan.steps.begin(), steps.begin(), steps.end());
+    NumberSteps(plan);
+  }
+
+  const Plan& plan_;
+  const std::set<std::string> keys_;
+  std::map<std::string, Value> values_;  // at the end of the run
+  std::set<std::string> changed_;        // by steps of the plan
+  std::set<std::string> given_;          // first keys of the plan
+};
 
 }  // namespace
 
@@ -77,14 +164,14 @@ bool Statements::IsOfMap(const std::string& line) const {
   const auto same = shapes_.find(shape);
   if (same != shapes_.end()) {
     const auto numbers = numbers_.find(shape);
-    return std::none_of(same->second.begin(), same->second.end(), [&](const std::string& one) {
+    return std::ranges::none_of(same->second, [&](const std::string& one) {
       const std::set<size_t> differing = Differing(line, one);
-      return std::none_of(differing.begin(), differing.end(), [&](size_t i) {
+      return std::ranges::none_of(differing, [&](size_t i) {
         return numbers != numbers_.end() && numbers->second.count(i) != 0;
       });
     });
   }
-  return std::any_of(frames_.begin(), frames_.end(), [&line](const auto& frame) {
+  return std::ranges::any_of(frames_, [&line](const auto& frame) {
     return line.size() >= frame.first.size() + frame.second.size() &&
            line.starts_with(frame.first) && line.ends_with(frame.second);
   });
@@ -108,6 +195,24 @@ VaryingNumbers Statements::Counters() const {
     }
   }
   return counters;
+}
+
+Value OtherValue(const Value& value) {
+  Value other = value;
+  if (value.type != ValueType::kString && value.type != ValueType::kBinary) {
+    if (!other.bytes.empty()) other.bytes[0] = static_cast<char>(other.bytes[0] ^ 1);
+    return other;
+  }
+  for (char& c : other.bytes) {
+    if (std::isalnum(static_cast<unsigned char>(c)) == 0) continue;
+    c = c == '9' ? '0' : c == 'z' ? 'a' : c == 'Z' ? 'A' : static_cast<char>(c + 1);
+  }
+  return other;
+}
+
+std::vector<Plan> OtherMaps(const Plan& plan, const ProgramOutcome& run) {
+  const MapMaker maker(plan, run);
+  return {maker.WithOtherValues(), maker.WithoutKeys()};
 }
 
 }  // namespace cmapsim::programs

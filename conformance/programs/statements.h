@@ -17,6 +17,9 @@
 #include <vector>
 
 #include "conformance/programs/lines.h"
+#include "conformance/programs/outcome.h"
+#include "sim/core/value.h"
+#include "sim/plan/plan.h"
 
 namespace cmapsim::inline programs {
 
@@ -39,5 +42,13 @@ class Statements {
   std::map<std::string, std::vector<std::string>> shapes_;   // lines of each shape
   std::vector<std::pair<std::string, std::string>> frames_;  // the text around a changed text
 };
+
+// Makes plans in which a program finds another map: other values in the keys that it reads, or none
+// of these keys. What the program prints then shows which of its lines are about the map.
+// `run`: the program's run with `plan`.
+[[nodiscard]] std::vector<Plan> OtherMaps(const Plan& plan, const ProgramOutcome& run);
+
+// Returns another value of the same type. No letter or digit of a text stays the same.
+[[nodiscard]] Value OtherValue(const Value& value);
 
 }  // namespace cmapsim::programs

@@ -12,6 +12,7 @@
 
 #include "conformance/programs/daemons/life.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/steps.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/trace.h"
@@ -23,33 +24,20 @@ constexpr Nanos kGone = 20 * kSecond;
 constexpr Nanos kSynchronises = 2 * kSecond;
 constexpr int kTryAgain = 6;  // in cs_error_t
 
-Step At(Op op, Nanos at_ns) {
-  Step step;
-  step.op = op;
-  step.after_ns = at_ns;
-  return step;
-}
-
-Step At(ServiceAction action, Nanos at_ns) {
-  Step step = At(Op::kService, at_ns);
-  step.action = action;
-  return step;
-}
-
 Step SyncAt(Nanos at_ns) {
-  Step step = At(Op::kSync, at_ns);
+  Step step = StepAt(Op::kSync, at_ns);
   step.duration_ns = kSynchronises;
   return step;
 }
 
 // Another client connects and ends. The last node of the cluster dies and comes back.
 void AddOtherMembers(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& trials) {
-  Step comes = At(Op::kInitialize, calm_ns);
-  Step goes = At(Op::kFinalize, calm_ns + 5 * kSecond);
+  Step comes = StepAt(Op::kInitialize, calm_ns);
+  Step goes = StepAt(Op::kFinalize, calm_ns + 5 * kSecond);
   comes.by = goes.by = Actor::kPeer;
   comes.peer = goes.peer = 1;
   trials.push_back({{}, {comes, goes}});
-  Step leaves = At(Op::kMember, calm_ns);
+  Step leaves = StepAt(Op::kMember, calm_ns);
   for (const std::string& line : SplitLines(baseline.run.keys)) {
     std::string_view rest = line;
     const std::string_view key = TakeWord(rest);
@@ -158,12 +146,9 @@ size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t m
 }  // namespace
 
 Nanos EndSignalOf(const Plan& plan) {
-  Nanos signal_ns = -1;
-  for (const Step& step : plan.steps) {
-    const bool ends = step.op == Op::kSignal && (step.signal == SIGTERM || step.signal == SIGINT);
-    if (ends) signal_ns = std::max(signal_ns, TimeOf(step));
-  }
-  return signal_ns;
+  return LastTime(plan.steps, [](const Step& step) {
+    return IsSignal(step) && (step.signal == SIGTERM || step.signal == SIGINT);
+  });
 }
 
 void PutEndOff(Plan& plan, Nanos at_ns) {
@@ -181,7 +166,7 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
   const Nanos calm_ns = std::min(baseline.signal_ns, kDaemonsTime) / 2;
   const auto outage = [calm_ns](int number, Nanos gone_ns) {
     const Nanos begin_ns = calm_ns + 2 * kGone * number;
-    return std::vector<Step>{At(kKill, begin_ns), At(kStart, begin_ns + gone_ns)};
+    return std::vector<Step>{ServiceAt(kKill, begin_ns), ServiceAt(kStart, begin_ns + gone_ns)};
   };
   Trial thrice;
   for (int number = 0; number < 3; ++number) {
@@ -191,11 +176,13 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
       {{}, outage(0, kGone)},
       {{}, outage(0, kMillisecond)},
       thrice,
-      {{}, {At(kKill, calm_ns)}},
-      {{}, {At(kStop, calm_ns), At(kContinue, calm_ns + kDaemonsTime)}},
+      {{}, {ServiceAt(kKill, calm_ns)}},
+      {{}, {ServiceAt(kStop, calm_ns), ServiceAt(kContinue, calm_ns + kDaemonsTime)}},
       {{}, {SyncAt(0)}},
-      {{}, {At(kKill, calm_ns), At(kStart, calm_ns + kMillisecond), SyncAt(calm_ns + kSecond / 2)}},
-      {{}, {At(kKill, 0), At(kStart, kGone)}}};
+      {{},
+       {ServiceAt(kKill, calm_ns), ServiceAt(kStart, calm_ns + kMillisecond),
+        SyncAt(calm_ns + kSecond / 2)}},
+      {{}, {ServiceAt(kKill, 0), ServiceAt(kStart, kGone)}}};
   AddOtherMembers(baseline, calm_ns, trials);
   AddDeaths(baseline, calm_ns, trials);
   return trials;

@@ -10,6 +10,7 @@
 #include "conformance/programs/daemons/life.h"
 #include "conformance/programs/library_fault.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/value.h"
 #include "sim/trace/line.h"
@@ -50,7 +51,7 @@ class DaemonJudge {
         census_(life_.CensusAt(signal_ns_)),
         stays_(usual_.CensusAt(baseline.signal_ns).has_first) {}
 
-  std::optional<ProgramFinding> Find() {
+  MaybeFinding Find() {
     if (auto finding = JudgeSpin()) return finding;
     // On a machine nothing comes after that.
     if (life_.CensusAt(INT64_MAX).reboots) return {};
@@ -65,14 +66,12 @@ class DaemonJudge {
   }
 
  private:
-  using Finding = std::optional<ProgramFinding>;
-
   static ProgramFinding Found(FindingKind kind, std::string detail, std::string place) {
-    return {kind, std::move(detail), {}, std::move(place)};
+    return {kind, std::move(detail), std::move(place)};
   }
 
   // A loop that reads a clock, as main loops do, lets time pass and reaches no bound of calls.
-  [[nodiscard]] Finding JudgeSpin() const {
+  [[nodiscard]] MaybeFinding JudgeSpin() const {
     constexpr Nanos kLong = 3 * kSecond;
     constexpr Nanos kTimesAsLong = 10;  // no run is, beside the baseline
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
@@ -81,13 +80,13 @@ class DaemonJudge {
                  "it makes calls for " + Seconds(worked_ns) + " without a wait", "busy");
   }
 
-  [[nodiscard]] Finding JudgeRetries() const {
+  [[nodiscard]] MaybeFinding JudgeRetries() const {
     constexpr int64_t kMany = 30;
     const auto found = [](const std::string& detail, const std::string& place) {
       return Found(FindingKind::kMultiplies, detail, place);
     };
     std::vector<Outage> outages = life_.deaths;
-    if (const Nanos struck_ns = FirstStrike(run_.trace);
+    if (const Nanos struck_ns = run_.history().first_strike();
         outages.empty() && struck_ns < signal_ns_) {
       outages.push_back({struck_ns, signal_ns_});
     }
@@ -130,7 +129,7 @@ class DaemonJudge {
   }
 
   // What a daemon asks for when it ends is not worth another try.
-  [[nodiscard]] Finding JudgeGivingUp() const {
+  [[nodiscard]] MaybeFinding JudgeGivingUp() const {
     if (!life_.unasked || !usual_.held.contains(*life_.unasked) || life_.is_away) return {};
     const Use& use = *life_.unasked;
     return Found(FindingKind::kGivesUp,
@@ -141,7 +140,7 @@ class DaemonJudge {
   }
 
   // A script that is no client does not know of corosync, and its children do not belong together.
-  [[nodiscard]] Finding JudgeChildren() const {
+  [[nodiscard]] MaybeFinding JudgeChildren() const {
     const Census end = life_.CensusAt(INT64_MAX);
     if (!stays_ || !usual_.first_is_client || life_.lost_ns < 0 || end.has_first) return {};
     const Census usual = usual_.CensusAt(INT64_MAX);
@@ -162,7 +161,7 @@ class DaemonJudge {
            life_.deaths.back().end_ns - life_.deaths.back().begin_ns >= kLastChanges;
   }
 
-  [[nodiscard]] Finding JudgeEarlyEnd() const {
+  [[nodiscard]] MaybeFinding JudgeEarlyEnd() const {
     if (!stays_ || !usual_.first_is_client) return {};
     const auto of_peer = [](const Step& step) {
       return step.op == Op::kInitialize || step.op == Op::kFinalize;
@@ -175,7 +174,7 @@ class DaemonJudge {
     const auto is_back = [this](const auto& asked) { return asked.second > life_.back_ns; };
     if (!life_.deaths.empty() && life_.lost_ns < life_.back_ns &&
         life_.CensusAt(life_.back_ns - kMillisecond).has_first && OutageWasLong() &&
-        TroubleEnd(baseline_, trial_, run_.trace) <= life_.back_ns &&
+        TroubleEnd(baseline_, trial_, run_) <= life_.back_ns &&
         std::ranges::any_of(life_.asked, is_back)) {
       return Found(FindingKind::kNoRecovery,
                    "it waits until corosync is back, connects, and then ends as " + run_.ending,
@@ -245,11 +244,11 @@ class DaemonJudge {
                baseline_.signal_ns / 2;
   }
 
-  Finding JudgeReturn() {
+  MaybeFinding JudgeReturn() {
     const bool lost = life_.lost_ns >= 0;
     // After an error it may go on with less, if it says so. Its log may be elsewhere.
     if (!lost && (SaysMore() || (run_.output.empty() && run_.errors.empty()))) return {};
-    const Nanos over_ns = std::max(TroubleEnd(baseline_, trial_, run_.trace), life_.back_ns);
+    const Nanos over_ns = std::max(TroubleEnd(baseline_, trial_, run_), life_.back_ns);
     if (life_.is_away || over_ns >= signal_ns_) return {};
     auto [lack, place] = Lack(over_ns);
     if (lack.empty()) return {};
@@ -277,7 +276,7 @@ class DaemonJudge {
 
   // Signals that come all the time, and that stay away while corosync is dead, tell a watchdog that
   // corosync works.
-  Finding JudgeStandstill() {
+  MaybeFinding JudgeStandstill() {
     constexpr Nanos kLeast = 30 * kSecond;
     constexpr Nanos kSlowest = 10 * kSecond;  // from one sign to the next
     if (life_.stops.size() != 1 || !trial_.faults.empty() || trial_.steps.size() != 2) return {};
@@ -303,7 +302,7 @@ class DaemonJudge {
                  "standstill");
   }
 
-  [[nodiscard]] Finding JudgeDescriptors() const {
+  [[nodiscard]] MaybeFinding JudgeDescriptors() const {
     constexpr int64_t kMany = 10;
     if (life_.connections > kMany + 2 * usual_.connections) {
       return Found(FindingKind::kLeftOpen,
@@ -340,8 +339,8 @@ class DaemonJudge {
 
 }  // namespace
 
-std::optional<ProgramFinding> JudgeDaemon(const Baseline& baseline, const Trial& trial,
-                                          const ProgramOutcome& run, ProgramRunner& runner) {
+MaybeFinding JudgeDaemon(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                         ProgramRunner& runner) {
   auto finding = DaemonJudge(baseline, trial, PlanOf(baseline, trial), run, runner).Find();
   if (finding) finding->library = LibraryFault(baseline, trial, run, finding->kind);
   return finding;

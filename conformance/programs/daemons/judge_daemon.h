@@ -6,8 +6,6 @@
 // A daemon may end with an error when it loses corosync: its supervisor starts it again.
 #pragma once
 
-#include <optional>
-
 #include "conformance/programs/baseline.h"
 #include "conformance/programs/judge_program.h"
 #include "conformance/programs/outcome.h"
@@ -16,9 +14,7 @@
 namespace cmapsim::inline programs {
 
 // For a run in which JudgeProgram has found nothing. `runner` makes runs that test a suspicion.
-[[nodiscard]] std::optional<ProgramFinding> JudgeDaemon(const Baseline& baseline,
-                                                        const Trial& trial,
-                                                        const ProgramOutcome& run,
-                                                        ProgramRunner& runner);
+[[nodiscard]] MaybeFinding JudgeDaemon(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run, ProgramRunner& runner);
 
 }  // namespace cmapsim::inline programs

@@ -66,4 +66,8 @@ CallSite SiteOf(std::string_view stack) {
   return site;
 }
 
+CallSite StrikeSite(const ProgramOutcome& run) {
+  return run.struck.empty() ? CallSite() : SiteOf(run.struck.front());
+}
+
 }  // namespace cmapsim::programs

@@ -10,6 +10,8 @@
 #include <string>
 #include <string_view>
 
+#include "conformance/programs/outcome.h"
+
 namespace cmapsim::inline programs {
 
 struct CallSite {
@@ -24,5 +26,7 @@ struct CallSite {
 };
 
 [[nodiscard]] CallSite SiteOf(std::string_view stack);
+// Returns where the first fault struck.
+[[nodiscard]] CallSite StrikeSite(const ProgramOutcome& run);
 
 }  // namespace cmapsim::programs

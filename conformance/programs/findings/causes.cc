@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/trials/trials.h"
+#include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -26,10 +28,6 @@ std::string TroubleKind(const Trial& trial) {
 }
 
 }  // namespace
-
-CallSite StrikeSite(const ProgramOutcome& run) {
-  return SiteOf(run.struck.empty() ? std::string_view() : std::string_view(run.struck.front()));
-}
 
 int64_t ProgramCause::count() const {
   int64_t all = 0;

@@ -49,9 +49,6 @@ class CauseTable {
 // Puts the worst first. Causes of one kind keep their order.
 void SortByKind(std::vector<ProgramCause>& causes);
 
-// Returns where the first fault struck.
-[[nodiscard]] CallSite StrikeSite(const ProgramOutcome& run);
-
 // Returns a text that is equal for findings of the same cause.
 [[nodiscard]] std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run,
                                    const Trial& trial);

@@ -4,7 +4,9 @@
 #include <filesystem>
 #include <system_error>
 
+#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/finding_files.h"
 #include "conformance/sweep/points.h"
@@ -57,8 +59,7 @@ std::string TroubleSentences(const Trial& trial) {
             std::string(RowOf(fault.kind).sentence) + "\n";
   }
   for (const Step& step : trial.steps) {
-    text += "  " + TroubleText({{}, {step}}) + ", after " +
-            FormatDuration(step.after_ns.value_or(0)) + "\n";
+    text += "  " + TroubleText({{}, {step}}) + ", after " + FormatDuration(TimeOf(step)) + "\n";
   }
   for (const Switch& to : trial.switches) {
     text += "  Thread " + std::to_string(to.task) + " goes on before call " +

@@ -2,8 +2,9 @@
 
 #include <utility>
 
+#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judge_run.h"
-#include "conformance/programs/trials/repetitions.h"
+#include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/shrinker.h"
 
 namespace cmapsim::inline programs {

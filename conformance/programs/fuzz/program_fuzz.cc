@@ -1,19 +1,63 @@
 #include "conformance/programs/fuzz/program_fuzz.h"
 
 #include <algorithm>
+#include <bit>
 #include <map>
 #include <numeric>
-#include <optional>
 #include <set>
+#include <string_view>
 #include <utility>
 
+#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/findings/reproduce.h"
-#include "conformance/programs/fuzz/features.h"
 #include "conformance/programs/judge_run.h"
 #include "conformance/programs/trials/draw_trial.h"
+#include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
 namespace {
+
+// FNV-1a gives the same numbers on every machine. Users share corpora.
+constexpr uint64_t kBasis = 0xcbf29ce484222325;
+constexpr uint64_t kPrime = 0x100000001b3;
+
+uint64_t Hash(std::string_view text, uint64_t from = kBasis) {
+  for (const char c : text) from = (from ^ static_cast<unsigned char>(c)) * kPrime;
+  return from;
+}
+
+uint64_t Mix(uint64_t a, uint64_t b) { return (a ^ std::rotl(b, 29)) * kPrime; }
+
+// Returns an error as it is, and an empty text for every other result.
+std::string_view OutcomeIn(std::string_view rest) {
+  const std::string_view result = FieldIn(rest, "result");
+  return result.starts_with('-') ? result : std::string_view();
+}
+
+// Describes a run by numbers, so that the fuzzer can tell whether the run did something new. Each
+// of these is a feature: two calls in a row with their outcomes, and how often they occurred (1, 2,
+// 4, 8, ...); where a fault struck; how the run ended; and each edge of the program's code that the
+// run took, if the program was built with coverage.
+std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
+  std::map<uint64_t, uint32_t> pairs;
+  uint64_t before = 0;
+  for (std::string_view trace = run.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark != '|') continue;
+    const uint64_t call = Hash(OutcomeIn(line.rest), Hash(line.Word(0)));
+    ++pairs[Mix(before, call)];
+    before = call;
+  }
+  std::vector<uint64_t> features;
+  features.reserve(pairs.size() + run.struck.size() + run.edges.size() + 1);
+  for (const auto& [pair, count] : pairs) {
+    features.push_back(Mix(pair, static_cast<uint64_t>(std::bit_width(count))));
+  }
+  for (const std::string& place : run.struck) features.push_back(Hash(place));
+  for (const std::string& edge : run.edges) features.push_back(Hash(edge));
+  features.push_back(Hash(run.ending));
+  return features;
+}
 
 constexpr size_t kRound = 64;
 constexpr uint64_t kFreshOneIn = 4;
@@ -30,7 +74,7 @@ struct Ground {
 
 struct Result {
   ProgramOutcome run;
-  std::optional<ProgramFinding> finding;
+  MaybeFinding finding;
   std::vector<uint64_t> features;
   std::string trouble;
 };
@@ -129,7 +173,8 @@ class Fuzzer {
     if (!report_.trouble.empty()) return;
     FuzzState& state = report_.state;
     ++state.runs;
-    if (features_.Add(result.features) > 0) {
+    features_.insert(result.features.begin(), result.features.end());
+    if (features_.size() > state.features) {
       state.last_new = state.runs;
       state.corpus = corpus_.size() + 1;
       state.features = features_.size();
@@ -169,7 +214,7 @@ class Fuzzer {
   Random random_;
   std::map<Transport, Ground> grounds_;
   std::vector<FuzzCase> corpus_;
-  FeatureSet features_;
+  std::set<uint64_t> features_;
   std::set<std::string> met_;     // keys of findings before shrinking
   std::set<std::string> causes_;  // keys of findings after shrinking
   ProgramFuzzReport report_;

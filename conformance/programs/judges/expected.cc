@@ -5,7 +5,9 @@
 #include <cstring>
 #include <string_view>
 
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/trials/trouble.h"
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
 
@@ -16,8 +18,7 @@ bool IsPrinted(const ExpectedLine& expected, const ProgramOutcome& run) {
   const auto matches = [&](const std::string& line) { return expected.pattern.IsIn(line); };
   const auto output = SplitLines(run.output);
   const auto errors = SplitLines(run.errors);
-  return std::any_of(output.begin(), output.end(), matches) ||
-         std::any_of(errors.begin(), errors.end(), matches);
+  return std::ranges::any_of(output, matches) || std::ranges::any_of(errors, matches);
 }
 
 // Compares a float or a double with a number such as "1.5". The texts of such values have bit
@@ -50,19 +51,26 @@ bool HasValue(std::string_view shown, const std::string& wanted) {
 }
 
 // Returns what is wrong with the key. Empty: it is as expected.
-std::string WrongKey(const ExpectedKey& expected, const std::vector<std::string>& lines) {
-  for (const std::string& line : lines) {
-    std::string_view value = line;
-    if (ParseTraceKey(TakeWord(value)) != expected.key) continue;
-    if (HasValue(value, expected.value)) return {};
-    return "key " + expected.key + " is " + std::string(value) + " at its end, expected " +
-           expected.value;
-  }
-  return "key " + expected.key + " is not in the map at its end, expected " + expected.value;
+std::string WrongKey(const ExpectedKey& expected, const ProgramOutcome& run) {
+  const std::string_view value = ValueIn(run.keys, NameInTrace(expected.key));
+  if (!value.empty() && HasValue(value, expected.value)) return {};
+  return "key " + expected.key + " is " + std::string(value.empty() ? "not in the map" : value) +
+         " at its end, expected " + expected.value;
 }
 
 void Append(std::string& text, const std::string& sentence) {
   if (!sentence.empty()) text += (text.empty() ? "" : "; ") + sentence;
+}
+
+// Returns the keys whose values are the program's responsibility. A long-running program can set
+// its keys again after the map was lost.
+std::vector<ExpectedKey> KeysOfProgram(const Baseline& baseline, const Trial& trial) {
+  if (baseline.change_ns < 0 && MeaningOf(trial).loses_state) return {};
+  std::vector<ExpectedKey> keys = baseline.expected.keys;
+  std::erase_if(keys, [&](const ExpectedKey& key) {
+    return std::ranges::any_of(trial.steps, [&](const Step& step) { return step.key == key.key; });
+  });
+  return keys;
 }
 
 }  // namespace
@@ -73,16 +81,15 @@ std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutc
     if (!IsPrinted(line, run)) Append(text, "no line that it prints matches " + line.text);
   }
   if (!run.keys.empty()) {
-    const auto lines = SplitLines(run.keys);
-    for (const ExpectedKey& key : expected.keys) Append(text, WrongKey(key, lines));
+    for (const ExpectedKey& key : expected.keys) Append(text, WrongKey(key, run));
   }
   if (expected.check) Append(text, expected.check(run));
   return text;
 }
 
 bool IsExpectedExit(const std::vector<int>& exits, const std::string& ending) {
-  return std::any_of(exits.begin(), exits.end(),
-                     [&](int status) { return ending == "exit " + std::to_string(status); });
+  return std::ranges::any_of(
+      exits, [&](int status) { return ending == "exit " + std::to_string(status); });
 }
 
 std::string ExitsText(const std::vector<int>& exits) {
@@ -91,6 +98,23 @@ std::string ExitsText(const std::vector<int>& exits) {
     text += (text.empty() ? "exit " : " or exit ") + std::to_string(status);
   }
   return text;
+}
+
+MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
+                           const ProgramOutcome& run) {
+  const bool same = run.ending == baseline.run.ending;
+  if (!same && ParseEnding(run.ending) != EndingKind::kExit) return {};
+  const auto signals = [](const Fault& fault) { return fault.kind == FaultKind::kHostSignal; };
+  if (std::ranges::any_of(trial.faults, signals) && run.end_ns < baseline.run.end_ns) return {};
+  ProgramExpectations expected = baseline.expected;
+  expected.keys = KeysOfProgram(baseline, trial);
+  std::string text = NotAsExpected(expected, run);
+  if (!same && !expected.exits.empty() && !IsExpectedExit(expected.exits, run.ending)) {
+    text = "it ends as " + run.ending + ", expected " + ExitsText(expected.exits) +
+           (text.empty() ? "" : "; ") + text;
+  }
+  if (text.empty()) return {};
+  return ProgramFinding{FindingKind::kUnexpected, std::move(text)};
 }
 
 }  // namespace cmapsim::programs

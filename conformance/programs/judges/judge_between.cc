@@ -1,5 +1,3 @@
-#include "conformance/programs/judges/judge_between.h"
-
 #include <algorithm>
 #include <cstdint>
 #include <string>
@@ -8,8 +6,9 @@
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
-#include "conformance/programs/reactions/omission.h"
-#include "conformance/programs/reactions/responses.h"
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/subject.h"
 #include "conformance/programs/trials/between.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
@@ -19,8 +18,6 @@
 
 namespace cmapsim::inline programs {
 namespace {
-
-using Finding = std::optional<ProgramFinding>;
 
 // Returns the lines that both outputs have.
 LineCounts Common(const LineCounts& a, const LineCounts& b) {
@@ -33,24 +30,36 @@ LineCounts Common(const LineCounts& a, const LineCounts& b) {
 }
 
 bool HasAny(const LineCounts& output, const std::vector<std::string>& lines) {
-  return std::any_of(lines.begin(), lines.end(),
-                     [&output](const std::string& line) { return output.count(line) != 0; });
+  return std::ranges::any_of(
+      lines, [&output](const std::string& line) { return output.count(line) != 0; });
 }
 
 ProgramFinding WrongAnswer(std::string detail, const char* place) {
-  return {FindingKind::kWrongAnswer, std::move(detail), {}, place};
+  return {FindingKind::kWrongAnswer, std::move(detail), place};
+}
+
+// Tells whether the program was told this value of the key: by a callback, or because it asked.
+bool Learns(const History& history, const std::string& name, const Value& value) {
+  const auto is_it = [&value](std::optional<Value> got) {
+    if (got && got->type == ValueType::kString && got->bytes.ends_with('\0')) got->bytes.pop_back();
+    return got == value;
+  };
+  const auto hears = [&](const Callback& one) {
+    return one.name == name && is_it(ParseValue(one.value));
+  };
+  const auto asks = [&](const Call& call) { return call.name == name && is_it(call.value); };
+  return std::ranges::any_of(history.callbacks, hears) || std::ranges::any_of(history.calls, asks);
 }
 
 // Tells whether the program could learn of this change: by an event, or because it looked at the
 // key afterwards, whatever it made of that. Where an event of a later change makes it look, it did
 // not know the value until then.
-bool CouldLearn(std::string_view trace, const Step& change) {
-  if (Learns(trace, *change.key, *change.value)) return true;
-  std::string name;
-  AppendTraceKey(*change.key, name);
-  while (!trace.empty()) {
+bool CouldLearn(const ProgramOutcome& run, const Step& change) {
+  const std::string name = NameInTrace(*change.key);
+  if (Learns(run.history(), name, *change.value)) return true;
+  for (std::string_view trace = run.trace; !trace.empty();) {
     const TraceLine line = TakeLine(trace);
-    if (ParseNumber<Nanos>(line.time).value_or(0) < change.after_ns.value_or(0)) continue;
+    if (ParseNumber<Nanos>(line.time).value_or(0) < TimeOf(change)) continue;
     if (line.mark == '!' && FieldIn(line.rest, "key") == name) return false;
     if (line.mark != '|' && FieldIn(line.rest, "key") == name && line.Word(1) != "track_add") {
       return true;
@@ -59,17 +68,17 @@ bool CouldLearn(std::string_view trace, const Step& change) {
   return false;
 }
 
-Finding JudgeTracked(const Baseline& baseline, const Between& moment, const ProgramOutcome& run) {
+MaybeFinding JudgeTracked(const Baseline& baseline, const Between& moment,
+                          const ProgramOutcome& run) {
   const std::string& key = *moment.change().key;
-  if (CouldLearn(run.trace, moment.change())) return {};
+  if (CouldLearn(run, moment.change())) return {};
   // The finding is the same as after a call of cmap_track_add that begins late.
   return ProgramFinding{
       baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
       "it reads the map before it calls cmap_track_add, so that a change between the two is "
       "lost. It never learns that " +
           key + " is " + FormatValue(*moment.change().value),
-      {},
-      std::to_string(static_cast<int>(OmissionKind::kReadsBeforeTracks))};
+      kReadsBeforeTracks};
 }
 
 std::string What(const Between& moment) {
@@ -79,8 +88,9 @@ std::string What(const Between& moment) {
   return key + (size < moment.old_text.size() ? " gets shorter" : " gets longer");
 }
 
-Finding JudgeReads(const Baseline& baseline, const Between& moment, const ProgramOutcome& run) {
-  const LineCounts output = CountLines(ShownBy(run), baseline.ignored);
+MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
+                        const ProgramOutcome& run) {
+  const LineCounts output = baseline.Shown(run);
   const std::string when =
       moment.calls == BetweenCalls::kLength   ? " between cmap_get for its length and for its value"
       : moment.calls == BetweenCalls::kListed ? " after cmap_iter_next has named it"
@@ -137,21 +147,17 @@ const Between* MomentOf(const Baseline& baseline, const Trial& trial) {
 
 // Tells whether the program has connected after this time, and went on for a while.
 bool ConnectedAfter(Nanos at_ns, const ProgramOutcome& run) {
-  std::string_view asked;
-  for (std::string_view trace = run.trace; !trace.empty();) {
-    const TraceLine line = TakeLine(trace);
-    const Nanos now_ns = ParseNumber<Nanos>(line.time).value_or(0);
-    if (line.mark == '>') asked = line.Word(1).starts_with("initialize") ? line.Word(0) : "";
-    if (line.mark != '<' || line.Word(0) != asked || now_ns < at_ns) continue;
-    if (line.Word(1) == "CS_OK" && run.end_ns - now_ns >= kSecond) return true;
-  }
-  return false;
+  return std::ranges::any_of(run.history().calls, [&](const Call& call) {
+    return MakesConnection(call.op) && call.IsOk() && call.end_ns >= at_ns &&
+           run.end_ns - call.end_ns >= kSecond;
+  });
 }
 
 // Finds a program that tracks the whole name of a key as a prefix, and takes a longer name for it.
-Finding JudgeNeighbour(const Baseline& baseline, const Between& moment, const ProgramOutcome& run) {
-  const LineCounts quiet = CountLines(ShownBy(baseline.run), baseline.ignored);
-  const LineCounts output = CountLines(ShownBy(run), baseline.ignored);
+MaybeFinding JudgeNeighbour(const Baseline& baseline, const Between& moment,
+                            const ProgramOutcome& run) {
+  const LineCounts quiet = baseline.Shown(baseline.run);
+  const LineCounts output = baseline.Shown(run);
   const std::vector<std::string> added = Lacking(output, quiet);
   std::string value = FormatValue(*moment.change().value);
   value.erase(0, value.find(':') + 1);
@@ -167,54 +173,51 @@ Finding JudgeNeighbour(const Baseline& baseline, const Between& moment, const Pr
 }
 
 // Judges a program that follows a key. The last change must reach it, however it hears of it.
-Finding JudgeFollowed(const Baseline& baseline, const Between& moment, const ProgramOutcome& run) {
+MaybeFinding JudgeFollowed(const Baseline& baseline, const Between& moment,
+                           const ProgramOutcome& run) {
   const Step& change = moment.change();
   const std::string& key = *change.key;
-  if (run.ending != baseline.run.ending || CouldLearn(run.trace, change)) return {};
-  if (run.end_ns - change.after_ns.value_or(0) < kSecond) return {};
+  if (run.ending != baseline.run.ending || CouldLearn(run, change)) return {};
+  if (run.end_ns - TimeOf(change) < kSecond) return {};
   if (moment.calls == BetweenCalls::kAway) {
     if (!ConnectedAfter(*change.after_ns, run)) return {};
     return ProgramFinding{FindingKind::kNoRecovery,
                           "it connects again, but then does not read " + key +
                               " again, so that it misses what changed meanwhile",
-                          {},
-                          std::to_string(static_cast<int>(OmissionKind::kNeverReads))};
+                          kNeverReads};
   }
   if (moment.steps.size() > 1) {
     return ProgramFinding{FindingKind::kStopped,
                           "it tracks " + key +
                               " without CMAP_TRACK_ADD, so that it does not hear " +
                               "of the key if it is deleted and made again",
-                          {},
                           "remade"};
   }
-  if (HeardIn(run.trace, {}, 0, INT64_MAX) > 0) return {};
+  if (!run.history().callbacks.empty()) return {};
   return ProgramFinding{FindingKind::kStopped,
                         "it tracks " + key + ", but never reads an event: it does not call " +
                             "cmap_dispatch when the descriptor of cmap_fd_get is ready",
-                        {},
                         "unread"};
 }
 
 }  // namespace
 
-Finding JudgeBetween(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                     bool told) {
+MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                          bool told) {
   const Between* const moment = MomentOf(baseline, trial);
   if (moment == nullptr) return {};
   if (moment->calls == BetweenCalls::kWaits && !moment->old_text.empty()) {
     if (auto finding = JudgeNeighbour(baseline, *moment, run)) return finding;
   }
   if (moment->calls >= BetweenCalls::kAway) return JudgeFollowed(baseline, *moment, run);
-  const auto ending = ParseEnding(run.ending);
-  const bool waits = ending == EndingKind::kDeadlock || ending == EndingKind::kStall ||
-                     ending == EndingKind::kUntil;
+  const bool waits = !EndsItself(run);
   if (told || (run.ending != baseline.run.ending && !waits)) return {};
   if (moment->calls == BetweenCalls::kTracked) return JudgeTracked(baseline, *moment, run);
-  return waits ? Finding() : JudgeReads(baseline, *moment, run);
+  return waits ? MaybeFinding() : JudgeReads(baseline, *moment, run);
 }
 
-Finding JudgeInterrupted(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
+                              const ProgramOutcome& run) {
   if (trial.size() != 1 || trial.faults.empty()) return {};
   const Fault& fault = trial.faults.front();
   const auto& survived = baseline.survived;
@@ -222,17 +225,15 @@ Finding JudgeInterrupted(const Baseline& baseline, const Trial& trial, const Pro
       std::find(survived.begin(), survived.end(), fault.number) == survived.end()) {
     return {};
   }
-  const CallSite struck = SiteOf(run.struck.empty() ? std::string_view() : run.struck.front());
+  const CallSite struck = StrikeSite(run);
   if (struck.in_library && struck.function != "cmap_dispatch") return {};
   if (ParseEnding(run.ending) != EndingKind::kExit || run.end_ns + kSecond > baseline.run.end_ns) {
     return {};
   }
   // A program that ends by itself may wait for less time, unless it watches a key.
-  const bool watches =
-      std::any_of(baseline.between.begin(), baseline.between.end(),
-                  [](const Between& one) { return one.calls == BetweenCalls::kWaits; });
-  if (baseline.signal_ns < 0 && !watches &&
-      Lacking(baseline.lines, CountLines(ShownBy(run), baseline.ignored)).empty()) {
+  const bool watches = std::ranges::any_of(
+      baseline.between, [](const Between& one) { return one.calls == BetweenCalls::kWaits; });
+  if (baseline.signal_ns < 0 && !watches && Lacking(baseline.lines, baseline.Shown(run)).empty()) {
     return {};
   }
   const std::string signal = SignalName(fault.number);
@@ -242,7 +243,6 @@ Finding JudgeInterrupted(const Baseline& baseline, const Trial& trial, const Pro
           (struck.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
           ", though it has a handler for " + signal +
           " and goes on after it elsewhere; after EINTR wait again",
-      {},
       "interrupted"};
 }
 

@@ -2,15 +2,15 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <string_view>
 
 #include "conformance/programs/findings/call_site.h"
-#include "conformance/programs/judges/judge_forgotten.h"
+#include "conformance/programs/history.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/library_fault.h"
-#include "conformance/programs/other_maps.h"
-#include "conformance/programs/reactions/calls.h"
-#include "conformance/programs/reactions/responses.h"
-#include "conformance/programs/trials/repetitions.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/statements.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim::inline programs {
@@ -23,16 +23,6 @@ constexpr size_t kResults = 8;  // after the trouble: they tell how the program 
 // Others first set all keys again that a restart has lost. Then they change one key, and change it
 // back.
 Nanos RestoredAt(const Baseline& baseline) { return baseline.signal_ns + kSettle; }
-
-Step SetStep(const std::string& key, const Value& value, Nanos at_ns) {
-  Step step;
-  step.op = Op::kSet;
-  step.by = Actor::kService;  // the service may change all keys
-  step.after_ns = at_ns;
-  step.key = key;
-  step.value = value;
-  return step;
-}
 
 // Returns the last value that others give each key.
 std::map<std::string, Value> LastValues(const Plan& plan) {
@@ -66,10 +56,10 @@ std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key)
   const std::map<std::string, Value> values = LastValues(baseline.plan);
   std::vector<Step> steps;
   steps.reserve(values.size() + 2);
-  for (const auto& [name, value] : values) steps.push_back(SetStep(name, value, begin_ns));
+  for (const auto& [name, value] : values) steps.push_back(ChangeAt(name, value, begin_ns));
   const Value& last = values.at(key);
-  steps.push_back(SetStep(key, EarlierValue(baseline.plan, key, last), begin_ns + kSettle));
-  steps.push_back(SetStep(key, last, begin_ns + 2 * kSettle));
+  steps.push_back(ChangeAt(key, EarlierValue(baseline.plan, key, last), begin_ns + kSettle));
+  steps.push_back(ChangeAt(key, last, begin_ns + 2 * kSettle));
   return steps;
 }
 
@@ -91,11 +81,11 @@ Plan Unchanged(const Baseline& baseline, Plan plan) {
 // Describes how the program went on: where it had the trouble, and what its next calls returned.
 std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty()) return TroubleText(trial) + std::to_string(TimeOf(trial.steps.front()));
-  const CallSite site = SiteOf(run.struck.empty() ? std::string_view() : run.struck.front());
+  const CallSite site = StrikeSite(run);
   std::string way = site.function + " " + site.program;
-  const Nanos struck_ns = FirstStrike(run.trace);
+  const Nanos struck_ns = run.history().first_strike();
   size_t results = 0;
-  for (const Call& call : CallsIn(run.trace)) {
+  for (const Call& call : run.history().calls) {
     if (call.end_ns < struck_ns) continue;
     way += " " + std::string(OpName(call.op)) + " " + std::string(call.result);
     if (++results == kResults) break;
@@ -120,12 +110,12 @@ void FurtherTrials::Add(size_t index, const Trial& trial, const ProgramOutcome& 
   if (keys_.empty() || Repetitions(trial) > 0 || run.ending != baseline_.run.ending) return;
   const TroubleMeaning meaning = MeaningOf(trial);
   if (meaning.service_gone || meaning.service_waits || meaning.takes_time || meaning.signals ||
-      meaning.surprises || TroubleEnd(baseline_, trial, run.trace) == INT64_MAX) {
+      meaning.surprises || TroubleEnd(baseline_, trial, run) == INT64_MAX) {
     return;
   }
-  const LineCounts done = DoneIn(baseline_.run, baseline_.ignored_in_responses);
+  const LineCounts done = baseline_.Done(baseline_.run);
   if (CompareCourse(run.trace, baseline_.run.trace) == Course::kSame &&
-      Lacking(done, DoneIn(run, baseline_.ignored_in_responses)).empty()) {
+      Lacking(done, baseline_.Done(run)).empty()) {
     return;
   }
   // Where libcmap does nothing any more, the program need not react.
@@ -155,8 +145,7 @@ std::vector<Trial> FurtherTrials::Take() {
 }
 
 bool IsFurther(const Baseline& baseline, const Trial& trial) {
-  return baseline.signal_ns >= 0 &&
-         std::any_of(trial.steps.begin(), trial.steps.end(), [&](const Step& step) {
+  return baseline.signal_ns >= 0 && std::ranges::any_of(trial.steps, [&](const Step& step) {
            return IsChange(step) && TimeOf(step) > RestoredAt(baseline);
          });
 }
@@ -174,27 +163,22 @@ FurtherPlans FurtherPlansOf(const Baseline& baseline, const Trial& trial) {
   return plans;
 }
 
-std::optional<ProgramFinding> JudgeFurther(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run,
-                                           const ProgramOutcome& unchanged,
-                                           const ProgramOutcome& usual,
-                                           const ProgramOutcome& usual_unchanged) {
+MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                          const ProgramOutcome& unchanged, const ProgramOutcome& usual,
+                          const ProgramOutcome& usual_unchanged) {
   for (const ProgramOutcome* const one : {&run, &unchanged, &usual, &usual_unchanged}) {
     if (one->ending != baseline.run.ending) return {};
   }
   const Trial trouble = TroubleOf(baseline, trial);
   if (auto forgotten = JudgeForgotten(baseline, trouble, run)) return forgotten;
-  const auto done = [&](const ProgramOutcome& one) {
-    return DoneIn(one, baseline.ignored_in_responses);
-  };
-  const std::vector<std::string> owed = Lacking(done(usual), done(usual_unchanged));
-  if (owed.empty() || done(run) != done(unchanged)) return {};
+  const std::vector<std::string> owed =
+      Lacking(baseline.Done(usual), baseline.Done(usual_unchanged));
+  if (owed.empty() || baseline.Done(run) != baseline.Done(unchanged)) return {};
   ProgramFinding finding = {
       FindingKind::kStopped,
       "it goes on, but long after the trouble it " + NotDone(baseline, owed) + " when " +
           trial.steps.back().key.value_or(std::string()) +
           " changes: perhaps a thread, or the part that listens, has ended at the error",
-      {},
       "deaf"};
   finding.library = LibraryFault(baseline, trouble, run, finding.kind);
   return finding;

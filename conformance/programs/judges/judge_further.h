@@ -12,7 +12,6 @@
 #include <cstddef>
 #include <map>
 #include <mutex>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -50,11 +49,9 @@ struct FurtherPlans {
 [[nodiscard]] FurtherPlans FurtherPlansOf(const Baseline& baseline, const Trial& trial);
 
 // The runs are those of the plans.
-[[nodiscard]] std::optional<ProgramFinding> JudgeFurther(const Baseline& baseline,
-                                                         const Trial& trial,
-                                                         const ProgramOutcome& run,
-                                                         const ProgramOutcome& unchanged,
-                                                         const ProgramOutcome& usual,
-                                                         const ProgramOutcome& usual_unchanged);
+[[nodiscard]] MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run, const ProgramOutcome& unchanged,
+                                        const ProgramOutcome& usual,
+                                        const ProgramOutcome& usual_unchanged);
 
 }  // namespace cmapsim::programs

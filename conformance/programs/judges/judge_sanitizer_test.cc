@@ -1,6 +1,6 @@
-#include "conformance/programs/judges/judge_sanitizer.h"
-
 #include <gtest/gtest.h>
+
+#include "conformance/programs/judges/judges.h"
 
 namespace cmapsim::inline programs {
 namespace {

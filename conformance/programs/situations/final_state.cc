@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "conformance/programs/lines.h"
-#include "conformance/programs/other_maps.h"
-#include "conformance/programs/reactions/responses.h"
-#include "conformance/programs/trials/repetitions.h"
-#include "sim/core/text.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/statements.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/trials.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 #include "sim/trace/trace.h"
@@ -54,19 +54,15 @@ std::vector<std::string> OwnKeys(const Baseline& baseline, const ProgramOutcome&
 // has heard of this one, or has looked at the key since.
 bool Follows(const ProgramOutcome& run, const Step& change) {
   constexpr int32_t kAll = kTrackAdd | kTrackModify | kTrackDelete;
-  std::string name;
-  AppendTraceKey(*change.key, name);
-  for (std::string_view trace = run.trace; !trace.empty();) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '>' && line.mark != '!') continue;
-    const std::string_view key = FieldIn(line.rest, "key");
-    const int64_t mask = NumberIn(line.rest, "track").value_or(0);
-    const bool tracks = line.mark == '>' && (mask & kAll) == kAll;
-    if (tracks && ((mask & kTrackPrefix) != 0 ? name.starts_with(key) : name == key)) return true;
-    const bool later = ParseNumber<Nanos>(line.time).value_or(0) >= TimeOf(change);
-    if (later && key == name) return true;
-  }
-  return false;
+  const std::string name = NameInTrace(*change.key);
+  const auto follows = [&](const Call& call) {
+    const bool covers =
+        (call.mask & kTrackPrefix) != 0 ? name.starts_with(call.name) : name == call.name;
+    return ((call.mask & kAll) == kAll && covers) ||
+           (call.name == name && call.begin_ns >= TimeOf(change));
+  };
+  return std::ranges::any_of(run.history().calls, follows) ||
+         run.history().Heard(*change.key, TimeOf(change), INT64_MAX) > 0;
 }
 
 std::string Text(const std::vector<std::string>& lines, size_t same) {
@@ -96,7 +92,7 @@ bool MakeFirst(const Step& step, Plan& plan) {
   if (step.op == Op::kSet) keys.push_back({*step.key, *step.value, false, step.map});
   if (step.op == Op::kSet || plan.keys) return true;
   const std::vector<FirstKey> fresh = FreshFirstKeys();
-  return std::none_of(fresh.begin(), fresh.end(), is_it);
+  return std::ranges::none_of(fresh, is_it);
 }
 
 }  // namespace
@@ -131,7 +127,7 @@ std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
   if (!trial.faults.empty() || !trial.switches.empty() || Repetitions(trial) > 0) {
     return std::nullopt;
   }
-  if (!std::all_of(trial.steps.begin(), trial.steps.end(), IsChange)) return std::nullopt;
+  if (!std::ranges::all_of(trial.steps, IsChange)) return std::nullopt;
   Plan before = PlanOf(plan, trial);
   std::stable_sort(before.steps.begin(), before.steps.end(),
                    [](const Step& a, const Step& b) { return TimeOf(a) < TimeOf(b); });
@@ -152,7 +148,7 @@ std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
   const Step& change = trial.steps.back();
   if (!change.value || *change.value != LongText()) return std::nullopt;
   const auto& steps = baseline.plan.steps;
-  const bool words = std::any_of(steps.begin(), steps.end(), [&change](const Step& step) {
+  const bool words = std::ranges::any_of(steps, [&change](const Step& step) {
     return step.key == change.key && step.value && step.value->type == ValueType::kString &&
            step.value->bytes.find(' ') != std::string::npos;
   });
@@ -160,8 +156,8 @@ std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
   return Trial{{}, {After(change, Op::kDelete, std::nullopt, *change.after_ns)}};
 }
 
-std::optional<ProgramFinding> JudgeFinalState(const Baseline& baseline, const Trial& trial,
-                                              const ProgramOutcome& run, const FreshRuns& fresh) {
+MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
+                             const ProgramOutcome& run, const FreshRuns& fresh) {
   for (const ProgramOutcome* const one : {&run, &fresh.usual, &fresh.last}) {
     if (one->ending != baseline.run.ending) return {};
   }
@@ -169,7 +165,7 @@ std::optional<ProgramFinding> JudgeFinalState(const Baseline& baseline, const Tr
   if (TimeOf(change) < baseline.change_ns || !Follows(run, change)) return {};
   const std::string key = *change.key;
   const auto finding = [](std::string detail) {
-    return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail), {}, "state"};
+    return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail), "state"};
   };
   const auto lines_of = [&baseline](const std::string& text) {
     return Masked(text, baseline.ignored);
@@ -198,7 +194,7 @@ std::optional<ProgramFinding> JudgeFinalState(const Baseline& baseline, const Tr
     }
   }
   const auto compare = [&](const auto& now, const auto& then, const auto& before,
-                           const auto& begun) -> std::optional<ProgramFinding> {
+                           const auto& begun) -> MaybeFinding {
     if (before.empty() || before != begun || then.empty() || then == now) return {};
     const auto [a, b] = std::mismatch(now.begin(), now.end(), then.begin(), then.end());
     return finding("it leaves " + (a == now.end() ? "nothing" : QuotedLine(*a)) +

@@ -31,9 +31,7 @@ struct FreshRuns {
 // may be too long to be right, but not a text with several words. Nothing: it is none.
 [[nodiscard]] std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial);
 
-[[nodiscard]] std::optional<ProgramFinding> JudgeFinalState(const Baseline& baseline,
-                                                            const Trial& trial,
-                                                            const ProgramOutcome& run,
-                                                            const FreshRuns& fresh);
+[[nodiscard]] MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
+                                           const ProgramOutcome& run, const FreshRuns& fresh);
 
 }  // namespace cmapsim::programs

@@ -5,14 +5,14 @@
 #include <iterator>
 #include <map>
 #include <string>
-#include <string_view>
 #include <utility>
 
+#include "conformance/programs/history.h"
 #include "conformance/programs/lines.h"
-#include "conformance/programs/reactions/calls.h"
-#include "conformance/programs/reactions/responses.h"
+#include "conformance/programs/responses.h"
 #include "conformance/programs/situations/waits.h"
-#include "conformance/programs/trials/early_calls.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/points_worth.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
 
@@ -69,9 +69,9 @@ bool IsPeriodic(const std::vector<Wait>& waits, std::vector<Wait>::const_iterato
 }
 
 // Returns when the program first changed the map in this way, for each change.
-std::map<std::string, Nanos> OwnChanges(std::string_view trace) {
+std::map<std::string, Nanos> OwnChanges(const ProgramOutcome& run) {
   std::map<std::string, Nanos> changes;
-  for (const Call& call : CallsIn(trace)) {
+  for (const Call& call : run.history().calls) {
     if (!call.Changes()) continue;
     std::string change(OpName(call.op));
     change.append(" ").append(call.key).append(" ").append(call.given);
@@ -90,20 +90,12 @@ bool IsEarly(const Baseline& baseline, const Wait& cut, const ProgramOutcome& ru
       (baseline.change_ns < 0 || run.end_ns < baseline.change_ns)) {
     return true;
   }
-  const std::map<std::string, Nanos> usual = OwnChanges(baseline.run.trace);
-  const std::map<std::string, Nanos> changes = OwnChanges(run.trace);
-  return std::any_of(changes.begin(), changes.end(), [&](const auto& change) {
+  const std::map<std::string, Nanos> usual = OwnChanges(baseline.run);
+  const std::map<std::string, Nanos> changes = OwnChanges(run);
+  return std::ranges::any_of(changes, [&](const auto& change) {
     const auto one = usual.find(change.first);
     return one != usual.end() && one->second >= cut.end_ns && is_early(change.second, one->second);
   });
-}
-
-Nanos LastSignal(const Plan& plan) {
-  Nanos last_ns = -1;
-  for (const Step& step : plan.steps) {
-    if (step.op == Op::kSignal) last_ns = std::max(last_ns, TimeOf(step));
-  }
-  return last_ns;
 }
 
 }  // namespace
@@ -128,8 +120,8 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
   }
 }
 
-std::optional<ProgramFinding> JudgeLostSignal(const Baseline& baseline, const Trial& trial,
-                                              const ProgramOutcome& run, ProgramRunner& runner) {
+MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
+                             const ProgramOutcome& run, ProgramRunner& runner) {
   const int signal = LostSignal(trial);
   const std::string when = " if " + SignalName(signal) +
                            " comes before it waits, when it has looked at its flag: use ppoll, "
@@ -139,8 +131,8 @@ std::optional<ProgramFinding> JudgeLostSignal(const Baseline& baseline, const Tr
     const Nanos until_ns =
         paused ? LastSignal(PlanOf(baseline.plan, trial)) : TimeOf(trial.steps.front());
     if (run.end_ns < until_ns) return {};
-    return ProgramFinding{
-        FindingKind::kNoEnd, "it goes on until something else happens" + when, {}, "lost signal"};
+    return ProgramFinding{FindingKind::kNoEnd, "it goes on until something else happens" + when,
+                          "lost signal"};
   }
   if (run.ending != baseline.run.ending) return {};
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);
@@ -152,12 +144,12 @@ std::optional<ProgramFinding> JudgeLostSignal(const Baseline& baseline, const Tr
   if (!usual || usual->ending != run.ending) return {};
   const auto lacking = OnlyIn(*usual, baseline.run, run, baseline.ignored_in_responses);
   if (lacking.empty()) return {};
-  return ProgramFinding{
-      FindingKind::kStopped, "it " + NotDone(baseline, lacking) + when, {}, "lost signal"};
+  return ProgramFinding{FindingKind::kStopped, "it " + NotDone(baseline, lacking) + when,
+                        "lost signal"};
 }
 
-std::optional<ProgramFinding> JudgeCutWait(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run, ProgramRunner& runner) {
+MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                          ProgramRunner& runner) {
   if (trial.size() != 1 || trial.faults.empty()) return {};
   const Fault& fault = trial.faults.front();
   if (fault.kind != FaultKind::kHostSignal || !Has(baseline.survived, fault.number)) return {};
@@ -178,12 +170,11 @@ std::optional<ProgramFinding> JudgeCutWait(const Baseline& baseline, const Trial
   const std::string why = " when " + signal + " ends " + CallOf(*cut) + " early, as if " +
                           FormatDuration(cut->timeout_ns) + " had passed: wait for the rest";
   if (early && !IsEarly(baseline, *cut, *whole)) {
-    return ProgramFinding{FindingKind::kWrongAnswer, "it goes on" + why, {}, "cut wait"};
+    return ProgramFinding{FindingKind::kWrongAnswer, "it goes on" + why, "cut wait"};
   }
   const auto odd = OnlyIn(run, baseline.run, *whole, baseline.ignored_in_responses);
   if (odd.empty()) return {};
-  return ProgramFinding{
-      FindingKind::kWrongAnswer, "it does " + QuotedLines(odd) + why, {}, "cut wait"};
+  return ProgramFinding{FindingKind::kWrongAnswer, "it does " + QuotedLines(odd) + why, "cut wait"};
 }
 
 }  // namespace cmapsim::programs

@@ -5,7 +5,6 @@
 // Both do one thing if the signal comes during the wait, and another if it comes just before.
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "conformance/programs/baseline.h"
@@ -19,13 +18,9 @@ namespace cmapsim::inline programs {
 void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials);
 
 // `runner`: runs the program with the same signal at the other time.
-[[nodiscard]] std::optional<ProgramFinding> JudgeLostSignal(const Baseline& baseline,
-                                                            const Trial& trial,
-                                                            const ProgramOutcome& run,
-                                                            ProgramRunner& runner);
-[[nodiscard]] std::optional<ProgramFinding> JudgeCutWait(const Baseline& baseline,
-                                                         const Trial& trial,
-                                                         const ProgramOutcome& run,
-                                                         ProgramRunner& runner);
+[[nodiscard]] MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
+                                           const ProgramOutcome& run, ProgramRunner& runner);
+[[nodiscard]] MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run, ProgramRunner& runner);
 
 }  // namespace cmapsim::programs

@@ -5,13 +5,12 @@
 #include <string>
 #include <utility>
 
+#include "conformance/programs/history.h"
 #include "conformance/programs/lines.h"
-#include "conformance/programs/reactions/calls.h"
-#include "conformance/programs/reactions/responses.h"
 #include "conformance/programs/situations/waits.h"
+#include "conformance/programs/steps.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -63,9 +62,8 @@ bool IsLongPause(const Trial& trial) {
 }  // namespace
 
 void AddSilence(const Baseline& baseline, std::vector<Trial>& trials) {
-  const std::vector<Call> calls = CallsIn(baseline.run.trace);
-  const bool asks =
-      std::any_of(calls.begin(), calls.end(), [](const Call& call) { return call.request > 0; });
+  const std::vector<Call>& calls = baseline.run.history().calls;
+  const bool asks = std::ranges::any_of(calls, [](const Call& call) { return call.request > 0; });
   if (asks && EndsAlone(baseline)) trials.push_back({{LongPause()}, {}});
   if (auto steps = TakenBack(baseline); !steps.empty()) trials.push_back({{}, std::move(steps)});
 }
@@ -75,18 +73,16 @@ bool IsSilence(const Baseline& baseline, const Trial& trial) {
   return trial.faults.empty() && !trial.steps.empty() && trial.steps == TakenBack(baseline);
 }
 
-std::optional<ProgramFinding> JudgeSilence(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run) {
+MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (run.ending != baseline.run.ending || run.end_ns < baseline.run.end_ns + kSecond) return {};
-  const LineCounts usual = DoneIn(baseline.run, baseline.ignored_in_responses);
-  if (usual.empty() || DoneIn(run, baseline.ignored_in_responses) != usual) return {};
+  const LineCounts usual = baseline.Done(baseline.run);
+  if (usual.empty() || baseline.Done(run) != usual) return {};
   const std::string until = FormatDuration(run.end_ns / kSecond * kSecond);
   if (IsLongPause(trial)) {
     if (run.end_ns >= trial.faults.front().delay_ns) return {};
     return ProgramFinding{FindingKind::kWrongAnswer,
                           "it waits until " + until + " for the service, which does not answer, " +
                               "and then goes on as if it had",
-                          {},
                           "silence"};
   }
   std::string key;
@@ -96,7 +92,6 @@ std::optional<ProgramFinding> JudgeSilence(const Baseline& baseline, const Trial
   return ProgramFinding{FindingKind::kWrongAnswer,
                         "it waits until " + until + " for a change of " + key +
                             " that does not last, and then goes on as if it had come",
-                        {},
                         "silence"};
 }
 

@@ -2,7 +2,6 @@
 // give up after a while, and go on as if it had done so.
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "conformance/programs/baseline.h"
@@ -19,8 +18,7 @@ void AddSilence(const Baseline& baseline, std::vector<Trial>& trials);
 [[nodiscard]] bool IsSilence(const Baseline& baseline, const Trial& trial);
 
 // `trial`: one of these two.
-[[nodiscard]] std::optional<ProgramFinding> JudgeSilence(const Baseline& baseline,
-                                                         const Trial& trial,
-                                                         const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run);
 
 }  // namespace cmapsim::programs

@@ -7,9 +7,11 @@
 #include <string>
 #include <utility>
 
+#include "conformance/programs/steps.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
+#include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
@@ -52,11 +54,8 @@ Trial JustBefore(const Wait& wait, int signal, Nanos late_ns) {
   if (!ParseFaultName("host." + std::string(LibcCallName(wait.call)) + ".delay", late)) return {};
   late.nth = wait.nth;
   late.delay_ns = late_ns;
-  Step told;
-  told.op = Op::kSignal;
-  told.signal = signal;
-  told.after_ns = wait.begin_ns + std::min(late_ns, wait.end_ns - wait.begin_ns) / 2;
-  return {{late}, {told}};
+  const Nanos at_ns = wait.begin_ns + std::min(late_ns, wait.end_ns - wait.begin_ns) / 2;
+  return {{late}, {SignalAt(signal, at_ns)}};
 }
 
 Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal, Nanos quiet_ns) {
@@ -82,13 +81,33 @@ Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal, Nanos q
     told->number = signal;
   }
   if (!told) return {};
-  Step later;
-  later.op = Op::kSet;
-  later.by = Actor::kService;
-  later.after_ns = wait.begin_ns + quiet_ns;
-  later.key = kNobodysKey;
-  later.value = Value::Integer(ValueType::kUInt8, 1);
-  return {{*told}, {later}};
+  const Value value = Value::Integer(ValueType::kUInt8, 1);
+  return {{*told}, {ChangeAt(std::string(kNobodysKey), value, wait.begin_ns + quiet_ns)}};
+}
+
+MetWaits::MetWaits(std::string_view trace) {
+  std::vector<Nanos>* answers = nullptr;  // the last of these is awaited
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark != '|') answers = nullptr;
+    if (line.mark != '|') continue;
+    const std::string_view word = line.Word(0);
+    if (word == "connect" || word == "service") {
+      answers = word == "connect" ? &connections_ : &requests_;
+      answers->push_back(0);
+    }
+    const Nanos timeout_ns = NumberIn(line.rest, "timeout").value_or(0);
+    if (answers != nullptr) answers->back() = std::max(answers->back(), timeout_ns);
+  }
+}
+
+Nanos MetWaits::For(const Fault& fault) const {
+  const FaultRow& row = RowOf(fault.kind);
+  if (!row.Takes(FaultField::kDelay) || fault.nth < 1) return 0;
+  if (row.counts != FaultCounts::kConnections && row.counts != FaultCounts::kRequests) return 0;
+  const auto& waits = row.counts == FaultCounts::kConnections ? connections_ : requests_;
+  const auto index = static_cast<size_t>(fault.nth - 1);
+  return index < waits.size() ? waits[index] : 0;
 }
 
 }  // namespace cmapsim::programs

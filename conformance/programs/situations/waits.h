@@ -11,6 +11,7 @@
 
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/time.h"
+#include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim::inline programs {
@@ -39,5 +40,20 @@ struct Wait {
 // Then nothing happens for `quiet_ns`. Without faults: there is no request.
 [[nodiscard]] Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal,
                                  Nanos quiet_ns);
+
+// Finds how long a program waits for an answer of the service before it gives up.
+//
+//   const MetWaits waits(baseline.run.trace);
+//   waits.For(fault)      // the program waits 10 s for the answer that this fault delays
+class MetWaits {
+ public:
+  explicit MetWaits(std::string_view trace);
+  // 0: the program waits as long as it takes, or the fault delays no answer.
+  [[nodiscard]] Nanos For(const Fault& fault) const;
+
+ private:
+  std::vector<Nanos> connections_;  // by the index of the occurrence, from 0
+  std::vector<Nanos> requests_;
+};
 
 }  // namespace cmapsim::programs

@@ -10,7 +10,8 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/programs/reactions/calls.h"
+#include "conformance/programs/history.h"
+#include "conformance/programs/steps.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/operations.h"
@@ -54,7 +55,7 @@ Value Other(const std::optional<Value>& value) {
 class Finder {
  public:
   Finder(const ProgramOutcome& run, const Others& others)
-      : run_(run), others_(others), plan_(*others.plan), calls_(CallsIn(run.trace)) {
+      : run_(run), others_(others), plan_(*others.plan), calls_(run.history().calls) {
     for (const Call& call : calls_) {
       if (call.Changes()) owned_.insert(call.key);
       if (call.op == Op::kIterNext) listed_.insert(call.key);
@@ -64,7 +65,7 @@ class Finder {
   std::vector<Between> Find() {
     for (size_t i = 0; i < calls_.size() && found_.size() < kMost; ++i) {
       const Call& call = calls_[i];
-      const bool there = call.result == "CS_OK";
+      const bool there = call.IsOk();
       if (!call.Finds() || call.key.empty() || call.request == 0) continue;
       if ((!there && call.result != "CS_ERR_NOT_EXIST") || Owns(call.key)) continue;
       const auto from = calls_.begin() + static_cast<ptrdiff_t>(i) + 1;
@@ -102,7 +103,7 @@ class Finder {
   // Returns what others set the key to later. Such a change can as well come earlier.
   [[nodiscard]] std::optional<Value> Planned(const Call& call) const {
     for (const Step& step : plan_.steps) {
-      if (step.op == Op::kSet && step.key == call.key && step.after_ns.value_or(0) > call.at_ns) {
+      if (step.op == Op::kSet && step.key == call.key && TimeOf(step) > call.at_ns) {
         return step.value;
       }
     }
@@ -120,7 +121,7 @@ class Finder {
   void FindFollowed() {
     std::map<std::string, bool> met;
     for (auto at = calls_.begin(); at != calls_.end() && met.size() < kKeysMost; ++at) {
-      if (at->op != Op::kTrackAdd || at->result != "CS_OK" || at->key.empty()) continue;
+      if (at->op != Op::kTrackAdd || !at->IsOk() || at->key.empty()) continue;
       if (Ends(at) || !met.try_emplace(at->key).second) continue;
       const auto read = std::find_if(calls_.begin(), calls_.end(), [&](const Call& call) {
         return call.Reads() && at->Covers(call.key) && !Owns(call.key) && Follows(*at, call.key);
@@ -154,8 +155,8 @@ class Finder {
       const auto tracks = [&key](const Call& call) {
         return call.op == Op::kTrackAdd && call.Covers(key);
       };
-      if (std::none_of(calls_.begin(), calls_.end(), reads) || Owns(key) ||
-          std::any_of(calls_.begin(), calls_.end(), tracks) || !met.try_emplace(key).second) {
+      if (std::ranges::none_of(calls_, reads) || Owns(key) || std::ranges::any_of(calls_, tracks) ||
+          !met.try_emplace(key).second) {
         continue;
       }
       const Nanos time_ns = until_ns - others_.change_ns;
@@ -177,52 +178,28 @@ class Finder {
   }
 
   void AddFollowed(const std::string& key, Nanos at_ns, bool reads) {
-    Step set;
-    set.op = Op::kSet;
-    set.by = Actor::kService;
-    set.after_ns = at_ns;
-    set.key = key;
-    set.value = Other(ValueAtEnd(key));
+    Step set = ChangeAt(key, Other(ValueAtEnd(key)), at_ns);
     found_.push_back({BetweenCalls::kWaits, {}, {set}, {}, {}});
     // A program that only follows events need not know the value.
     if (reads) AddAway(std::move(set));
   }
 
   void AddAway(Step set) {
-    Step service;
-    service.op = Op::kService;
-    service.after_ns = set.after_ns;
-    service.action = ServiceAction::kKill;
-    Between away = {BetweenCalls::kAway, {}, {service}, {}, {}};
-    service.action = ServiceAction::kStart;
-    away.steps.push_back(service);
-    away.steps.push_back(std::move(set));
-    found_.push_back(std::move(away));
+    const Step dies = ServiceAt(ServiceAction::kKill, TimeOf(set));
+    const Step starts = ServiceAt(ServiceAction::kStart, TimeOf(set));
+    found_.push_back({BetweenCalls::kAway, {}, {dies, starts, std::move(set)}, {}, {}});
   }
 
   // A tracker that hears of deletions must also hear when the key is made again.
   void AddRemade(const Call& tracked, Nanos at_ns) {
     if ((tracked.mask & kTrackAdd) != 0 || (tracked.mask & kTrackDelete) == 0) return;
-    Step step;
-    step.op = Op::kDelete;
-    step.by = Actor::kService;
-    step.after_ns = at_ns;
-    step.key = tracked.key;
-    Between remade = {BetweenCalls::kWaits, {}, {step}, {}, {}};
-    step.op = Op::kSet;
-    step.after_ns = at_ns + kMillisecond;
-    step.value = Other(ValueAtEnd(tracked.key));
-    remade.steps.push_back(std::move(step));
-    found_.push_back(std::move(remade));
+    const Step goes = ChangeAt(tracked.key, std::nullopt, at_ns);
+    const Step comes = ChangeAt(tracked.key, Other(ValueAtEnd(tracked.key)), at_ns + kMillisecond);
+    found_.push_back({BetweenCalls::kWaits, {}, {goes, comes}, {}, {}});
   }
 
   [[nodiscard]] std::optional<Value> ValueAtEnd(const std::string& key) const {
-    std::string name;
-    AppendTraceKey(key, name);
-    for (const std::string& line : SplitLines(run_.keys)) {
-      if (line.starts_with(name + " ")) return ParseValue(line.substr(name.size() + 1));
-    }
-    return std::nullopt;
+    return ParseValue(ValueIn(run_.keys, NameInTrace(key)));
   }
 
   void AddTracked(const Call& call, const Call& tracked) {
@@ -238,8 +215,8 @@ class Finder {
   void AddAfterList(const Call& listed, const Call& tracked) {
     Call end = listed;
     end.key = tracked.key + "cmapsim";
-    if (std::any_of(found_.begin(), found_.end(),
-                    [&end](const Between& one) { return one.change().key == end.key; })) {
+    if (std::ranges::any_of(found_,
+                            [&end](const Between& one) { return one.change().key == end.key; })) {
       return;
     }
     for (const Call* call = &listed; call != &tracked; ++call) {
@@ -272,25 +249,20 @@ class Finder {
     if (++met_[{calls, call.op, sort}] > kAlikeMoments) return;
     // Whether an earlier change of the plan came before or after this moment would be unclear.
     for (const Step& step : plan_.steps) {
-      if (step.key == call.key && step.after_ns.value_or(0) <= call.at_ns + kLate) return;
+      if (step.key == call.key && TimeOf(step) <= call.at_ns + kLate) return;
     }
     Fault late;
     late.kind = FaultKind::kServiceReplyDelay;
     late.nth = call.request;
     late.delay_ns = kLate;
-    Step change;
-    change.op = now ? Op::kSet : Op::kDelete;
-    change.by = Actor::kService;  // the service may change all keys
-    change.after_ns = call.at_ns + kLate / 2;
-    change.key = call.key;
-    change.value = std::move(now);
+    Step change = ChangeAt(call.key, std::move(now), call.at_ns + kLate / 2);
     found_.push_back({calls, {late}, {std::move(change)}, TextOf(before), {}});
   }
 
   const ProgramOutcome& run_;
   const Others& others_;
   const Plan& plan_;
-  const std::vector<Call> calls_;
+  const std::vector<Call>& calls_;
   std::set<std::string> owned_;   // keys that the program itself changes
   std::set<std::string> listed_;  // by cmap_iter_next
   std::map<std::tuple<BetweenCalls, Op, size_t>, int> met_;
@@ -362,27 +334,6 @@ bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps)
   return faults.size() == 1 && steps.size() == 1 &&
          faults.front().kind == FaultKind::kServiceReplyDelay && faults.front().delay_ns == kLate &&
          steps.front().key.has_value();
-}
-
-bool Learns(std::string_view trace, const std::string& key, const Value& value) {
-  const auto is_it = [&value](std::string_view text) {
-    auto got = ParseValue(text);
-    if (!got) return false;
-    if (got->type == ValueType::kString && got->bytes.ends_with('\0')) got->bytes.pop_back();
-    return *got == value;
-  };
-  std::string name;
-  AppendTraceKey(key, name);
-  std::map<std::string_view, bool> asked;  // calls that read this key
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '>') asked[line.Word(0)] = FieldIn(line.rest, "key") == name;
-    if (line.mark == '!' && FieldIn(line.rest, "key") == name && is_it(FieldIn(line.rest, "new"))) {
-      return true;
-    }
-    if (line.mark == '<' && asked[line.Word(0)] && is_it(FieldIn(line.rest, "value"))) return true;
-  }
-  return false;
 }
 
 }  // namespace cmapsim::programs

@@ -11,7 +11,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "conformance/programs/lines.h"
@@ -60,8 +59,5 @@ struct Others {
 
 // Tells whether a trial with this trouble is a change between two calls, with a late reply.
 [[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
-
-// Tells whether the program was told this value of the key: by a callback, or because it asked.
-[[nodiscard]] bool Learns(std::string_view trace, const std::string& key, const Value& value);
 
 }  // namespace cmapsim::programs

@@ -7,17 +7,15 @@
 #include <utility>
 
 #include "conformance/programs/daemons/daemon_trials.h"
-#include "conformance/programs/reactions/responses.h"
-#include "conformance/programs/trials/alike.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/situations/waits.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/trials/between.h"
-#include "conformance/programs/trials/early_calls.h"
-#include "conformance/programs/trials/met_waits.h"
+#include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/processes.h"
-#include "conformance/programs/trials/repetitions.h"
 #include "conformance/programs/trials/trouble.h"
 #include "conformance/sweep/fair.h"
 #include "conformance/sweep/points.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -28,21 +26,13 @@ constexpr Nanos kAfterChange = 60 * kSecond;
 constexpr std::pair<Nanos, Nanos> kShortOutage = {kSecond, 500 * kMillisecond};
 constexpr Nanos kAway = 10 * kSecond;
 
-Step ServiceStep(ServiceAction action, Nanos at_ns) {
-  Step step;
-  step.op = Op::kService;
-  step.action = action;
-  step.after_ns = at_ns;
-  return step;
-}
-
 // Adds a trial in which the service starts after the program.
 void AddLateStart(const Baseline& baseline, std::vector<Trial>& trials) {
-  trials.push_back({{}, {ServiceStep(ServiceAction::kKill, 0)}});
+  trials.push_back({{}, {ServiceAt(ServiceAction::kKill, 0)}});
   if (baseline.change_ns < 0 || baseline.change_ns / 2 < kSecond) return;
   trials.push_back({{},
-                    {ServiceStep(ServiceAction::kKill, 0),
-                     ServiceStep(ServiceAction::kStart, std::min(kAway, baseline.change_ns / 2))}});
+                    {ServiceAt(ServiceAction::kKill, 0),
+                     ServiceAt(ServiceAction::kStart, std::min(kAway, baseline.change_ns / 2))}});
 }
 
 void AddOutages(const Baseline& baseline, std::vector<Trial>& trials) {
@@ -51,10 +41,10 @@ void AddOutages(const Baseline& baseline, std::vector<Trial>& trials) {
   for (const auto& [dies, returns] : {std::pair(early_ns, early_ns - kAway), kShortOutage}) {
     if (dies >= baseline.change_ns || returns <= 0) continue;
     trials.push_back({{},
-                      {ServiceStep(ServiceAction::kKill, baseline.change_ns - dies),
-                       ServiceStep(ServiceAction::kStart, baseline.change_ns - returns)}});
+                      {ServiceAt(ServiceAction::kKill, baseline.change_ns - dies),
+                       ServiceAt(ServiceAction::kStart, baseline.change_ns - returns)}});
   }
-  trials.push_back({{}, {ServiceStep(ServiceAction::kKill, early_ns)}});
+  trials.push_back({{}, {ServiceAt(ServiceAction::kKill, early_ns)}});
 }
 
 Step PeerStep(const Step& change, Op op, std::optional<Value> value) {
@@ -70,7 +60,7 @@ Step PeerStep(const Step& change, Op op, std::optional<Value> value) {
 void AddSurprises(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kLong = 4096;
   for (const Step& step : baseline.plan.steps) {
-    if (step.op != Op::kSet || step.after_ns.value_or(0) != baseline.change_ns) continue;
+    if (step.op != Op::kSet || TimeOf(step) != baseline.change_ns) continue;
     const Value other = step.value && step.value->type == ValueType::kString
                             ? Value::Integer(ValueType::kUInt8, 1)
                             : Value::String("cmapsim");
@@ -86,24 +76,12 @@ void AddSurprises(const Baseline& baseline, std::vector<Trial>& trials) {
 void AddOtherTypes(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMost = 8;
   std::set<std::string> keys;
-  std::string key;
-  for (std::string_view trace = baseline.run.trace; !trace.empty();) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '>') {
-      const bool gets = ParseOp(line.Word(1)) == Op::kGet;
-      key = gets ? ParseTraceKey(FieldIn(line.rest, "key")).value_or(std::string()) : std::string();
-    }
-    if (line.mark != '<' || key.empty() || line.Word(1) != "CS_OK") continue;
-    const auto value = ParseValue(FieldIn(line.rest, "value"));
+  for (const Call& call : baseline.run.history().calls) {
+    if (call.op != Op::kGet || call.key.empty() || !call.IsOk()) continue;
+    const auto& value = call.value;
     const bool number = value && value->type != ValueType::kString && !value->bytes.empty();
-    if (!number || keys.size() == kMost || !keys.insert(key).second) continue;
-    Step step;
-    step.op = Op::kSet;
-    step.by = Actor::kService;
-    step.after_ns = 0;
-    step.key = key;
-    step.value = Value::String("cma");
-    trials.push_back({{}, {step}});
+    if (!number || keys.size() == kMost || !keys.insert(call.key).second) continue;
+    trials.push_back({{}, {ChangeAt(call.key, Value::String("cma"), 0)}});
   }
 }
 
@@ -122,20 +100,28 @@ void AddSignals(const Baseline& baseline, const Occurrences& after, const Occurr
 // Moves the signal that ends the program, so that the program has time after the last change.
 void AllowChange(Plan& plan, const Trial& trial) {
   if (Repetitions(trial) > 0) return;
-  Nanos change_ns = -1;
-  for (const Step& step : trial.steps) {
-    if (IsChange(step)) change_ns = std::max(change_ns, step.after_ns.value_or(0));
-  }
-  Nanos end_ns = -1;
-  for (const Step& step : plan.steps) {
-    if (step.op == Op::kSignal) end_ns = std::max(end_ns, step.after_ns.value_or(0));
-  }
+  const Nanos change_ns = LastTime(trial.steps, IsChange);
+  const Nanos end_ns = LastSignal(plan);
   const Nanos late_ns = change_ns + kSettle - end_ns;
   if (change_ns < 0 || end_ns < 0 || late_ns <= 0) return;
   plan.horizon_ns += late_ns;
   for (Step& step : plan.steps) {
     if (step.op == Op::kSignal && step.after_ns == end_ns) *step.after_ns += late_ns;
   }
+}
+
+// There are fewer outages than changes, because clients wait before they connect again.
+constexpr int64_t kOutages = 64;
+constexpr int64_t kChanges = 256;
+constexpr Nanos kFirst = 60 * kSecond;  // after the last change of the plan
+
+bool HasOther(const Value& value) {
+  return value.type <= ValueType::kUInt64 || value.type == ValueType::kString;
+}
+
+Value RepeatedValue(const Value& value) {
+  return value.type == ValueType::kString ? Value::String(value.bytes + "x")
+                                          : Value::Integer(value.type, 1);
 }
 
 }  // namespace
@@ -309,6 +295,39 @@ std::string TroubleText(const Trial& trial) {
   }
   if (!trial.switches.empty()) text += (text.empty() ? "" : " + ") + std::string("schedule");
   return text.empty() ? "no fault" : text;
+}
+
+int64_t Repetitions(const Trial& trial) {
+  const auto count = static_cast<int64_t>(trial.steps.size());
+  if (count == 2 * kOutages && trial.steps.front().op == Op::kService) return kOutages;
+  return count == kChanges ? kChanges : 0;
+}
+
+void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {
+  if (baseline.change_ns < 0 || baseline.signal_ns < 0) return;
+  const Nanos begin_ns = baseline.change_ns + kFirst;
+  const Nanos time_ns = baseline.signal_ns - begin_ns - kFirst;
+  if (time_ns <= 0) return;
+  Trial outages;
+  for (int64_t i = 0; i < kOutages; ++i) {
+    const Nanos at_ns = begin_ns + i * (time_ns / kOutages);
+    outages.steps.push_back(ServiceAt(ServiceAction::kKill, at_ns));
+    outages.steps.push_back(ServiceAt(ServiceAction::kStart, at_ns + kMillisecond));
+  }
+  trials.push_back(std::move(outages));
+  std::set<std::string> keys;
+  for (const Step& step : baseline.plan.steps) {
+    if (step.op != Op::kSet || !step.value || !HasOther(*step.value)) continue;
+    if (!keys.insert(step.key.value_or("")).second) continue;
+    Trial changes;
+    for (int64_t i = 0; i < kChanges; ++i) {
+      Step change = step;
+      change.after_ns = begin_ns + i * (time_ns / kChanges);
+      if (i % 2 == 0) change.value = RepeatedValue(*step.value);
+      changes.steps.push_back(std::move(change));
+    }
+    trials.push_back(std::move(changes));
+  }
 }
 
 }  // namespace cmapsim::programs

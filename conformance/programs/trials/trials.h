@@ -7,13 +7,14 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "conformance/judge/baseline/run_record.h"
 #include "conformance/programs/baseline.h"
-#include "conformance/programs/trials/alike.h"
+#include "conformance/programs/trials/points_worth.h"
 #include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
@@ -54,5 +55,16 @@ inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 // Describes a trial without its occurrence: "host.malloc.errno ENOMEM", "service kill, start",
 // "peer delete".
 [[nodiscard]] std::string TroubleText(const Trial& trial);
+
+// Makes trials that repeat one event many times in one run, to show memory that a program keeps
+// each time.
+//
+//   AddRepetitions(baseline, trials);     // 64 outages; each key changed 256 times
+//   Repetitions(trial) == 256
+//
+// Adds trials only for long-running programs, which go on after the last change.
+void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials);
+// Returns how often the trial repeats its event. 0: it is no such trial.
+[[nodiscard]] int64_t Repetitions(const Trial& trial);
 
 }  // namespace cmapsim::programs

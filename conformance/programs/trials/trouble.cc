@@ -6,9 +6,8 @@
 #include <csignal>
 #include <cstdint>
 
-#include "sim/core/text.h"
+#include "conformance/programs/steps.h"
 #include "sim/plan/fault.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -56,8 +55,8 @@ void AddFault(const Fault& fault, TroubleMeaning& meaning) {
 
 TroubleMeaning MeaningOf(const Trial& trial) {
   TroubleMeaning meaning;
-  meaning.exhausts = !trial.faults.empty() && trial.steps.empty() &&
-                     std::all_of(trial.faults.begin(), trial.faults.end(), Exhausts);
+  meaning.exhausts =
+      !trial.faults.empty() && trial.steps.empty() && std::ranges::all_of(trial.faults, Exhausts);
   for (const Fault& fault : trial.faults) AddFault(fault, meaning);
   for (const Step& step : trial.steps) {
     if (step.op == Op::kSignal) {
@@ -73,33 +72,31 @@ TroubleMeaning MeaningOf(const Trial& trial) {
     if (step.action == ServiceAction::kStart) meaning.service_gone = false;
   }
   // A fault that kills the service may strike after a step has started it again.
-  meaning.service_gone |=
-      std::any_of(trial.faults.begin(), trial.faults.end(),
-                  [](const Fault& fault) { return MeaningOf(fault.kind) == FaultMeaning::kKills; });
+  meaning.service_gone |= std::ranges::any_of(trial.faults, [](const Fault& fault) {
+    return MeaningOf(fault.kind) == FaultMeaning::kKills;
+  });
   return meaning;
 }
 
-Nanos FirstStrike(std::string_view trace) {
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '*') return ParseNumber<Nanos>(line.time).value_or(0);
-  }
-  return INT64_MAX;
+Nanos TroubleBegin(const Trial& trial, const ProgramOutcome& run) {
+  Nanos begin_ns = run.history().first_strike();
+  for (const Step& step : trial.steps) begin_ns = std::min(begin_ns, TimeOf(step));
+  return begin_ns;
 }
 
-Nanos TroubleEnd(const Baseline& baseline, const Trial& trial, std::string_view trace) {
-  Nanos end_ns = 0;
-  for (const Step& step : trial.steps) end_ns = std::max(end_ns, step.after_ns.value_or(0));
+const Fault* FaultOf(const Strike& strike, const Baseline& baseline, const Trial& trial) {
   const size_t before = baseline.plan.faults.size();
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '*') continue;
-    const auto index = ParseNumber<size_t>(line.Word(0));
-    if (!index || *index < before || *index - before >= trial.faults.size()) continue;
-    const Fault& fault = trial.faults[*index - before];
-    if (fault.from > 0) return INT64_MAX;  // it strikes until the end
-    const Nanos late_ns = std::max<Nanos>(fault.delay_ns, 0);
-    end_ns = std::max(end_ns, ParseNumber<Nanos>(line.time).value_or(0) + late_ns);
+  const bool is_ours = strike.fault >= before && strike.fault - before < trial.faults.size();
+  return is_ours ? &trial.faults[strike.fault - before] : nullptr;
+}
+
+Nanos TroubleEnd(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  Nanos end_ns = LastStep(trial.steps);
+  for (const Strike& strike : run.history().strikes) {
+    const Fault* const fault = FaultOf(strike, baseline, trial);
+    if (fault == nullptr) continue;
+    if (fault->from > 0) return INT64_MAX;  // it strikes until the end
+    end_ns = std::max(end_ns, strike.at_ns + std::max<Nanos>(fault->delay_ns, 0));
   }
   return end_ns;
 }

@@ -2,10 +2,8 @@
 //
 //   const TroubleMeaning meaning = MeaningOf(trial);
 //   if (meaning.service_gone) ...                // the program cannot react to a change any more
-//   TroubleEnd(baseline, trial, run.trace);      // after this time there is no more trouble
+//   TroubleEnd(baseline, trial, run);            // after this time there is no more trouble
 #pragma once
-
-#include <string_view>
 
 #include "conformance/programs/baseline.h"
 #include "conformance/programs/trials/trials.h"
@@ -29,12 +27,14 @@ struct TroubleMeaning {
 
 [[nodiscard]] TroubleMeaning MeaningOf(const Trial& trial);
 
-// Returns when the first fault struck. INT64_MAX: none did.
-[[nodiscard]] Nanos FirstStrike(std::string_view trace);
+// Returns the fault of the trial that struck. Null: it is one of the baseline's plan.
+[[nodiscard]] const Fault* FaultOf(const Strike& strike, const Baseline& baseline,
+                                   const Trial& trial);
 
-// Returns when the last trouble was over. INT64_MAX: it lasts until the end. `trace` is that of the
-// run.
+// Returns when the first trouble came. INT64_MAX: none did.
+[[nodiscard]] Nanos TroubleBegin(const Trial& trial, const ProgramOutcome& run);
+// Returns when the last trouble was over. INT64_MAX: it lasts until the end.
 [[nodiscard]] Nanos TroubleEnd(const Baseline& baseline, const Trial& trial,
-                               std::string_view trace);
+                               const ProgramOutcome& run);
 
 }  // namespace cmapsim::programs

@@ -1,9 +1,8 @@
-#include "conformance/programs/situations/callbacks.h"
-
 #include <algorithm>
 #include <string>
 #include <vector>
 
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/trials/trouble.h"
 
@@ -21,19 +20,32 @@ bool IsLost(const std::string& line) {
 
 }  // namespace
 
-std::optional<ProgramFinding> JudgeCallback(const Baseline& baseline, const Trial& trial,
-                                            const ProgramOutcome& run) {
+std::string SanitizerReport(std::string_view errors) {
+  constexpr std::string_view kSummary = "SUMMARY: ";
+  constexpr std::string_view kUndefined = ": runtime error: ";
+  if (errors.find(kSummary) == errors.npos && errors.find(kUndefined) == errors.npos) return {};
+  for (const std::string& line : SplitLines(errors)) {
+    if (line.find(kUndefined) != line.npos) return line;
+    if (line.starts_with(kSummary) && line.find("Sanitizer: ") != line.npos &&
+        line.find(" leaked in ") == line.npos) {
+      return line.substr(kSummary.size());
+    }
+  }
+  return {};
+}
+
+MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
+                           const ProgramOutcome& run) {
   const TroubleMeaning meaning = MeaningOf(trial);
   if (meaning.exhausts || meaning.signals) return {};
   const std::vector<std::string> usual = SplitLines(baseline.run.errors);
   const std::vector<std::string> errors = SplitLines(run.errors);
   const auto lost = std::find_if(errors.begin(), errors.end(), &IsLost);
-  if (lost == errors.end() || std::any_of(usual.begin(), usual.end(), &IsLost)) return {};
+  if (lost == errors.end() || std::ranges::any_of(usual, &IsLost)) return {};
   const auto what = std::find_if_not(lost + 1, errors.end(), &IsTrace);
   return ProgramFinding{FindingKind::kStopped,
                         "an exception leaves its callback, which loses the change: " +
                             QuotedLine(what == errors.end() ? *lost : *what),
-                        {},
                         "exception"};
 }
 

@@ -1,5 +1,3 @@
-#include "conformance/programs/reactions/judge_misread.h"
-
 #include <algorithm>
 #include <cctype>
 #include <cstring>
@@ -7,6 +5,9 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/steps.h"
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
 
@@ -110,8 +111,7 @@ const Value* Before(const Plan& plan, const Step& change) {
     if (first.key == change.key) value = &first.value;
   }
   for (const Step& step : plan.steps) {
-    if (step.after_ns.value_or(0) >= change.after_ns.value_or(0) || step.key != change.key)
-      continue;
+    if (TimeOf(step) >= TimeOf(change) || step.key != change.key) continue;
     if (step.op == Op::kDelete) value = nullptr;
     if (step.op == Op::kSet && step.value) value = &*step.value;
   }
@@ -125,7 +125,7 @@ std::string JudgeShownValues(const Baseline& baseline) {
     const Value* const before = step.op == Op::kSet ? Before(baseline.plan, step) : nullptr;
     if (before == nullptr || !step.value || TextOf(*before) == TextOf(*step.value)) continue;
     for (const Response& response : baseline.responses) {
-      if (response.key != step.key || response.at_ns != step.after_ns.value_or(0)) continue;
+      if (response.key != step.key || response.at_ns != TimeOf(step)) continue;
       const auto shows = [&](const std::string& text) {
         return std::find_if(response.lines.begin(), response.lines.end(),
                             [&](const auto& one) { return Shows(one.first, response.key, text); });
@@ -145,19 +145,20 @@ std::string JudgeShownValues(const Baseline& baseline) {
   return JudgeLeftovers(baseline);
 }
 
-std::string JudgeMisread(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (!trial.faults.empty() || trial.steps.size() != 1 || !trial.steps.front().key) return {};
   const Step& surprise = trial.steps.front();
-  const LineCounts output = CountLines(ShownBy(run), baseline.ignored);
-  const std::vector<std::string> added =
-      Lacking(output, CountLines(ShownBy(baseline.run), baseline.ignored));
+  const LineCounts output = baseline.Shown(run);
+  const std::vector<std::string> added = Lacking(output, baseline.Shown(baseline.run));
   if (surprise.op == Op::kDelete) {
     const Value* const before = ValueBefore(baseline, surprise);
     const std::string text = before == nullptr ? std::string() : TextOf(*before);
     for (const std::string& line : added) {
       // The program printed the same line for the old value.
       if (baseline.lines.count(line) == 0 || !Shows(line, *surprise.key, text)) continue;
-      return "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted";
+      return ProgramFinding{
+          FindingKind::kWrongAnswer,
+          "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted"};
     }
     return {};
   }
@@ -165,7 +166,8 @@ std::string JudgeMisread(const Baseline& baseline, const Trial& trial, const Pro
   for (const std::string& number : NumbersOf(surprise.value->bytes)) {
     for (const std::string& line : added) {
       if (!Shows(line, *surprise.key, number)) continue;
-      return "it takes a string for a number and prints " + QuotedLine(line);
+      return ProgramFinding{FindingKind::kWrongAnswer,
+                            "it takes a string for a number and prints " + QuotedLine(line)};
     }
   }
   return {};

@@ -1,13 +1,11 @@
-#include "conformance/programs/reactions/responses.h"
+#include "conformance/programs/responses.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
-#include "sim/core/text.h"
+#include "conformance/programs/steps.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
@@ -56,9 +54,8 @@ std::vector<Response> ChangesOf(const Plan& plan, Nanos end_ns) {
   for (const Step& step : plan.steps) {
     if (!IsChange(step) || TimeOf(step) <= 0 || TimeOf(step) > end_ns) continue;
     const std::string key = KeyOf(step);
-    const bool there = std::any_of(changes.begin(), changes.end(), [&](const Response& one) {
-      return one.at_ns == TimeOf(step) && one.key == key;
-    });
+    const bool there = std::ranges::any_of(
+        changes, [&](const Response& one) { return one.at_ns == TimeOf(step) && one.key == key; });
     if (!there) changes.push_back({key, TimeOf(step), INT64_MAX, 0, {}, {}, {}, {}});
   }
   std::stable_sort(changes.begin(), changes.end(),
@@ -114,12 +111,6 @@ ErrorOr<void> FindAlone(const Plan& plan, Response& response, ProgramRunner& run
 
 }  // namespace
 
-bool IsChange(const Step& step) {
-  constexpr std::array kChanges = {Op::kSet, Op::kDelete, Op::kInc,
-                                   Op::kDec, Op::kReload, Op::kMember};
-  return std::find(kChanges.begin(), kChanges.end(), step.op) != kChanges.end();
-}
-
 ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutcome& run,
                                              ProgramRunner& runner, const IgnoredLines& ignored) {
   std::vector<Response> responses = ChangesOf(plan, run.end_ns);
@@ -141,7 +132,7 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
     if (!quiet) return Error(quiet.error());
     response.lines = Without(done, DoneIn(*quiet, ignored));
     response.instead = Without(CountLines(ShownBy(*quiet), exact), shown);
-    response.heard = HeardIn(run.trace, response.key, response.at_ns, response.until_ns);
+    response.heard = run.history().Heard(response.key, response.at_ns, response.until_ns);
     if (auto alone = FindAlone(plan, response, runner, ignored); !alone) {
       return Error(alone.error());
     }
@@ -157,72 +148,23 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
 LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored) {
   LineCounts done = CountLines(ShownBy(run), ignored);
   for (const auto& [line, count] : CountLines(run.errors, ignored)) done[line] += count;
-  std::map<std::string_view, std::string> begun;  // by the call's number
-  for (std::string_view trace = run.trace; !trace.empty();) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '>') {
-      const auto op = ParseOp(line.Word(1));
-      if (!op) continue;
-      const OpEffect effect = RowOf(*op).effect;
-      if (effect != OpEffect::kSets && effect != OpEffect::kDeletes && effect != OpEffect::kCounts)
-        continue;
-      begun[line.Word(0)] = "cmap_" + std::string(line.Word(1)) + " " +
-                            std::string(FieldIn(line.rest, "key")) + " " +
-                            std::string(FieldIn(line.rest, "value"));
-    } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
-      if (const auto at = begun.find(line.Word(0)); at != begun.end()) ++done[at->second];
-    }
+  for (const Call& call : run.history().calls) {
+    if (!call.Changes() || !call.IsOk()) continue;
+    std::string change = "cmap_";
+    ++done[change.append(OpName(call.op))
+               .append(" ")
+               .append(call.name)
+               .append(" ")
+               .append(call.given)];
   }
   return done;
 }
 
-bool FailedAt(std::string_view trace, Nanos at_ns) {
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '@' || ParseNumber<Nanos>(line.time).value_or(-1) != at_ns) continue;
-    if (line.rest.find("CS_ERR_") != line.rest.npos) return true;
-  }
-  return false;
-}
-
-int64_t HeardIn(std::string_view trace, const std::string& key, Nanos begin_ns, Nanos end_ns) {
-  std::string name;
-  AppendTraceKey(key, name);
-  int64_t heard = 0;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark != '!' || FieldIn(line.rest, "event").empty()) continue;
-    const Nanos at_ns = ParseNumber<Nanos>(line.time).value_or(-1);
-    if (at_ns < begin_ns || at_ns >= end_ns) continue;
-    if (key.empty() || FieldIn(line.rest, "key") == name) ++heard;
-  }
-  return heard;
-}
-
-bool TrackedAt(std::string_view trace, const std::string& key, Nanos at_ns) {
-  std::set<std::string_view> asked;  // numbers of calls
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (ParseNumber<Nanos>(line.time).value_or(0) >= at_ns) return false;
-    if (line.mark == '<' && asked.count(line.Word(0)) != 0 && line.Word(1) == "CS_OK") return true;
-    if (line.mark != '>' || ParseOp(line.Word(1)) != Op::kTrackAdd) continue;
-    const std::string_view name = FieldIn(line.rest, "key");
-    const auto tracked = name.empty() ? std::string() : ParseTraceKey(name);
-    const auto mask = ParseNumber<int32_t>(FieldIn(line.rest, "track")).value_or(0);
-    const bool prefix = tracked && (mask & kTrackPrefix) != 0 && key.starts_with(*tracked);
-    if (prefix || tracked == key) asked.insert(line.Word(0));
-  }
-  return false;
-}
-
 void AllowLate(Plan& plan, Nanos delay_ns) {
   plan.horizon_ns += 4 * delay_ns;
-  Nanos end_ns = -1;
-  for (const Step& step : plan.steps) {
-    if (step.op == Op::kSignal) end_ns = std::max(end_ns, TimeOf(step));
-  }
+  const Nanos end_ns = LastSignal(plan);
   for (Step& step : plan.steps) {
-    if (step.op == Op::kSignal && TimeOf(step) == end_ns) step.after_ns = end_ns + 2 * delay_ns;
+    if (IsSignal(step) && TimeOf(step) == end_ns) step.after_ns = end_ns + 2 * delay_ns;
   }
 }
 

@@ -1,4 +1,4 @@
-#include "conformance/programs/trials/alike.h"
+#include "conformance/programs/trials/points_worth.h"
 
 #include <algorithm>
 #include <cctype>
@@ -42,6 +42,8 @@ struct Point {
   std::vector<bool>* of = nullptr;
   size_t index = 0;
 };
+
+constexpr int64_t kMuch = 1000;
 
 }  // namespace
 
@@ -93,6 +95,35 @@ bool AlikePoints::Has(const Fault& fault) const {
                                               : requests_;
   const auto index = static_cast<size_t>(fault.nth - 1);
   return fault.nth > 0 && all.size() >= kFew && index < all.size() && all[index];
+}
+
+bool EarlyCalls::Has(const Fault& fault) const {
+  const FaultCounts counts = RowOf(fault.kind).counts;
+  if (counts == FaultCounts::kReadings) {
+    return fault.nth <= of_each[static_cast<size_t>(LibcCall::clock_gettime)];
+  }
+  if (counts != FaultCounts::kCalls) return false;
+  const auto call = static_cast<size_t>(fault.call);
+  return !traced[call] || fault.nth <= of_each[call];
+}
+
+std::optional<EarlyCalls> EarlyCallsIn(std::string_view trace) {
+  EarlyCalls early;
+  bool is_early = true;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>') is_early = false;
+    if (!is_early && early.count < kMuch) return std::nullopt;
+    if (line.mark != '|') continue;
+    const auto call = ParseLibcCall(line.Word(0));
+    if (!call) continue;
+    early.traced[static_cast<size_t>(*call)] = true;
+    if (!is_early) continue;
+    ++early.of_each[static_cast<size_t>(*call)];
+    ++early.count;
+  }
+  if (is_early) return std::nullopt;  // the trace has no call of libcmap
+  return early;
 }
 
 }  // namespace cmapsim::programs

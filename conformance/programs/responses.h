@@ -10,7 +10,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "conformance/programs/lines.h"
@@ -38,11 +37,6 @@ struct Response {
   [[nodiscard]] bool last() const { return until_ns == INT64_MAX; }
 };
 
-// Returns when a step of others comes.
-[[nodiscard]] inline Nanos TimeOf(const Step& step) { return step.after_ns.value_or(0); }
-// Tells whether others change a key with this step.
-[[nodiscard]] bool IsChange(const Step& step);
-
 // Finds the responses to the last change of each key, and to earlier changes if there are few. The
 // error says why the program could not be run.
 [[nodiscard]] ErrorOr<std::vector<Response>> FindResponses(const Plan& plan,
@@ -52,14 +46,6 @@ struct Response {
 
 // Returns what the program did: lines of both outputs, and changes of the service's map.
 [[nodiscard]] LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored);
-// Tells whether a change by others failed at that time. For example, a restarted service does not
-// have the key that others delete.
-[[nodiscard]] bool FailedAt(std::string_view trace, Nanos at_ns);
-// Counts the callbacks about this key from `begin_ns` until `end_ns`.
-[[nodiscard]] int64_t HeardIn(std::string_view trace, const std::string& key, Nanos begin_ns,
-                              Nanos end_ns);
-// Tells whether the program tracked this key at that time.
-[[nodiscard]] bool TrackedAt(std::string_view trace, const std::string& key, Nanos at_ns);
 // Moves the steps that end the program by this delay, so that a late program can finish.
 void AllowLate(Plan& plan, Nanos delay_ns);
 

@@ -1,13 +1,14 @@
-#include "conformance/programs/judges/judge_dropped.h"
-
 #include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/history.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
-#include "conformance/programs/reactions/calls.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim::inline programs {
@@ -17,28 +18,27 @@ constexpr int64_t kOften = 2;  // a line that comes more often may come less oft
 
 // Tells whether the program prints this line if a change does not come.
 bool IsAsWithoutChange(const Baseline& baseline, const std::string& line) {
-  return std::any_of(baseline.responses.begin(), baseline.responses.end(),
-                     [&line](const Response& one) { return one.instead.count(line) != 0; });
+  return std::ranges::any_of(baseline.responses,
+                             [&line](const Response& one) { return one.instead.count(line) != 0; });
 }
 
 }  // namespace
 
-std::optional<ProgramFinding> JudgeDropped(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run) {
+MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (!MeaningOf(trial).exhausts || run.ending != baseline.run.ending || run.struck.empty()) {
     return {};
   }
   // The C library may have had no memory to print.
-  const CallSite site = SiteOf(run.struck.front());
+  const CallSite site = StrikeSite(run);
   if (site.in_library || site.calls_system) return {};
-  const LineCounts output = CountLines(ShownBy(run), baseline.ignored);
+  const LineCounts output = baseline.Shown(run);
   LineCounts owed = baseline.lines;
   for (auto& [line, count] : owed) count = std::min(count, kOften);
   const std::vector<std::string> lacking = Lacking(owed, output);
   if (lacking.empty() || CompareCourse(run.trace, baseline.run.trace) == Course::kOther) return {};
   const std::vector<std::string> added = Lacking(output, baseline.lines);
   // Any other new line can tell of the trouble.
-  if (!std::all_of(added.begin(), added.end(), [&](const std::string& line) {
+  if (!std::ranges::all_of(added, [&](const std::string& line) {
         return baseline.lines.count(line) != 0 || IsAsWithoutChange(baseline, line);
       })) {
     return {};
@@ -46,8 +46,15 @@ std::optional<ProgramFinding> JudgeDropped(const Baseline& baseline, const Trial
   return ProgramFinding{FindingKind::kWrongAnswer,
                         "it has no memory for something that it has heard, says nothing, and " +
                             NotDone(baseline, lacking),
-                        {},
                         "dropped"};
+}
+
+MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  const int64_t times = Repetitions(trial);
+  const int64_t more = run.blocks - baseline.run.blocks;
+  if (run.ending != baseline.run.ending || more < times) return {};
+  return ProgramFinding{FindingKind::kGrows, "it ends with " + std::to_string(more) +
+                                                 " more blocks of memory than without them"};
 }
 
 }  // namespace cmapsim::programs

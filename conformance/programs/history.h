@@ -1,0 +1,102 @@
+// What a trace says of a program: its calls of libcmap with what each asked and got, its callbacks,
+// and the faults that struck. All judges share one reading of each run.
+//
+//   for (const Call& call : run.history().calls) ...
+//   call.op == Op::kGet && call.key == "app.limit" && call.result == "CS_OK"
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/time.h"
+#include "sim/core/value.h"
+#include "sim/plan/operations.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim::inline programs {
+
+struct Call {
+  Op op;
+  std::string key;        // of a tracker or an iterator: perhaps a prefix
+  std::string_view name;  // the key that it passed, as in the trace
+  int32_t mask = 0;       // of a tracker
+  bool changes = false;   // by others, until the next call
+  Nanos begin_ns = 0;
+  Nanos end_ns = INT64_MAX;    // INT64_MAX: it never returned
+  int64_t request = 0;         // the last request that it made; 0: none
+  Nanos at_ns = 0;             // when the service got that
+  std::string_view result;     // a part of the trace
+  std::string_view given;      // the value that it set, as in the trace
+  std::optional<Value> value;  // what it returned
+
+  [[nodiscard]] bool IsOk() const { return result == "CS_OK"; }
+  [[nodiscard]] bool Covers(const std::string& other) const {
+    return IsPrefix() ? other.starts_with(key) : other == key;
+  }
+  [[nodiscard]] bool IsPrefix() const { return op == Op::kIterInit || (mask & kTrackPrefix) != 0; }
+  [[nodiscard]] bool Reads() const { return EffectOf(op) == OpEffect::kReads; }
+  [[nodiscard]] bool Finds() const { return Reads() || op == Op::kIterNext; }
+  [[nodiscard]] bool Changes() const;  // the map
+};
+
+// Of a tracker.
+struct Callback {
+  Nanos at_ns = 0;
+  std::string_view name;   // the key, as in the trace
+  std::string_view value;  // the new one, as in the trace
+};
+
+struct Strike {
+  Nanos at_ns = 0;
+  size_t fault = 0;         // its index in the plan
+  std::string_view during;  // the operation of libcmap that was running; empty: none
+};
+
+struct History {
+  std::vector<Call> calls;  // in the order in which they began
+  std::vector<Callback> callbacks;
+  std::vector<Strike> strikes;
+  std::vector<Nanos> failed_steps;  // of others, who may delete a key that a restart has lost
+
+  // INT64_MAX: no fault struck.
+  [[nodiscard]] Nanos first_strike() const {
+    return strikes.empty() ? INT64_MAX : strikes[0].at_ns;
+  }
+  // Counts the callbacks about this key from `begin_ns` until `end_ns`. Empty: about all keys.
+  [[nodiscard]] int64_t Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const;
+};
+
+// Reads a trace when the first judge asks for it. A copy reads again, because a history points into
+// the trace of its own run.
+class LazyHistory {
+ public:
+  LazyHistory() = default;
+  LazyHistory(const LazyHistory& /*other*/) noexcept {}
+  LazyHistory& operator=(const LazyHistory& /*other*/) noexcept {
+    history_.reset();
+    return *this;
+  }
+  [[nodiscard]] const History& Of(std::string_view trace) const;
+
+ private:
+  mutable std::mutex mutex_;
+  mutable std::optional<History> history_;
+};
+
+// Returns a key as traces show it.
+[[nodiscard]] std::string NameInTrace(std::string_view key);
+
+// What a program asked and learned in a run, compared with another run.
+enum class Course : uint8_t {
+  kSame,   // the same calls, results and callbacks, in the same order among the steps of others
+  kLess,   // the same callbacks, but it left out some calls
+  kOther,  // anything else: it asked again, or learned something else
+};
+[[nodiscard]] Course CompareCourse(std::string_view trace, std::string_view usual);
+
+}  // namespace cmapsim::programs

@@ -1,0 +1,200 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/responses.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/trials/trouble.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim::inline programs {
+namespace {
+
+// The call that a program has left out, so that it does not react to a change any more.
+struct Omission {
+  std::string place = {};  // of the finding
+  std::string text = {};   // empty: it is not known
+  bool connected_again = false;
+};
+
+bool Connects(const Call& call) { return MakesConnection(call.op); }
+bool Succeeds(const Call& call) { return call.IsOk() || call.result == "CS_ERR_NOT_EXIST"; }
+
+class ResponseJudge {
+ public:
+  ResponseJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run, bool told)
+      : baseline_(baseline),
+        trial_(trial),
+        run_(run),
+        told_(told),
+        meaning_(MeaningOf(trial)),
+        over_ns_(TroubleEnd(baseline, trial, run)),
+        done_(baseline.Done(run)) {}
+
+  MaybeFinding Find() {
+    if (meaning_.service_gone || meaning_.service_waits) return {};
+    if (meaning_.surprises && (meaning_.service_goes || meaning_.takes_time)) return {};
+    // Without a fault the program can respond to everything before the surprise. After it another
+    // value is correct.
+    if (meaning_.surprises && trial_.faults.empty()) return {};
+    for (const Response& response : baseline_.responses) {
+      if (Surprised(response)) continue;
+      auto finding = JudgeLacking(response);
+      if (!finding) finding = JudgeRepeated(response);
+      if (finding) return finding;
+    }
+    return {};
+  }
+
+ private:
+  // Tells whether a change by others came first, after which the program may respond differently.
+  [[nodiscard]] bool Surprised(const Response& response) const {
+    return std::ranges::any_of(trial_.steps, [&response](const Step& step) {
+      return step.op != Op::kService && TimeOf(step) <= response.at_ns;
+    });
+  }
+
+  MaybeFinding JudgeLacking(const Response& response) {
+    const std::vector<std::string> lacking = Lacking(response.lines, done_);
+    if (lacking.empty()) return {};
+    const bool ended = run_.end_ns < response.at_ns;
+    // A long-running program must reconnect to a service that was away, whatever it prints.
+    if (told_ && (ended || !meaning_.service_goes || !response.last())) return {};
+    for (const LineCounts& other : {response.late, response.alone}) {
+      if (!other.empty() && Lacking(other, done_).empty()) return {};
+    }
+    if (std::ranges::count(run_.history().failed_steps, response.at_ns) > 0) return {};
+    if (CameAndWent(response)) return {};
+    if (!Owes(response)) return {};
+    const Omission omission = ended ? Omission{} : OmissionFor(response);
+    const bool away = meaning_.service_goes || omission.connected_again;
+    const auto kind = away && !ended ? FindingKind::kNoRecovery : FindingKind::kStopped;
+    std::string detail = ended
+                             ? "it ends with status 0 and says nothing"
+                             : "it goes on, but " + NotDone(baseline_, lacking) + " after a change";
+    if (!ended && !response.key.empty()) detail += " of " + response.key;
+    if (omission.text.empty()) return ProgramFinding{kind, std::move(detail)};
+    return ProgramFinding{kind, omission.text + ". It" + detail.substr(2), omission.place};
+  }
+
+  // There is no explanation for a program with several connections, because it may use each for
+  // another purpose.
+  [[nodiscard]] Omission OmissionFor(const Response& response) const {
+    const std::string& key = response.key;
+    const std::vector<Call>& quiet = baseline_.run.history().calls;
+    const std::vector<Call>& calls = run_.history().calls;
+    if (key.empty() || std::ranges::count_if(quiet, Connects) != 1) return {};
+    const auto tracks = [&](const Call& call) {
+      return call.op == Op::kTrackAdd && call.Covers(key);
+    };
+    const auto found = std::find_if(calls.rbegin(), calls.rend(), [](const Call& call) {
+      return Connects(call) && Succeeds(call);
+    });
+    const auto last = found == calls.rend() ? calls.end() : found.base() - 1;  // connection
+    const auto tracked = std::find_if(
+        last, calls.end(), [&](const Call& call) { return tracks(call) && Succeeds(call); });
+    const auto read = std::find_if(last, calls.end(), [&](const Call& call) {
+      return (call.Reads() || call.op == Op::kIterInit) && call.Covers(key);
+    });
+    const Nanos trouble_ns = TroubleBegin(trial_, run_);
+    if (last != calls.end() && last->begin_ns >= trouble_ns &&
+        std::any_of(calls.begin(), last, Connects)) {
+      if (std::ranges::none_of(quiet, tracks)) return {};
+      if (tracked == calls.end()) {
+        return {"never tracks", "it connects again, but then does not call cmap_track_add again",
+                true};
+      }
+      if (read != calls.end() || tracked->end_ns < response.at_ns) return {};
+      return {kNeverReads,
+              "it connects again, but then does not read " + key +
+                  " again, so that it misses what changed meanwhile",
+              true};
+    }
+    const auto tries = [&](const Call& call) {
+      return Connects(call) && call.begin_ns > trouble_ns;
+    };
+    if (meaning_.service_goes && std::ranges::none_of(calls, tries)) {
+      return {"never connects",
+              "it does not call cmap_initialize again when its connection is gone"};
+    }
+    if (tracked != calls.end() && read < tracked && read->begin_ns <= response.at_ns &&
+        response.at_ns <= tracked->end_ns) {
+      return {kReadsBeforeTracks,
+              "it reads " + key +
+                  " before it calls cmap_track_add, so that a change between the two is lost"};
+    }
+    return {};
+  }
+
+  // Tells whether a key was set and deleted again during the trouble. A program that looks at the
+  // map afterwards finds nothing new.
+  [[nodiscard]] bool CameAndWent(const Response& response) const {
+    if (!response.late.empty() || over_ns_ < response.at_ns) return false;
+    return std::ranges::any_of(baseline_.responses, [&](const Response& before) {
+      return before.key == response.key && before.until_ns == response.at_ns &&
+             !Lacking(before.lines, done_).empty();
+    });
+  }
+
+  // Tells whether the program must have responded by the end of the run.
+  [[nodiscard]] bool Owes(const Response& response) const {
+    if (run_.end_ns < response.at_ns) return baseline_.signal_ns >= 0;
+    const bool settled = over_ns_ < response.at_ns;
+    if (meaning_.loses_state && !settled) return false;
+    if (run_.history().Heard(response.key, response.at_ns, response.until_ns) > 0) {
+      return settled || (response.last() && run_.end_ns - over_ns_ >= kSettle);
+    }
+    const Nanos until_ns = std::min(response.until_ns, run_.end_ns);
+    if (until_ns - std::max(over_ns_, response.at_ns) < kSettle) return false;
+    if (!response.late.empty() || response.at_ns - over_ns_ >= kSettle) return true;
+    // This program only prints events and does not read the map again. It loses events while it is
+    // disconnected, but not those that wait on its connection.
+    const auto tracks = [&response](const Call& call) {
+      return call.op == Op::kTrackAdd && call.IsOk() && call.end_ns < response.at_ns &&
+             call.name != kTraceNull && call.Covers(response.key);
+    };
+    return !meaning_.service_goes && response.heard > 0 &&
+           std::ranges::any_of(run_.history().calls, tracks);
+  }
+
+  // Finds a program that got two callbacks for one change, and took them for two changes.
+  MaybeFinding JudgeRepeated(const Response& response) {
+    // After a delay, callbacks of several changes can come together.
+    if (meaning_.surprises || meaning_.takes_time || response.key.empty()) return {};
+    if (run_.history().Heard(response.key, response.at_ns, response.until_ns) <= response.heard) {
+      return {};
+    }
+    const LineCounts before = baseline_.Done(baseline_.run);
+    for (const auto& [line, count] : response.lines) {
+      const int64_t expected = before.at(line);
+      if (done_[line] <= expected) continue;
+      return ProgramFinding{FindingKind::kWrongAnswer,
+                            "it reacts to one change of " + response.key + " as if there were " +
+                                "several: it does " + QuotedLine(line) + " " +
+                                std::to_string(done_[line]) + " times, not " +
+                                std::to_string(expected),
+                            "repeated"};
+    }
+    return {};
+  }
+
+  const Baseline& baseline_;
+  const Trial& trial_;
+  const ProgramOutcome& run_;
+  const bool told_;
+  const TroubleMeaning meaning_;
+  const Nanos over_ns_;
+  LineCounts done_;
+};
+
+}  // namespace
+
+MaybeFinding JudgeResponses(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                            bool told) {
+  if (baseline.responses.empty()) return {};
+  return ResponseJudge(baseline, trial, run, told).Find();
+}
+
+}  // namespace cmapsim::programs

@@ -1,0 +1,89 @@
+// The rules by which JudgeProgram and RunJudge judge a run of a program with a trial. Each returns
+// nothing if the program keeps it. `told`: the program said something about an error, or its status
+// did.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "conformance/programs/judge_program.h"
+
+namespace cmapsim::inline programs {
+
+// Places of findings (ProgramFinding) that two rules can show.
+inline constexpr const char* kNeverReads = "never reads";  // after it has connected again
+inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
+
+// --- judge_responses.cc
+
+// The program must respond as in its baseline run to each change whose event it got. Once the
+// trouble is over, it must also respond to the last change of each key, which it learns by an event
+// or by reading the map again.
+[[nodiscard]] MaybeFinding JudgeResponses(const Baseline& baseline, const Trial& trial,
+                                          const ProgramOutcome& run, bool told);
+
+// --- judge_misread.cc
+
+// Finds a program that misunderstands a key that another client deletes, or gives another type.
+[[nodiscard]] MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run);
+// Judges the baseline run itself, because a program can be wrong without any fault. It may print
+// the value that a key had before a change, or the rest of a longer text behind a shorter one.
+// Empty: neither.
+[[nodiscard]] std::string JudgeShownValues(const Baseline& baseline);
+
+// --- judge_between.cc
+
+// Finds a program that a change by others between two of its calls misleads.
+[[nodiscard]] MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run, bool told);
+// Finds a program that takes an interrupted call for the end of its work. It has a handler for the
+// signal, and goes on if the signal comes while it does not wait.
+[[nodiscard]] MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
+                                            const ProgramOutcome& run);
+
+// --- judge_own_keys.cc
+
+// Finds a program that sets a key when it starts, and not again when corosync has come back with an
+// empty map. Only a program that has connected again knows that the service was away.
+[[nodiscard]] MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
+                                          const ProgramOutcome& run);
+// Finds a program that fails at its work, and leaves in the map what it had set for the time of
+// that work: a lock, or a flag such as alerts.muted. A program that tries to take the key back has
+// done what it could.
+[[nodiscard]] MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run);
+
+// --- judge_memory.cc
+
+// Finds a program that drops an event because it has no memory for it, and goes on as if nothing
+// were missing. It heard the same as in the baseline run, at the same moments, and did not ask
+// again. So it must print the same, or say what is missing. No other order of changes excuses it.
+[[nodiscard]] MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial,
+                                        const ProgramOutcome& run);
+// Finds a program that keeps more memory each time that a trial of AddRepetitions repeats its
+// event. Memory that is kept only once is no finding, because the kernel frees it at the end.
+[[nodiscard]] MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run);
+
+// --- judge_reports.cc: what a runtime prints on standard error
+
+// Returns the report of a sanitizer of gcc or clang, such as "AddressSanitizer: heap-use-after-free
+// client.c:12:5 in main". Empty: there is none. After a report the program ends with an error
+// status, or goes on. Both look as if the program had reported an error itself. Leaks do not count,
+// because the kernel frees the memory of a program that ends.
+[[nodiscard]] std::string SanitizerReport(std::string_view errors);
+// Finds a script whose callback ends with an exception. ctypes and cffi print it, and go on, so
+// that the script loses the change.
+[[nodiscard]] MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
+                                         const ProgramOutcome& run);
+
+// --- expected.cc
+
+// Checks the user's expectations. It does not blame a program that a signal ended early, or whose
+// service has stopped for ever. Nor does it check keys that another client changed or that were
+// lost with the service.
+[[nodiscard]] MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
+                                         const ProgramOutcome& run);
+
+}  // namespace cmapsim::programs

@@ -1,0 +1,72 @@
+// Makes the steps that others take beside a program, and tells when they come.
+//
+//   plan.steps.push_back(ChangeAt("app.limit", Value::String("x"), kHour));
+//   plan.steps.push_back(SignalAt(SIGTERM, 2 * kHour));
+//   LastSignal(plan) == 2 * kHour
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/plan/plan.h"
+
+namespace cmapsim::inline programs {
+
+[[nodiscard]] inline Nanos TimeOf(const Step& step) { return step.after_ns.value_or(0); }
+
+// Tells whether others change a key with this step.
+[[nodiscard]] inline bool IsChange(const Step& step) {
+  constexpr std::array kChanges = {Op::kSet, Op::kDelete, Op::kInc,
+                                   Op::kDec, Op::kReload, Op::kMember};
+  return std::ranges::count(kChanges, step.op) > 0;
+}
+[[nodiscard]] inline bool IsSignal(const Step& step) { return step.op == Op::kSignal; }
+
+// Returns when the last of these steps comes for which `is` holds. -1: there is none.
+template <typename Is>
+[[nodiscard]] Nanos LastTime(const std::vector<Step>& steps, Is is) {
+  Nanos last_ns = -1;
+  for (const Step& step : steps) {
+    if (is(step)) last_ns = std::max(last_ns, TimeOf(step));
+  }
+  return last_ns;
+}
+[[nodiscard]] inline Nanos LastSignal(const Plan& plan) { return LastTime(plan.steps, IsSignal); }
+// 0: there is none.
+[[nodiscard]] inline Nanos LastStep(const std::vector<Step>& steps) {
+  return std::max<Nanos>(LastTime(steps, [](const Step& /*step*/) { return true; }), 0);
+}
+
+[[nodiscard]] inline Step StepAt(Op op, Nanos at_ns) {
+  Step step;
+  step.op = op;
+  step.after_ns = at_ns;
+  return step;
+}
+
+[[nodiscard]] inline Step ServiceAt(ServiceAction action, Nanos at_ns) {
+  Step step = StepAt(Op::kService, at_ns);
+  step.action = action;
+  return step;
+}
+
+[[nodiscard]] inline Step SignalAt(int signal, Nanos at_ns) {
+  Step step = StepAt(Op::kSignal, at_ns);
+  step.signal = signal;
+  return step;
+}
+
+// Without a value the key is deleted. The service takes the step, because it may change all keys.
+[[nodiscard]] inline Step ChangeAt(std::string key, std::optional<Value> value, Nanos at_ns) {
+  Step step = StepAt(value ? Op::kSet : Op::kDelete, at_ns);
+  step.by = Actor::kService;
+  step.key = std::move(key);
+  step.value = std::move(value);
+  return step;
+}
+
+}  // namespace cmapsim::programs
