@@ -37,37 +37,35 @@ void ReadEnd(const TraceLine& line, Call& call) {
   }
 }
 
-History ReadHistory(std::string_view trace) {
+}  // namespace
+
+History HistoryIn(std::string_view trace) {
   History history;
   std::vector<Call>& calls = history.calls;
   std::map<std::string_view, size_t> begun;  // by the call's number
-  std::string_view running;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     const std::string_view first = line.Word(0);
     if (line.mark == '|' && first != "service") continue;
     const Nanos now_ns = ParseNumber<Nanos>(line.time).value_or(0);
     if (line.mark == '>') {
-      running = line.Word(1);
-      const auto op = ParseOp(running);
+      const auto op = ParseOp(line.Word(1));
       if (!op) continue;
       begun[first] = calls.size();
       calls.emplace_back().op = *op;
       calls.back().begin_ns = now_ns;
       ReadBegin(line, calls.back());
     } else if (line.mark == '<') {
-      running = {};
       const auto call = begun.find(first);
       if (call == begun.end()) continue;
       calls[call->second].end_ns = now_ns;
       ReadEnd(line, calls[call->second]);
+      begun.erase(call);
     } else if (line.mark == '|' && !calls.empty()) {
       calls.back().request = NumberIn(line.rest, "nth").value_or(0);
       calls.back().at_ns = now_ns;
     } else if (line.mark == '!' && !FieldIn(line.rest, "event").empty()) {
       history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new")});
-    } else if (line.mark == '*') {
-      history.strikes.push_back({now_ns, ParseNumber<size_t>(first).value_or(SIZE_MAX), running});
     } else if (line.mark == '@') {
       if (!calls.empty()) calls.back().changes = true;
       if (line.rest.find("CS_ERR_") != line.rest.npos) history.failed_steps.push_back(now_ns);
@@ -76,7 +74,19 @@ History ReadHistory(std::string_view trace) {
   return history;
 }
 
-}  // namespace
+std::vector<Strike> StrikesIn(std::string_view trace) {
+  std::vector<Strike> strikes;
+  TraceLine call;  // the last line of one
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>' || line.mark == '<') call = line;
+    if (line.mark != '*') continue;
+    strikes.push_back({ParseNumber<Nanos>(line.time).value_or(0),
+                       ParseNumber<size_t>(line.Word(0)).value_or(SIZE_MAX),
+                       call.mark == '>' ? call.Word(1) : std::string_view()});
+  }
+  return strikes;
+}
 
 bool Call::Changes() const {
   const OpEffect effect = EffectOf(op);
@@ -88,12 +98,6 @@ int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) con
   return std::ranges::count_if(callbacks, [&](const Callback& one) {
     return one.at_ns >= begin_ns && one.at_ns < end_ns && (key.empty() || one.name == name);
   });
-}
-
-const History& LazyHistory::Of(std::string_view trace) const {
-  const std::lock_guard lock(mutex_);
-  if (!history_) history_ = ReadHistory(trace);
-  return *history_;
 }
 
 std::string NameInTrace(std::string_view key) {

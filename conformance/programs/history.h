@@ -60,32 +60,36 @@ struct Strike {
 struct History {
   std::vector<Call> calls;  // in the order in which they began
   std::vector<Callback> callbacks;
-  std::vector<Strike> strikes;
   std::vector<Nanos> failed_steps;  // of others, who may delete a key that a restart has lost
 
-  // INT64_MAX: no fault struck.
-  [[nodiscard]] Nanos first_strike() const {
-    return strikes.empty() ? INT64_MAX : strikes[0].at_ns;
-  }
   // Counts the callbacks about this key from `begin_ns` until `end_ns`. Empty: about all keys.
   [[nodiscard]] int64_t Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const;
 };
 
-// Reads a trace when the first judge asks for it. A copy reads again, because a history points into
-// the trace of its own run.
-class LazyHistory {
+[[nodiscard]] History HistoryIn(std::string_view trace);
+// Much quicker. A run that makes calls without end is judged by its strikes alone.
+[[nodiscard]] std::vector<Strike> StrikesIn(std::string_view trace);
+
+// Reads a trace when the first judge asks for it. A copy reads again, because what it has read
+// points into the trace of its own run.
+template <auto Read>
+class ReadOnce {
  public:
-  LazyHistory() = default;
-  LazyHistory(const LazyHistory& /*other*/) noexcept {}
-  LazyHistory& operator=(const LazyHistory& /*other*/) noexcept {
-    history_.reset();
+  ReadOnce() = default;
+  ReadOnce(const ReadOnce& /*other*/) noexcept {}
+  ReadOnce& operator=(const ReadOnce& other) noexcept {
+    if (this != &other) read_.reset();
     return *this;
   }
-  [[nodiscard]] const History& Of(std::string_view trace) const;
+  [[nodiscard]] const auto& Of(std::string_view trace) const {
+    const std::lock_guard lock(mutex_);
+    if (!read_) read_ = Read(trace);
+    return *read_;
+  }
 
  private:
   mutable std::mutex mutex_;
-  mutable std::optional<History> history_;
+  mutable std::optional<decltype(Read(""))> read_;
 };
 
 // Returns a key as traces show it.

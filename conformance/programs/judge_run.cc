@@ -193,7 +193,7 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
     orders.push_back(WithoutLost(baseline.plan, over_ns));
   }
-  const Nanos struck_ns = run.history().first_strike();
+  const Nanos struck_ns = run.first_strike();
   if (struck_ns == INT64_MAX) return orders;
   std::vector<Nanos> delays = {run.end_ns - baseline.run.end_ns};
   for (const Fault& fault : trial.faults) {

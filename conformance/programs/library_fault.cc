@@ -128,7 +128,7 @@ class LibraryJudge {
   }
 
   [[nodiscard]] std::string Known() const {
-    const std::vector<Strike>& strikes = run_.history().strikes;
+    const std::vector<Strike>& strikes = run_.strikes();
     for (size_t i = 0; i < std::min(strikes.size(), run_.struck.size()); ++i) {
       const Fault* const fault = FaultOf(strikes[i], baseline_, trial_);
       std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
@@ -149,7 +149,7 @@ class LibraryJudge {
     // The request is already in the ring, so the service still answers it.
     const CallSite site = SiteOf(struck);
     // A static function of libcmap has no name in a call stack.
-    const std::string during(run_.history().strikes[nth].during);
+    const std::string during(run_.strikes()[nth].during);
     const std::string called = !site.in_library ? site.function
                                : during.empty() ? ""
                                                 : "cmap_" + during;

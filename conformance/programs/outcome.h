@@ -53,8 +53,14 @@ struct ProgramOutcome {
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;
 
-  LazyHistory read;
-  [[nodiscard]] const History& history() const { return read.Of(trace); }
+  ReadOnce<&HistoryIn> read_history;
+  ReadOnce<&StrikesIn> read_strikes;
+  [[nodiscard]] const History& history() const { return read_history.Of(trace); }
+  [[nodiscard]] const std::vector<Strike>& strikes() const { return read_strikes.Of(trace); }
+  // INT64_MAX: no fault struck.
+  [[nodiscard]] Nanos first_strike() const {
+    return strikes().empty() ? INT64_MAX : strikes()[0].at_ns;
+  }
 };
 
 // Returns the program's standard output, followed by the content of its files.

@@ -83,7 +83,7 @@ std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty()) return TroubleText(trial) + std::to_string(TimeOf(trial.steps.front()));
   const CallSite site = StrikeSite(run);
   std::string way = site.function + " " + site.program;
-  const Nanos struck_ns = run.history().first_strike();
+  const Nanos struck_ns = run.first_strike();
   size_t results = 0;
   for (const Call& call : run.history().calls) {
     if (call.end_ns < struck_ns) continue;

@@ -79,7 +79,7 @@ TroubleMeaning MeaningOf(const Trial& trial) {
 }
 
 Nanos TroubleBegin(const Trial& trial, const ProgramOutcome& run) {
-  Nanos begin_ns = run.history().first_strike();
+  Nanos begin_ns = run.first_strike();
   for (const Step& step : trial.steps) begin_ns = std::min(begin_ns, TimeOf(step));
   return begin_ns;
 }
@@ -92,7 +92,7 @@ const Fault* FaultOf(const Strike& strike, const Baseline& baseline, const Trial
 
 Nanos TroubleEnd(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   Nanos end_ns = LastStep(trial.steps);
-  for (const Strike& strike : run.history().strikes) {
+  for (const Strike& strike : run.strikes()) {
     const Fault* const fault = FaultOf(strike, baseline, trial);
     if (fault == nullptr) continue;
     if (fault->from > 0) return INT64_MAX;  // it strikes until the end
