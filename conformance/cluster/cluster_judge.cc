@@ -12,7 +12,6 @@
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
-#include "conformance/cluster/group_judge.h"
 #include "conformance/cluster/verdicts.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"

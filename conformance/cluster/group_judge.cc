@@ -1,5 +1,3 @@
-#include "conformance/cluster/group_judge.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/cluster/verdicts.h"
 #include "sim/core/text.h"
 
 namespace cmapsim::inline cluster {

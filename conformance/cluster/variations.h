@@ -1,4 +1,4 @@
-// Plans for searches: drawn ones, those that strike at each moment, and smaller ones.
+// Plans for searches: fixed ones, drawn ones, those that strike at each moment, and smaller ones.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +8,12 @@
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/settings.h"
+#include "conformance/spec/embedded.h"
 
 namespace cmapsim::inline cluster {
+
+// The plans of fixtures/clusters that `check --cluster` runs before it draws others.
+extern const EmbeddedTexts kCheckedClusters;
 
 struct DrawOptions {
   bool has_udpu = true;    // the builds have that transport

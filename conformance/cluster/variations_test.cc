@@ -7,7 +7,6 @@
 #include <set>
 #include <string>
 
-#include "conformance/cluster/checked.h"
 #include "conformance/cluster/plan_text.h"
 
 namespace cmapsim::inline cluster {

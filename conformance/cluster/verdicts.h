@@ -33,4 +33,7 @@ class Verdicts {
   std::vector<ClusterEvent> events_;
 };
 
+// Judges what the processes of the group have heard: the clauses `group.*` (group_judge.cc).
+void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts);
+
 }  // namespace cmapsim::inline cluster

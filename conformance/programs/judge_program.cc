@@ -15,6 +15,7 @@
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
+#include "conformance/search/lists.h"
 #include "sim/core/match/pattern.h"
 #include "sim/trace/trace.h"
 
@@ -408,8 +409,7 @@ class Judge {
       // A program that gets no eventfd may take a pipe.
       if (name == "fds" && meaning_.exhausts && left.empty()) continue;
       const int64_t more = NumberIn(after, name).value_or(0) - NumberIn(before, name).value_or(0);
-      if (more > 0)
-        left += (left.empty() ? "" : ", ") + std::to_string(more) + " " + std::string(name);
+      if (more > 0) AddListed(left, std::to_string(more) + " " + std::string(name));
     }
     if (left.empty()) return {};
     return ProgramFinding{FindingKind::kLeftOpen, "at its end are left: " + left};

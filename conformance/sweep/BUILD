@@ -37,6 +37,7 @@ cc_room(
         "//sim/plan:host_calls",
         "//sim/plan:plan_yaml",
         "//sim/trace",
+        "@system//:fmt",
         "@system//:pthread",
     ],
 )

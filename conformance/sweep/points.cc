@@ -7,7 +7,9 @@
 #include <cerrno>
 #include <set>
 #include <tuple>
+#include <vector>
 
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/trace/trace.h"
@@ -139,9 +141,48 @@ std::string ReventsText(int revents) {
   for (const auto& [bit, name] :
        {std::pair(POLLIN, "IN"), std::pair(POLLOUT, "OUT"), std::pair(POLLERR, "ERR"),
         std::pair(POLLHUP, "HUP"), std::pair(POLLNVAL, "NVAL")}) {
-    if ((revents & bit) != 0) text += (text.empty() ? "" : ",") + std::string(name);
+    if ((revents & bit) != 0) AddListed(text, name, ",");
   }
   return text;
+}
+
+struct FairRow {
+  std::vector<LibcCall> calls;
+  std::vector<int> errnos;
+};
+
+// Calls that are not in this table fail only by a mistake of the caller.
+const std::vector<FairRow>& FairRows() {
+  using C = LibcCall;
+  static const auto* const rows = new std::vector<FairRow>{
+      {{C::malloc, C::calloc, C::realloc, C::posix_memalign, C::mmap}, {ENOMEM}},
+      {{C::socket, C::socketpair}, {EMFILE, ENFILE, ENOMEM}},
+      {{C::open}, {EMFILE, ENFILE, ENOMEM}},
+      {{C::pipe, C::pipe2, C::dup, C::dup3}, {EMFILE}},
+      {{C::eventfd, C::timerfd_create, C::signalfd, C::epoll_create, C::epoll_create1},
+       {EMFILE, ENOMEM}},
+      {{C::epoll_ctl}, {ENOMEM, ENOSPC}},
+      {{C::posix_fallocate}, {ENOSPC}},
+      // EAGAIN: the queue of the listening socket is full. ECONNREFUSED: nobody listens.
+      {{C::connect}, {EAGAIN, ECONNREFUSED}},
+      {{C::send, C::sendto, C::sendmsg, C::writev}, {EAGAIN, ENOBUFS}},
+      {{C::pthread_create}, {EAGAIN}},
+      // These fail after SIGCONT even without a handler.
+      {{C::epoll_wait, C::epoll_pwait, C::epoll_pwait2, C::sigtimedwait}, {EINTR}},
+  };
+  return *rows;
+}
+
+// The numbers of CS_ERR_TRY_AGAIN and CS_ERR_NO_MEMORY in cs_error_t.
+constexpr std::array kFairAnswers = {6, 8};
+constexpr std::array kFairRefusals = {EAGAIN, ENOMEM};
+
+// The errnos with which a call can fail at any time.
+std::span<const int> FairErrnos(LibcCall call) {
+  for (const FairRow& row : FairRows()) {
+    if (IsListed(call, row.calls)) return row.errnos;
+  }
+  return {};
 }
 
 }  // namespace
@@ -224,7 +265,7 @@ std::string FaultText(const Fault& fault) {
 
 std::string FaultsText(std::span<const Fault> faults) {
   std::string text;
-  for (const Fault& fault : faults) text += (text.empty() ? "" : " + ") + FaultText(fault);
+  for (const Fault& fault : faults) AddListed(text, FaultText(fault), " + ");
   return text;
 }
 
@@ -234,6 +275,25 @@ Fault NoFault() {
   fault.nth = INT64_MAX;
   fault.delay_ns = 1;
   return fault;
+}
+
+bool IsFair(const Fault& fault) {
+  switch (fault.kind) {
+    case FaultKind::kHostErrno:
+      return IsListed(fault.number, FairErrnos(fault.call));
+    case FaultKind::kServiceReplyError:
+      return IsListed(fault.number, kFairAnswers);
+    case FaultKind::kServiceAcceptRefuse:
+      return IsListed(fault.number, kFairRefusals);
+    case FaultKind::kHostShort:
+    case FaultKind::kHostEnd:
+    case FaultKind::kHostReady:
+    // If a service is stopped for ever, a client can only wait, and is not to blame.
+    case FaultKind::kServiceProcessStop:
+      return false;
+    default:
+      return !RowOf(fault.kind).Lies();
+  }
 }
 
 }  // namespace cmapsim::sweep

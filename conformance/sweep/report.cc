@@ -1,31 +1,21 @@
 #include "conformance/sweep/report.h"
 
-#include <algorithm>
+#include <fmt/format.h>
+
+#include <utility>
 
 #include "conformance/search/findings/finding_files.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim::inline sweep {
 namespace {
 
-std::string Count(int64_t number) { return std::to_string(number); }
-
-// "1 run", "2 runs".
-std::string Count(int64_t number, std::string_view what) {
-  return Count(number) + " " + std::string(what) + (number == 1 ? "" : "s");
-}
-
 std::string FormatClasses(const UnitReport& report) {
   std::string text;
-  for (const auto& [name, of_class] : report.classes) {
-    std::string line = "  " + name;
-    line.resize(std::max<size_t>(line.size() + 1, 30), ' ');
-    std::string points = Count(of_class.points);
-    line += std::string(points.size() < 8 ? 8 - points.size() : 0, ' ') + points;
-    std::string faults = Count(of_class.faults);
-    line += std::string(faults.size() < 10 ? 10 - faults.size() : 1, ' ') + faults;
-    text += line + "\n";
+  for (const auto& [name, counts] : report.classes) {
+    text += fmt::format("  {:<27} {:>8} {:>9}\n", name, counts.points, counts.faults);
   }
   return text;
 }
@@ -53,8 +43,7 @@ std::string ErrorsOf(const Found& found) {
   for (const Fault& fault : found.plan.faults) {
     const std::string whole = FaultText(fault);
     const std::string name = FaultName(fault);
-    if (whole.size() > name.size())
-      text += (text.empty() ? "" : "+") + whole.substr(name.size() + 1);
+    if (whole.size() > name.size()) AddListed(text, whole.substr(name.size() + 1), "+");
   }
   return text;
 }
@@ -96,18 +85,17 @@ const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fa
 }  // namespace
 
 std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts) {
-  std::string text = what + ": " + Count(counts.points) + " points, " + Count(counts.points_taken) +
-                     " of them taken; " + Count(counts.faults) + " faults, " + Count(counts.runs) +
-                     " runs, in " + Count(counts.taken) + " of them all faults struck";
-  if (counts.left_out > 0) text += "; " + Count(counts.left_out) + " left out because of hangs";
-  if (counts.repeated > 0) {
-    text += "; " + Count(counts.repeated) +
-            " more points repeat these and are left out (--every-point)";
+  std::string text = fmt::format(
+      "{}: {} points, {} of them taken; {} faults, {} runs, in {} of them all faults struck", what,
+      counts.points, counts.points_taken, counts.faults, counts.runs, counts.taken);
+  const std::pair<int64_t, const char*> remarks[] = {
+      {counts.left_out, "; {} left out because of hangs"},
+      {counts.repeated, "; {} more points repeat these and are left out (--every-point)"},
+      {counts.ended_early, "; after {} first faults nothing came any more"},
+      {counts.of_one, "; {} findings that one makes alone"}};
+  for (const auto& [count, remark] : remarks) {
+    if (count > 0) text += fmt::format(fmt::runtime(remark), count);
   }
-  if (counts.ended_early > 0) {
-    text += "; after " + Count(counts.ended_early) + " first faults nothing came any more";
-  }
-  if (counts.of_one > 0) text += "; " + Count(counts.of_one) + " findings that one makes alone";
   return text + (counts.Complete() ? ": complete\n" : ": NOT COMPLETE\n");
 }
 
@@ -164,8 +152,8 @@ std::string FormatSweep(const UnitReport& report, const SweepVerdict& verdict,
   }
   if (verdict.Good(report)) return text + "no finding\n";
   if (groups.empty()) return text + "not complete; no finding until then\n";
-  return text + Count(static_cast<int64_t>(groups.size()), "finding") + " in " +
-         Count(static_cast<int64_t>(verdict.fresh.size()), "plan") + "\n";
+  return text + Count(groups.size(), "finding") + " in " + Count(verdict.fresh.size(), "plan") +
+         "\n";
 }
 
 }  // namespace cmapsim::sweep

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim::inline cluster {
@@ -14,14 +15,10 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string Counted(int64_t count, std::string_view what) {
-  return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
-}
-
 std::string OutcomeLine(const ClusterResults& results) {
   const std::string found =
-      results.causes.empty() ? "nothing found" : Counted(std::ssize(results.causes), "finding");
-  return found + " in " + Counted(results.runs, "run") +
+      results.causes.empty() ? "nothing found" : Count(std::ssize(results.causes), "finding");
+  return found + " in " + Count(results.runs, "run") +
          (results.trouble.empty() ? "" : "; not complete: " + results.trouble);
 }
 
@@ -58,7 +55,7 @@ void AddClause(const ClusterResults& results, const std::string& clause, Json& t
 std::string FormatClusterResults(const ClusterResults& results) {
   std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
   for (const ClusterCause& cause : results.causes) {
-    text += fmt::format("\n{}, in {}\n  {}\n  replay: {}\n", cause.id, Counted(cause.runs, "run"),
+    text += fmt::format("\n{}, in {}\n  {}\n  replay: {}\n", cause.id, Count(cause.runs, "run"),
                         cause.text, cause.replay);
   }
   return text + "\nagain: " + results.command + "\n" + OutcomeLine(results) + "\n";

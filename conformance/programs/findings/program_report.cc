@@ -9,6 +9,7 @@
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/finding_files.h"
+#include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/shell.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -37,7 +38,7 @@ std::string FaultsOf(const ProgramCause& cause) {
     if (named++ == kFaultsNamed) {
       return text + ", and " + std::to_string(cause.faults.size() - kFaultsNamed) + " others";
     }
-    text += (text.empty() ? "" : ", ") + fault;
+    AddListed(text, fault);
   }
   return text;
 }
@@ -48,8 +49,6 @@ std::string Headline(const ProgramCause& cause) {
   if (!called.empty()) text += ": " + called;
   return text;
 }
-
-std::string Runs(int64_t count) { return std::to_string(count) + (count == 1 ? " run" : " runs"); }
 
 // Returns what the faults do, in the words of `explain`.
 std::string TroubleSentences(const Trial& trial) {
@@ -75,7 +74,7 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      command.Text() + "\n" + std::string(FindingKindSentence(kind)) + "\n" +
                      "Here " + cause.finding.detail + ".\n\nWhat goes wrong:\n" +
                      TroubleSentences(cause.trial);
-  text += "The same came of " + Runs(cause.count()) + " with: " + FaultsOf(cause) + ".\n";
+  text += "The same came of " + Count(cause.count(), "run") + " with: " + FaultsOf(cause) + ".\n";
   if (!cause.run.struck.empty()) text += "\nWhere it strikes:\n";
   for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
   if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
@@ -197,7 +196,7 @@ std::string FormatCauses(const std::vector<ToldCause>& told) {
   std::string text;
   for (const auto& [cause, id, known, folder] : told) {
     if (!known.empty()) continue;
-    text += "finding: " + Headline(cause) + " (" + Runs(cause.count()) + ")\n";
+    text += "finding: " + Headline(cause) + " (" + Count(cause.count(), "run") + ")\n";
     text += "  " + cause.finding.detail + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
     text += folder.empty() ? "  its plan, which could not be written:\n" + FormatPlan(cause.plan)
@@ -210,8 +209,8 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
   if (causes.empty()) return {};
   std::string text = "libcmap and libqb do so to any program, which does not decide the result:\n";
   for (const ProgramCause& cause : causes) {
-    text +=
-        "  " + Headline(cause) + " (" + Runs(cause.count()) + "), with " + FaultsOf(cause) + "\n";
+    text += "  " + Headline(cause) + " (" + Count(cause.count(), "run") + "), with " +
+            FaultsOf(cause) + "\n";
   }
   return text;
 }

@@ -14,7 +14,7 @@
 #include "conformance/programs/trials/points_worth.h"
 #include "conformance/programs/trials/processes.h"
 #include "conformance/programs/trials/trouble.h"
-#include "conformance/sweep/fair.h"
+#include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 
 namespace cmapsim::inline programs {
@@ -288,12 +288,12 @@ std::string TroubleText(const Trial& trial) {
     if (step.op == before) {
       text += ", " + word;
     } else {
-      text += (text.empty() ? "" : " + ") +
-              std::string(service || step.op == Op::kSync ? "service " : "peer ") + word;
+      AddListed(text, std::string(service || step.op == Op::kSync ? "service " : "peer ") + word,
+                " + ");
     }
     before = step.op;
   }
-  if (!trial.switches.empty()) text += (text.empty() ? "" : " + ") + std::string("schedule");
+  if (!trial.switches.empty()) AddListed(text, "schedule", " + ");
   return text.empty() ? "no fault" : text;
 }
 

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/cluster/checked.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/targets/replay_command.h"
