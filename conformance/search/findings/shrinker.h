@@ -1,7 +1,7 @@
 // The shrinker of all that a search keeps as text: plans, trials of programs, and plans of
 // clusters. It tries changes of a value, and keeps each one after which the finding still shows.
 //
-//   Shrinker<Plan> shrinker(plan, [&](const Plan& p) { return Crashes(p); }, [&] { return Late(); });
+//   Shrinker<Plan> shrinker(plan, &Crashes, &IsLate);
 //   shrinker.Remove([](Plan& p) { return &p.steps; });
 //   shrinker.SetFirst([](Plan& p) { return &p.seed; }, {0, 1});
 //   shrinker.best();
@@ -45,8 +45,8 @@ class Shrinker {
     return true;
   }
 
-  // Removes elements of a list: all, then halves, quarters, and so on down to single ones, but never
-  // more than `most` at once. `list_of` returns a pointer into a value; null: it has no such list.
+  // Removes elements of a list: all, then halves, quarters, and so on down to single ones, but
+  // never more than `most` at once. `list_of` points into a value; null: it has no such list.
   template <typename ListOf>
   void Remove(const ListOf& list_of, size_t most = SIZE_MAX) {
     const auto size = [&] {
