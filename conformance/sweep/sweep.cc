@@ -193,7 +193,7 @@ void UnitReport::Add(UnitReport other) {
     classes[name].points += counts.points;
     classes[name].faults += counts.faults;
   }
-  for (auto& [signature, one] : other.found) {
+  for (auto& [signature, one] : std::exchange(other.found, {})) {
     Found& kept = found[signature];
     const int64_t count = kept.count + one.count;
     if (kept.count == 0 || one.plan.steps.size() < kept.plan.steps.size()) kept = std::move(one);
