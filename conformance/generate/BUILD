@@ -22,11 +22,8 @@ cc_room(
         exclude = ["**/*_test.cc"],
     ),
     hdrs = glob(["**/*.h"]),
-    # Each property has a type named Case.
-    apart = ["suites"],
     deps = [
         "//conformance/spec",
-        "//sim/core:random",
         "//sim/core:time",
         "//sim/core:value",
         "//sim/plan",
@@ -64,9 +61,9 @@ cc_test(
 )
 
 cc_test(
-    name = "numbers_test",
+    name = "choices_test",
     size = "small",
-    srcs = ["numbers_test.cc"],
+    srcs = ["choices_test.cc"],
     deps = [
         ":generate",
         "@system//:gtest_main",

@@ -1,7 +1,10 @@
 #include "conformance/generate/cases.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
+
+#include "conformance/generate/script.h"
 
 namespace cmapsim::inline generate {
 namespace {
@@ -11,6 +14,23 @@ uint64_t HashName(std::string_view name) {
   uint64_t hash = 0xcbf29ce484222325;
   for (const char c : name) hash = (hash ^ static_cast<uint8_t>(c)) * 0x100000001b3;
   return hash;
+}
+
+rc::Random RandomOfCase(const Property& property, uint64_t seed, int64_t index) {
+  return rc::Random(rc::Random::Key{seed, HashName(property.name), static_cast<uint64_t>(index),
+                                    0x636d617073696d});
+}
+
+// Beside a real daemon a connection costs thousands of calls, so lists are several times as long
+// there.
+int ScaleOf(const GenerateOptions& options) { return options.live ? 4 : 1; }
+
+suite::Script Written(const Property& property, const GenerateOptions& options, Choices choices,
+                      int64_t index) {
+  suite::Script script(options, property.mode, std::move(choices));
+  script.plan().seed = static_cast<uint64_t>(index);
+  property.write(script);
+  return script;
 }
 
 }  // namespace
@@ -27,26 +47,23 @@ int SizeOfCase(int64_t index, int64_t count) {
   return static_cast<int>((index - whole) * rc::kNominalSize / (rest - 1));
 }
 
-rc::Random RandomOfCase(uint64_t seed, std::string_view property, int64_t index) {
-  return rc::Random(
-      rc::Random::Key{seed, HashName(property), static_cast<uint64_t>(index), 0x636d617073696d});
+Plan DrawCase(const Property& property, const GenerateOptions& options, uint64_t seed,
+              int64_t index, int64_t count) {
+  const int size = ScaleOf(options) * SizeOfCase(index, count);
+  return Written(property, options, {RandomOfCase(property, seed, index), size}, index).End();
 }
 
-rc::Gen<Plan> GeneratorOf(const Property& property, const GenerateOptions& options) {
-  constexpr double kLiveScale = 4;
-  rc::Gen<Plan> generate = property.generate(options);
-  return options.live ? rc::gen::scale(kLiveScale, std::move(generate)) : generate;
-}
-
-rc::Shrinkable<Plan> MakeCase(const Property& property, const rc::Gen<Plan>& generate,
-                              uint64_t seed, int64_t index, int64_t count) {
-  return generate(RandomOfCase(seed, property.name, index), SizeOfCase(index, count));
-}
-
-Plan PlanOfCase(const rc::Shrinkable<Plan>& shrinkable, int64_t index) {
-  Plan plan = shrinkable.value();
-  plan.seed = static_cast<uint64_t>(index);
-  return plan;
+rc::Shrinkable<Plan> DrawShrinkableCase(const Property& property, const GenerateOptions& options,
+                                        uint64_t seed, int64_t index, int64_t count) {
+  const int size = ScaleOf(options) * SizeOfCase(index, count);
+  const auto replay = [=, &property](const Numbers& numbers) {
+    return Written(property, options, Choices(numbers, size), index);
+  };
+  const auto shrinks = [replay](const Numbers& numbers) { return replay(numbers).Shrinks(); };
+  const Numbers drawn =
+      Written(property, options, {RandomOfCase(property, seed, index), size}, index).numbers();
+  return rc::shrinkable::map(rc::shrinkable::shrinkRecur(drawn, shrinks),
+                             [replay](const Numbers& numbers) { return replay(numbers).End(); });
 }
 
 int64_t CasesOf(const Property& property, int64_t wanted) {

@@ -3,14 +3,12 @@
 //   Case number 17 of a property is the same plan for one seed, whatever else is run, on how many
 //   threads, and in which order.
 //
-//   const rc::Gen<Plan> generate = GeneratorOf(property, {.live = false});
-//   rc::Shrinkable<Plan> plan = MakeCase(property, generate, seed, 17, count);
+//   const Plan plan = DrawCase(property, {.live = false}, seed, 17, count);
 #pragma once
 
 #include <rapidcheck.h>
 
 #include <cstdint>
-#include <string_view>
 #include <vector>
 
 #include "conformance/generate/suite.h"
@@ -22,17 +20,15 @@ namespace cmapsim::inline generate {
 // `count` on is for cases that are drawn after the search.
 [[nodiscard]] int SizeOfCase(int64_t index, int64_t count);
 
-[[nodiscard]] rc::Random RandomOfCase(uint64_t seed, std::string_view property, int64_t index);
+// Returns case `index` of `count`. The plan's seed is that number.
+[[nodiscard]] Plan DrawCase(const Property& property, const GenerateOptions& options, uint64_t seed,
+                            int64_t index, int64_t count);
 
-// Returns the property's generator. Beside a real daemon a connection costs thousands of calls, so
-// lists are several times as long there.
-[[nodiscard]] rc::Gen<Plan> GeneratorOf(const Property& property, const GenerateOptions& options);
-
-[[nodiscard]] rc::Shrinkable<Plan> MakeCase(const Property& property, const rc::Gen<Plan>& generate,
-                                            uint64_t seed, int64_t index, int64_t count);
-
-// Returns the plan to run. Its seed is the number of the case, which shrinking does not change.
-[[nodiscard]] Plan PlanOfCase(const rc::Shrinkable<Plan>& shrinkable, int64_t index);
+// Returns the same plan, with the plans that the property writes for simpler choices. The property
+// must outlive the result.
+[[nodiscard]] rc::Shrinkable<Plan> DrawShrinkableCase(const Property& property,
+                                                      const GenerateOptions& options, uint64_t seed,
+                                                      int64_t index, int64_t count);
 
 // Returns how many of `wanted` cases to run: a fixed table has no more than its own.
 [[nodiscard]] int64_t CasesOf(const Property& property, int64_t wanted);

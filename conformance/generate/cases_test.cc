@@ -5,28 +5,23 @@
 #include <numeric>
 #include <set>
 
+#include "conformance/generate/script.h"
+
 namespace cmapsim::inline generate {
 namespace {
 
-// Generates plans with one step. Its duration is the drawn number, and the plan's horizon is the
-// size.
-rc::Gen<Plan> Numbered(const GenerateOptions&) {
-  return [](const rc::Random& random, int size) {
-    Plan plan;
-    plan.steps.emplace_back();
-    plan.steps[0].duration_ns = static_cast<Nanos>(rc::Random(random).next() >> 2);
-    plan.horizon_ns = size;
-    return rc::shrinkable::just(std::move(plan));
-  };
+// Writes a sleep of a drawn duration, and a list of further steps.
+void Numbered(suite::Script& s) {
+  s.Add(suite::Sleep(s.Any32()));
+  s.Repeat(0, 100, [&] { s.Add(suite::FdGet()); });
 }
 
 Property Named(const std::string& name) {
-  return {.name = name, .clauses = {}, .sentence = "", .live = true, .generate = &Numbered};
+  return {.name = name, .clauses = {}, .sentence = "", .write = &Numbered};
 }
 
 Plan Case(const std::string& name, uint64_t seed, int64_t index) {
-  const Property property = Named(name);
-  return PlanOfCase(MakeCase(property, Numbered({}), seed, index, 100), index);
+  return DrawCase(Named(name), {}, seed, index, 100);
 }
 
 TEST(Cases, AreTheSameForTheSameSeedPropertyAndNumber) {
@@ -44,13 +39,26 @@ TEST(Cases, DifferBySeedPropertyAndNumber) {
 }
 
 TEST(Cases, AreLargerLive) {
-  const Property property = Named("a");
-  const auto size = [&](bool live) {
-    const auto generate = GeneratorOf(property, {.transport = Transport::kShm, .live = live});
-    return MakeCase(property, generate, 1, 50, 101).value().horizon_ns;
+  const auto longest_list = [](bool live) {
+    size_t most = 0;
+    for (uint64_t seed = 0; seed < 2000; ++seed) {
+      most = std::max(most, DrawCase(Named("a"), {.live = live}, seed, 50, 101).steps.size() - 1);
+    }
+    return most;
   };
-  EXPECT_EQ(size(false), 50);
-  EXPECT_EQ(size(true), 200);
+  EXPECT_EQ(longest_list(false), 50u);
+  EXPECT_EQ(longest_list(true), 200u);
+}
+
+// Otherwise shrinking would begin with another plan than the one that failed.
+TEST(Cases, AreTheSameWhenTheyAreDrawnForShrinking) {
+  for (const Property& property : AllProperties()) {
+    for (const bool live : {false, true}) {
+      EXPECT_TRUE(DrawShrinkableCase(property, {.live = live}, 1, 2, 4).value() ==
+                  DrawCase(property, {.live = live}, 1, 2, 4))
+          << property.name;
+    }
+  }
 }
 
 TEST(Cases, ArePlansWhoseSeedIsTheirNumber) { EXPECT_EQ(Case("a", 1, 17).seed, 17u); }

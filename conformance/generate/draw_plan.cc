@@ -11,10 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/generate/cases.h"
-#include "conformance/generate/steps.h"
-#include "conformance/generate/suite.h"
-#include "sim/core/random.h"
+#include "conformance/generate/script.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
@@ -42,23 +39,25 @@ const std::vector<Topic>& Topics() {
   return topics;
 }
 
-class Drawer {
+class Drawer : private Choices {
  public:
-  explicit Drawer(uint64_t seed) : random_(seed) {}
+  explicit Drawer(uint64_t seed) : Choices(rc::Random(seed), 0) {}
 
   Plan Draw(uint64_t seed) {
+    const Property& property = *Pick(Pick(Topics()));
     // Draw short lists, because later steps do nothing if a plan ends early.
-    constexpr uint64_t kSizes = 25;
-    const Property& property = *Pick(std::span(Pick(std::span(Topics()))));
-    const auto cases = property.generate({.transport = Pick(kTransports), .live = false});
-    Plan plan =
-        cases(RandomOfCase(seed, property.name, 0), static_cast<int>(Below(kSizes))).value();
+    const int size = Between(0, 24);
+    suite::Script script({.transport = Pick({Transport::kShm, Transport::kSocket})}, property.mode,
+                         {rc::Random(~seed), size});
+    property.write(script);
+    Plan plan = script.End();
     plan.seed = seed;
     plan.horizon_ns = 60 * kSecond;
     if (plan.tasks.empty() && OneIn(8)) AddTask(plan);
     if (OneIn(3)) Insert(plan, 0, Handler(plan));
     for (uint64_t steps = Below(3); steps > 0; --steps) {
-      Insert(plan, Below(plan.steps.size() + 1), FromOutside());
+      const size_t at = Below(plan.steps.size() + 1);
+      Insert(plan, at, FromOutside());
     }
     for (uint64_t faults = Below(5); faults > 0; --faults) plan.faults.push_back(DrawFault());
     NumberSteps(plan);
@@ -66,24 +65,11 @@ class Drawer {
   }
 
  private:
-  static constexpr Transport kTransports[] = {Transport::kShm, Transport::kSocket};
   static constexpr int32_t kSignals[] = {SIGUSR1, SIGALRM};
 
-  uint64_t Below(uint64_t bound) { return random_.Below(bound); }
-  bool OneIn(uint64_t chance) { return Below(chance) == 0; }
-  template <typename T, size_t N>
-  const T& Pick(std::span<T, N> of) {
-    return of[Below(of.size())];
-  }
-  template <typename T, size_t N>
-  const T& Pick(const T (&of)[N]) {
-    return of[Below(N)];
-  }
-
   Nanos Duration() {
-    static constexpr Nanos kDurations[] = {0,           kMillisecond, 50 * kMillisecond,  kSecond,
-                                           3 * kSecond, 20 * kSecond, 5 * (60 * kSecond), kHour};
-    return Pick(kDurations);
+    return Pick<Nanos>({0, kMillisecond, 50 * kMillisecond, kSecond, 3 * kSecond, 20 * kSecond,
+                        5 * (60 * kSecond), kHour});
   }
 
   static void Insert(Plan& plan, uint64_t at, Step step) {
@@ -93,7 +79,7 @@ class Drawer {
   // Adds a second task that makes the same steps at the same time, with the same connections.
   void AddTask(Plan& plan) {
     plan.tasks.push_back({.task = 1, .steps = plan.steps});
-    plan.schedule.one_in = static_cast<int64_t>(Below(20));
+    plan.schedule.one_in = Below(20);
     Step step = suite::On(Op::kStart, 0);
     step.task = 1;
     Insert(plan, 0, step);
@@ -106,9 +92,9 @@ class Drawer {
     Step step = suite::On(Op::kSigaction, 0);
     step.signal = Pick(kSignals);
     step.restart = OneIn(2);
-    const Step& other = Pick(std::span(plan.steps));
+    const Step& other = Pick(plan.steps);
     if (IsOfLibrary(other.op)) {
-      step.on_callback.push_back({.nth = static_cast<int64_t>(Below(3)), .steps = {other}});
+      step.on_callback.push_back({.nth = Below(3), .steps = {other}});
     }
     return step;
   }
@@ -140,9 +126,9 @@ class Drawer {
       }
     }
     const uint64_t when = Below(10);
-    fault.nth = 1 + static_cast<int64_t>(Below(OneIn(3) ? 60 : 8));
+    fault.nth = Between(1, OneIn(3) ? 60 : 8);
     if (when == 7) std::swap(fault.from, fault.nth);
-    if (when == 8) fault.one_in = 2 + static_cast<int64_t>(Below(20));
+    if (when == 8) fault.one_in = Between(2, 21);
     if (when == 9 || when == 7) fault.nth = fault.from > 0 ? 1 : 0;
     if (fault.one_in > 0) fault.nth = 1;
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
@@ -162,18 +148,16 @@ class Drawer {
         return;
       }
       case FaultField::kError:
-        fault.number = 1 + static_cast<int32_t>(Below(31));
+        fault.number = Between(1, 31);
         return;
-      case FaultField::kRevents: {
-        static constexpr short kRevents[] = {POLLIN, POLLHUP, POLLERR, POLLNVAL, POLLIN | POLLHUP};
-        fault.number = Pick(kRevents);
+      case FaultField::kRevents:
+        fault.number = Pick({POLLIN, POLLHUP, POLLERR, POLLNVAL, POLLIN | POLLHUP});
         return;
-      }
       case FaultField::kSize:
         fault.size = Pick(kSizes);
         return;
       case FaultField::kNumber:
-        fault.size = static_cast<int64_t>(Below(100)) - 5;
+        fault.size = Between(-5, 94);
         return;
       case FaultField::kSignal:
         fault.number = Pick(kSignals);
@@ -189,8 +173,6 @@ class Drawer {
         return;
     }
   }
-
-  Random random_;
 };
 
 }  // namespace

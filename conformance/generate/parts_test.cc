@@ -45,9 +45,8 @@ TEST_P(PartsReach, EachPlanMeetsEachPartOfItsPropertysClauses) {
   for (const Property& property : AllProperties()) {
     if (!property.name.starts_with("parts/") && !property.name.starts_with("statistics/")) continue;
     EXPECT_TRUE(property.live) << property.name;
-    const rc::Gen<Plan> generate = property.generate({.transport = GetParam(), .live = false});
     for (int64_t i = 0; i < kCases; ++i) {
-      const Plan plan = PlanOfCase(MakeCase(property, generate, 1, i, kCases), i);
+      const Plan plan = DrawCase(property, {.transport = GetParam()}, 1, i, kCases);
       const auto trace = target->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(trace.has_value()) << trace.error();
       const auto ending = EndingOf(*trace);

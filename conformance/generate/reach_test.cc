@@ -25,11 +25,9 @@ struct Reached {
 };
 
 Reached RunProperty(Target& target, const Property& property) {
-  const rc::Gen<Plan> generate =
-      property.generate({.transport = target.info().transport, .live = false});
   Reached reached;
   for (int64_t i = 0; i < CasesOf(property, kCases); ++i) {
-    const Plan plan = PlanOfCase(MakeCase(property, generate, 1, i, kCases), i);
+    const Plan plan = DrawCase(property, {.transport = target.info().transport}, 1, i, kCases);
     const auto trace = target.Run(plan, TraceLevel::kHost);
     if (!trace) {
       ADD_FAILURE() << property.name << ": " << trace.error();

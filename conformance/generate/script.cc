@@ -3,8 +3,6 @@
 #include <array>
 #include <utility>
 
-#include "conformance/generate/rows.h"
-
 namespace cmapsim::inline generate::suite {
 namespace {
 
@@ -18,9 +16,10 @@ constexpr std::array<ValueType, kTypeCount> kTypes = {
     ValueType::kUInt32, ValueType::kInt32,  ValueType::kUInt64, ValueType::kInt64,
     ValueType::kString, ValueType::kBinary, ValueType::kFloat,  ValueType::kDouble};
 
-// The map takes at most 16 KiB.
-constexpr std::array<size_t, kSizeCount> kSizes = {3, 1, 0, 17, 255, 4096, 16383, 16384};
+constexpr std::array<size_t, kSizeCount> kSizes = {
+    3, 1, 0, 17, 255, 4096, kLongestValue - 1, kLongestValue};
 
+constexpr size_t kDelayCount = 10;
 constexpr std::array<Nanos, kDelayCount> kDelays = {
     kMillisecond, kMicrosecond, 1,    250 * kMicrosecond, 50 * kMillisecond, kSecond,
     90 * kSecond, kHour,        kDay, 3 * kDay + 1};
@@ -32,18 +31,10 @@ bool IsInteger(ValueType type) {
   return FixedValueSize(type) != 0 && type != ValueType::kFloat && type != ValueType::kDouble;
 }
 
-Change Bounds(uint32_t types, uint32_t sizes, uint32_t clients) {
-  return {.key = kKeyCount,
-          .kind = 6,
-          .type = types,
-          .size = sizes,
-          .by = clients,
-          .delay = kDelayCount};
-}
+// corosync 3.1.7 accepts a handle whose upper half is all ones without comparing it.
+constexpr uint64_t kUpperHalf = uint64_t{UINT32_MAX} << 32;
 
 }  // namespace
-
-const std::string& KeyName(uint32_t choice) { return kKeys[choice % kKeys.size()]; }
 
 ValueType TypeOf(uint32_t choice) { return kTypes[choice % kTypes.size()]; }
 
@@ -64,53 +55,34 @@ Value MakeValue(uint32_t type_choice, uint32_t size_choice, uint32_t number) {
   return {type, std::move(bytes)};
 }
 
-Draw<std::vector<Change>> Changes(size_t min, size_t max) {
-  return Records<Change>(min, max, Bounds(kTypeCount, 2, 2));
-}
-
-Draw<std::vector<Change>> LargeChanges(size_t min, size_t max) {
-  return Records<Change>(min, max, Bounds(kTypeCount, kSizeCount, 2));
-}
-
-Draw<std::vector<Change>> LateChanges(size_t min, size_t max) {
-  return Records<Change>(min, max, Bounds(kTypeCount, 2, 1));
-}
-
-Nanos DelayOf(uint32_t choice, const GenerateOptions& options) {
-  // Each long delay costs the seconds in which the daemon's timers still run.
-  if (options.in_world && kDelays[choice % kDelayCount] >= kDay)
-    return kDelays[choice % kDelayCount];
-  return (options.live ? kLiveDelays : kDelays)[choice % kDelayCount];
-}
-
-Ending EndingOf(uint32_t choice, const GenerateOptions& options) {
-  if (choice == 0) return Ending::kNever;
-  if (choice < 3 && !options.live) return Ending::kKill;
-  return Ending::kFinalizeInCallback;
-}
-
-Step WithBadHandle(Step step, uint32_t choice, uint32_t low, uint32_t high) {
-  switch (choice) {
-    case 0:
-      return step;
-    case 1:
-      return WithHandle(std::move(step), 1);
-    case 2:
-      return WithHandle(std::move(step), UINT64_MAX);
-    case 3:
-      // corosync 3.1.7 accepts a handle whose upper half is all ones without comparing it.
-      return WithHandle(std::move(step), uint64_t{UINT32_MAX} << 32);
-    case 4:
-      return WithHandle(std::move(step), low);
-    case 5:
-      return WithHandle(std::move(step), uint64_t{high} << 32);
-    default:
-      return WithHandle(std::move(step), uint64_t{high} << 32 | low);
-  }
-}
-
-Script::Script(const GenerateOptions& options) : options_(options) {
+Script::Script(const GenerateOptions& options, int32_t mode, Choices choices)
+    : Choices(std::move(choices)), options_(options), mode_(mode) {
   plan_.transport = options.transport;
+}
+
+const std::string& Script::AnyKey(uint32_t keys) { return kKeys[Below(keys)]; }
+
+Value Script::AnyValue(uint32_t sizes) {
+  const uint32_t type = Below(kTypeCount);
+  return MakeValue(type, Below(sizes), NextNumber());
+}
+
+Nanos Script::AnyDelay(Nanos longest) {
+  const uint32_t choice = Below(kDelayCount);
+  // In a world, each long delay costs the seconds in which the daemon's timers still run.
+  const bool short_one = live() && !(options_.in_world && kDelays[choice] >= kDay);
+  return std::min((short_one ? kLiveDelays : kDelays)[choice], longest);
+}
+
+std::optional<uint64_t> Script::BadHandle() {
+  const uint64_t any = Any64();
+  return Pick<std::optional<uint64_t>>(
+      {std::nullopt, 1, UINT64_MAX, kUpperHalf, any & ~kUpperHalf, any & kUpperHalf, any, any});
+}
+
+uint64_t Script::BadNumber() {
+  const uint64_t any = Any64();
+  return Pick<uint64_t>({0, 1, UINT64_MAX, kUpperHalf, any});
 }
 
 Step& Script::Add(Step step) {
@@ -120,11 +92,12 @@ Step& Script::Add(Step step) {
   return plan_.steps.emplace_back(std::move(step));
 }
 
+void Script::AddTimes(size_t times, const Step& step) {
+  for (size_t i = 0; i < times; ++i) Add(step);
+}
+
 void Script::AddFault(FaultKind kind, int64_t nth, Nanos delay_ns) {
-  Fault& fault = plan_.faults.emplace_back();
-  fault.kind = kind;
-  fault.nth = nth;
-  fault.delay_ns = delay_ns;
+  plan_.faults.push_back({.kind = kind, .nth = nth, .delay_ns = delay_ns});
 }
 
 void Script::Connect(int32_t connection) {
@@ -137,49 +110,65 @@ void Script::ConnectTo(int32_t map, int32_t connection) {
   connections_.push_back(connection);
 }
 
-void Script::Begin(int32_t mode, Ending ending) {
-  Connect(0);
-  ending_ = mode == kDispatchBlocking ? ending : Ending::kNever;
-  if (ending_ == Ending::kFinalizeInCallback) {
-    Track(kEndingKey, kTrackAll).on_callback = {{.nth = 1, .steps = {Finalize()}}};
-  }
-}
-
 Step& Script::Track(std::string_view key, int32_t track, int32_t connection) {
+  latest_tracker_ = plan_.steps.size();
   return Add(TrackAdd(trackers_++, std::string(key), track, connection));
 }
 
-Step Script::StepFor(const Change& change, int32_t connection) {
-  const std::string& key = KeyName(change.key);
-  const auto at = keys_.find(key);
-  const bool exists = at != keys_.end();
-  const uint32_t number = number_++;
-  Step step;
-  if (change.kind == 1 && exists) {
-    keys_.erase(at);
-    step = Delete(key, connection);
-  } else if ((change.kind == 2 || change.kind == 3) && exists && IsInteger(at->second.type)) {
-    step = OnKey(change.kind == 2 ? Op::kInc : Op::kDec, key, connection);
-    at->second.bytes.clear();  // the new number is unknown here
-  } else {
-    Value value = MakeValue(change.type, change.size, number);
-    const bool certain = !exists || (at->second.type != value.type) ||
-                         (!at->second.bytes.empty() && at->second.bytes != value.bytes);
-    if (!certain) {
-      const bool was_wide = at->second.type == ValueType::kUInt32;
-      value = Value::Integer(was_wide ? ValueType::kUInt64 : ValueType::kUInt32, number);
-    }
-    keys_[key] = value;
-    step = Set(key, std::move(value), connection);
-  }
-  return change.by == 0 ? ByPeer(std::move(step)) : step;
+int32_t Script::TrackAll(int32_t connection) {
+  return Track("test.", kTrackAll | kTrackPrefix, connection).tracker;
 }
 
-void Script::Apply(const Change& change, int32_t connection) { Add(StepFor(change, connection)); }
+void Script::React(int64_t nth, std::vector<Step> steps) {
+  plan_.steps[latest_tracker_].on_callback.push_back({.nth = nth, .steps = std::move(steps)});
+}
 
-void Script::ApplyLater(const Change& change) {
-  last_ns_ += DelayOf(change.delay, options_);
-  Add(ByPeer(StepFor(change), last_ns_));
+void Script::Start() {
+  Add(OfService(ServiceAction::kStart));
+  keys_.clear();
+}
+
+Step Script::StepFor(const Change& change, int32_t connection) {
+  const std::string& key = kKeys[change.key];
+  const auto at = keys_.find(key);
+  const bool exists = at != keys_.end();
+  const uint32_t number = NextNumber();
+  if (change.kind == 1 && exists) {
+    keys_.erase(at);
+    return Delete(key, connection);
+  }
+  if ((change.kind == 2 || change.kind == 3) && exists && IsInteger(at->second.type)) {
+    at->second.bytes.clear();  // the new number is unknown here
+    return OnKey(change.kind == 2 ? Op::kInc : Op::kDec, key, connection);
+  }
+  Value value = MakeValue(change.type, change.size, number);
+  const bool certain = !exists || (at->second.type != value.type) ||
+                       (!at->second.bytes.empty() && at->second.bytes != value.bytes);
+  if (!certain) {
+    const bool was_wide = at->second.type == ValueType::kUInt32;
+    value = Value::Integer(was_wide ? ValueType::kUInt64 : ValueType::kUInt32, number);
+  }
+  keys_[key] = value;
+  return Set(key, std::move(value), connection);
+}
+
+Step Script::AnyChange(const ChangeBounds& bounds) {
+  // Braces fix the order of the draws.
+  const Change change = {Below(bounds.keys), Below(bounds.kinds), Below(kTypeCount),
+                         Below(bounds.sizes)};
+  const bool peer = bounds.by ? bounds.by == Actor::kPeer : !OneIn(2);
+  return ByPeerIf(peer, StepFor(change, Between(0, bounds.connections - 1)));
+}
+
+size_t Script::Changes(size_t least, size_t most, const ChangeBounds& bounds) {
+  return Repeat(least, most, [&] { Add(AnyChange(bounds)); });
+}
+
+size_t Script::LaterChanges(size_t least, size_t most) {
+  return Repeat(least, most, [this] {
+    last_ns_ += AnyDelay();
+    Add(AnyChange({.by = Actor::kPeer})).after_ns = last_ns_;
+  });
 }
 
 void Script::ServiceLater(ServiceAction action, Nanos delay_ns) {
@@ -191,9 +180,26 @@ void Script::SleepUntilQuiet() {
   if (last_ns_ > 0) Add(Sleep(last_ns_ + kMillisecond));
 }
 
+void Script::Begin() {
+  Connect();
+  if (mode_ == kDispatchBlocking) PrepareEnding();
+}
+
+void Script::PrepareEnding() {
+  // In live runs a kill costs a daemon, and an endless wait lasts until its time limit. So one is
+  // left out there, and the other is rare.
+  const uint32_t choice = Below(8);
+  if (choice == 0) return;
+  ending_ = choice < 3 && !live() ? Ending::kKill : Ending::kFinalizeInCallback;
+  if (ending_ == Ending::kFinalizeInCallback) {
+    Track(kEndingKey, kTrackAll);
+    React(1, {Finalize()});
+  }
+}
+
 void Script::AddEnding() {
   if (ending_ == Ending::kFinalizeInCallback) {
-    Step step = Set(std::string(kEndingKey), Value::Integer(ValueType::kUInt8, 1));
+    Step step = Set(std::string(kEndingKey), Small(1));
     const bool later = last_ns_ > 0;
     Add(ByPeer(std::move(step), later ? std::optional(last_ns_ + kMillisecond) : std::nullopt));
   } else if (ending_ == Ending::kKill) {
@@ -202,12 +208,28 @@ void Script::AddEnding() {
   ending_ = Ending::kNever;
 }
 
-void Script::Dispatch(int32_t mode, uint32_t times) {
-  if (mode == kDispatchBlocking) {
-    AddEnding();
-    times = 1;
+void Script::Dispatch(size_t times) {
+  if (mode_ == kDispatchBlocking) AddEnding();
+  AddTimes(mode_ == kDispatchBlocking ? 1 : times, suite::Dispatch(mode_));
+}
+
+void Script::DispatchSome(size_t events, uint32_t most) {
+  Dispatch(std::min<size_t>(1 + Below(most), events));
+}
+
+void Script::Together(const std::function<void()>& body) {
+  auto start_at = static_cast<ptrdiff_t>(plan_.steps.size());
+  plan_.schedule.one_in = Pick({0, 2, 3, 5, 9, 20});
+  body();
+  for (auto& [task, steps] : std::exchange(tasks_, {})) {
+    plan_.tasks.push_back({task, std::move(steps)});
+    plan_.steps.insert(plan_.steps.begin() + start_at++, On(Op::kStart, 0))->task = task;
+    Add(On(Op::kJoin, 0)).task = task;
   }
-  for (uint32_t i = 0; i < times; ++i) Add(suite::Dispatch(mode));
+}
+
+void Script::AddTo(int32_t task, Step step) {
+  (task == 0 ? plan_.steps : tasks_[task]).push_back(std::move(step));
 }
 
 Plan Script::End() {
@@ -215,17 +237,8 @@ Plan Script::End() {
     Add(suite::Dispatch(kDispatchAll, connection));
     Add(Finalize(connection));
   }
-  return Done();
-}
-
-Plan Script::Done() {
   NumberSteps(plan_);
   return std::move(plan_);
-}
-
-rc::Gen<Plan> PlansOfRows(std::vector<std::shared_ptr<const Shape>> shapes,
-                          std::function<Plan(const std::vector<Rows>&)> write) {
-  return rc::gen::map(GenTogether(std::move(shapes)), std::move(write));
 }
 
 }  // namespace cmapsim::generate::suite

@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "conformance/generate/rows.h"
 #include "sim/cmap/service.h"
 
 namespace cmapsim::inline generate::suite {
@@ -39,25 +38,23 @@ class OneService {
 
 TEST(Script, EachChangeIsOneEventForATrackerOfAllChanges) {
   for (uint64_t seed = 0; seed < 300; ++seed) {
-    Script script({});
+    Script script({}, 0, {rc::Random(seed), 0});
     OneService service;
-    const rc::Random random(seed);
-    const auto changes = GenOf(seed % 2 == 0 ? Changes(1, 60) : LargeChanges(1, 60));
-    for (const Change& change : changes(random, 100).value()) {
-      EXPECT_EQ(service.EventsOf(script.StepFor(change)), 1) << "seed " << seed;
+    for (int i = 0; i < 30; ++i) {
+      const Step change = script.AnyChange({.sizes = seed % 2 == 0 ? 2 : kSizeCount});
+      EXPECT_EQ(service.EventsOf(change), 1) << "seed " << seed;
     }
   }
 }
 
 TEST(Script, LaterStepsComeInTheOrderInWhichTheyWereWritten) {
   for (const bool live : {false, true}) {
-    Script script({.transport = Transport::kShm, .live = live});
-    for (uint32_t delay = 0; delay < kDelayCount; ++delay) script.ApplyLater({.delay = delay});
+    Script script({.live = live}, 0, {rc::Random(1), 0});
+    script.LaterChanges(50, 50);
     Nanos last = 0;
-    for (const Step& step : script.Done().steps) {
-      ASSERT_TRUE(step.after_ns.has_value());
-      EXPECT_GT(*step.after_ns, last);
-      last = *step.after_ns;
+    for (const Step& step : script.End().steps) {
+      ASSERT_GT(step.after_ns, last);
+      last = step.after_ns.value_or(0);
     }
   }
 }
@@ -88,22 +85,39 @@ TEST(Script, EndsByDispatchingAndFinalizingEachConnection) {
 }
 
 TEST(Script, ABlockingDispatchComesAfterTheStepThatEndsIt) {
-  Script finalizes({});
-  finalizes.Begin(kDispatchBlocking, Ending::kFinalizeInCallback);
-  finalizes.Dispatch(kDispatchBlocking, 3);
-  const Plan one = finalizes.Done();
+  // The first number chooses the ending.
+  Script finalizes({}, kDispatchBlocking, Choices(Numbers{7}));
+  finalizes.Begin();
+  finalizes.Dispatch(3);
+  const Plan one = finalizes.plan();
+  ASSERT_EQ(one.steps.size(), 4u);
   EXPECT_EQ(one.steps[1].on_callback[0].steps[0].op, Op::kFinalize);
   EXPECT_EQ(one.steps[2].op, Op::kSet);
   EXPECT_EQ(one.steps[2].key, one.steps[1].key);
-  ASSERT_EQ(one.steps.size(), 4u);
 
-  Script killed({});
-  killed.Begin(kDispatchBlocking, Ending::kKill);
-  killed.ApplyLater({});
-  killed.Dispatch(kDispatchBlocking, 1);
-  const Plan two = killed.Done();
+  Script killed({}, kDispatchBlocking, Choices(Numbers{1}));
+  killed.Begin();
+  killed.LaterChanges(1, 1);
+  killed.Dispatch(1);
+  const Plan two = killed.plan();
   EXPECT_EQ(two.steps[2].op, Op::kService);
   EXPECT_GT(two.steps[2].after_ns, two.steps[1].after_ns);
+}
+
+TEST(Script, StartsTasksBeforeItsOwnStepsAndJoinsThemAfter) {
+  Script script({});
+  script.Add(Initialize());
+  script.Together([&] {
+    for (const int32_t task : {2, 0, 1}) script.AddTo(task, FdGet(task));
+  });
+  const Plan plan = script.End();
+  std::vector<std::pair<Op, int32_t>> steps;
+  for (const Step& step : plan.steps) steps.emplace_back(step.op, step.task);
+  const decltype(steps) expected = {{Op::kInitialize, 0}, {Op::kStart, 1}, {Op::kStart, 2},
+                                    {Op::kFdGet, 0},      {Op::kJoin, 1},  {Op::kJoin, 2}};
+  EXPECT_EQ(steps, expected);
+  ASSERT_EQ(plan.tasks.size(), 2u);
+  EXPECT_EQ(plan.tasks[1].steps[0].connection, 2);
 }
 
 }  // namespace

@@ -1,14 +1,12 @@
-// Properties generate plans. There is one for every situation in which a target must keep a clause.
+// Properties write plans. There is one for every situation in which a target must keep a clause.
 //
-//   for (const Property& p : AllProperties())
-//     rc::Shrinkable<Plan> plan = p.generate({.transport = Transport::kShm, .live = false})(rc::Random(seed), size);
+//   for (const Property& property : AllProperties())
+//     Plan plan = DrawCase(property, {.live = false}, seed, index, count);   // cases.h
 //
-// A property generates whole plans: operations, keys, values, delays, faults and reactions of
-// callbacks. The judge judges their traces. A property lists the clauses that it must exercise; a
-// clause that no case exercised is `not reached`.
+// A property writes whole plans (script.h): operations, keys, values, delays, faults and reactions
+// of callbacks. The judge judges their traces. A property lists the clauses that it must exercise;
+// a clause that no case exercised is `not reached`.
 #pragma once
-
-#include <rapidcheck.h>
 
 #include <cstdint>
 #include <string>
@@ -18,6 +16,10 @@
 #include "sim/plan/plan.h"
 
 namespace cmapsim::inline generate {
+
+namespace suite {
+class Script;
+}  // namespace suite
 
 struct GenerateOptions {
   Transport transport = Transport::kShm;
@@ -30,7 +32,8 @@ struct Property {
   std::vector<std::string> clauses;  // ids it must exercise
   std::string sentence;              // what it states
   bool live = true;                  // can be run beside a real daemon
-  rc::Gen<Plan> (*generate)(const GenerateOptions& options);
+  void (*write)(suite::Script& script) = nullptr;
+  int32_t mode = 0;  // of the dispatches that it tests, if it tests one
   // The number of cases, if they are a fixed table: more would show nothing new. 0: any number.
   int64_t table = 0;
   bool in_world = false;  // not `live`, but it can be run beside a daemon in a world

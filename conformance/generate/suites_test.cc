@@ -5,7 +5,6 @@
 #include <set>
 
 #include "conformance/generate/cases.h"
-#include "conformance/generate/script.h"
 #include "conformance/generate/suite.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -18,13 +17,10 @@ constexpr GenerateOptions kLive = {.transport = Transport::kSocket, .live = true
 
 // Returns some plans of a property, with growing sizes.
 std::vector<Plan> PlansOf(const Property& property, const GenerateOptions& options, int count) {
-  const rc::Gen<Plan> generate = GeneratorOf(property, options);
   count = static_cast<int>(CasesOf(property, count));
   std::vector<Plan> plans;
   plans.reserve(count);
-  for (int i = 0; i < count; ++i) {
-    plans.push_back(generate(rc::Random(static_cast<uint64_t>(i)), i * 100 / count).value());
-  }
+  for (int i = 0; i < count; ++i) plans.push_back(DrawCase(property, options, 1, i, count));
   return plans;
 }
 
@@ -104,7 +100,8 @@ TEST(Suites, LivePlansKeepToWhatARealDaemonCanDoQuickly) {
         if (step->by == Actor::kPeer) ++changes;
         EXPECT_LE(changes, 256u) << property.name;
       }
-      EXPECT_LE(waited, 40 * kMillisecond) << property.name;
+      // The longest list of later changes has 29, of up to 3 ms each.
+      EXPECT_LE(waited, 90 * kMillisecond) << property.name;
     }
   }
 }

@@ -114,22 +114,19 @@ class CheckRun {
       return property.in_world ? kOnlyVirtual : kOnlySimulated;
     }
     if (info_.no_service_faults.empty() && info_.not_offered.empty()) return {};
-    const auto generate = GeneratorOf(property, options_.generate);
     constexpr int64_t kLooks = 4;
-    const auto draw = [&](int64_t i) {
-      return PlanOfCase(MakeCase(property, generate, options_.seed, i, kLooks), i);
+    const auto draw = [&](int64_t i, int64_t count) {
+      return DrawCase(property, options_.generate, options_.seed, i, count);
     };
-    const Plan first = draw(0);
     // Properties that need a world draw their faults: one in three is of the service.
     const int64_t draws = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
     for (int64_t i = 0; i < draws; ++i) {
-      const auto drawn = MakeCase(property, generate, options_.seed, i, std::max(draws, kLooks));
-      if (HasServiceFaults(drawn.value())) return info_.no_service_faults;
+      if (HasServiceFaults(draw(i, std::max(draws, kLooks)))) return info_.no_service_faults;
     }
     // Perhaps only some cases of the property need the missing feature.
-    std::string why = WhyBeyond(first, info_.not_offered);
+    std::string why = WhyBeyond(draw(0, kLooks), info_.not_offered);
     for (int64_t i = 1; i < kLooks && !why.empty(); ++i) {
-      why = WhyBeyond(draw(i), info_.not_offered);
+      why = WhyBeyond(draw(i, kLooks), info_.not_offered);
     }
     return why;
   }
@@ -251,7 +248,7 @@ class CheckRun {
   }
 
   [[nodiscard]] ErrorOr<Rerun> RunAgain(const SearchJob& job, int64_t index) {
-    const Plan plan = PlanOfCase(DrawCase(job, index), index);
+    const Plan plan = CaseOf(job, index);
     const auto trace = targets_[0]->Run(plan, live() ? TraceLevel::kApi : TraceLevel::kHost);
     if (!trace) return Error(trace.error());
     Rerun rerun;
@@ -289,7 +286,7 @@ class CheckRun {
   }
 
   void AnnounceFlaky(const SearchJob& job, std::string_view clause, const Failing& failing) {
-    const Plan plan = PlanOfCase(DrawCase(job, failing.case_index), failing.case_index);
+    const Plan plan = CaseOf(job, failing.case_index);
     const auto path = folder_.WriteDrawn({job.property->name, failing}, plan);
     Note(path);
     if (!path) return;
@@ -306,16 +303,15 @@ class CheckRun {
     return options_.fixed_cases(*targets_[0], fixed);
   }
 
-  [[nodiscard]] rc::Shrinkable<Plan> DrawCase(const SearchJob& job, int64_t index) const {
-    return MakeCase(*job.property, GeneratorOf(*job.property, options_.generate), options_.seed,
-                    index, job.cases);
+  [[nodiscard]] Plan CaseOf(const SearchJob& job, int64_t index) const {
+    return DrawCase(*job.property, options_.generate, options_.seed, index, job.cases);
   }
 
   // Writes and announces a finding at once, before anything else can fail. A defect breaks a clause
   // in many properties, so only the first few are announced, and the others are counted.
   void Announce(const SearchJob& job, std::string_view clause) {
     const Failing& failing = *job.tally.clauses().at(clause).first_failing;
-    const Plan plan = PlanOfCase(DrawCase(job, failing.case_index), failing.case_index);
+    const Plan plan = CaseOf(job, failing.case_index);
     const auto path = folder_.WriteDrawn({job.property->name, failing}, plan);
     if (!path && unwritten_.empty()) unwritten_ = path.error();
     if (path && ++announced_[clause] > kPropertiesAnnounced) {
@@ -366,7 +362,11 @@ class CheckRun {
       }
     }
     const Shrinking shrinking = {
-        .draw = [this](const ToShrink& one) { return DrawCase(*one.job, one.failing->case_index); },
+        .draw =
+            [this](const ToShrink& one) {
+              return DrawShrinkableCase(*one.job->property, options_.generate, options_.seed,
+                                        one.failing->case_index, one.job->cases);
+            },
         .fails = [this](const Plan& plan,
                         const Observation& seen) { return FailsAgain(plan, seen); },
         .interrupted = options_.interrupted};

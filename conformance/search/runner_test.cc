@@ -11,9 +11,7 @@
 #include <thread>
 
 #include "conformance/fixed/fixed_case.h"
-#include "conformance/generate/numbers.h"
-#include "conformance/generate/rows.h"
-#include "conformance/generate/steps.h"
+#include "conformance/generate/script.h"
 #include "conformance/report/results/result_file.h"
 #include "conformance/search/evidence.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -32,25 +30,11 @@ constexpr std::string_view kSleeps = "test.sleeps";
 constexpr std::string_view kNever = "test.never";
 constexpr std::string_view kRefused = "test.refused";
 
-struct Number {
-  uint32_t value;
-};
-
-rc::Gen<Plan> GenSleeps(const GenerateOptions&) {
-  return rc::gen::map(suite::GenOf(suite::Records<Number>(1, 20, {.value = 100})),
-                      [](const std::vector<Number>& drawn) {
-                        Plan plan;
-                        for (const Number& n : drawn) plan.steps.push_back(suite::Sleep(n.value));
-                        NumberSteps(plan);
-                        return plan;
-                      });
+void GenSleeps(suite::Script& s) {
+  s.Repeat(1, 20, [&] { s.Add(suite::Sleep(s.Below(100))); });
 }
 
-rc::Gen<Plan> GenBroken(const GenerateOptions&) {
-  return [](const rc::Random&, int) -> rc::Shrinkable<Plan> {
-    throw std::runtime_error("no plan today");
-  };
-}
+void GenBroken(suite::Script&) { throw std::runtime_error("no plan today"); }
 
 const std::vector<Property>& TestProperties() {
   static const std::vector<Property> properties = {

@@ -104,7 +104,6 @@ class Searcher {
   // Runs the shard's cases of `run`. The result's count has only the cases that were run.
   ErrorOr<Finished> RunCases(Target& target, const CaseRun& run) {
     const SearchJob& job = jobs_[run.job];
-    const rc::Gen<Plan> generate = GeneratorOf(*job.property, options_.generate);
     const JudgeOptions judging = {.live = options_.generate.live,
                                   .in_world = options_.generate.in_world};
     // The host level of a simulated trace ends with the resources that the client left behind.
@@ -118,8 +117,7 @@ class Searcher {
       const int64_t number = job.begin + i;
       const int64_t spread = job.spread == 0 ? job.cases : job.spread;
       if (options_.interrupted()) return Error(std::string(kInterrupted));
-      const Plan plan =
-          PlanOfCase(MakeCase(*job.property, generate, options_.seed, number, spread), number);
+      const Plan plan = DrawCase(*job.property, options_.generate, options_.seed, number, spread);
       const auto trace = target.Run(plan, level);
       if (!trace) {
         return Error(job.property->name + ", case " + std::to_string(number) + ": " +

@@ -3,184 +3,126 @@
 
 #include <set>
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-struct Action {
-  uint32_t op;
-  uint32_t connection;
-  uint32_t key;
-  uint32_t type;
-  uint32_t size;
-  uint32_t by;
-  uint32_t choice;
-};
-
-struct Trouble {
-  uint32_t kind;
-  uint32_t nth;
-  uint32_t choice;
-};
-
-Draw<std::vector<Action>> Actions(size_t max) {
-  return Records<Action>(1, max,
-                         {.op = 64,
-                          .connection = 8,
-                          .key = kKeyCount,
-                          .type = kTypeCount,
-                          .size = kSizeCount,
-                          .by = 8,
-                          .choice = 64});
-}
-
-// Most work is done on connection 0, so that it meets what was done before.
-int32_t SlotOf(uint32_t choice) {
-  constexpr int32_t kSlots[] = {0, 0, 0, 0, 1, 1, 2, 3};
-  return kSlots[choice % 8];
-}
-
-class Writer {
+// Writes any calls, and remembers what the later ones must know of the earlier ones.
+class AnyCalls {
  public:
-  explicit Writer(const GenerateOptions& options) : options_(options), script_(options) {
-    script_.Connect(0);
-  }
+  explicit AnyCalls(Script& script) : s_(script) {}
 
-  void Write(const Action& a) {
-    const int32_t slot = SlotOf(a.connection);
-    if (slot != 0 && a.choice % 16 != 0 && made_.insert(slot).second) script_.Add(Initialize(slot));
-    if (WriteKeys(a, slot) || WriteIteration(a, slot)) return;
-    WriteConnection(a, slot);
-  }
-
-  Script& script() { return script_; }
-
-  [[nodiscard]] Plan End() {
-    for (int32_t slot = 1; slot < 4; ++slot) {
-      if (!made_.contains(slot)) continue;
-      script_.Add(Dispatch(kDispatchAll, slot));
-      script_.Add(Finalize(slot));
+  void Write(size_t most) {
+    s_.Connect();
+    s_.Repeat(1, most, [this] {
+      // Most work is done on connection 0, so that it meets what was done before.
+      const int32_t slot = s_.Pick({0, 0, 0, 0, 1, 1, 2, 3});
+      if (!s_.OneIn(16) && slot != 0 && made_.insert(slot).second) s_.Add(Initialize(slot));
+      const uint32_t topic = s_.Below(32);
+      if (topic < 16) return OnKeys(slot);
+      if (topic < 21) return OnIterators(slot);
+      if (topic < 28) return OnTrackers(slot);
+      OnConnection(slot);
+    });
+    for (const int32_t slot : made_) {
+      s_.Add(Dispatch(kDispatchAll, slot));
+      s_.Add(Finalize(slot));
     }
-    return script_.End();
   }
 
  private:
-  bool WriteKeys(const Action& a, int32_t slot) {
-    const std::string& key = KeyName(a.key);
-    const bool peer = a.by == 1;
-    if (a.op < 14) {
-      Step step = Set(key, MakeValue(a.type, a.size, ++number_), slot);
-      if (peer) {
-        script_.Add(ByPeer(std::move(step)));
-      } else {
-        script_.Add(a.by < 5 ? std::move(step) : ByShortcut(std::move(step)));
-      }
-    } else if (a.op < 20) {
-      constexpr uint32_t kBuffers[] = {20000, 8, 16, 0, 1, 3};
-      const uint32_t buffer = a.choice % 8;
-      script_.Add(Get(key, buffer < 6 ? std::optional(kBuffers[buffer]) : std::nullopt, slot));
-    } else if (a.op < 24) {
-      script_.Add(GetTyped(static_cast<ValueType>(1 + a.choice % 11), key, slot));
-    } else if (a.op < 28) {
+  void OnKeys(int32_t slot) {
+    const std::string& key = s_.AnyKey();
+    const bool peer = s_.OneIn(8);
+    const uint32_t call = s_.Below(16);
+    if (call < 7) {
+      Step step = ByPeerIf(peer, Set(key, s_.AnyValue(), slot));
+      s_.Add(s_.Below(7) < 4 ? std::move(step) : ByShortcut(std::move(step)));
+    } else if (call < 10) {
+      const std::optional<uint32_t> buffers[] = {20000, 8, 16, 0, 1, 3, std::nullopt, std::nullopt};
+      s_.Add(Get(key, s_.Pick(buffers), slot));
+    } else if (call < 12) {
+      s_.Add(GetTyped(static_cast<ValueType>(s_.Between(1, 11)), key, slot));
+    } else if (call < 14) {
       // While an iterator exists, a second deletion of a key crashes corosync 3.1.7.
-      if (iterates_ && (options_.live || !deleted_.insert(key).second)) return true;
-      Step step = Delete(key, slot);
-      script_.Add(peer ? ByPeer(std::move(step)) : std::move(step));
-    } else if (a.op < 32) {
-      Step step = OnKey(a.choice % 2 == 0 ? Op::kInc : Op::kDec, key, slot);
-      script_.Add(peer ? ByPeer(std::move(step)) : std::move(step));
+      if (iterates_ && (s_.live() || !deleted_.insert(key).second)) return;
+      s_.Add(ByPeerIf(peer, Delete(key, slot)));
     } else {
-      return false;
+      s_.Add(ByPeerIf(peer, OnKey(call == 14 ? Op::kInc : Op::kDec, key, slot)));
     }
-    return true;
   }
 
-  bool WriteIteration(const Action& a, int32_t slot) {
-    const auto iterator = static_cast<int32_t>(a.key % 3);
-    if (a.op < 32 || a.op >= 42) return false;
-    if (a.op < 35) {
-      constexpr std::string_view kPrefixes[] = {"test.", "test.a", "test.b", "test.a.", "tes"};
+  void OnIterators(int32_t slot) {
+    const int32_t iterator = s_.Between(0, 2);
+    const char* prefix = s_.Pick({"test.", "test.a", "test.b", "test.a.", "tes"});
+    const uint32_t call = s_.Below(10);
+    if (call < 3) {
       iterates_ = true;
-      script_.Add(IterInit(iterator, std::string(kPrefixes[a.type % 5]), slot));
-    } else if (a.op < 41) {
-      script_.Add(IterNext(iterator, slot));
+      s_.Add(IterInit(iterator, prefix, slot));
+      // Few later calls meet the same iterator on the same connection.
+      s_.AddTimes(s_.Below(3), IterNext(iterator, slot));
     } else {
-      script_.Add(IterFinalize(iterator, slot));
-    }
-    return true;
-  }
-
-  void WriteConnection(const Action& a, int32_t slot) {
-    if (a.op < 46) {
-      constexpr std::string_view kTracked[] = {"test.", "test.a", "test.b", "test.a."};
-      const auto mask = static_cast<int32_t>(a.choice % 4 == 0 ? a.choice / 4 : 15);
-      Step& track = script_.Track(kTracked[a.key % 4], mask, slot);
-      if (a.size == 7) {
-        track.on_callback = {{.nth = 1, .steps = {TrackDelete(script_.trackers() - 1, slot)}}};
-      }
-    } else if (a.op < 48) {
-      if (script_.trackers() == 0) return;
-      script_.Add(TrackDelete(static_cast<int32_t>(a.choice) % script_.trackers(), slot));
-    } else if (a.op < 54) {
-      script_.Add(Dispatch(a.choice % 4 == 0 ? kDispatchOneNonblocking : kDispatchAll, slot));
-    } else if (a.op < 56) {
-      script_.Add(Poll(0, slot));
-    } else if (a.op < 58) {
-      script_.Add(a.choice % 2 == 0 ? ContextSet(a.choice, slot) : ContextGet(slot));
-    } else if (a.op < 61) {
-      if (slot == 0 || !made_.insert(slot).second) return;
-      script_.Add(a.choice % 8 == 0 ? InitializeMap(1, slot) : Initialize(slot));
-    } else if (a.op < 63) {
-      if (slot == 0) return;
-      script_.Add(Finalize(slot));
-      if (a.choice % 2 == 0) made_.erase(slot);
-    } else {
-      script_.Add(FdGet(slot));
+      s_.Add(call < 9 ? IterNext(iterator, slot) : IterFinalize(iterator, slot));
     }
   }
 
-  GenerateOptions options_;
-  Script script_;
-  uint32_t number_ = 0;
+  void OnTrackers(int32_t slot) {
+    const uint32_t call = s_.Below(7);
+    if (call < 2) {
+      const int32_t mask = s_.OneIn(4) ? s_.Between(0, 15) : kTrackAll | kTrackPrefix;
+      const char* key = s_.Pick({"test.", "test.", "test.a", "test.a", "test.b", "test.a."});
+      const int32_t tracker = s_.Track(key, mask, slot).tracker;
+      slots_of_trackers_.push_back(slot);
+      if (s_.OneIn(8)) s_.React(1, {TrackDelete(tracker, slot)});
+    } else if (call == 2) {
+      if (s_.trackers() == 0) return;
+      const int32_t tracker = s_.Between(0, s_.trackers() - 1);
+      // Otherwise few trackers have an event pending when they are deleted.
+      if (s_.OneIn(2)) s_.Add(ByPeer(Set("test.a", s_.AnyValue())));
+      s_.Add(TrackDelete(tracker, s_.OneIn(4) ? slot : slots_of_trackers_[tracker]));
+    } else if (call < 6) {
+      s_.Add(Dispatch(s_.OneIn(4) ? kDispatchOneNonblocking : kDispatchAll, slot));
+    } else {
+      s_.Add(Poll(0, slot));
+    }
+  }
+
+  void OnConnection(int32_t slot) {
+    const uint32_t call = s_.Below(8);
+    if (call == 0) s_.Add(FdGet(slot));
+    if (call == 1) s_.Add(ContextGet(slot));
+    if (call == 2) s_.Add(ContextSet(s_.Below(64), slot));
+    if (call < 3 || slot == 0) return;
+    if (call >= 6) {
+      s_.Add(Finalize(slot));
+      if (call == 6) made_.erase(slot);
+    } else if (made_.insert(slot).second) {
+      s_.Add(InitializeMap(kStatsMap, slot));
+    }
+  }
+
+  Script& s_;
   bool iterates_ = false;
   std::set<std::string> deleted_;
   std::set<int32_t> made_;
+  std::vector<int32_t> slots_of_trackers_;
 };
 
-rc::Gen<Plan> Sequence(const GenerateOptions& options) {
-  const auto write = [=](const std::vector<Action>& actions) {
-    Writer writer(options);
-    for (const Action& a : actions) writer.Write(a);
-    return writer.End();
-  };
-  return Plans(write, Actions(50));
-}
-
-void AddTrouble(Script& script, const Trouble& t) {
-  const int64_t nth = 1 + int64_t{t.nth};
-  switch (t.kind) {
-    case 0:
-      return script.AddFault(FaultKind::kServiceReplyDelay, nth, kMillisecond << t.choice);
-    case 1:
-      return script.AddFault(FaultKind::kServiceEventDelay, nth, kMillisecond << t.choice);
-    case 2:
-      return script.AddFault(FaultKind::kServiceProcessKill, nth);
-    default:
-      script.AddFault(FaultKind::kServiceReplyDelay, nth, kDay);
-  }
-}
+void Sequence(Script& s) { AnyCalls(s).Write(50); }
 
 // Adds faults of the service that the judge's model follows.
-rc::Gen<Plan> Troubled(const GenerateOptions& options) {
-  const auto write = [=](const std::vector<Action>& actions, const std::vector<Trouble>& troubles) {
-    Writer writer(options);
-    for (const Trouble& t : troubles) AddTrouble(writer.script(), t);
-    for (const Action& a : actions) writer.Write(a);
-    return writer.End();
-  };
-  return Plans(write, Actions(30), Records<Trouble>(1, 2, {.kind = 4, .nth = 20, .choice = 12}));
+void Troubled(Script& s) {
+  s.Repeat(1, 2, [&] {
+    const uint32_t trouble = s.Below(4);
+    const int64_t nth = s.Between(1, 20);
+    const Nanos delay = kMillisecond << s.Below(12);
+    if (trouble == 0) s.AddFault(FaultKind::kServiceReplyDelay, nth, delay);
+    if (trouble == 1) s.AddFault(FaultKind::kServiceEventDelay, nth, delay);
+    if (trouble == 2) s.AddFault(FaultKind::kServiceProcessKill, nth);
+    if (trouble == 3) s.AddFault(FaultKind::kServiceReplyDelay, nth, kDay);
+  });
+  AnyCalls(s).Write(30);
 }
 
 }  // namespace

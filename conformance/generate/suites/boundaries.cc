@@ -6,7 +6,6 @@
 #include <optional>
 #include <string_view>
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
@@ -15,14 +14,7 @@ namespace {
 constexpr int32_t kOther = 5;  // the slot of a connection that only one call needs
 constexpr uint32_t kBuffer = 20'000;
 constexpr std::string_view kSteady = "stats.srp.commit_token_lost";  // stays 0 on one node
-constexpr size_t kLongestValue = 16 * 1024;
 constexpr size_t kLengths[] = {0, 1, 2, 3, 254, 255, 256, 257, 1000};
-
-struct Case {
-  uint32_t first;  // where the order of the functions begins
-};
-
-Draw<Case> Cases() { return Record<Case>({.first = 64}); }
 
 // Returns `size` bytes that tell whether some are lost, repeated or in another order.
 std::string Letters(size_t size) {
@@ -50,7 +42,7 @@ Value Of(ValueType type, T number) {
 }
 
 template <typename T>
-std::vector<Value> Numbers(ValueType type) {
+std::vector<Value> LimitsOf(ValueType type) {
   using Limits = std::numeric_limits<T>;
   std::vector<Value> values;
   for (const T number : {Limits::lowest(), Limits::max(), T{0}, T{1}, static_cast<T>(-1)}) {
@@ -78,25 +70,25 @@ std::vector<Value> Texts(ValueType type) {
 std::vector<Value> BoundariesOf(ValueType type) {
   switch (type) {
     case ValueType::kInt8:
-      return Numbers<int8_t>(type);
+      return LimitsOf<int8_t>(type);
     case ValueType::kUInt8:
-      return Numbers<uint8_t>(type);
+      return LimitsOf<uint8_t>(type);
     case ValueType::kInt16:
-      return Numbers<int16_t>(type);
+      return LimitsOf<int16_t>(type);
     case ValueType::kUInt16:
-      return Numbers<uint16_t>(type);
+      return LimitsOf<uint16_t>(type);
     case ValueType::kInt32:
-      return Numbers<int32_t>(type);
+      return LimitsOf<int32_t>(type);
     case ValueType::kUInt32:
-      return Numbers<uint32_t>(type);
+      return LimitsOf<uint32_t>(type);
     case ValueType::kInt64:
-      return Numbers<int64_t>(type);
+      return LimitsOf<int64_t>(type);
     case ValueType::kUInt64:
-      return Numbers<uint64_t>(type);
+      return LimitsOf<uint64_t>(type);
     case ValueType::kFloat:
-      return Numbers<float>(type);
+      return LimitsOf<float>(type);
     case ValueType::kDouble:
-      return Numbers<double>(type);
+      return LimitsOf<double>(type);
     case ValueType::kString:
     case ValueType::kBinary:
       return Texts(type);
@@ -114,7 +106,7 @@ Value Usual(ValueType type) {
 // Sets the value, sets it again, and then ones that differ only in the last byte and only in the
 // first. The second call changes nothing. Reads each value by cmap_get and by the function for its
 // type.
-void SetAndGet(Script& script, Op op, const Value& value) {
+void SetAndGet(Script& s, Op op, const Value& value) {
   const std::string key = "test.v";
   std::vector<Value> values = {value, value};
   if (!value.bytes.empty()) {
@@ -128,18 +120,18 @@ void SetAndGet(Script& script, Op op, const Value& value) {
     const ValueType type = one.type;
     Step set = Set(key, std::move(one));
     set.op = op;
-    script.Add(std::move(set));
-    script.Add(Get(key, kBuffer));
-    if (type != ValueType::kBinary) script.Add(GetTyped(type, key));
+    s.Add(std::move(set));
+    s.Add(Get(key, kBuffer));
+    if (type != ValueType::kBinary) s.Add(GetTyped(type, key));
   }
-  script.Add(Dispatch(kDispatchAll));
+  s.Add(Dispatch(kDispatchAll));
 }
 
 // Sets values whose bytes are the same, and only the type or the length is another.
-void SetAlike(Script& script) {
-  const auto set = [&script](ValueType type, size_t size) {
-    script.Add(Set("test.alike", {type, Letters(size)}));
-    script.Add(Get("test.alike", kBuffer));
+void SetAlike(Script& s) {
+  const auto set = [&s](ValueType type, size_t size) {
+    s.Add(Set("test.alike", {type, Letters(size)}));
+    s.Add(Get("test.alike", kBuffer));
   };
   for (const size_t size : {1, 2, 4, 8}) {
     for (uint32_t i = 0; i < kTypeCount; ++i) {
@@ -150,23 +142,21 @@ void SetAlike(Script& script) {
   for (const ValueType type : {ValueType::kString, ValueType::kBinary}) {
     for (const size_t size : {1, 2, 4, 2}) set(type, size);
   }
-  script.Add(Dispatch(kDispatchAll));
+  s.Add(Dispatch(kDispatchAll));
 }
 
-rc::Gen<Plan> Values(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (uint32_t i = 0; i < kTypeCount; ++i) {
-      const ValueType type = TypeOf(i + c.first);
-      for (const Value& value : BoundariesOf(type)) {
-        SetAndGet(script, Op::kSet, value);
-        if (type != ValueType::kBinary) SetAndGet(script, TypedOp(Page::kSet, type), value);
-      }
+void Values(Script& s) {
+  const uint32_t first = s.Below(kTypeCount);
+  s.Connect();
+  s.TrackAll();
+  for (uint32_t i = 0; i < kTypeCount; ++i) {
+    const ValueType type = TypeOf(i + first);
+    for (const Value& value : BoundariesOf(type)) {
+      SetAndGet(s, Op::kSet, value);
+      if (type != ValueType::kBinary) SetAndGet(s, TypedOp(Page::kSet, type), value);
     }
-    SetAlike(script);
-  };
-  return Plans(options, write, Cases());
+  }
+  SetAlike(s);
 }
 
 // --- Each parameter of each function
@@ -179,16 +169,17 @@ bool TakesKey(Op op) {
 
 class Calls {
  public:
-  Calls(Script& script, const Case& c, int32_t map)
-      : script_(script), case_(c), map_(map), key_(map == kIcmap ? "test.a" : kSteady) {
-    script_.ConnectTo(map, 0);
+  Calls(Script& script, int32_t map)
+      : script_(script), map_(map), key_(map == kIcmap ? "test.a" : kSteady) {
+    script_.Add(InitializeMap(map));
     script_.Track(map == kIcmap ? "test." : "stats.none.", kTrackAll | kTrackPrefix);
   }
 
   void Write() {
     const size_t count = kOperations.size();
+    const size_t first = script_.Below(count);
     for (size_t i = 0; i < count; ++i) {
-      const auto op = static_cast<Op>((i + case_.first) % count);
+      const auto op = static_cast<Op>((i + first) % count);
       if (IsOfLibrary(op)) WriteFunction(op);
     }
   }
@@ -360,25 +351,18 @@ class Calls {
   }
 
   // Another client and the task itself make the changes in turn.
-  [[nodiscard]] Step By(Step step) {
-    return ++changes_ % 2 == 0 ? std::move(step) : ByPeer(std::move(step));
-  }
+  [[nodiscard]] Step By(Step step) { return ByPeerIf(++changes_ % 2 != 0, std::move(step)); }
 
   Script& script_;
-  const Case& case_;
   const int32_t map_;
   const std::string_view key_;
   uint32_t changes_ = 0;
 };
 
 template <int32_t kMap>
-rc::Gen<Plan> Parameters(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    Calls(script, c, kMap).Write();
-    script.Add(Finalize());
-    return script.Done();
-  };
-  return Plans(options, write, Cases());
+void Parameters(Script& s) {
+  Calls(s, kMap).Write();
+  s.Add(Finalize());
 }
 
 }  // namespace

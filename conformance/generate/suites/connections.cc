@@ -1,142 +1,101 @@
 // Tests many connections: each has its own state, and a finalized or broken one does not affect the
 // others.
 
-#include "conformance/generate/script.h"
+#include <set>
+
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-constexpr uint32_t kConnections = 6;
-
-struct Use {
-  uint32_t connection;
-  uint32_t op;
-  uint32_t low;
-  uint32_t high;
-};
-
-Draw<std::vector<Use>> Uses(size_t max, uint32_t ops) {
-  return Records<Use>(
-      1, max, {.connection = kConnections, .op = ops, .low = 0xffff'ffff, .high = 0xffff'ffff});
-}
-
-int32_t SlotOf(const Use& u) { return static_cast<int32_t>(u.connection); }
-
 // Sets a context for each handle, with any pointer, while other connections come and go.
-rc::Gen<Plan> Contexts(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Use>& uses) {
-    script.Connect(0);
-    script.Connect(1);
-    for (const Use& u : uses) {
-      constexpr uint64_t kSpecial[] = {7, 0, UINT64_MAX, uint64_t{1} << 63, uint64_t{1} << 32};
-      const uint64_t context =
-          u.low % 8 < std::size(kSpecial) ? kSpecial[u.low % 8] : uint64_t{u.high} << 32 | u.low;
-      const int32_t slot = SlotOf(u);
-      if (u.op < 3) {
-        script.Add(ContextSet(context, slot % 2));
-      } else if (u.op < 6) {
-        script.Add(ContextGet(slot % 2));
-      } else if (u.op == 6) {
-        script.Add(Initialize(2));
-        script.Add(ContextSet(context, 2));
-        script.Add(Finalize(2));
-      } else {
-        script.Add(OfService(ServiceAction::kKill));
-        script.Add(OfService(ServiceAction::kStart));
-      }
+void Contexts(Script& s) {
+  s.Connect(0);
+  s.Connect(1);
+  s.Repeat(1, 14, [&] {
+    const uint64_t any = s.Any64();
+    const auto context =
+        s.Pick<uint64_t>({7, 0, UINT64_MAX, uint64_t{1} << 63, uint64_t{1} << 32, any, any, any});
+    const int32_t slot = s.Between(0, 1);
+    const uint32_t use = s.Below(s.live() ? 7 : 8);
+    if (use < 6) {
+      s.Add(use < 3 ? ContextSet(context, slot) : ContextGet(slot));
+    } else if (use == 6) {
+      s.Add(Initialize(2));
+      s.Add(ContextSet(context, 2));
+      s.Add(Finalize(2));
+    } else {
+      s.Kill();
+      s.Start();
     }
-    script.Add(ContextGet(0));
-    script.Add(ContextGet(1));
-    // Set NULL, which is a context like any other.
-    script.Add(ContextSet(1));
-    script.Add(ContextSet(0));
-    script.Add(ContextGet());
-  };
-  return Plans(options, write, Uses(14, options.live ? 7 : 8));
+  });
+  s.Add(ContextGet(0));
+  s.Add(ContextGet(1));
+  // Set NULL, which is a context like any other.
+  s.Add(ContextSet(1));
+  s.Add(ContextSet(0));
+  s.Add(ContextGet());
 }
 
 // Opens and finalizes connections in any order. Each has its own trackers and iterators.
-rc::Gen<Plan> ComeAndGo(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Use>& uses) {
-    std::vector<bool> open(kConnections);
-    uint32_t number = 0;
-    for (const Use& u : uses) {
-      const int32_t slot = SlotOf(u);
-      if (!open[u.connection]) {
-        script.Add(Initialize(slot));
-        open[u.connection] = true;
-        continue;
-      }
-      if (u.op < 2) {
-        script.Add(Set(KeyName(u.low % 4), MakeValue(0, 0, ++number), slot));
-      } else if (u.op < 4) {
-        script.Track("test.", kTrackAll | kTrackPrefix, slot);
-      } else if (u.op == 4) {
-        script.Add(Get(KeyName(u.low % 4), 64, slot));
-      } else if (u.op == 5) {
-        script.Add(IterInit(slot, "test.", slot));
-      } else if (u.op == 6) {
-        script.Add(IterNext(slot, slot));
-      } else if (u.op == 7) {
-        script.Add(Dispatch(kDispatchAll, slot));
-      } else if (u.op == 8 && script.trackers() > 0) {
-        script.Add(TrackDelete(static_cast<int32_t>(u.low) & 1, slot));
-      } else {
-        script.Add(Finalize(slot));
-        open[u.connection] = false;
-      }
+void ComeAndGo(Script& s) {
+  std::set<int32_t> open;
+  s.Repeat(1, 40, [&] {
+    const int32_t slot = s.Between(0, 5);
+    const uint32_t use = s.Below(10);
+    const std::string& key = s.AnyKey(4);
+    const int32_t tracker = s.Between(0, 1);
+    if (open.insert(slot).second) {
+      s.Add(Initialize(slot));
+    } else if (use < 2) {
+      s.Add(Set(key, Small(s.NextNumber()), slot));
+    } else if (use < 4) {
+      s.TrackAll(slot);
+    } else if (use < 8) {
+      s.Add(s.Pick({Get(key, 64, slot), IterInit(slot, "test.", slot), IterNext(slot, slot),
+                    Dispatch(kDispatchAll, slot)}));
+    } else if (use == 8 && s.trackers() > 0) {
+      s.Add(TrackDelete(tracker, slot));
+    } else {
+      s.Add(Finalize(slot));
+      open.erase(slot);
     }
-    for (uint32_t i = 0; i < kConnections; ++i) {
-      if (!open[i]) continue;
-      script.Add(Dispatch(kDispatchAll, static_cast<int32_t>(i)));
-      script.Add(Finalize(static_cast<int32_t>(i)));
-    }
-    return script.Done();
-  };
-  return Plans(options, write, Uses(40, 10));
+  });
+  for (const int32_t slot : open) {
+    s.Add(Dispatch(kDispatchAll, slot));
+    s.Add(Finalize(slot));
+  }
+}
+
+void UseConnection(Script& s, int32_t slot) {
+  const std::string& key = s.AnyKey(4);
+  const uint32_t use = s.Below(5);
+  if (use < 2) s.Add(Set(key, s.AnyValue(1), slot));
+  if (use == 2) s.TrackAll(slot);
+  if (use == 3) s.Add(Get(key, 64, slot));
+  if (use == 4) s.Add(ContextSet(s.Any32(), slot));
 }
 
 // Restarts the service in the middle. Older connections are broken, and new ones work.
-rc::Gen<Plan> Restart(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Use>& before,
-                         const std::vector<Use>& after) {
-    for (int32_t i = 0; i < 3; ++i) script.Connect(i);
-    uint32_t number = 0;
-    const auto add = [&](const Use& u, int32_t slot) {
-      if (u.op < 2) {
-        script.Add(Set(KeyName(u.low % 4), MakeValue(u.high, 0, ++number), slot));
-      } else if (u.op == 2) {
-        script.Track("test.", kTrackAll | kTrackPrefix, slot);
-      } else if (u.op == 3) {
-        script.Add(Get(KeyName(u.low % 4), 64, slot));
-      } else {
-        script.Add(ContextSet(u.low, slot));
-      }
-    };
-    for (const Use& u : before) add(u, SlotOf(u) % 3);
-    script.Add(OfService(ServiceAction::kKill));
-    script.Add(OfService(ServiceAction::kStart));
-    for (int32_t i = 3; i < 5; ++i) script.Connect(i);
-    for (const Use& u : after) add(u, SlotOf(u) % 5);
-    for (int32_t i = 0; i < 5; ++i) script.Add(ContextGet(i));
-  };
-  return Plans(options, write, Uses(6, 5), Uses(8, 5));
+void Restart(Script& s) {
+  for (int32_t i = 0; i < 3; ++i) s.Connect(i);
+  s.Repeat(1, 6, [&] { UseConnection(s, s.Between(0, 2)); });
+  s.Kill();
+  s.Start();
+  for (int32_t i = 3; i < 5; ++i) s.Connect(i);
+  s.Repeat(1, 8, [&] { UseConnection(s, s.Between(0, 4)); });
+  for (int32_t i = 0; i < 5; ++i) s.Add(ContextGet(i));
 }
 
 // Opens many connections at once.
-rc::Gen<Plan> Many(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Use& u) {
-    const auto count = static_cast<int32_t>(2 + u.low % (options.live ? 8 : 40));
-    for (int32_t i = 0; i < count; ++i) script.Connect(i);
-    for (int32_t i = 0; i < count; ++i) script.Add(ContextSet(static_cast<uint64_t>(i) + 1, i));
-    script.Track("test.", kTrackAll | kTrackPrefix, 0);
-    script.Track("test.", kTrackAll | kTrackPrefix, count - 1);
-    script.Add(Set("test.a", MakeValue(u.op, 0, u.low), count / 2));
-    for (int32_t i = 0; i < count; ++i) script.Add(ContextGet(i));
-  };
-  return Plans(options, write,
-               Record<Use>({.connection = 1, .op = kTypeCount, .low = 100, .high = 1}));
+void Many(Script& s) {
+  const int32_t count = s.Between(2, s.live() ? 9 : 41);
+  for (int32_t i = 0; i < count; ++i) s.Connect(i);
+  for (int32_t i = 0; i < count; ++i) s.Add(ContextSet(static_cast<uint64_t>(i) + 1, i));
+  s.TrackAll(0);
+  s.TrackAll(count - 1);
+  s.Add(Set("test.a", s.AnyValue(1), count / 2));
+  for (int32_t i = 0; i < count; ++i) s.Add(ContextGet(i));
 }
 
 }  // namespace

@@ -1,93 +1,64 @@
 // Tests large backlogs. Many or large events fill their queue, so that it wraps.
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-struct Case {
-  uint32_t ending;
-  uint32_t rare;      // 0, except in one of twelve cases
-  uint32_t hundreds;  // of events, in that case
-};
-
-Draw<Case> Cases() { return Record<Case>({.ending = kEndingChoices, .rare = 12, .hundreds = 40}); }
-
-// Events, and then dispatches of some of them.
-struct Round {
-  uint32_t events;
-  uint32_t dispatches;
-  uint32_t size;
-  uint32_t type;
-};
-
-Draw<std::vector<Round>> Rounds(size_t max, uint32_t events, uint32_t sizes) {
-  return Records<Round>(1, max, {.events = events, .dispatches = 12, .size = sizes, .type = 2});
-}
-
-constexpr uint32_t kString = 8;  // the choice for TypeOf; the next one is binary
-
-void Burst(Script& script, uint32_t events, const Round& round) {
+// Another client changes three keys in turn. Size 0: the values are numbers.
+void Burst(Script& s, uint32_t events, uint32_t size) {
+  constexpr uint32_t kString = 8;  // the choice for TypeOf; the next one is binary
+  const uint32_t text = kString + s.Below(2);
   for (uint32_t i = 0; i < events; ++i) {
-    script.Apply({.key = i % 3,
-                  .kind = i % 7 == 6 ? 1u : 0u,
-                  .type = round.size == 0 ? i % 4 : kString + round.type,
-                  .size = round.size,
-                  .by = 0,
-                  .delay = 0});
+    const uint32_t type = size == 0 ? i % 4 : text;
+    s.Add(ByPeer(s.StepFor({.key = i % 3, .kind = i % 7 == 6, .type = type, .size = size})));
   }
 }
 
-Plan Write(int32_t mode, const GenerateOptions& options, Ending ending, uint32_t extra,
-           const std::vector<Round>& rounds) {
-  Script script(options);
-  script.Begin(mode, ending);
-  script.Track("test.", kTrackAll | kTrackPrefix);
+struct Backlog {
+  size_t rounds;    // at most
+  uint32_t events;  // of a round, at most
+  uint32_t rarely;  // at most so many more, in the first round of one in twelve cases
+  bool large;
+};
+
+// Each round has events, and then dispatches of some of them.
+void WriteBacklog(Script& s, const Backlog& backlog) {
+  uint32_t extra = !s.live() && s.OneIn(12) ? backlog.rarely / 40 * s.Below(40) : 0;
+  s.Begin();
+  s.TrackAll();
   uint32_t pending = 0;
-  for (const Round& round : rounds) {
-    const uint32_t events = 2 + round.events + (&round == rounds.data() ? extra : 0);
-    Burst(script, events, round);
+  s.Repeat(1, s.live() ? 2 : backlog.rounds, [&] {
+    const uint32_t events = 2 + s.Below(s.live() ? 14 : backlog.events) + std::exchange(extra, 0);
+    Burst(s, events, backlog.large ? s.Pick<uint32_t>({1, 2, 3, 4, 5, 6, 7, 7}) : 0);
     pending += events;
-    if (mode == kDispatchBlocking) continue;
-    const uint32_t dispatches = 1 + round.dispatches % (pending - 1);
-    script.Dispatch(mode, mode == kDispatchAll ? 1 : dispatches);
-    pending -= mode == kDispatchAll ? pending - 1 : dispatches - 1;
-  }
-  if (mode == kDispatchBlocking) script.Dispatch(mode, 1);
-  return script.End();
+    if (s.mode() == kDispatchBlocking) return;
+    const uint32_t dispatches = 1 + s.Below(12) % (pending - 1);
+    s.Dispatch(s.mode() == kDispatchAll ? 1 : dispatches);
+    pending -= s.mode() == kDispatchAll ? pending - 1 : dispatches - 1;
+  });
+  if (s.mode() == kDispatchBlocking) s.Dispatch(1);
 }
 
-rc::Gen<Plan> LargeBacklog(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](const Case& c, const std::vector<Round>& rounds) {
-    const bool huge = c.rare == 11 && !options.live;
-    return Write(mode, options, EndingOf(c.ending, options), huge ? 100 * c.hundreds : 0, rounds);
-  };
-  return options.live ? Plans(write, Cases(), Rounds(2, 14, 1))
-                      : Plans(write, Cases(), Rounds(4, 60, 1));
+void LargeBacklog(Script& s) {
+  WriteBacklog(s, {.rounds = 4, .events = 60, .rarely = 4000, .large = false});
 }
 
-rc::Gen<Plan> LargeValues(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](const Case& c, std::vector<Round> rounds) {
-    for (Round& round : rounds) {
-      if (round.size == 0) round.size = 7;
-    }
-    const bool huge = c.rare == 11 && !options.live;
-    return Write(mode, options, EndingOf(c.ending, options), huge ? 2 * c.hundreds : 0, rounds);
-  };
-  return options.live ? Plans(write, Cases(), Rounds(2, 14, kSizeCount))
-                      : Plans(write, Cases(), Rounds(5, 20, kSizeCount));
+void LargeValues(Script& s) {
+  WriteBacklog(s, {.rounds = 5, .events = 20, .rarely = 80, .large = true});
 }
 
 }  // namespace
 
 void AddBacklogSituations(std::vector<Property>& out) {
-  AddForEachMode<&LargeBacklog>(out, {.name = "large-backlog",
-                                      .sentence = "up to thousands of events are pending",
-                                      .clauses = CallbackClauses()});
-  AddForEachMode<&LargeValues>(out, {.name = "large-values",
-                                     .sentence = "what is pending fills the rings, several times",
-                                     .clauses = CallbackClauses()});
+  AddForEachMode(out, &LargeBacklog,
+                 {.name = "large-backlog",
+                  .sentence = "up to thousands of events are pending",
+                  .clauses = CallbackClauses()});
+  AddForEachMode(out, &LargeValues,
+                 {.name = "large-values",
+                  .sentence = "what is pending fills the rings, several times",
+                  .clauses = CallbackClauses()});
 }
 
 }  // namespace cmapsim::generate::suite

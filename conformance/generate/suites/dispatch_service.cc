@@ -1,165 +1,102 @@
 // Tests dispatches while the service fails. It is killed before or during the dispatch, in a
 // callback or with events pending; stopped and continued; or killed and started again.
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-struct Case {
-  uint32_t times;
-  uint32_t ending;
-  uint32_t choice;
-  uint32_t delay;
-  uint32_t nth;
-};
-
-Draw<Case> Cases(uint32_t choices) {
-  return Record<Case>(
-      {.times = 3, .ending = kEndingChoices, .choice = choices, .delay = kDelayCount, .nth = 6});
+// Kills the service, and may then use the connection in one of several ways.
+void KillAndUse(Script& s) {
+  s.Kill();
+  const uint32_t use = s.Below(5);
+  if (use == 1) s.Add(Set("test.a", Small(200)));
+  if (use == 2) s.Add(Poll(0));
+  if (use == 3) s.Track("test.b", kTrackAll);
+  if (use == 4) s.Add(TrackDelete(0));
 }
 
-// Uses a connection whose service is gone, in one of several ways.
-void UseDeadConnection(Script& script, uint32_t choice) {
-  switch (choice) {
-    case 1:
-      script.Add(Set("test.a", Value::Integer(ValueType::kUInt8, 200)));
-      return;
-    case 2:
-      script.Add(Poll(0));
-      return;
-    case 3:
-      script.Track("test.b", kTrackAll);
-      return;
-    case 4:
-      script.Add(TrackDelete(0));
-      return;
-    default:
-      return;
-  }
-}
-constexpr uint32_t kUses = 5;
-
-rc::Gen<Plan> KilledBefore(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.Connect(0);
-    if (c.nth < 3) script.Track("test.", kTrackAll | kTrackPrefix);
-    script.Add(OfService(ServiceAction::kKill));
-    UseDeadConnection(script, c.choice);
-    script.Dispatch(mode, 1 + c.times);
-  };
-  return Plans(options, write, Cases(kUses));
+void KilledBefore(Script& s) {
+  s.Connect();
+  if (s.OneIn(2)) s.TrackAll();
+  KillAndUse(s);
+  s.Dispatch(s.Between(1, 3));
 }
 
-rc::Gen<Plan> KilledWithEventsPending(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : changes) script.Apply(change);
-    script.Add(OfService(ServiceAction::kKill));
-    UseDeadConnection(script, c.choice);
-    script.Dispatch(mode, static_cast<uint32_t>(changes.size()) + c.times);
-  };
-  return Plans(options, write, Cases(kUses), Changes(1, options.live ? 4 : 8));
+void KilledWithEventsPending(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  const size_t events = s.Changes(1, s.live() ? 4 : 8);
+  KillAndUse(s);
+  s.Dispatch(events + s.Below(3));
 }
 
 // Kills the service while a dispatch waits. Events may come before the kill. If the mode does not
 // wait, there is a dispatch before and after the kill.
-rc::Gen<Plan> KilledDuring(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    if (c.choice != 0) script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : changes) script.ApplyLater(change);
-    script.ServiceLater(ServiceAction::kKill, DelayOf(c.delay, options));
-    script.Dispatch(mode, 1 + c.times);
-    script.SleepUntilQuiet();
-    script.Dispatch(mode, 1);
-  };
-  return Plans(options, write, Cases(4), LateChanges(0, 4));
+void KilledDuring(Script& s) {
+  s.Connect();
+  if (s.Below(4) != 0) s.TrackAll();
+  s.LaterChanges(0, 4);
+  s.ServiceLater(ServiceAction::kKill, s.AnyDelay());
+  s.Dispatch(s.Between(1, 3));
+  s.SleepUntilQuiet();
+  s.Dispatch(1);
 }
 
 // The service dies at one of the task's own requests, which may be one of the set-up.
-rc::Gen<Plan> KilledAtRequest(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.AddFault(FaultKind::kServiceProcessKill, 1 + c.nth);
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (Change change : changes) {
-      change.by = 1;
-      script.Apply(change);
-    }
-    script.Dispatch(mode, 1 + c.times);
-  };
-  return Plans(options, write, Cases(1), Changes(5, 8));
+void KilledAtRequest(Script& s) {
+  s.AddFault(FaultKind::kServiceProcessKill, s.Between(1, 6));
+  s.Connect();
+  s.TrackAll();
+  s.Changes(5, 8, {.by = Actor::kClient});
+  s.Dispatch(s.Between(1, 3));
 }
 
-rc::Gen<Plan> KilledInCallback(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    const auto nth = static_cast<int64_t>(1 + c.nth % changes.size());
-    std::vector<Step> steps = {OfService(ServiceAction::kKill)};
-    if (c.choice == 1) steps.push_back(Set("test.a", Value::Integer(ValueType::kUInt8, 200)));
-    if (c.choice == 2) steps.push_back(Dispatch(kDispatchAll));
-    if (c.choice == 3) steps.push_back(Finalize());
-    script.Track("test.", kTrackAll | kTrackPrefix).on_callback = {
-        {.nth = nth, .steps = std::move(steps)}};
-    for (const Change& change : changes) script.Apply(change);
-    script.Dispatch(mode, static_cast<uint32_t>(changes.size()) + c.times);
-  };
-  return Plans(options, write, Cases(4), Changes(1, options.live ? 4 : 8));
+void KilledInCallback(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  const size_t events = s.Changes(1, s.live() ? 4 : 8);
+  std::vector<Step> steps = {OfService(ServiceAction::kKill)};
+  if (s.Below(4) != 0) {
+    steps.push_back(s.Pick({Set("test.a", Small(200)), Dispatch(kDispatchAll), Finalize()}));
+  }
+  s.React(s.AnyCallback(events), std::move(steps));
+  s.Dispatch(events + s.Below(3));
 }
 
 // Stops the service, and in most cases continues it later. Events from before the stop can be
 // dispatched. A request waits until the service goes on, or for ever.
-rc::Gen<Plan> StoppedAndContinued(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& before,
-                         const std::vector<Change>& after) {
-    script.Begin(mode, EndingOf(c.ending, options));
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : before) script.Apply(change);
-    script.Add(OfService(ServiceAction::kStop));
-    const bool continued = c.nth != 0 || options.live;
-    if (continued) {
-      // A request waits in slices, so a delay of days would take real time.
-      const Nanos delay = DelayOf(c.delay, options);
-      const bool request = c.choice != 0;
-      script.ServiceLater(ServiceAction::kContinue, request ? std::min(delay, kHour) : delay);
-    }
-    if (c.choice == 1) script.Add(Set("test.z", Value::Integer(ValueType::kUInt8, 1)));
-    if (c.choice == 2) script.Track("test.z", kTrackAll);
-    for (const Change& change : after) script.ApplyLater(change);
-    script.Dispatch(mode, UpTo(c.times, continued ? before.size() + after.size() : before.size()));
-    if (continued) script.SleepUntilQuiet();
-    if (!Waits(mode)) script.Dispatch(mode, 1);
-  };
-  return Plans(options, write, Cases(4), Changes(1, 5), LateChanges(0, 3));
+void StoppedAndContinued(Script& s) {
+  s.Begin();
+  s.TrackAll();
+  const size_t before = s.Changes(1, 5);
+  s.Add(OfService(ServiceAction::kStop));
+  const bool continued = s.live() || s.Below(6) != 0;
+  const uint32_t request = s.Below(4);
+  // A request waits in slices, so a delay of days would take real time.
+  const Nanos longest = request != 0 ? kHour : INT64_MAX;
+  if (continued) s.ServiceLater(ServiceAction::kContinue, s.AnyDelay(longest));
+  if (request == 1) s.Add(Set("test.z", Small(1)));
+  if (request == 2) s.Track("test.z", kTrackAll);
+  const size_t after = s.LaterChanges(0, 3);
+  s.DispatchSome(continued ? before + after : before, 3);
+  if (continued) s.SleepUntilQuiet();
+  if (!s.waits()) s.Dispatch(1);
 }
 
 // Restarts the service. The old connection is broken, and a new one works.
-rc::Gen<Plan> KilledAndStarted(int32_t mode, const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& before,
-                         const std::vector<Change>& after) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : before) script.Apply(change);
-    script.Add(OfService(ServiceAction::kKill));
-    script.Add(OfService(ServiceAction::kStart));
-    if (c.choice != 0) script.Dispatch(mode, static_cast<uint32_t>(before.size()) + 1);
-    if (c.choice != 1) script.Add(Finalize());
-    Script again(options);  // a started service has its first keys again
-    again.Begin(mode, EndingOf(c.ending, options));
-    again.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : after) again.Apply(change);
-    again.Dispatch(mode, UpTo(c.times, after.size()));
-    Plan second = again.End();
-    for (Step& step : second.steps) {
-      if (step.op == Op::kTrackAdd) step.tracker += script.trackers();
-      script.Add(std::move(step));
-    }
-    return script.Done();
-  };
-  return Plans(options, write, Cases(3), Changes(0, 4), Changes(1, 5));
+void KilledAndStarted(Script& s) {
+  s.Add(Initialize());
+  s.TrackAll();
+  const size_t before = s.Changes(0, 4);
+  s.Kill();
+  s.Start();
+  const uint32_t use = s.Below(3);
+  if (use != 0) s.Dispatch(before + 1);
+  if (use != 1) s.Add(Finalize());
+  s.Begin();
+  s.TrackAll();
+  s.DispatchSome(s.Changes(1, 5), 3);
 }
 
 }  // namespace
@@ -167,38 +104,42 @@ rc::Gen<Plan> KilledAndStarted(int32_t mode, const GenerateOptions& options) {
 void AddServiceSituations(std::vector<Property>& out) {
   const std::string gone = "cmap_dispatch.errors.CS_ERR_LIBRARY";
   const std::string waiting = "undocumented.dispatch.waiting_when_service_died";
-  AddForEachMode<&KilledBefore>(out, {.name = "killed-before",
-                                      .sentence = "the service was killed before",
-                                      .clauses = {gone},
-                                      .promise = Promise::kNone});
-  AddForEachMode<&KilledWithEventsPending>(
-      out, {.name = "killed-with-events-pending",
-            .sentence = "the service was killed while events were pending",
-            .clauses = {gone, waiting},
-            .promise = Promise::kNone});
-  AddForEachMode<&KilledDuring>(
-      out, {.name = "killed-during",
-            .sentence = "the service is killed while a dispatch waits, or between two",
-            .clauses = {gone},
-            .promise = Promise::kNone});
-  AddForEachMode<&KilledAtRequest>(
-      out, {.name = "killed-at-request",
-            .sentence = "the service dies at one of the client's requests",
-            .clauses = {gone, "cmap_set.errors.CS_ERR_LIBRARY", "cmap_delete.errors.CS_ERR_LIBRARY",
-                        "cmap_inc.errors.CS_ERR_LIBRARY", "cmap_dec.errors.CS_ERR_LIBRARY"},
-            .promise = Promise::kNone});
-  AddForEachMode<&KilledInCallback>(out, {.name = "killed-in-callback",
-                                          .sentence = "the service is killed inside a callback",
-                                          .clauses = CallbackClauses({gone}),
-                                          .promise = Promise::kNone});
-  AddForEachMode<&StoppedAndContinued>(
-      out, {.name = "stopped-and-continued",
-            .sentence = "the service is stopped, and may go on",
-            .clauses = CallbackClauses({"undocumented.stopped_service"})});
-  AddForEachMode<&KilledAndStarted>(
-      out, {.name = "killed-and-started",
-            .sentence = "the service is killed and started again",
-            .clauses = CallbackClauses({"cmap_initialize.returns", "cmap_finalize.returns"})});
+  AddForEachMode(out, &KilledBefore,
+                 {.name = "killed-before",
+                  .sentence = "the service was killed before",
+                  .clauses = {gone},
+                  .promise = Promise::kNone});
+  AddForEachMode(out, &KilledWithEventsPending,
+                 {.name = "killed-with-events-pending",
+                  .sentence = "the service was killed while events were pending",
+                  .clauses = {gone, waiting},
+                  .promise = Promise::kNone});
+  AddForEachMode(out, &KilledDuring,
+                 {.name = "killed-during",
+                  .sentence = "the service is killed while a dispatch waits, or between two",
+                  .clauses = {gone},
+                  .promise = Promise::kNone});
+  AddForEachMode(
+      out, &KilledAtRequest,
+      {.name = "killed-at-request",
+       .sentence = "the service dies at one of the client's requests",
+       .clauses = {gone, "cmap_set.errors.CS_ERR_LIBRARY", "cmap_delete.errors.CS_ERR_LIBRARY",
+                   "cmap_inc.errors.CS_ERR_LIBRARY", "cmap_dec.errors.CS_ERR_LIBRARY"},
+       .promise = Promise::kNone});
+  AddForEachMode(out, &KilledInCallback,
+                 {.name = "killed-in-callback",
+                  .sentence = "the service is killed inside a callback",
+                  .clauses = CallbackClauses({gone}),
+                  .promise = Promise::kNone});
+  AddForEachMode(out, &StoppedAndContinued,
+                 {.name = "stopped-and-continued",
+                  .sentence = "the service is stopped, and may go on",
+                  .clauses = CallbackClauses({"undocumented.stopped_service"})});
+  AddForEachMode(
+      out, &KilledAndStarted,
+      {.name = "killed-and-started",
+       .sentence = "the service is killed and started again",
+       .clauses = CallbackClauses({"cmap_initialize.returns", "cmap_finalize.returns"})});
 }
 
 }  // namespace cmapsim::generate::suite

@@ -3,238 +3,166 @@
 
 #include <set>
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-struct Case {
-  uint32_t keys;  // a bit for each key that exists
-  uint32_t prefix;
-  uint32_t nexts;
-  uint32_t choice;
-  uint32_t low;
-  uint32_t high;
-};
-
-Draw<Case> Cases(uint32_t choices) {
-  return Record<Case>({.keys = 1024,
-                       .prefix = 12,
-                       .nexts = 14,
-                       .choice = choices,
-                       .low = 0xffff'ffff,
-                       .high = 0xffff'ffff});
-}
-
 // Some keys are prefixes of others, some differ only at the end, and some have the least or
 // greatest length.
-constexpr uint32_t kKeys = 10;
+constexpr uint32_t kIteratedKeys = 10;
 const std::string& IteratedKey(uint32_t choice) {
-  static const std::string kNames[kKeys] = {
+  static const std::string kNames[kIteratedKeys] = {
       "test.a", "test.b",   "test.a.b",  "test.aa", "tes",
       "test",   "test.b/c", "tests.abc", "test.c",  "test." + std::string(250, 'k')};
-  return kNames[choice % kKeys];
+  return kNames[choice % kIteratedKeys];
 }
 
-std::string PrefixOf(uint32_t choice) {
-  const std::string kPrefixes[] = {"test.",  "test.a",  "tes",    "test.a.b",
-                                   "test",   "test.b/", "test.x", "te",
-                                   "test.b", "tests",   "test.c", "test." + std::string(250, 'k')};
-  return kPrefixes[choice % std::size(kPrefixes)];
+std::string AnyPrefix(Script& s) {
+  static const std::string kPrefixes[] = {
+      "test.",  "test.a", "tes",    "test.a.b", "test",   "test.b/",
+      "test.x", "te",     "test.b", "tests",    "test.c", "test." + std::string(250, 'k')};
+  return s.Pick(kPrefixes);
 }
 
-void SetKeys(Script& script, uint32_t keys) {
-  for (uint32_t i = 0; i < kKeys; ++i) {
+// Sets any of the keys. Arguments and result have a bit for each key.
+uint32_t SetAnyKeys(Script& s, uint32_t always = 0, uint32_t never = 0) {
+  const uint32_t keys = (s.Below(1 << kIteratedKeys) | always) & ~never;
+  for (uint32_t i = 0; i < kIteratedKeys; ++i) {
     if ((keys >> i & 1) == 0) continue;
-    Step step = Set(IteratedKey(i), MakeValue(keys + i, i % kSizeCount, i));
-    script.Add(i % 2 == 0 ? std::move(step) : ByPeer(std::move(step)));
+    s.Add(ByPeerIf(i % 2 != 0, Set(IteratedKey(i), MakeValue(keys + i, i % kSizeCount, i))));
   }
+  return keys;
 }
 
-void Next(Script& script, uint32_t times, int32_t iterator = 0, int32_t connection = 0) {
-  for (uint32_t i = 0; i < times; ++i) script.Add(IterNext(iterator, connection));
-}
-
-rc::Gen<Plan> Quiet(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.Connect(0);
-    SetKeys(script, c.keys);
-    script.Add(IterInit(0, PrefixOf(c.prefix)));
-    const uint32_t nexts = c.choice == 0 ? kKeys + 1 : c.nexts;
-    for (uint32_t i = 0; i < nexts; ++i) {
-      Step next = IterNext(0);
-      next.null_type = c.choice == 2 && i % 2 == 0;
-      next.null_value_len = c.choice == 2 && i % 3 == 0;
-      script.Add(std::move(next));
-    }
-    script.Add(IterFinalize(0));
-  };
-  return Plans(options, write, Cases(3));
+void Quiet(Script& s) {
+  s.Connect();
+  SetAnyKeys(s);
+  s.Add(IterInit(0, AnyPrefix(s)));
+  const uint32_t way = s.Below(3);  // 0: to the end; 1: any number; 2: also with NULL for outputs
+  const uint32_t nexts = way == 0 ? kIteratedKeys + 1 : s.Below(14);
+  for (uint32_t i = 0; i < nexts; ++i) {
+    Step& next = s.Add(IterNext(0));
+    next.null_type = way == 2 && i % 2 == 0;
+    next.null_value_len = way == 2 && i % 3 == 0;
+  }
+  s.Add(IterFinalize(0));
 }
 
 // Iterates over the whole map, with NULL or the empty prefix.
-rc::Gen<Plan> AllKeys(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    // A real daemon has some 200 keys of its own.
-    constexpr uint32_t kKeysOfDaemon = 400;
-    std::vector<FirstKey> first;
-    for (uint32_t i = 0; i < kKeys; ++i) {
-      if ((c.low >> i & 1) != 0) first.push_back({IteratedKey(i), MakeValue(i, 0, i), i == 3});
-    }
-    if (!options.live) script.FirstKeys(std::move(first));
-    script.Connect(0);
-    SetKeys(script, c.keys & ~8U);
-    script.Add(IterInit(0, c.choice == 0 ? std::nullopt : std::optional<std::string>("")));
-    Next(script, options.live ? kKeysOfDaemon : kKeys + 2);
-    script.Add(IterFinalize(0));
-  };
-  return Plans(options, write, Cases(2));
-}
-
-struct Turn {
-  uint32_t iterator;
-  uint32_t kind;  // 0: next; others: init again, finalize, or a change of a key
-  uint32_t key;
-  uint32_t prefix;
-};
-
-Draw<std::vector<Turn>> Turns(size_t max, uint32_t kinds) {
-  return Records<Turn>(1, max, {.iterator = 4, .kind = kinds, .key = kKeys, .prefix = 12});
+void AllKeys(Script& s) {
+  constexpr uint32_t kReadOnly = 3;
+  // A real daemon has some 200 keys of its own.
+  constexpr uint32_t kKeysOfDaemon = 400;
+  std::vector<FirstKey> first;
+  for (uint32_t i = 0; i < kIteratedKeys; ++i) {
+    if (s.OneIn(2)) first.push_back({IteratedKey(i), MakeValue(i, 0, i), i == kReadOnly});
+  }
+  if (!s.live()) s.plan().keys = std::move(first);
+  s.Connect();
+  SetAnyKeys(s, 0, 1 << kReadOnly);
+  s.Add(IterInit(0, s.Pick<std::optional<std::string>>({std::nullopt, ""})));
+  s.AddTimes(s.live() ? kKeysOfDaemon : kIteratedKeys + 2, IterNext(0));
+  s.Add(IterFinalize(0));
 }
 
 // Four iterators on two connections take turns.
-rc::Gen<Plan> Several(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Turn>& turns) {
-    script.Connect(0);
-    script.Connect(1);
-    SetKeys(script, c.keys | 3);
-    for (int32_t i = 0; i < 4; ++i) {
-      script.Add(IterInit(i, PrefixOf(c.prefix * static_cast<uint32_t>(i)), i % 2));
-      if (c.choice != 0) script.Add(IterNext(i, i % 2));
-    }
-    for (const Turn& t : turns) {
-      const auto iterator = static_cast<int32_t>(t.iterator);
-      if (t.kind == 5) {
-        script.Add(IterFinalize(iterator, iterator % 2));
-      } else if (t.kind == 6) {
-        script.Add(IterFinalize(iterator, iterator % 2));
-        script.Add(IterInit(iterator, PrefixOf(t.prefix), iterator % 2));
-      } else {
-        script.Add(IterNext(iterator, iterator % 2));
-      }
-    }
-  };
-  return Plans(options, write, Cases(2), Turns(30, 7));
+void SeveralIterators(Script& s) {
+  s.Connect(0);
+  s.Connect(1);
+  SetAnyKeys(s, 3);
+  const bool begun = s.OneIn(2);
+  for (int32_t i = 0; i < 4; ++i) {
+    s.Add(IterInit(i, i == 0 ? "test." : AnyPrefix(s), i % 2));
+    if (begun) s.Add(IterNext(i, i % 2));
+  }
+  s.Repeat(1, 30, [&] {
+    const int32_t i = s.Between(0, 3);
+    const uint32_t turn = s.Below(7);
+    s.Add(turn < 5 ? IterNext(i, i % 2) : IterFinalize(i, i % 2));
+    if (turn == 6) s.Add(IterInit(i, AnyPrefix(s), i % 2));
+  });
 }
 
 // Adds, deletes and changes keys, and adds trackers, while iterators exist. No key is deleted
 // twice, because that crashes corosync 3.1.7 while an iterator exists.
-rc::Gen<Plan> Changes(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Turn>& turns) {
-    script.Connect(0);
-    SetKeys(script, c.keys | 1);
-    std::set<std::string> deleted;
-    uint32_t number = 1;
-    script.Add(IterInit(0, PrefixOf(c.prefix)));
-    script.Add(IterNext(0));
-    if (c.choice != 0) script.Add(IterInit(1, PrefixOf(c.prefix / 2)));
-    for (const Turn& t : turns) {
-      const std::string& key = IteratedKey(t.key);
-      if (t.kind < 4) {
-        script.Add(IterNext(c.choice != 0 ? static_cast<int32_t>(t.iterator % 2) : 0));
-      } else if (t.kind == 4 && deleted.insert(key).second) {
-        script.Add(Delete(key));
-      } else if (t.kind == 5) {
-        script.Track(PrefixOf(t.prefix), kTrackAll | kTrackPrefix);
-      } else if (!deleted.contains(key)) {
-        script.Add(Set(key, MakeValue(t.prefix, 0, ++number)));
-      }
+void ChangedMeanwhile(Script& s) {
+  s.Connect();
+  SetAnyKeys(s, 1);
+  s.Add(IterInit(0, AnyPrefix(s)));
+  s.Add(IterNext(0));
+  const int32_t last = s.Between(0, 1);
+  if (last == 1) s.Add(IterInit(1, AnyPrefix(s)));
+  std::set<std::string> deleted;
+  s.Repeat(1, 20, [&] {
+    const std::string& key = IteratedKey(s.Below(kIteratedKeys));
+    const uint32_t turn = s.Below(8);
+    if (turn < 4) {
+      s.Add(IterNext(s.Between(0, last)));
+    } else if (turn == 4 && deleted.insert(key).second) {
+      s.Add(Delete(key));
+    } else if (turn == 5) {
+      s.Track(AnyPrefix(s), kTrackAll | kTrackPrefix);
+    } else if (!deleted.contains(key)) {
+      s.Add(Set(key, s.AnyValue(1)));
     }
-    script.Add(IterFinalize(0));
-  };
-  return Plans(options, write, Cases(2), Turns(20, 8));
+  });
+  s.Add(IterFinalize(0));
 }
 
 // Changes only values during an iteration. Each key must be returned once, with its current value.
-rc::Gen<Plan> Modified(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Turn>& turns) {
-    script.Connect(0);
-    SetKeys(script, c.keys | 3);
-    script.Add(IterInit(0, PrefixOf(c.prefix)));
-    script.Add(IterNext(0));
-    uint32_t number = 1;
-    for (const Turn& t : turns) {
-      const bool there = ((c.keys | 3) >> (t.key % kKeys) & 1) != 0;
-      if (t.kind == 0 && there) {
-        script.Add(Set(IteratedKey(t.key), MakeValue(t.prefix, t.iterator, ++number)));
-      } else {
-        script.Add(IterNext(0));
-      }
-    }
-  };
-  return Plans(options, write, Cases(1), Turns(16, 3));
+void Modified(Script& s) {
+  s.Connect();
+  const uint32_t keys = SetAnyKeys(s, 3);
+  s.Add(IterInit(0, AnyPrefix(s)));
+  s.Add(IterNext(0));
+  s.Repeat(1, 16, [&] {
+    const uint32_t key = s.Below(kIteratedKeys);
+    const bool there = (keys >> key & 1) != 0;
+    s.Add(s.OneIn(3) && there ? Set(IteratedKey(key), s.AnyValue(4)) : IterNext(0));
+  });
 }
 
 // Uses iterators that are finalized, that belong to another connection, or that never existed.
-rc::Gen<Plan> Handles(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Turn>& turns) {
-    script.Connect(0);
-    script.Connect(1);
-    SetKeys(script, c.keys | 1);
-    script.Add(IterInit(0, "test.", 0));
-    script.Add(IterInit(1, "test.", 1));
-    script.Add(IterNext(0, 0));
-    if (c.prefix % 3 != 0) script.Add(IterFinalize(0, 0));
-    for (const Turn& t : turns) {
-      const auto connection = static_cast<int32_t>(t.key % 2);
-      Step step = t.kind % 2 == 0 ? IterNext(0, connection) : IterFinalize(0, connection);
-      constexpr uint64_t kNumbers[] = {0, 1, UINT64_MAX, uint64_t{UINT32_MAX} << 32};
-      if (t.prefix < std::size(kNumbers)) {
-        step.raw_iterator = kNumbers[t.prefix];
-      } else if (t.prefix == 4) {
-        step.raw_iterator = uint64_t{c.high} << 32 | c.low;
-      } else if (t.prefix == 5) {
-        step.iterator = 9;
-      } else if (t.prefix < 9) {
-        step.iterator = 1;
-      }
-      script.Add(std::move(step));
+void IteratorHandles(Script& s) {
+  s.Connect(0);
+  s.Connect(1);
+  SetAnyKeys(s, 1);
+  s.Add(IterInit(0, "test.", 0));
+  s.Add(IterInit(1, "test.", 1));
+  s.Add(IterNext(0, 0));
+  if (s.Below(3) != 0) s.Add(IterFinalize(0, 0));
+  s.Repeat(1, 8, [&] {
+    const int32_t connection = s.Between(0, 1);
+    Step& step = s.Add(On(s.Pick({Op::kIterNext, Op::kIterFinalize}), connection));
+    if (s.Below(12) < 7) {
+      step.iterator = s.Pick({0, 0, 0, 1, 1, 1, 9});
+    } else {
+      step.raw_iterator = s.BadNumber();
     }
-  };
-  return Plans(options, write, Cases(1), Turns(8, 2));
+  });
 }
 
 // Passes prefixes that are longer than any key, and NULL for outputs.
-rc::Gen<Plan> Arguments(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.Connect(0);
-    SetKeys(script, c.keys | 1);
-    constexpr size_t kLengths[] = {254, 255, 256, 257, 300, 1000};
-    Step init = IterInit(0, c.prefix < 6 ? std::string(kLengths[c.prefix], 'x') : "test.");
-    init.null_output = c.choice == 1;
-    Step next = IterNext(0);
-    next.null_output = c.choice == 2;
-    script.Add(std::move(init));
-    script.Add(std::move(next));
-    Next(script, c.nexts);
-  };
-  return Plans(options, write, Cases(3));
+void IterationArguments(Script& s) {
+  s.Connect();
+  SetAnyKeys(s, 1);
+  const std::string prefix =
+      s.OneIn(2) ? std::string(s.Pick({254, 255, 256, 257, 300, 1000}), 'x') : "test.";
+  const uint32_t null = s.Below(3);
+  s.Add(IterInit(0, prefix)).null_output = null == 1;
+  s.Add(IterNext(0)).null_output = null == 2;
+  s.AddTimes(s.Below(14), IterNext(0));
 }
 
-rc::Gen<Plan> ServiceGone(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Turn>& turns) {
-    script.Connect(0);
-    SetKeys(script, c.keys | 1);
-    script.Add(IterInit(0, "test."));
-    script.Add(IterNext(0));
-    script.Add(OfService(ServiceAction::kKill));
-    if (c.choice != 0) script.Add(OfService(ServiceAction::kStart));
-    for (const Turn& t : turns) {
-      script.Add(t.kind == 0 ? IterInit(1, "test.") : t.kind == 1 ? IterNext(0) : IterFinalize(0));
-    }
-  };
-  return Plans(options, write, Cases(2), Turns(4, 3));
+void IterationServiceGone(Script& s) {
+  s.Connect();
+  SetAnyKeys(s, 1);
+  s.Add(IterInit(0, "test."));
+  s.Add(IterNext(0));
+  s.Kill();
+  if (s.OneIn(2)) s.Start();
+  s.Repeat(1, 4, [&] { s.Add(s.Pick({IterInit(1, "test."), IterNext(0), IterFinalize(0)})); });
 }
 
 }  // namespace
@@ -258,22 +186,22 @@ void AddIterationProperties(std::vector<Property>& out) {
   add("all-keys", "NULL or an empty prefix gives every key of the map",
       and_more({"cmap_iter_init.all_keys"}), &AllKeys);
   add("several", "several iterators on two connections, each for itself",
-      and_more({"cmap_iter_finalize.returns"}), &Several);
+      and_more({"cmap_iter_finalize.returns"}), &SeveralIterators);
   add("changes", "keys and trackers come and go meanwhile: what stays comes once",
-      and_more({"cmap_iter_init.iterates"}), &Changes);
+      and_more({"cmap_iter_init.iterates"}), &ChangedMeanwhile);
   add("modified", "values change meanwhile", each, &Modified);
   add("handles", "iterators that are finalized, another connection's, or none",
       {"cmap_iter_next.iter_handle", "cmap_iter_finalize.iter_handle", "cmap_iter_finalize.frees",
        "undocumented.invalid_iterator"},
-      &Handles);
+      &IteratorHandles);
   add("arguments", "prefixes that are too long, and NULL for what comes out",
       {"undocumented.iter_init.long_prefix", "undocumented.null_output",
        "cmap_iter_next.iter_handle"},
-      &Arguments, false);
+      &IterationArguments, false);
   add("service-gone", "iterators where the service was killed, or killed and started",
       {"cmap_iter_init.errors.CS_ERR_LIBRARY", "cmap_iter_next.errors.CS_ERR_LIBRARY",
        "cmap_iter_finalize.errors.CS_ERR_LIBRARY"},
-      &ServiceGone);
+      &IterationServiceGone);
 }
 
 }  // namespace cmapsim::generate::suite

@@ -1,257 +1,180 @@
 // Tests cmap_initialize, cmap_finalize and cmap_fd_get.
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-struct Case {
-  uint32_t choice;
-  uint32_t times;
-  uint32_t delay;
-  uint32_t mode;
-};
-
-Draw<Case> Cases(uint32_t choices) {
-  return Record<Case>({.choice = choices, .times = 5, .delay = kDelayCount, .mode = 2});
-}
-
-constexpr int32_t ModeOf(const Case& c) {
-  return c.mode == 0 ? kDispatchAll : kDispatchOneNonblocking;
+Step DispatchWithoutWaiting(Script& s) {
+  return Dispatch(s.Pick({kDispatchAll, kDispatchOneNonblocking}));
 }
 
 // Opens several connections. Each has its own handle and gets only its own events.
-rc::Gen<Plan> InitializeSeveral(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    const auto connections = static_cast<int32_t>(1 + c.times);
-    for (int32_t i = 0; i < connections; ++i) {
-      script.Connect(i);
-      script.Track("test.", kTrackAll | kTrackPrefix, i);
-    }
-    // NOLINTBEGIN(clang-analyzer-core.DivideZero): `times` is below 5.
-    for (const Change& change : changes) {
-      script.Apply(change, static_cast<int32_t>(change.delay) % connections);
-    }
-    if (c.choice != 0) script.Add(Finalize(static_cast<int32_t>(c.delay) % connections));
-    // NOLINTEND(clang-analyzer-core.DivideZero)
-  };
-  return Plans(options, write, Cases(2), Changes(0, 5));
+void InitializeSeveral(Script& s) {
+  const int32_t connections = s.Between(1, 5);
+  for (int32_t i = 0; i < connections; ++i) {
+    s.Connect(i);
+    s.TrackAll(i);
+  }
+  s.Changes(0, 5, {.connections = connections});
+  if (s.OneIn(2)) s.Add(Finalize(s.Between(0, connections - 1)));
 }
 
-// Connects while the service is killed, restarted, or stopped for a while.
-rc::Gen<Plan> InitializeServiceGone(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    if (c.times > 2) script.Connect(1);
-    if (c.choice == 0) {
-      script.Add(OfService(ServiceAction::kKill));
-    } else if (c.choice == 1) {
-      script.Add(OfService(ServiceAction::kKill));
-      script.Add(OfService(ServiceAction::kStart));
-    } else {
-      script.Add(OfService(ServiceAction::kStop));
-      script.ServiceLater(ServiceAction::kContinue, std::min(DelayOf(c.delay, options), kHour));
-    }
-    script.Connect(0);
-    script.Add(Set("test.a", Value::Integer(ValueType::kUInt8, 1)));
-  };
-  return Plans(options, write, Cases(3));
+// The service is killed, restarted or stopped. Returns whether it is stopped.
+bool TakeServiceAway(Script& s) {
+  const uint32_t how = s.Below(3);
+  s.Add(OfService(how == 2 ? ServiceAction::kStop : ServiceAction::kKill));
+  if (how == 1) s.Start();
+  return how == 2;
 }
 
-rc::Gen<Plan> InitializeLate(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    const int64_t nth = c.choice;
-    script.AddFault(FaultKind::kServiceAcceptDelay, nth,
-                    std::min(DelayOf(c.delay, options), kHour));
-    for (uint32_t i = 0; i <= c.times; ++i) script.Connect(static_cast<int32_t>(i));
-    script.Add(Set("test.a", Value::Integer(ValueType::kUInt8, 1)));
-  };
-  return Plans(options, write, Cases(3));
+void InitializeServiceGone(Script& s) {
+  if (s.Below(5) > 2) s.Connect(1);
+  if (TakeServiceAway(s)) s.ServiceLater(ServiceAction::kContinue, s.AnyDelay(kHour));
+  s.Connect(0);
+  s.Add(Set("test.a", Small(1)));
 }
 
-rc::Gen<Plan> InitializeAgain(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    for (uint32_t i = 0; i <= c.times; ++i) {
-      script.Add(Initialize());
-      script.Track("test.", kTrackAll | kTrackPrefix);
-      for (const Change& change : changes) script.Apply(change);
-      if (c.choice != 0) script.Add(Dispatch(ModeOf(c)));
-      script.Add(Finalize());
-    }
-    return script.Done();
-  };
-  return Plans(options, write, Cases(2), Changes(0, 3));
+void InitializeLate(Script& s) {
+  const int64_t nth = s.Below(3);
+  s.AddFault(FaultKind::kServiceAcceptDelay, nth, s.AnyDelay(kHour));
+  const int32_t connections = s.Between(1, 5);
+  for (int32_t i = 0; i < connections; ++i) s.Connect(i);
+  s.Add(Set("test.a", Small(1)));
 }
 
-rc::Gen<Plan> FinalizeWithEventsPending(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : changes) script.Apply(change);
-    if (c.choice != 0) script.Add(Dispatch(kDispatchOneNonblocking));
-    script.Add(Finalize());
-    for (uint32_t i = 0; i < c.times; ++i) script.Add(Dispatch(ModeOf(c)));
-    return script.Done();
-  };
-  return Plans(options, write, Cases(2), Changes(1, 8));
+void InitializeAgain(Script& s) {
+  const bool dispatches = s.OneIn(2);
+  for (int32_t times = s.Between(1, 5); times > 0; --times) {
+    s.Add(Initialize());
+    s.TrackAll();
+    s.Changes(0, 3);
+    if (dispatches) s.Add(DispatchWithoutWaiting(s));
+    s.Add(Finalize());
+  }
 }
 
-rc::Gen<Plan> FinalizeTwice(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.Connect(0);
-    if (c.choice != 0) script.Track("test.", kTrackAll | kTrackPrefix);
-    if (c.choice == 2) script.Connect(1);
-    for (uint32_t i = 0; i < 2 + c.times; ++i) script.Add(Finalize());
-  };
-  return Plans(options, write, Cases(3));
+void FinalizeWithEventsPending(Script& s) {
+  s.Add(Initialize());
+  s.TrackAll();
+  s.Changes(1, 8);
+  if (s.OneIn(2)) s.Add(Dispatch(kDispatchOneNonblocking));
+  s.Add(Finalize());
+  const Step dispatch = DispatchWithoutWaiting(s);
+  s.AddTimes(s.Below(5), dispatch);
 }
 
-// Finalizes a connection after the service was killed, restarted or stopped.
-rc::Gen<Plan> FinalizeServiceGone(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : changes) script.Apply(change);
-    const bool stop = c.choice == 2;
-    script.Add(OfService(stop ? ServiceAction::kStop : ServiceAction::kKill));
-    if (c.choice == 1) script.Add(OfService(ServiceAction::kStart));
-    for (uint32_t i = 0; i < c.times % 3; ++i) script.Add(Dispatch(ModeOf(c)));
-    script.Add(Finalize());
-    script.Add(Finalize());
-    return script.Done();
-  };
-  return Plans(options, write, Cases(3), Changes(0, 3));
+void FinalizeTwice(Script& s) {
+  s.Connect();
+  const uint32_t more = s.Below(3);
+  if (more > 0) s.TrackAll();
+  if (more > 1) s.Connect(1);
+  s.AddTimes(s.Between(2, 6), Finalize());
+}
+
+void FinalizeServiceGone(Script& s) {
+  s.Add(Initialize());
+  s.TrackAll();
+  s.Changes(0, 3);
+  TakeServiceAway(s);
+  const Step dispatch = DispatchWithoutWaiting(s);
+  s.AddTimes(s.Below(5) % 3, dispatch);
+  s.AddTimes(2, Finalize());
 }
 
 // cmap_fd_get returns the same descriptor each time. poll on it tells when a dispatch would not
 // wait.
-rc::Gen<Plan> FdGetAndPoll(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& now,
-                         const std::vector<Change>& later) {
-    script.Connect(0);
-    for (uint32_t i = 0; i < c.times % 3; ++i) script.Add(FdGet());
-    script.Add(Poll(0));
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : now) script.Apply(change);
-    script.Add(Poll(0));
-    script.Add(Dispatch(ModeOf(c)));
-    script.Add(Poll(0));
-    for (const Change& change : later) script.ApplyLater(change);
-    if (!later.empty()) script.Add(Poll(-1));
-    script.SleepUntilQuiet();
-    script.Add(Dispatch(kDispatchAll));
-    script.Add(Poll(kMillisecond));
-    script.Add(FdGet());
-  };
-  return Plans(options, write, Cases(1), Changes(0, 4), LateChanges(0, 3));
+void FdGetAndPoll(Script& s) {
+  s.Connect();
+  s.AddTimes(s.Below(3), FdGet());
+  s.Add(Poll(0));
+  s.TrackAll();
+  s.Changes(0, 4);
+  s.Add(Poll(0));
+  s.Add(DispatchWithoutWaiting(s));
+  s.Add(Poll(0));
+  if (s.LaterChanges(0, 3) > 0) s.Add(Poll(-1));
+  s.SleepUntilQuiet();
+  s.Add(Dispatch(kDispatchAll));
+  s.Add(Poll(kMillisecond));
+  s.Add(FdGet());
 }
 
-// Deletes one of two trackers, or both, while events of theirs are pending.
-rc::Gen<Plan> FdGetDeletedTracker(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    if (c.choice != 0) script.Track("test.", kTrackAll | kTrackPrefix);
-    script.Add(FdGet());
-    for (const Change& change : changes) script.Apply(change);
-    script.Add(TrackDelete(0));
-    script.Add(Poll(0));
-    if (c.choice != 0) script.Add(TrackDelete(1));
-    script.Add(Poll(0));
-    script.Add(Dispatch(ModeOf(c)));
-  };
-  return Plans(options, write, Cases(2), Changes(0, 4));
+// Deletes one tracker, or two in turn, while events of theirs are pending.
+void FdGetDeletedTracker(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  if (s.OneIn(2)) s.TrackAll();
+  s.Add(FdGet());
+  s.Changes(0, 4);
+  for (const int32_t tracker : {0, 1}) {
+    if (tracker < s.trackers()) s.Add(TrackDelete(tracker));
+    s.Add(Poll(0));
+  }
+  s.Add(DispatchWithoutWaiting(s));
 }
 
-rc::Gen<Plan> FdGetServiceGone(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c, const std::vector<Change>& changes) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Change& change : changes) script.Apply(change);
-    script.Add(FdGet());
-    script.Add(OfService(ServiceAction::kKill));
-    script.Add(Poll(0));
-    if (c.choice != 0) script.Add(Dispatch(kDispatchAll));
-    script.Add(FdGet());
-    script.Add(Poll(0));
-  };
-  return Plans(options, write, Cases(2), Changes(0, 3));
+void FdGetServiceGone(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  s.Changes(0, 3);
+  s.Add(FdGet());
+  s.Kill();
+  s.Add(Poll(0));
+  if (s.OneIn(2)) s.Add(Dispatch(kDispatchAll));
+  s.Add(FdGet());
+  s.Add(Poll(0));
 }
 
-// Returns steps that use some functions correctly or wrongly. ManyTimes makes the connection and
+// Lists of steps that use some functions correctly or wrongly. ManyTimes makes the connection and
 // the keys that they need.
-std::vector<Step> UseOf(uint32_t number) {
-  const Value value = Value::Integer(ValueType::kUInt8, 1);
+std::vector<std::vector<Step>> UsesOfFunctions() {
+  const Value value = Small(1);
   const Value text = Value::String("a text");
   const auto unknown = [](Step step) { return WithHandle(std::move(step), 12345); };
-  switch (number) {
-    case 0:
-      return {Set("test.a", text), Set("test.a", value)};
-    case 1:
-      return {Set("test !", value)};
-    case 2:
-      return {Get("test.a", 8), Get("test.a", std::nullopt)};
-    case 3:
-      return {Get("test.s", 2), Get("test.none", 8)};
-    case 4:
-      return {Set("test.b", value), Delete("test.b"), Delete("test.b")};
-    case 5:
-      return {OnKey(Op::kInc, "test.a"), OnKey(Op::kDec, "test.a"), OnKey(Op::kInc, "test.s")};
-    case 6:
-      return {GetTyped(ValueType::kString, "test.s"), GetTyped(ValueType::kString, "test.a")};
-    case 7:
-      return {GetTyped(ValueType::kString, "test.none"), GetTyped(ValueType::kInt64, "test.s")};
-    case 8:
-      return {GetTyped(ValueType::kUInt8, "test.a"), ByShortcut(Set("test.c", text))};
-    case 9:
-      return {IterInit(0, "test."), IterNext(0), IterFinalize(0)};
-    case 10:
-      return {IterInit(0, std::nullopt), IterFinalize(0), IterNext(0), IterFinalize(0)};
-    case 11:
-      return {TrackAdd(1, "test.a", kTrackAll), TrackDelete(1), TrackDelete(1)};
-    case 12:
-      return {TrackAdd(1, "test.a", 64), TrackAdd(1, "", 0)};
-    case 13:
-      return {ContextSet(1), ContextGet(), FdGet(), unknown(FdGet()), unknown(ContextGet())};
-    case 14:
-      return {Dispatch(kDispatchOneNonblocking), Dispatch(kDispatchAll)};
-    case 15:
-      return {ByPeer(Set("test.p", text)), ByPeer(Delete("test.p")), Dispatch(kDispatchAll)};
-    case 16:
-      return {unknown(Finalize()), unknown(Dispatch(kDispatchAll)), unknown(Get("test.a", 8))};
-    case 17:
-      return {Initialize(1), Finalize(1)};
-    case 18:
-      return {InitializeMap(1, 1), Get("stats.srp.uptime", 8, 1), Finalize(1)};
-    default:
-      return {Initialize(1)};
-  }
+  return {
+      {Set("test.a", text), Set("test.a", value)},
+      {Set("test !", value)},
+      {Get("test.a", 8), Get("test.a", std::nullopt)},
+      {Get("test.s", 2), Get("test.none", 8)},
+      {Set("test.b", value), Delete("test.b"), Delete("test.b")},
+      {OnKey(Op::kInc, "test.a"), OnKey(Op::kDec, "test.a"), OnKey(Op::kInc, "test.s")},
+      {GetTyped(ValueType::kString, "test.s"), GetTyped(ValueType::kString, "test.a")},
+      {GetTyped(ValueType::kString, "test.none"), GetTyped(ValueType::kInt64, "test.s")},
+      {GetTyped(ValueType::kUInt8, "test.a"), ByShortcut(Set("test.c", text))},
+      {IterInit(0, "test."), IterNext(0), IterFinalize(0)},
+      {IterInit(0, std::nullopt), IterFinalize(0), IterNext(0), IterFinalize(0)},
+      {TrackAdd(1, "test.a", kTrackAll), TrackDelete(1), TrackDelete(1)},
+      {TrackAdd(1, "test.a", 64), TrackAdd(1, "", 0)},
+      {ContextSet(1), ContextGet(), FdGet(), unknown(FdGet()), unknown(ContextGet())},
+      {Dispatch(kDispatchOneNonblocking), Dispatch(kDispatchAll)},
+      {ByPeer(Set("test.p", text)), ByPeer(Delete("test.p")), Dispatch(kDispatchAll)},
+      {unknown(Finalize()), unknown(Dispatch(kDispatchAll)), unknown(Get("test.a", 8))},
+      {Initialize(1), Finalize(1)},
+      {InitializeMap(1, 1), Get("stats.srp.uptime", 8, 1), Finalize(1)},
+  };
 }
-constexpr uint32_t kUses = 20;
 
 // Repeats the same calls many times. A library that leaks memory then leaves more blocks than one
 // that only keeps some for reuse.
-rc::Gen<Plan> ManyTimes(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    constexpr int kTimes = 40;
-    const bool gone = c.choice == kUses - 1;
-    if (!gone) {
-      script.Connect(0);
-      script.Add(Set("test.a", Value::Integer(ValueType::kUInt8, 1)));
-      script.Add(Set("test.s", Value::String("a text")));
-      script.Track("test.p", kTrackAll);
-    } else {
-      script.Add(OfService(ServiceAction::kKill));
-    }
-    for (int i = 0; i < kTimes; ++i) {
-      for (Step& step : UseOf(c.choice)) script.Add(std::move(step));
-    }
-    if (gone) {
-      script.Add(OfService(ServiceAction::kStart));
-      script.Connect(0);
-    }
-  };
-  return Plans(options, write, Record<Case>({.choice = kUses, .times = 1, .delay = 1, .mode = 1}));
+void ManyTimes(Script& s) {
+  constexpr int kTimes = 40;
+  static const std::vector<std::vector<Step>> uses = UsesOfFunctions();
+  const uint32_t use = s.Below(uses.size() + 1);
+  if (use == uses.size()) {
+    s.Kill();
+    s.AddTimes(kTimes, Initialize(1));
+    s.Start();
+    s.Connect();
+    return;
+  }
+  s.Connect();
+  s.Add(Set("test.a", Small(1)));
+  s.Add(Set("test.s", Value::String("a text")));
+  s.Track("test.p", kTrackAll);
+  for (int i = 0; i < kTimes; ++i) {
+    for (const Step& step : uses[use]) s.Add(step);
+  }
 }
 
 }  // namespace

@@ -5,23 +5,14 @@
 
 #include <string>
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-constexpr int32_t kStats = 1;
 // Large enough for a string or a longer number, because the service does not check the buffer's
 // size.
-constexpr uint32_t kBuffer = 256;
-
-struct Case {
-  uint32_t first;  // where the order begins
-  uint32_t key;    // the index of a listed key
-};
-
-Draw<Case> Cases() { return Record<Case>({.first = 64, .key = 64}); }
+constexpr uint32_t kStatisticsBuffer = 256;
 
 std::vector<std::string> ListedKeys() {
   std::vector<std::string> keys;
@@ -35,91 +26,80 @@ std::vector<std::string> ListedKeys() {
 }
 
 // Reads each listed key, and tries each kind of change on one of them.
-rc::Gen<Plan> Listed(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.ConnectTo(kStats, 0);
-    const std::vector<std::string> keys = ListedKeys();
-    for (size_t i = 0; i < keys.size(); ++i) {
-      script.Add(Get(keys[(i + c.first) % keys.size()], kBuffer));
-    }
-    const std::string& key = keys[c.key % keys.size()];
-    script.Add(Set(key, MakeValue(7, 0, 1)));
-    for (const Op op : {Op::kDelete, Op::kInc, Op::kDec}) script.Add(OnKey(op, key));
-    script.Add(Set("stats.new", MakeValue(0, 0, 1)));
-    script.Add(Get(key, kBuffer));
-  };
-  return Plans(options, write, Cases());
+void Listed(Script& s) {
+  const uint32_t first = s.Below(64);
+  s.ConnectTo(kStatsMap, 0);
+  const std::vector<std::string> keys = ListedKeys();
+  for (size_t i = 0; i < keys.size(); ++i) {
+    s.Add(Get(keys[(i + first) % keys.size()], kStatisticsBuffer));
+  }
+  const std::string& key = s.Pick(keys);
+  s.Add(Set(key, MakeValue(7, 0, 1)));
+  for (const Op op : {Op::kDelete, Op::kInc, Op::kDec}) s.Add(OnKey(op, key));
+  s.Add(Set("stats.new", MakeValue(0, 0, 1)));
+  s.Add(Get(key, kStatisticsBuffer));
 }
 
-rc::Gen<Plan> Iterated(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    // A link and four connections have fewer keys than this.
-    constexpr int kNexts = 60;
-    script.ConnectTo(kStats, 0);
-    constexpr std::string_view kPrefixes[] = {"stats.srp.", "stats.knet.node", "stats.ipcs."};
-    for (size_t i = 0; i < std::size(kPrefixes); ++i) {
-      const std::string_view prefix = kPrefixes[(i + c.first) % std::size(kPrefixes)];
-      script.Add(IterInit(0, std::string(prefix)));
-      for (int next = 0; next < kNexts; ++next) script.Add(IterNext(0));
-      script.Add(IterFinalize(0));
-    }
-  };
-  return Plans(options, write, Cases());
+void IteratedStatistics(Script& s) {
+  const uint32_t first = s.Below(64);
+  // A link and four connections have fewer keys than this.
+  constexpr int kNexts = 60;
+  s.ConnectTo(kStatsMap, 0);
+  constexpr std::string_view kPrefixes[] = {"stats.srp.", "stats.knet.node", "stats.ipcs."};
+  for (size_t i = 0; i < std::size(kPrefixes); ++i) {
+    const std::string_view prefix = kPrefixes[(i + first) % std::size(kPrefixes)];
+    s.Add(IterInit(0, std::string(prefix)));
+    s.AddTimes(kNexts, IterNext(0));
+    s.Add(IterFinalize(0));
+  }
 }
 
 // Reads counts that are not 0, clears them, and reads them again.
-rc::Gen<Plan> Cleared(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    script.ConnectTo(kStats, 0);
-    const auto names = ClearableStatistics();
-    for (size_t i = 0; i < names.size(); ++i) {
-      const std::string_view what = names[(i + c.first) % names.size()];
-      const std::string key = "stats.clear." + std::string(what);
-      // In a live run, connections cost more than all other steps.
-      const int to_close = what == "ipc" || what == "all" ? 4 : 0;
-      for (int closed = 0; closed < to_close; ++closed) {
-        script.Add(Initialize(1));
-        script.Add(Finalize(1));
-      }
-      const auto read = [&script] {
-        for (const char* count : {"stats.ipcs.global.closed", "stats.srp.gather_entered",
-                                  "stats.knet.node1.link0.up_count"}) {
-          script.Add(Get(count, kBuffer));
-        }
-      };
-      read();
-      script.Add(Set(key, MakeValue(0, 0, 1)));
-      read();
-      script.Add(Get(key, kBuffer));
+void Cleared(Script& s) {
+  const uint32_t first = s.Below(64);
+  s.ConnectTo(kStatsMap, 0);
+  const auto names = ClearableStatistics();
+  for (size_t i = 0; i < names.size(); ++i) {
+    const std::string_view what = names[(i + first) % names.size()];
+    const std::string key = "stats.clear." + std::string(what);
+    // In a live run, connections cost more than all other steps.
+    const int to_close = what == "ipc" || what == "all" ? 4 : 0;
+    for (int closed = 0; closed < to_close; ++closed) {
+      s.Add(Initialize(1));
+      s.Add(Finalize(1));
     }
-  };
-  return Plans(options, write, Cases());
+    const auto read = [&s] {
+      for (const char* count : {"stats.ipcs.global.closed", "stats.srp.gather_entered",
+                                "stats.knet.node1.link0.up_count"}) {
+        s.Add(Get(count, kStatisticsBuffer));
+      }
+    };
+    read();
+    s.Add(Set(key, MakeValue(0, 0, 1)));
+    read();
+    s.Add(Get(key, kStatisticsBuffer));
+  }
 }
 
 // Opens and closes a connection. The tracker of a prefix gets its events at once. The tracker of a
 // count gets its event when the service next checks the counts, so the plan waits for that.
-rc::Gen<Plan> Told(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Case& c) {
-    constexpr Nanos kLongEnough = 5 * kSecond;
-    constexpr std::string_view kPrefixes[] = {"stats.", "stats.ipcs.", "stats.ipcs.service"};
-    script.ConnectTo(kStats, 0);
-    script.ConnectTo(kStats, 1);
-    script.Track(kPrefixes[c.first % std::size(kPrefixes)], kTrackAdd | kTrackDelete | kTrackPrefix,
-                 0);
-    script.Track(kClosedConnections, kTrackModify, 1);
-    script.Add(Initialize(2));
-    script.Add(Finalize(2));
-    // Simulated time costs nothing, so wait long enough to notice missing callbacks too.
-    if (!options.live) script.Add(Sleep(kLongEnough));
-    for (const int32_t connection : {1, 0}) {
-      if (options.live) script.Add(Poll(kLongEnough, connection));
-      script.Add(Dispatch(kDispatchAll, connection));
-    }
-    script.Add(Finalize(0));
-    script.Add(Finalize(1));
-    return script.Done();
-  };
-  return Plans(options, write, Cases());
+void Told(Script& s) {
+  constexpr Nanos kLongEnough = 5 * kSecond;
+  constexpr std::string_view kPrefixes[] = {"stats.", "stats.ipcs.", "stats.ipcs.service"};
+  s.Add(InitializeMap(kStatsMap, 0));
+  s.Add(InitializeMap(kStatsMap, 1));
+  s.Track(s.Pick(kPrefixes), kTrackAdd | kTrackDelete | kTrackPrefix, 0);
+  s.Track(kClosedConnections, kTrackModify, 1);
+  s.Add(Initialize(2));
+  s.Add(Finalize(2));
+  // Simulated time costs nothing, so wait long enough to notice missing callbacks too.
+  if (!s.live()) s.Add(Sleep(kLongEnough));
+  for (const int32_t connection : {1, 0}) {
+    if (s.live()) s.Add(Poll(kLongEnough, connection));
+    s.Add(Dispatch(kDispatchAll, connection));
+  }
+  s.Add(Finalize(0));
+  s.Add(Finalize(1));
 }
 
 }  // namespace
@@ -134,7 +114,7 @@ void AddStatisticsProperties(std::vector<Property>& out) {
       {"cmap_keys.stats.srp", "cmap_keys.stats.knet", "cmap_keys.stats.ipcs",
        "cmap_keys.stats.connection", "cmap_keys.stats.connection.queue_size",
        "cmap_keys.stats.connection.service_id"},
-      &Iterated);
+      &IteratedStatistics);
   add("cleared", "a part of the statistics is cleared by its key", {"cmap_keys.stats.clear"},
       &Cleared);
   add("told", "trackers are told of connections that come and go, and of their count",

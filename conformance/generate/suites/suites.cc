@@ -4,39 +4,6 @@
 namespace cmapsim::inline generate {
 namespace suite {
 
-void AddBoundaryProperties(std::vector<Property>& out);  // boundaries.cc
-
-std::string_view ModeWord(int32_t mode) {
-  switch (mode) {
-    case kDispatchOne:
-      return "one";
-    case kDispatchAll:
-      return "all";
-    case kDispatchBlocking:
-      return "blocking";
-    default:
-      return "one-nonblocking";
-  }
-}
-
-namespace {
-
-// Returns the clause about a mode. `nothing`: about the mode when nothing is pending.
-std::string_view ModeClause(int32_t mode, bool nothing) {
-  switch (mode) {
-    case kDispatchOne:
-      return "cmap_dispatch.one";
-    case kDispatchAll:
-      return "cmap_dispatch.all";
-    case kDispatchBlocking:
-      return "cmap_dispatch.blocking";
-    default:
-      return nothing ? "cmap_dispatch.one_nonblocking.try_again" : "cmap_dispatch.one_nonblocking";
-  }
-}
-
-}  // namespace
-
 Clauses CallbackClauses(Clauses more) {
   Clauses clauses = {"cmap_dispatch.dispatches",
                      "cmap_track_add.notify_fn",
@@ -51,24 +18,32 @@ Clauses CallbackClauses(Clauses more) {
   return clauses;
 }
 
-Property MakeProperty(int32_t mode, const DispatchSituation& situation,
-                      rc::Gen<Plan> (*generate)(const GenerateOptions&)) {
-  Property property;
-  property.name = "dispatch/" + std::string(ModeWord(mode)) + "/" + std::string(situation.name);
-  property.sentence = DispatchModeName(mode) + " where " + std::string(situation.sentence);
-  property.live = situation.live;
-  property.generate = generate;
-  if (situation.promise != Promise::kNone) {
-    const bool nothing = situation.promise == Promise::kNothing;
-    property.clauses.emplace_back(ModeClause(mode, nothing));
-  }
-  const auto add = [&property](const Clauses& clauses) {
-    property.clauses.insert(property.clauses.end(), clauses.begin(), clauses.end());
+void AddForEachMode(std::vector<Property>& out, void (*write)(Script&),
+                    const DispatchSituation& situation) {
+  struct ModeRow {
+    int32_t mode;
+    std::string word;
+    std::string clause;
+    Clauses more = {};
   };
-  add(situation.clauses);
-  if (mode == kDispatchOne) add(situation.in_one);
-  if (mode == kDispatchAll) add(situation.in_all);
-  return property;
+  const bool nothing = situation.promise == Promise::kNothing;
+  const ModeRow rows[] = {
+      {kDispatchOne, "one", "cmap_dispatch.one", situation.in_one},
+      {kDispatchAll, "all", "cmap_dispatch.all", situation.in_all},
+      {kDispatchBlocking, "blocking", "cmap_dispatch.blocking"},
+      {kDispatchOneNonblocking, "one-nonblocking",
+       nothing ? "cmap_dispatch.one_nonblocking.try_again" : "cmap_dispatch.one_nonblocking"}};
+  for (const ModeRow& row : rows) {
+    Clauses clauses = situation.clauses;
+    if (situation.promise != Promise::kNone) clauses.insert(clauses.begin(), row.clause);
+    clauses.insert(clauses.end(), row.more.begin(), row.more.end());
+    out.push_back(
+        {.name = "dispatch/" + row.word + "/" + std::string(situation.name),
+         .clauses = std::move(clauses),
+         .sentence = DispatchModeName(row.mode) + " where " + std::string(situation.sentence),
+         .write = write,
+         .mode = row.mode});
+  }
 }
 
 }  // namespace suite

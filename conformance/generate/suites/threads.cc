@@ -1,122 +1,184 @@
-// Tests several tasks at once, on one handle and on several, with random schedules. Also tests
-// signal handlers that call cmap functions. The judge looks for an order of the calls that explains
-// all results (conformance/judge/concurrent).
+// Tests what the judge explains by an order of the calls (conformance/judge/concurrent): several
+// tasks at once, on one handle and on several; signal handlers that call cmap functions; and faults
+// of the client's host and of the service. Nobody knows whether a struck call had an effect, so the
+// judge decides by later results.
 
+#include <cerrno>
 #include <csignal>
 
-#include "conformance/generate/many_tasks.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
 namespace {
 
-// Two or three tasks make requests over one connection.
-rc::Gen<Plan> OneHandle(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts) {
-    TaskPlan plan(options, turns);
-    plan.Connect(0);
-    for (const Act& act : acts) plan.Add(act, 0);
-    return plan.End();
-  };
-  return Plans(write, DrawnTurns(), Acts(1, 12, kRequests));
+// How many kinds of calls AnyAct draws from.
+constexpr uint32_t kSets = 1;
+constexpr uint32_t kRequests = 6;
+constexpr uint32_t kRequestsAndDispatches = 9;
+
+Step AnyAct(Script& s, uint32_t kinds, int32_t connection = 0) {
+  const std::string key = s.Pick({"test.a", "test.b", "test.read-only"});
+  const uint32_t number = s.Below(4);
+  const uint32_t kind = s.Below(kinds);
+  if (kind == 0) return Set(key, Small(10 + number), connection);
+  if (kind == 1) return Get(key, 16, connection);
+  if (kind == 2) return OnKey(Op::kInc, key, connection);
+  if (kind == 3) return Delete(key, connection);
+  if (kind == 4) return Set(key, Value::String(std::string(number, 's')), connection);
+  if (kind == 5) return OnKey(Op::kDec, key, connection);
+  if (kind == 6) return Dispatch(kDispatchOneNonblocking, connection);
+  return kind == 7 ? Dispatch(kDispatchAll, connection) : FdGet(connection);
+}
+
+// Gives the plan the keys of AnyAct, and opens connections.
+void BeginActs(Script& s, int32_t connections) {
+  // No client can make a key of a real daemon read-only.
+  s.plan().keys = {{"test.a", Small(1)}, {"test.read-only", Small(7), !s.live()}};
+  for (int32_t i = 0; i < connections; ++i) s.Add(Initialize(i));
+}
+
+// Dispatches pending events, reads the keys, and finalizes the connections.
+void EndActs(Script& s, int32_t connections) {
+  for (int32_t i = 0; i < connections; ++i) s.Add(Dispatch(kDispatchAll, i));
+  for (int32_t i = 0; i < connections; ++i) {
+    s.Add(Get("test.a", 16, i));
+    s.Add(Get("test.b", 16, i));
+    s.Add(Dispatch(kDispatchOneNonblocking, i));
+    s.Add(Finalize(i));
+  }
+}
+
+// Two or three tasks make calls. `connection_of` says on which connection a task makes the next.
+void ActTogether(Script& s, int32_t tasks, size_t most, uint32_t kinds,
+                 const std::function<int32_t(int32_t task)>& connection_of) {
+  s.Together([&] {
+    s.Repeat(1, most, [&] {
+      const int32_t task = s.Between(0, 2) % tasks;
+      s.AddTo(task, AnyAct(s, kinds, connection_of(task)));
+    });
+  });
+}
+
+// The tasks make requests over one connection.
+void OneHandle(Script& s) {
+  BeginActs(s, 1);
+  ActTogether(s, s.Between(2, 3), 12, kRequests, [](int32_t) { return 0; });
+  EndActs(s, 1);
 }
 
 // The tasks also dispatch, and so take events from one queue.
-rc::Gen<Plan> OneHandleDispatched(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts) {
-    TaskPlan plan(options, turns);
-    plan.Connect(0);
-    plan.Track(0);
-    for (const Act& act : acts) plan.Add(act, 0);
-    return plan.End();
-  };
-  return Plans(write, DrawnTurns(), Acts(1, 12, kRequestsAndDispatches));
+void OneHandleDispatched(Script& s) {
+  BeginActs(s, 1);
+  s.TrackAll();
+  ActTogether(s, s.Between(2, 3), 12, kRequestsAndDispatches, [](int32_t) { return 0; });
+  EndActs(s, 1);
 }
 
 // Each task has a connection and a tracker of its own.
-rc::Gen<Plan> SeveralHandles(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts) {
-    TaskPlan plan(options, turns);
-    for (int32_t i = 0; i < plan.tasks(); ++i) {
-      plan.Connect(i);
-      plan.Track(i);
-    }
-    for (const Act& act : acts) plan.Add(act, plan.TaskOf(act));
-    return plan.End();
-  };
-  return Plans(write, DrawnTurns(), Acts(1, 12, kRequestsAndDispatches));
+void SeveralHandles(Script& s) {
+  const int32_t tasks = s.Between(2, 3);
+  BeginActs(s, tasks);
+  for (int32_t i = 0; i < tasks; ++i) s.TrackAll(i);
+  ActTogether(s, tasks, 12, kRequestsAndDispatches, [](int32_t task) { return task; });
+  EndActs(s, tasks);
 }
 
 // All tasks connect at the same time.
-rc::Gen<Plan> InitializeAtOnce(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts) {
-    TaskPlan plan(options, turns);
-    for (int32_t i = 0; i < plan.tasks(); ++i) plan.AddTo(i, Initialize(i));
-    for (const Act& act : acts) plan.Add(act, plan.TaskOf(act));
-    for (int32_t i = 0; i < plan.tasks(); ++i) plan.AddTo(i, Finalize(i));
-    return plan.Done();
-  };
-  return Plans(write, DrawnTurns(), Acts(0, 6, kSets));
+void InitializeAtOnce(Script& s) {
+  const int32_t tasks = s.Between(2, 3);
+  BeginActs(s, 0);
+  s.Together([&] {
+    for (int32_t i = 0; i < tasks; ++i) s.AddTo(i, Initialize(i));
+    s.Repeat(0, 6, [&] {
+      const int32_t task = s.Between(0, 2) % tasks;
+      s.AddTo(task, AnyAct(s, kSets, task));
+    });
+    for (int32_t i = 0; i < tasks; ++i) s.AddTo(i, Finalize(i));
+  });
 }
 
 // One task dispatches BLOCKING while another changes keys and dispatches too. The service's death
 // may end the wait.
-rc::Gen<Plan> BlockingBeside(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts) {
-    TaskPlan plan(options, turns);
-    plan.Connect(0);
-    plan.Track(0);
-    plan.AddTo(1, Dispatch(kDispatchBlocking));
-    for (const Act& act : acts) plan.AddTo(0, plan.StepOf(act, 0));
-    if (turns.more != 0) plan.AddTo(0, TrackDelete(0));
-    Step kill = OfService(ServiceAction::kKill);
-    kill.after_ns = kSecond;
-    if (turns.kill != 0) plan.AddTo(0, kill);
-    return plan.Done();
-  };
-  return Plans(write, DrawnTurns(), Acts(0, 8, kRequestsAndDispatches));
+void BlockingBeside(Script& s) {
+  BeginActs(s, 1);
+  s.TrackAll();
+  s.Together([&] {
+    s.AddTo(1, Dispatch(kDispatchBlocking));
+    s.Repeat(0, 8, [&] { s.Add(AnyAct(s, kRequestsAndDispatches)); });
+    if (s.OneIn(2)) s.Add(TrackDelete(0));
+    if (s.OneIn(2)) s.ServiceLater(ServiceAction::kKill, kSecond);
+  });
 }
 
 // A connection is finalized while another task dispatches on it.
 template <int32_t kMode>
-rc::Gen<Plan> FinalizeBeside(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts) {
-    TaskPlan plan(options, turns);
-    plan.Connect(0);
-    plan.Track(0);
-    for (const Act& act : acts) plan.AddTo(0, plan.StepOf(act, 0));
-    plan.AddTo(1, Dispatch(kMode));
-    if (turns.kill != 0) plan.AddTo(0, Sleep(kSecond));
-    plan.AddTo(0, Finalize());
-    plan.AddTo(1, Dispatch(kDispatchOneNonblocking));
-    return plan.Done();
-  };
-  return Plans(write, DrawnTurns(), Acts(0, 4, kSets));
+void FinalizeBeside(Script& s) {
+  BeginActs(s, 1);
+  s.TrackAll();
+  s.Together([&] {
+    s.AddTo(1, Dispatch(kMode));
+    s.AddTo(1, Dispatch(kDispatchOneNonblocking));
+    s.Repeat(0, 4, [&] { s.Add(AnyAct(s, kSets)); });
+    if (s.OneIn(2)) s.Add(Sleep(kSecond));
+    s.Add(Finalize());
+  });
 }
 
 // A signal handler makes requests between the task's calls and during them, over the same handle or
 // another one.
-rc::Gen<Plan> HandlerCalls(const GenerateOptions& options) {
-  const auto write = [=](const Turns& turns, const std::vector<Act>& acts,
-                         const std::vector<Act>& handled) {
-    TaskPlan plan(options, turns);
-    Step handler;
-    handler.op = Op::kSigaction;
-    handler.signal = SIGUSR1;
-    handler.restart = turns.kill != 0;
-    Reaction reaction;
-    const auto handle = static_cast<int32_t>(turns.more);
-    for (const Act& act : handled) reaction.steps.push_back(plan.StepOf(act, handle));
-    handler.on_callback.push_back(std::move(reaction));
-    plan.Begin(handler);
-    plan.Connect(0);
-    plan.Connect(1);
-    plan.Track(0);
-    plan.Signal(SIGUSR1, turns);
-    for (const Act& act : acts) plan.AddTo(0, plan.StepOf(act, 0));
-    return plan.End();
+void HandlerCalls(Script& s) {
+  Step& handler = s.Add(On(Op::kSigaction, 0));
+  handler.signal = SIGUSR1;
+  handler.restart = s.OneIn(2);
+  std::vector<Step>& handled = handler.on_callback.emplace_back().steps;
+  const int32_t connection = s.Between(0, 1);
+  s.Repeat(0, 3, [&] { handled.push_back(AnyAct(s, kRequests, connection)); });
+  s.plan().faults = {{.kind = FaultKind::kHostSignal, .nth = s.Between(30, 69), .number = SIGUSR1}};
+  BeginActs(s, 2);
+  s.TrackAll();
+  s.Repeat(1, 8, [&] { s.Add(AnyAct(s, kRequestsAndDispatches)); });
+  EndActs(s, 2);
+}
+
+// Adds faults of the client's host, and such that a correct service can cause.
+void AddAnyFaults(Script& s, size_t most) {
+  const auto failing = [](LibcCall call, int32_t number) {
+    return Fault{.kind = FaultKind::kHostErrno, .call = call, .number = number};
   };
-  return Plans(write, DrawnTurns(), Acts(1, 8, kRequestsAndDispatches), Acts(0, 3, kRequests));
+  const Fault faults[] = {failing(LibcCall::send, EINTR),
+                          failing(LibcCall::recv, EINTR),
+                          failing(LibcCall::poll, EINTR),
+                          failing(LibcCall::writev, EINTR),
+                          failing(LibcCall::send, EAGAIN),
+                          failing(LibcCall::send, EPIPE),
+                          failing(LibcCall::recv, ECONNRESET),
+                          failing(LibcCall::writev, ENOBUFS),
+                          {.kind = FaultKind::kServiceReplyError, .number = 6},
+                          {.kind = FaultKind::kServiceReplyDelay, .delay_ns = 3 * kSecond},
+                          {.kind = FaultKind::kServiceConnectionClose},
+                          {.kind = FaultKind::kServiceProcessKill}};
+  s.Repeat(1, most, [&] {
+    Fault& fault = s.plan().faults.emplace_back(s.Pick(faults));
+    fault.nth = s.Between(1, 16);
+  });
+}
+
+void FaultsInOneTask(Script& s) {
+  AddAnyFaults(s, 3);
+  BeginActs(s, 1);
+  s.TrackAll();
+  s.Repeat(1, 12, [&] { s.Add(AnyAct(s, kRequestsAndDispatches)); });
+  EndActs(s, 1);
+}
+
+void FaultsInSeveralTasks(Script& s) {
+  AddAnyFaults(s, 2);
+  const int32_t connections = s.Between(1, 2);
+  BeginActs(s, connections);
+  s.TrackAll();
+  ActTogether(s, s.Between(2, 3), 10, kRequestsAndDispatches,
+              [&](int32_t) { return s.Between(0, connections - 1); });
+  EndActs(s, connections);
 }
 
 }  // namespace
@@ -148,6 +210,16 @@ void AddThreadProperties(std::vector<Property>& out) {
       {"cmap_finalize.returns"}, &FinalizeBeside<kDispatchOneNonblocking>);
   add("handlers", "a signal's handler makes requests while a call is under way",
       {"cmap_set.returns", "cmap_get.returns"}, &HandlerCalls);
+}
+
+void AddFaultProperties(std::vector<Property>& out) {
+  const Adder add(out, "faults", /*real_time=*/false);
+  const Clauses clauses = {"cmap_initialize.returns", "cmap_set.returns"};
+  add("one-task",
+      "faults in between: what is seen afterwards is explained by what the calls may have done",
+      clauses, &FaultsInOneTask);
+  add("several-tasks", "faults in between, while several tasks call", clauses,
+      &FaultsInSeveralTasks);
 }
 
 }  // namespace cmapsim::generate::suite

@@ -3,7 +3,6 @@
 
 #include <map>
 
-#include "conformance/generate/script.h"
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
@@ -12,317 +11,216 @@ namespace {
 constexpr uint32_t kMebibyte = 1 << 20;
 constexpr uint32_t kIntegerTypes = 8;  // the first ones
 
-struct Access {
-  uint32_t kind;  // 1: only get; 2 to 4: delete, inc, dec; 5: set by another client; others: set
-  uint32_t key;
-  uint32_t type;
-  uint32_t size;
-  uint32_t buffer;
-};
-
-Draw<std::vector<Access>> Accesses(size_t max) {
-  return Records<Access>(
-      1, max, {.kind = 8, .key = kKeyCount, .type = kTypeCount, .size = kSizeCount, .buffer = 12});
+// Reads a value of `size` bytes into a buffer that fits, is shorter or longer, or is NULL. Other
+// outputs may be NULL too.
+void GetIntoAnyBuffer(Script& s, const std::string& key, uint32_t size) {
+  const std::optional<uint32_t> buffers[] = {size,
+                                             std::nullopt,
+                                             size == 0 ? 0 : size - 1,
+                                             size + 1,
+                                             0,
+                                             64,
+                                             65536,
+                                             kMebibyte,
+                                             size / 2,
+                                             size,
+                                             std::nullopt,
+                                             std::nullopt};
+  const uint32_t buffer = s.Below(std::size(buffers));
+  Step& get = s.Add(Get(key, buffers[buffer]));
+  get.null_type = buffer == 9 || buffer == 11;
+  get.null_value_len = (s.OneIn(8) && buffer == 8) || buffer >= 10;
 }
 
-// Returns the size of a buffer for a value of `size` bytes. By `choice` it fits, or is shorter or
-// longer. Nothing: there is no buffer.
-std::optional<uint32_t> BufferFor(uint32_t choice, size_t size) {
-  const auto exact = static_cast<uint32_t>(size);
-  switch (choice) {
-    case 1:
-      return std::nullopt;
-    case 2:
-      return exact == 0 ? 0 : exact - 1;
-    case 3:
-      return exact + 1;
-    case 4:
-      return 0;
-    case 5:
-      return 64;
-    case 6:
-      return 65536;
-    case 7:
-      return kMebibyte;
-    case 8:
-      return exact / 2;
-    default:
-      return exact;
-  }
-}
-
-// Returns the size of the value in the map. It counts the NUL of a string.
-size_t HeldSize(const Value& value) {
-  return value.bytes.size() + (value.type == ValueType::kString ? 1 : 0);
-}
-
-rc::Gen<Plan> RoundTrip(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Access>& accesses) {
-    script.Connect(0);
-    std::map<std::string, size_t> sizes;
-    uint32_t number = 0;
-    for (const Access& a : accesses) {
-      const std::string& key = KeyName(a.key);
-      if (a.kind == 2 || a.kind == 3 || a.kind == 4) {
-        constexpr Op kOps[] = {Op::kDelete, Op::kInc, Op::kDec};
-        script.Add(OnKey(kOps[a.kind - 2], key));
-      } else if (a.kind != 1) {
-        Value value = MakeValue(a.type, a.size, ++number);
-        sizes[key] = HeldSize(value);
-        Step step = Set(key, std::move(value));
-        script.Add(a.kind == 5 ? ByPeer(std::move(step)) : std::move(step));
-      }
-      // The last choices pass NULL for other arguments too.
-      Step get = Get(key, a.buffer >= 10 ? std::nullopt : BufferFor(a.buffer, sizes[key]));
-      get.null_type = a.buffer == 9 || a.buffer == 11;
-      get.null_value_len = a.buffer >= 10 || (a.buffer == 8 && a.kind == 7);
-      script.Add(std::move(get));
+void RoundTrip(Script& s) {
+  s.Connect();
+  std::map<std::string, size_t> sizes;  // in the map, which keeps the NUL of a string
+  s.Repeat(1, 16, [&] {
+    const std::string& key = s.AnyKey();
+    Value value = s.AnyValue();
+    const bool peer = s.OneIn(4);
+    const Op op =
+        s.Pick({Op::kSet, Op::kSet, Op::kSet, Op::kSet, Op::kGet, Op::kDelete, Op::kInc, Op::kDec});
+    if (op == Op::kSet) {
+      sizes[key] = value.bytes.size() + (value.type == ValueType::kString ? 1 : 0);
+      s.Add(ByPeerIf(peer, Set(key, std::move(value))));
+    } else if (op != Op::kGet) {
+      s.Add(OnKey(op, key));
     }
-  };
-  return Plans(options, write, Accesses(16));
+    GetIntoAnyBuffer(s, key, sizes[key]);
+  });
 }
 
 // Sets one key several times: to the same value, to the same bytes with another type, or to another
 // length.
-rc::Gen<Plan> Again(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Access>& accesses) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Access& a : accesses) {
-      constexpr std::string_view kBytes[] = {"a", "ab", "abcd", "abcdefgh", ""};
-      constexpr ValueType kTypes[] = {ValueType::kBinary, ValueType::kString, ValueType::kUInt8,
-                                      ValueType::kInt8,   ValueType::kUInt16, ValueType::kInt16,
-                                      ValueType::kUInt32, ValueType::kFloat,  ValueType::kUInt64,
-                                      ValueType::kDouble, ValueType::kInt32,  ValueType::kInt64};
-      const ValueType type = kTypes[a.type];
-      const size_t width = FixedValueSize(type);
-      std::string bytes(width == 0 ? kBytes[a.size % 5]
-                                   : std::string_view("abcdefgh").substr(0, width));
-      script.Add(Set("test.a", {type, std::move(bytes)}));
-      script.Add(Get("test.a", BufferFor(a.buffer % 4 == 1 ? 1 : 5, 0)));
-    }
-  };
-  return Plans(options, write, Accesses(10));
+void Again(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  s.Repeat(1, 10, [&] {
+    const ValueType type = TypeOf(s.Below(kTypeCount));
+    const size_t any = s.Pick({1, 2, 4, 1, 2, 4, 8, 0});
+    const size_t width = FixedValueSize(type);
+    s.Add(Set("test.a", {type, std::string("abcdefgh", width == 0 ? any : width)}));
+    s.Add(Get("test.a", s.OneIn(4) ? std::nullopt : std::optional<uint32_t>(64)));
+  });
 }
 
-struct Name {
-  uint32_t length;
-  uint32_t character;
-  uint32_t at;
-  uint32_t op;
-  uint32_t exists;
-};
-
-// Makes a name with the chosen length. One of its characters may be replaced.
-std::string NameOf(const Name& n) {
+// Returns a name of any length. One of its characters may be a rare or a forbidden one.
+std::string AnyName(Script& s) {
   constexpr size_t kLengths[] = {4, 3, 2, 1, 0, 254, 255, 256, 257, 300, 64, 16};
-  const size_t length = n.length < std::size(kLengths) ? kLengths[n.length] : n.length * 7 % 301;
+  constexpr std::string_view kAllowedAndOthers = "x._-/:09AZ !=#~\x7f\x01\xe4@`[{;,";
+  const size_t choice = s.Below(40);
+  const size_t length = choice < std::size(kLengths) ? kLengths[choice] : choice * 7;
+  const size_t at = s.Below(300);
+  const char character = s.Pick(kAllowedAndOthers);
   std::string name(length, 'x');
-  for (size_t i = 0; i < length; i += 3) name[i] = static_cast<char>('a' + (i + n.at) % 26);
-  if (n.character == 0 || length == 0) return name;
-  constexpr std::string_view kAllowed = "._-/:09AZ";
-  constexpr std::string_view kOthers = " !=#~\x7f\x01\xe4@`[{;,";
-  const size_t place = n.at % length;
-  name[place] = n.character <= kAllowed.size()
-                    ? kAllowed[n.character - 1]
-                    : kOthers[(n.character - kAllowed.size() - 1) % kOthers.size()];
+  for (size_t i = 0; i < length; i += 3) name[i] = static_cast<char>('a' + (i + at) % 26);
+  if (length > 0) name[at % length] = character;
   return name;
 }
 
-rc::Gen<Plan> Names(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Name>& names) {
-    script.Connect(0);
-    for (const Name& n : names) {
-      const std::string name = NameOf(n);
-      if (n.exists != 0) script.Add(Set(name, Value::Integer(ValueType::kUInt8, n.at)));
-      // A name without the last character is another key.
-      if (n.exists == 2 && !name.empty()) {
-        script.Add(Set(name.substr(0, name.size() - 1), Value::Integer(ValueType::kUInt8, 1)));
-      }
-      constexpr Op kOps[] = {Op::kGet, Op::kDelete, Op::kInc, Op::kDec};
-      Step step = OnKey(kOps[n.op], name);
-      if (step.op == Op::kGet) step.buffer_size = 8;
-      script.Add(std::move(step));
-      script.Add(Get(name, 8));
-    }
-  };
-  return Plans(
-      options, write,
-      Records<Name>(1, 8, {.length = 40, .character = 24, .at = 300, .op = 4, .exists = 3}));
+void Names(Script& s) {
+  s.Connect();
+  s.Repeat(1, 8, [&] {
+    const std::string name = AnyName(s);
+    const uint32_t keys = s.Below(3);
+    if (keys > 0) s.Add(Set(name, Small(2 + s.NextNumber())));
+    // A name without the last character is another key.
+    if (keys > 1 && !name.empty()) s.Add(Set(name.substr(0, name.size() - 1), Small(1)));
+    const Op op = s.Pick({Op::kGet, Op::kDelete, Op::kInc, Op::kDec});
+    s.Add(op == Op::kGet ? Get(name, 8) : OnKey(op, name));
+    s.Add(Get(name, 8));
+  });
 }
 
-struct Length {
-  uint32_t type;
-  uint32_t size;
-  uint32_t zero;  // the place of a zero in a string
-};
-
-// Makes values whose length is correct, nearly correct or wrong for their type, strings with a NUL
-// inside, and values of unknown types.
-Value ValueOf(const Length& l) {
-  ValueType type = TypeOf(l.type);
-  if (l.type >= kTypeCount) type = static_cast<ValueType>(l.type == kTypeCount ? 0 : 13 + l.zero);
-  constexpr size_t kTextSizes[] = {3, 0, 1, 16383, 16384, 16385, 16386, 17000, 65536, 4, 9, 255};
-  constexpr size_t kNumberSizes[] = {1, 0, 2, 3, 4, 5, 7, 8, 9, 16, 300, 12};
-  const bool text = type == ValueType::kString || type == ValueType::kBinary;
-  const size_t size = (text ? kTextSizes : kNumberSizes)[l.size % 12];
-  std::string bytes(size, static_cast<char>('a' + l.zero));
-  if (l.zero != 0 && size > 0) bytes[l.zero == 1 ? size - 1 : size / 2] = '\0';
+// Returns a value whose length is correct, nearly correct or wrong for its type, a string with a
+// NUL inside, or a value of an unknown type.
+Value ValueOfAnyLength(Script& s) {
+  const uint32_t choice = s.Below(kTypeCount + 2);
+  const uint32_t zero = s.Below(4);  // 0: none; 1: at the end; others: in the middle
+  ValueType type = TypeOf(choice);
+  if (choice >= kTypeCount) type = static_cast<ValueType>(choice == kTypeCount ? 0 : 13 + zero);
+  const size_t size = type == ValueType::kString || type == ValueType::kBinary
+                          ? s.Pick({3, 0, 1, 16383, 16384, 16385, 16386, 17000, 65536, 4, 9, 255})
+                          : s.Pick({1, 0, 2, 3, 4, 5, 7, 8, 9, 16, 300, 12});
+  std::string bytes(size, static_cast<char>('a' + zero));
+  if (zero != 0 && size > 0) bytes[zero == 1 ? size - 1 : size / 2] = '\0';
   return {type, std::move(bytes)};
 }
 
-rc::Gen<Plan> Lengths(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Length>& lengths) {
-    script.Connect(0);
-    uint32_t key = 0;
-    for (const Length& l : lengths) {
-      // Each value gets a new key, because a wrong length may leave a key in an unknown state.
-      const std::string name = "test.k" + std::to_string(key++);
-      script.Add(Set(name, ValueOf(l)));
-      script.Add(Get(name, 70000));
-    }
-  };
-  return Plans(options, write,
-               Records<Length>(1, 8, {.type = kTypeCount + 2, .size = 12, .zero = 4}));
+void Lengths(Script& s) {
+  s.Connect();
+  s.Repeat(1, 8, [&] {
+    // Each value gets a new key, because a wrong length may leave a key in an unknown state.
+    const std::string name = "test.k" + std::to_string(s.NextNumber());
+    s.Add(Set(name, ValueOfAnyLength(s)));
+    s.Add(Get(name, 70000));
+  });
 }
 
 // Sets values that are too long for the map, and some that are too long for the transport.
-rc::Gen<Plan> Large(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Length& l) {
-    constexpr size_t kSizes[] = {100'000,       kMebibyte / 2, kMebibyte - 700, kMebibyte,
-                                 kMebibyte + 1, 2 * kMebibyte, 5 * kMebibyte};
-    const ValueType type = l.type % 2 == 0 ? ValueType::kBinary : ValueType::kString;
-    script.Connect(0);
-    script.Add(Set("test.a", {type, std::string(kSizes[l.size % std::size(kSizes)], 'l')}));
-    script.Add(Set("test.b", Value::Integer(ValueType::kUInt8, 1)));
-    script.Add(Get("test.b", 1));
-  };
-  return Plans(options, write, Record<Length>({.type = 2, .size = 7, .zero = 1}));
+void Large(Script& s) {
+  const ValueType type = s.Pick({ValueType::kBinary, ValueType::kString});
+  const size_t size = s.Pick({100'000U, kMebibyte / 2, kMebibyte - 700, kMebibyte, kMebibyte + 1,
+                              2 * kMebibyte, 5 * kMebibyte});
+  s.Connect();
+  s.Add(Set("test.a", {type, std::string(size, 'l')}));
+  s.Add(Set("test.b", Small(1)));
+  s.Add(Get("test.b", 1));
 }
 
 // Reads a key into a buffer of more than a mebibyte.
-rc::Gen<Plan> HugeBuffer(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const Length& l) {
-    constexpr uint32_t kSizes[] = {kMebibyte + 5000, 2 * kMebibyte, 16 * kMebibyte};
-    script.Connect(0);
-    script.Add(Set("test.a", Value::Integer(ValueType::kUInt32, 7)));
-    script.Add(Get("test.a", kSizes[l.size]));
-  };
-  return Plans(options, write, Record<Length>({.type = 1, .size = 3, .zero = 1}));
+void HugeBuffer(Script& s) {
+  s.Connect();
+  s.Add(Set("test.a", Value::Integer(ValueType::kUInt32, 7)));
+  s.Add(Get("test.a", s.Pick({kMebibyte + 5000, 2 * kMebibyte, 16 * kMebibyte})));
 }
 
-struct Count {
-  uint32_t type;
-  uint32_t from;
-  uint32_t down;
-  uint32_t times;
-};
-
-struct OfAType {
-  uint32_t first;
-  uint32_t size;
-  uint32_t number;
-};
-
 // Uses all types in every plan. So few plans are enough to find a defect of one type.
-rc::Gen<Plan> EachType(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const OfAType& drawn) {
-    script.Connect(0);
-    for (uint32_t i = 0; i < kTypeCount; ++i) {
-      const uint32_t choice = (drawn.first + i) % kTypeCount;
-      const std::string key = "test.t" + std::to_string(choice);
-      const Value value = MakeValue(choice, drawn.size, drawn.number + i);
-      script.Add(Set(key, value));
-      script.Add(Get(key, 20000));
-      if (static_cast<uint32_t>(value.type) > kIntegerTypes) continue;
-      script.Add(OnKey(Op::kInc, key));
-      script.Add(Get(key, 16));
-      script.Add(OnKey(Op::kDec, key));
-      script.Add(OnKey(Op::kDec, key));
-      script.Add(Get(key, 16));
-    }
-  };
-  return Plans(options, write,
-               Record<OfAType>({.first = kTypeCount, .size = kSizeCount, .number = 300}));
+void EachType(Script& s) {
+  const uint32_t first = s.Below(kTypeCount);
+  const uint32_t size = s.Below(kSizeCount);
+  const uint32_t number = s.Below(300);
+  s.Connect();
+  for (uint32_t i = 0; i < kTypeCount; ++i) {
+    const uint32_t type = (first + i) % kTypeCount;
+    const std::string key = "test.t" + std::to_string(type);
+    s.Add(Set(key, MakeValue(type, size, number + i)));
+    s.Add(Get(key, 20000));
+    if (type >= kIntegerTypes) continue;
+    s.Add(OnKey(Op::kInc, key));
+    s.Add(Get(key, 16));
+    s.AddTimes(2, OnKey(Op::kDec, key));
+    s.Add(Get(key, 16));
+  }
 }
 
 // Counts up and down at and around the limits of each type, also of types that cannot be counted.
-rc::Gen<Plan> Counting(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Count>& counts) {
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Count& c : counts) {
-      const ValueType type = TypeOf(c.type);
-      const size_t width = FixedValueSize(type);
-      const uint64_t all = width == 0 ? 0 : ~uint64_t{0} >> (64 - 8 * width);
-      const uint64_t kFrom[] = {7, 0, all, all >> 1, (all >> 1) + 1, 1, all - 1, 255, 256, 65535};
-      Value value =
-          width == 0 ? Value{type, "12"} : Value::Integer(ValueType::kUInt64, kFrom[c.from]);
-      if (width != 0) value = {type, value.bytes.substr(0, width)};
-      script.Add(Set("test.a", std::move(value)));
-      for (uint32_t i = 0; i <= c.times; ++i) {
-        script.Add(OnKey(c.down == 0 ? Op::kInc : Op::kDec, "test.a"));
-      }
-      script.Add(Get("test.a", 16));
-    }
-  };
-  return Plans(options, write,
-               Records<Count>(1, 6, {.type = kTypeCount, .from = 10, .down = 2, .times = 3}));
+void Counting(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  s.Repeat(1, 6, [&] {
+    const ValueType type = TypeOf(s.Below(kTypeCount));
+    const size_t width = FixedValueSize(type);
+    const Op op = s.Pick({Op::kInc, Op::kDec});
+    const uint32_t times = s.Between(1, 3);
+    const uint64_t all = width == 0 ? 0 : ~uint64_t{0} >> (64 - 8 * width);
+    // From here, the last count wraps an unsigned type.
+    const uint64_t wraps = op == Op::kInc ? all - (times - 1) : times - 1;
+    const auto from = s.Pick<uint64_t>(
+        {7, 0, all, all >> 1, (all >> 1) + 1, 1, all - 1, 255, 256, 65535, wraps, wraps, wraps});
+    const std::string bytes = Value::Integer(ValueType::kUInt64, from).bytes;
+    s.Add(Set("test.a", {type, width == 0 ? "12" : bytes.substr(0, width)}));
+    s.AddTimes(times, OnKey(op, "test.a"));
+    s.Add(Get("test.a", 16));
+  });
 }
 
 // Tries to change read-only keys beside others, and passes NULL for key and value. In a real daemon
 // the keys of its corosync.conf are read-only (cmap_keys(7)). Daemon::Configuration writes that
 // file.
-rc::Gen<Plan> ReadOnly(const GenerateOptions& options) {
+void ReadOnly(Script& s) {
   const FirstKey number =
-      options.live ? FirstKey{"nodelist.node.0.nodeid", Value::Integer(ValueType::kUInt32, 1), true}
-                   : FirstKey{"test.a", MakeValue(0, 0, 1), true};
-  const FirstKey text = options.live
-                            ? FirstKey{"totem.cluster_name", {ValueType::kString, "cmapsim"}, true}
-                            : FirstKey{"test.b", MakeValue(8, 0, 2), true};
-  const auto name = [=](uint32_t choice) {
-    const std::string& drawn = KeyName(choice);
-    return drawn == "test.a" ? number.key : drawn == "test.b" ? text.key : drawn;
-  };
-  const auto write = [=](Script& script, const std::vector<Access>& accesses) {
-    script.FirstKeys({number,
-                      text,
-                      {"test.a.b", MakeValue(4, 0, 3), false},
-                      {"test.c", MakeValue(9, 3, 4), false}});
-    script.Connect(0);
-    script.Track("test.", kTrackAll | kTrackPrefix);
-    for (const Access& a : accesses) {
-      constexpr Op kOps[] = {Op::kSet, Op::kDelete, Op::kInc, Op::kDec, Op::kGet};
-      Step step = OnKey(kOps[a.kind % 5], name(a.key));
-      if (step.op == Op::kSet && a.buffer != 0) step.value = MakeValue(a.type, a.size % 4, a.key);
-      if (step.op == Op::kGet && a.buffer != 0) step.buffer_size = 64;
-      if (a.buffer >= 1 && a.buffer <= 3) step.key.reset();
-      script.Add(a.buffer < 6 ? std::move(step) : ByShortcut(std::move(step)));
-      script.Add(Get(name(a.key), 64));
-    }
-  };
-  return Plans(options, write, Accesses(10));
+      s.live() ? FirstKey{"nodelist.node.0.nodeid", Value::Integer(ValueType::kUInt32, 1), true}
+               : FirstKey{"test.a", MakeValue(0, 0, 1), true};
+  const FirstKey text = s.live() ? FirstKey{"totem.cluster_name", Value::String("cmapsim"), true}
+                                 : FirstKey{"test.b", MakeValue(8, 0, 2), true};
+  s.plan().keys = {number, text, {"test.a.b", MakeValue(4, 0, 3)}, {"test.c", MakeValue(9, 3, 4)}};
+  s.Connect();
+  s.TrackAll();
+  s.Repeat(1, 10, [&] {
+    const std::string& drawn = s.AnyKey();
+    const std::string& key = drawn == "test.a" ? number.key : drawn == "test.b" ? text.key : drawn;
+    Step step = OnKey(s.Pick({Op::kSet, Op::kSet, Op::kDelete, Op::kDelete, Op::kInc, Op::kInc,
+                              Op::kDec, Op::kGet}),
+                      key);
+    Value value = s.AnyValue(4);
+    const uint32_t way = s.Below(12);  // 0: NULL as the value; 1 to 3: as the key; from 6: shortcut
+    if (step.op == Op::kSet && way != 0) step.value = std::move(value);
+    if (step.op == Op::kGet && way != 0) step.buffer_size = 64;
+    if (way >= 1 && way <= 3) step.key.reset();
+    s.Add(way < 6 ? std::move(step) : ByShortcut(std::move(step)));
+    s.Add(Get(key, 64));
+  });
 }
 
-rc::Gen<Plan> ServiceGone(const GenerateOptions& options) {
-  const auto write = [=](Script& script, const std::vector<Access>& accesses) {
-    script.Connect(0);
-    script.Add(Set("test.a", MakeValue(0, 0, 1)));
-    script.Add(OfService(ServiceAction::kKill));
-    bool again = false;
-    for (const Access& a : accesses) {
-      if (a.size == 1 && !again) {
-        script.Add(OfService(ServiceAction::kStart));
-        script.Connect(1);
-        again = true;
-      }
-      constexpr Op kOps[] = {Op::kSet, Op::kGet, Op::kDelete, Op::kInc, Op::kDec};
-      Step step = OnKey(kOps[a.kind % 5], KeyName(a.key), again && a.buffer % 2 == 0 ? 1 : 0);
-      if (step.op == Op::kSet) step.value = MakeValue(a.type, 0, 1);
-      script.Add(ByShortcut(std::move(step)));
+void ValuesServiceGone(Script& s) {
+  s.Connect(0);
+  s.Add(Set("test.a", Small(2)));
+  s.Kill();
+  bool again = false;
+  s.Repeat(1, 6, [&] {
+    if (s.OneIn(8) && !again) {
+      s.Start();
+      s.Connect(1);
+      again = true;
     }
-  };
-  return Plans(options, write, Accesses(6));
+    const Op op = s.Pick({Op::kSet, Op::kGet, Op::kDelete, Op::kInc, Op::kDec});
+    Step step = OnKey(op, s.AnyKey());
+    if (s.OneIn(2) && again) step.connection = 1;
+    if (op == Op::kSet) step.value = s.AnyValue(1);
+    s.Add(ByShortcut(std::move(step)));
+  });
 }
 
 // Adds the clauses of the first `count` types, such as "cmap_set.types.int8", to `more`.
@@ -377,7 +275,7 @@ void AddValueProperties(std::vector<Property>& out) {
       {"cmap_set.errors.CS_ERR_LIBRARY", "cmap_get.errors.CS_ERR_LIBRARY",
        "cmap_delete.errors.CS_ERR_LIBRARY", "cmap_inc.errors.CS_ERR_LIBRARY",
        "cmap_dec.errors.CS_ERR_LIBRARY"},
-      &ServiceGone);
+      &ValuesServiceGone);
 }
 
 }  // namespace cmapsim::generate::suite

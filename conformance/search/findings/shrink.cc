@@ -10,16 +10,15 @@ using Clock = std::chrono::steady_clock;
 }  // namespace
 
 ShrunkPlan ShrinkPlan(rc::Shrinkable<Plan> shrinkable,
-                      const std::function<Plan(const rc::Shrinkable<Plan>&)>& plan_of,
                       const std::function<bool(const Plan&)>& fails, Clock::time_point deadline) {
   ShrunkPlan best;
-  best.plan = plan_of(shrinkable);
+  best.plan = shrinkable.value();
   for (bool smaller = true; smaller;) {
     smaller = false;
     rc::Seq<rc::Shrinkable<Plan>> shrinks = shrinkable.shrinks();
     for (auto next = shrinks.next(); next; next = shrinks.next()) {
       if (Clock::now() >= deadline) return best;
-      Plan plan = plan_of(*next);
+      Plan plan = next->value();
       // Different numbers can give the same plan.
       if (plan == best.plan) continue;
       ++best.tried;

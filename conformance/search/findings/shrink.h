@@ -1,6 +1,6 @@
 // Makes a failing plan smaller, as long as it fails in the same way.
 //
-//   ShrunkPlan small = ShrinkPlan(shrinkable, plan_of, fails, deadline);
+//   ShrunkPlan small = ShrinkPlan(shrinkable, fails, deadline);
 //
 // The search is greedy: it takes the first of RapidCheck's smaller plans that still fails, and goes
 // on from there.
@@ -23,9 +23,8 @@ struct ShrunkPlan {
   bool complete = false;  // no smaller plan fails; false: the time was up
 };
 
-// `plan_of` makes a plan from a value, and `fails` runs it. No plan runs after `deadline`.
+// `fails` runs a plan. No plan runs after `deadline`.
 [[nodiscard]] ShrunkPlan ShrinkPlan(rc::Shrinkable<Plan> shrinkable,
-                                    const std::function<Plan(const rc::Shrinkable<Plan>&)>& plan_of,
                                     const std::function<bool(const Plan&)>& fails,
                                     std::chrono::steady_clock::time_point deadline);
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "conformance/generate/cases.h"
 #include "conformance/search/findings/structural.h"
 
 namespace cmapsim::inline search {
@@ -13,12 +12,9 @@ using Clock = std::chrono::steady_clock;
 
 ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
                      Clock::time_point deadline) {
-  const int64_t index = finding.failing->case_index;
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
-  ShrunkPlan small = ShrinkPlan(
-      shrinking.draw(finding), [index](const auto& s) { return PlanOfCase(s, index); }, fails,
-      deadline);
-  // The generator always draws some steps that the finding may not need.
+  ShrunkPlan small = ShrinkPlan(shrinking.draw(finding), fails, deadline);
+  // A property always writes some steps that the finding may not need.
   if (small.complete) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);
     smaller.tried += small.tried;

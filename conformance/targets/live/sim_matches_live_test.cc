@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/generate/suite.h"
+#include "conformance/generate/cases.h"
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -69,10 +69,9 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
       return WithoutCounts(WithoutProcessName(all));
     };
     for (int i = 0; i < kPlansPerProperty; ++i) {
-      const rc::Random random(seed * 1000 + static_cast<uint64_t>(i));
-      const auto generated =
-          property.generate({.transport = GetParam(), .live = true})(random, 40 * (i + 1));
-      const Plan plan = generated.value();
+      // Early cases of a round have short lists.
+      const Plan plan = DrawCase(property, {.transport = GetParam(), .live = true}, seed,
+                                 int64_t{10} * (i + 1), rc::kNominalSize + 1);
       if (!HasOneOrder(plan)) continue;
       const auto a = simulated->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(a.has_value()) << a.error();

@@ -32,8 +32,7 @@ std::vector<std::pair<std::string, Plan>> DrawPlans(const GenerateOptions& optio
   uint64_t number = Seed();
   for (const Property& property : AllProperties()) {
     if (!property.RunsWith(options) || ++number % each != 0) continue;
-    const auto drawn = MakeCase(property, GeneratorOf(property, options), Seed(), 1, 4);
-    plans.emplace_back(property.name, PlanOfCase(drawn, 1));
+    plans.emplace_back(property.name, DrawCase(property, options, Seed(), 1, 4));
   }
   return plans;
 }
