@@ -1,35 +1,5 @@
 load("//conformance/spec:embed.bzl", "embed_texts")
-load("//tools/bazel:precompiled.bzl", "cc_room", "cc_test")
-
-package(default_visibility = ["//tools:__subpackages__"])
-
-cc_room(
-    name = "cluster",
-    srcs = glob(
-        ["**/*.cc"],
-        exclude = ["*_test.cc"],
-    ) + [":checked_texts"],
-    hdrs = glob(["**/*.h"]),
-    copts = ["-O1"],
-    deps = [
-        "//conformance/search",
-        "//conformance/spec:embedded",
-        "//sim/core:error_or",
-        "//sim/core:glob",
-        "//sim/core:random",
-        "//sim/core:text",
-        "//sim/core:time",
-        "//sim/core:value",
-        "//sim/core:words",
-        "//sim/core:yaml_tree",
-        "//sim/plan",
-        "//sim/plan:host_calls",
-        "//sim/plan:plan_yaml",
-        "//sim/world:cluster_orders",
-        "@system//:fmt",
-        "@system//:nlohmann_json",
-    ],
-)
+load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 embed_texts(
     name = "checked_texts",
@@ -37,13 +7,15 @@ embed_texts(
     symbol = "kCheckedClusters",
 )
 
-cc_test(
-    name = "cluster_test",
-    size = "small",
-    srcs = glob(["*_test.cc"]),
+cc_room(
+    name = "cluster",
+    srcs = [":checked_texts"],
     deps = [
-        ":cluster",
-        "//sim/core:text",
-        "@system//:gtest_main",
+        "//conformance/search",
+        "//sim/world",
+        "@system//:fmt",
+        "@system//:nlohmann_json",
     ],
 )
+
+cc_room_tests(deps = [":cluster"])

@@ -1,47 +1,18 @@
 # What the pages promise, and what is known of corosync.
 
-load("//tools/bazel:precompiled.bzl", "cc_library", "cc_room", "cc_test")
+load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 load(":embed.bzl", "embed_texts")
 
 package(default_visibility = ["//visibility:public"])
 
 cc_room(
     name = "spec",
-    srcs = glob(
-        ["**/*.cc"],
-        exclude = ["**/*_test.cc"],
-    ) + [
+    srcs = [
         ":clause_texts",
         ":error_plan_texts",
         ":expectation_texts",
     ],
-    hdrs = glob(
-        ["**/*.h"],
-        exclude = [
-            "embedded.h",
-            "*_test.h",
-        ],
-    ),
-    textual_hdrs = ["situations.inc"],
-    deps = [
-        ":embedded",
-        "//sim/core:error_or",
-        "//sim/core:glob",
-        "//sim/core:text",
-        "//sim/core:typed_text",
-        "//sim/core:value",
-        "//sim/core:words",
-        "//sim/core:yaml_tree",
-        "//sim/plan",
-        "//sim/plan:host_calls",
-        "//sim/plan:operations",
-    ],
-)
-
-cc_library(
-    name = "embedded",
-    hdrs = ["embedded.h"],
-    deps = ["//sim/core:error_or"],
+    deps = ["//sim/plan"],
 )
 
 filegroup(
@@ -67,13 +38,7 @@ embed_texts(
     symbol = "kExpectationTexts",
 )
 
-cc_test(
-    name = "tests",
-    size = "small",
-    srcs = glob([
-        "*_test.cc",
-        "*_test.h",
-    ]) + ["unlisted_errnos.inc"],
+cc_room_tests(
     data = [
         "sentences.py",
         "//fixtures/stored:expectations-with-sentences.yaml",
@@ -81,12 +46,5 @@ cc_test(
         "@system//:cmap_man_pages",
         "@system//:libc_man_pages",
     ],
-    deps = [
-        ":spec",
-        "//conformance/fixed",
-        "//conformance/generate",
-        "//sim/plan:fault",
-        "//sim/plan:host_calls",
-        "@system//:gtest_main",
-    ],
+    deps = ["//conformance/fixed"],
 )

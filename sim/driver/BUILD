@@ -1,29 +1,17 @@
-load("@rules_cc//cc:defs.bzl", "cc_binary")
-load("//tools/bazel:precompiled.bzl", "cc_library")
+load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
 
-package(default_visibility = [
-    "//conformance/targets:__subpackages__",
-    "//sim/driver:__subpackages__",
-    "//tools:__subpackages__",
-])
+PRELOADED = [
+    "driver_case.cc",
+    "driver_process.cc",
+    "two_stacks.cc",
+]
 
 # Makes the calls of libcmap through a driver: a line to it, and a line back.
-cc_library(
-    name = "remote_api",
-    srcs = [
-        "hello.cc",
-        "remote_api.cc",
-    ],
-    hdrs = [
-        "exchange.h",
-        "hello.h",
-        "remote_api.h",
-    ],
+cc_room(
+    name = "driver",
+    without = PRELOADED,
     deps = [
-        "//sim/client:client_task",
-        "//sim/host:injector",
-        "@system//:corosync_headers",
-        "@system//:expected",
+        "//sim/host",
         "@system//:nlohmann_json",
     ],
 )
@@ -31,39 +19,19 @@ cc_library(
 # Makes a driver in another language a worker: see driver_process.cc.
 cc_binary(
     name = "libcmapsim_driver.so",
-    srcs = [
-        "driver_case.cc",
-        "driver_case.h",
-        "driver_process.cc",
-        "two_stacks.cc",
-        "two_stacks.h",
-    ],
+    srcs = PRELOADED,
     # The same options as for libcmapsim_preload.so: the driver must not see this C++ library.
     linkopts = [
-        "-Wl,--as-needed",
         "-Wl,--exclude-libs,ALL",
         "-Wl,--version-script=$(location //sim/host:process/preload.lds)",
         "-Wl,-soname,libcmapsim_driver.so",
         "-l:libstdc++.a",
     ],
     linkshared = 1,
+    visibility = ["//visibility:public"],
     deps = [
-        ":remote_api",
-        "//sim/client:client_task",
-        "//sim/client:message_channel",
-        "//sim/client:worker_protocol",
-        "//sim/host:count_threads",
-        "//sim/host:guest_case",
-        "//sim/host:injector",
+        ":driver",
         "//sim/host:process/preload.lds",
-        "//sim/host:real_calls",
         "//sim/host:world_program",
-        "//sim/plan",
-        "//sim/plan:plan_codec",
-        "//sim/trace",
-        "//sim/world:guest_world",
-        "@system//:dl",
-        "@system//:expected",
-        "@system//:nlohmann_json",
     ],
 )

@@ -7,8 +7,6 @@
 namespace cmapsim::inline driver {
 namespace {
 
-using Json = nlohmann::json;
-
 bool IsFunction(std::string_view name) {
 #define CMAPSIM_X(function, needed) \
   if (name == #function) return true;
@@ -17,7 +15,7 @@ bool IsFunction(std::string_view name) {
   return false;
 }
 
-std::string TextField(const Json& hello, const char* name) {
+std::string TextField(const nlohmann::ordered_json& hello, const char* name) {
   const auto at = hello.find(name);
   if (at == hello.end()) return {};
   return at->is_string() ? at->get<std::string>() : at->dump();
@@ -30,11 +28,12 @@ tl::expected<Hello, std::string> ReadHello(std::string_view line) {
     return tl::unexpected("the driver's first line is " + std::string(line.substr(0, 200)) +
                           "; expected " + expected);
   };
-  const Json said = Json::parse(line, nullptr, /*allow_exceptions=*/false);
+  const nlohmann::ordered_json said =
+      nlohmann::ordered_json::parse(line, nullptr, /*allow_exceptions=*/false);
   if (!said.is_object() || !said.contains("hello") || !said["hello"].is_object()) {
     return fail(R"({"hello":{"protocol":1,"name":NAME,"reset":"fork"}})");
   }
-  const Json& fields = said["hello"];
+  const nlohmann::ordered_json& fields = said["hello"];
   if (!fields.contains("protocol") || fields["protocol"] != kProtocol) {
     return fail("protocol " + std::to_string(kProtocol));
   }
@@ -48,7 +47,7 @@ tl::expected<Hello, std::string> ReadHello(std::string_view line) {
   hello.forks = reset == "fork";
   if (!fields.contains("lacks")) return hello;
   if (!fields["lacks"].is_array()) return fail(R"("lacks" to be a list of functions)");
-  for (const Json& function : fields["lacks"]) {
+  for (const nlohmann::ordered_json& function : fields["lacks"]) {
     if (!function.is_string() || !IsFunction(function.get<std::string>())) {
       return fail("functions of cmap.h in \"lacks\", and not " + function.dump());
     }

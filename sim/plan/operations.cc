@@ -5,7 +5,7 @@
 namespace cmapsim::inline plan {
 namespace {
 
-constexpr auto kNames = [] {
+constexpr auto kOpNames = [] {
   std::array<std::string_view, kOperations.size()> names;
   for (size_t i = 0; i < names.size(); ++i) names[i] = kOperations[i].name;
   return names;
@@ -20,12 +20,12 @@ std::optional<ValueType> TypeOn(Page page, Op op) {
 }  // namespace
 
 std::optional<Op> ParseOp(std::string_view name) {
-  const auto at = std::find(kNames.begin(), kNames.end(), name);
-  if (at == kNames.end()) return std::nullopt;
-  return static_cast<Op>(at - kNames.begin());
+  const auto at = std::find(kOpNames.begin(), kOpNames.end(), name);
+  if (at == kOpNames.end()) return std::nullopt;
+  return static_cast<Op>(at - kOpNames.begin());
 }
 
-std::span<const std::string_view> OpNames() { return kNames; }
+std::span<const std::string_view> OpNames() { return kOpNames; }
 
 std::optional<ValueType> TypeSetBy(Op op) { return TypeOn(Page::kSet, op); }
 

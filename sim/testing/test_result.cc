@@ -11,7 +11,7 @@ namespace cmapsim::inline testing {
 namespace {
 
 constexpr size_t kLines = 40;
-constexpr size_t kMostErrors = 4096;
+constexpr size_t kMostShownErrors = 4096;
 constexpr std::string_view kLongjmp = "longjmp";  // body.h
 
 // What an ending means for a body, which should return.
@@ -44,7 +44,7 @@ std::string Explain(const TraceEnding& ending) {
 
 // The end of the body's output, where an assertion or a sanitizer explains what is wrong.
 std::string_view EndOf(std::string_view errors) {
-  if (errors.size() > kMostErrors) errors.remove_prefix(errors.size() - kMostErrors);
+  if (errors.size() > kMostShownErrors) errors.remove_prefix(errors.size() - kMostShownErrors);
   while (errors.ends_with('\n')) errors.remove_suffix(1);
   return errors;
 }

@@ -36,12 +36,6 @@ precompiled_header(
 )
 
 precompiled_header(
-    name = "precompiled_standard_rapidcheck",
-    header = "standard_rapidcheck.h",
-    includes = ["standard.h"],
-)
-
-precompiled_header(
     name = "precompiled_standard_test",
     header = "standard_test.h",
     includes = ["standard.h"],
@@ -51,15 +45,6 @@ precompiled_header(
 cc_library(
     name = "standard",
     textual_hdrs = [":precompiled_standard"],
-    visibility = ["//visibility:public"],
-)
-
-cc_library(
-    name = "standard_rapidcheck",
-    textual_hdrs = [
-        "standard.h",
-        ":precompiled_standard_rapidcheck",
-    ],
     visibility = ["//visibility:public"],
 )
 

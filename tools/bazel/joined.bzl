@@ -1,39 +1,46 @@
 """Compiles the sources of a folder as one, so that what they include is compiled once.
 
 This takes about half of the processor time. Names in unnamed namespaces must therefore differ
-within a folder. `build --define=precompiled=off` compiles each source by itself, which is quicker
-for somebody who edits one of them.
+within a folder, but for those of tests. `build --define=precompiled=off` compiles each source by
+itself, which is quicker for somebody who edits one of them.
 """
+
+# The compiler names the sources as they are.
+_JOIN = """FNR == 1 { print "#line 1 \\"" FILENAME "\\""; ++files }"""
+
+# A test is all in an unnamed namespace, so each can get a namespace of its own.
+_SEPARATE = """FILENAME ~ /_test.cc$$/ { sub(/^namespace [{]$$/, "namespace test" files " {") }"""
 
 def joined(name, srcs, apart = []):
     """Joins sources by folder.
 
     Args:
-      name: the library's name.
+      name: the target's name.
       srcs: its sources.
-      apart: folders whose sources stay apart, because their names collide.
+      apart: sources that stay by themselves.
     Returns:
       the sources to compile in place of srcs.
     """
     folders = {}
     kept = []
     for src in srcs:
-        folder = src.rpartition("/")[0]
-        if src.endswith(".cc") and not src.startswith((":", "//")) and folder not in apart:
-            folders.setdefault(folder, []).append(src)
+        if src.endswith(".cc") and not src.startswith((":", "//")) and src not in apart:
+            folders.setdefault(src.rpartition("/")[0], []).append(src)
         else:
             kept.append(src)
     for folder, sources in folders.items():
         if len(sources) == 1:
             kept += sources
             continue
-        joined_source = "joined/{}.cc".format("_".join([name] + folder.split("/")).rstrip("_"))
+
+        # .bazelrc knows tests by their names.
+        end = "_test.cc" if sources[0].endswith("_test.cc") else ".cc"
+        joined_source = "joined/" + "_".join([name] + folder.split("/")).rstrip("_") + end
         native.genrule(
             name = joined_source + ".joined",
             srcs = sources,
             outs = [joined_source],
-            # The compiler names the sources as they are.
-            cmd = """awk 'FNR == 1 { print "#line 1 \\"" FILENAME "\\"" } 1' $(SRCS) >$@""",
+            cmd = "awk '{} {} 1' $(SRCS) >$@".format(_JOIN, _SEPARATE),
         )
         kept.append(joined_source)
     return kept

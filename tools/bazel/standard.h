@@ -1,8 +1,10 @@
 // Headers of the standard library, and of libraries as common as it, that g++ reads once for all
-// sources of the libraries that precompiled.bzl builds. Not for #include: each source includes
+// sources of what room.bzl builds. Not for #include: each source includes
 // what it uses, and the build with clang, which reads no such file, sees that it does.
 #ifndef CMAPSIM_TOOLS_BAZEL_STANDARD_H  // g++ warns of #pragma once in what it precompiles
 #define CMAPSIM_TOOLS_BAZEL_STANDARD_H
+
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -17,6 +19,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <deque>
+#include <filesystem>
 #include <fstream>
 #include <functional>
 #include <initializer_list>
@@ -24,6 +27,7 @@
 #include <limits>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <ostream>
 #include <set>
@@ -32,6 +36,7 @@
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <thread>
 #include <tl/expected.hpp>
 #include <tuple>
 #include <type_traits>

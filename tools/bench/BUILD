@@ -1,52 +1,20 @@
-load("@rules_cc//cc:defs.bzl", "cc_binary")
-
-package(default_visibility = ["//visibility:public"])
+load("//tools/bazel:room.bzl", "LIVE", "cc_binary")
 
 cc_binary(
     name = "bench",
-    srcs = [
-        "call_cost.cc",
-        "call_cost.h",
-        "comparison.cc",
-        "comparison.h",
-        "faults.cc",
-        "figures.h",
-        "main.cc",
-        "programs.cc",
-        "rates.cc",
-        "requests.cc",
-        "scaling.cc",
-        "scenarios.cc",
-        "sides.cc",
-        "sides.h",
-    ],
-    data = [
-        "//conformance/targets:live_worker",
+    srcs = glob([
+        "*.cc",
+        "*.h",
+    ]),
+    data = LIVE + [
         "//fixtures/drivers:driver.py",
-        "//fixtures/plans",
-        "//sim/host:worker",
-        "//sim/server:corosync",
         "//tools:cmapsim",
-        "@system//:libcmap",
     ],
+    visibility = ["//tools:__pkg__"],
     deps = [
-        "//conformance/generate",
-        "//conformance/judge",
-        "//conformance/targets:case_cost",
-        "//conformance/targets:daemon",
-        "//conformance/targets:live_target",
-        "//conformance/targets:sandbox",
-        "//conformance/targets:simulated_target",
-        "//sim/client:worker_protocol",
-        "//sim/cmap:store",
-        "//sim/core:value",
+        "//conformance/fixed",
         "//sim/host:virtual_host",
-        "//sim/plan",
-        "//sim/plan:plan_yaml",
-        "//sim/trace",
         "@system//:benchmark",
         "@system//:cmap",
-        "@system//:expected",
-        "@system//:fmt",
     ],
 )

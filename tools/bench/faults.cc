@@ -15,7 +15,6 @@
 namespace cmapsim::inline tools {
 namespace {
 
-constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 
 // The calls that kGet makes, with this fault at the first call that it can strike.
 Plan GetOneKey(const char* fault_name, int error_number) {

@@ -11,7 +11,6 @@
 namespace cmapsim::inline tools {
 namespace {
 
-constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 
 Sides ARun() {
   constexpr int kRuns = 50;

@@ -16,6 +16,7 @@ namespace cmapsim::inline tools {
 
 // Files of the target's `data`. Their paths are relative to the folder to which main changes.
 inline constexpr char kCmapsim[] = "tools/cmapsim";
+inline constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 inline constexpr char kCorosync[] = "/usr/sbin/corosync";
 inline constexpr char kServedService[] = "sim/server/corosync";
 

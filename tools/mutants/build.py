@@ -124,6 +124,7 @@ class Overlay:
         objects, theirs = f'{self.bin}/{self.subject.package}/_objs/', f'/{name[:-3]}.pic.o'
         links = [str(compiled) if a.startswith(objects) and a.endswith(theirs) else a
                  for a in self.links]
+        assert links != self.links, f'{self.subject.target} links no object of {name} alone'
         for command in (
                 ['g++', *OPTIONS, *self.subject.options, *self.headers, '-iquote', self.root,
                  '-c', changed, '-o', compiled],

@@ -1,6 +1,6 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//conformance/spec:embed.bzl", "embed_texts")
-load("//tools/bazel:precompiled.bzl", "cc_library")
+load("//tools/bazel:room.bzl", "cc_library")
 
 package(default_visibility = ["//tools:__subpackages__"])
 
@@ -46,7 +46,7 @@ cc_library(
         ":page_texts",
     ],
     hdrs = ["page.h"],
-    deps = ["//conformance/spec:embedded"],
+    deps = ["//conformance/spec"],
 )
 
 # The tests that need no browser.

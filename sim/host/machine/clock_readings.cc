@@ -24,21 +24,21 @@ namespace cmapsim::inline host {
 namespace {
 
 constexpr uint64_t kExactCalls = 1'000;
-constexpr uint64_t kCallsOfADoubling = 100;
+constexpr uint64_t kReadingsOfADoubling = 100;
 constexpr uint64_t kBusyCalls = 10'000;
-constexpr Nanos kLongestStep = kSecond;
+constexpr Nanos kLongestJump = kSecond;
 
 }  // namespace
 
 Nanos VirtualHost::ReadingStep() const {
   const uint64_t busy = still_calls_ / kBusyCalls;
   auto step = static_cast<uint64_t>(reading_ns_) * (busy * busy + 1);
-  if (idle_calls_ > kExactCalls && step < kLongestStep) {
-    const uint64_t doublings = (idle_calls_ - kExactCalls) / kCallsOfADoubling;
+  if (idle_calls_ > kExactCalls && step < kLongestJump) {
+    const uint64_t doublings = (idle_calls_ - kExactCalls) / kReadingsOfADoubling;
     // Both factors are below 2^30.
     step <<= std::min<uint64_t>(doublings, 30);
   }
-  return std::clamp<Nanos>(static_cast<Nanos>(step), reading_ns_, kLongestStep);
+  return std::clamp<Nanos>(static_cast<Nanos>(step), reading_ns_, kLongestJump);
 }
 
 void VirtualHost::MoveByReading() { PassWork(clock_.now_ns + ReadingStep()); }

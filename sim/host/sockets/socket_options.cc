@@ -23,7 +23,7 @@ namespace {
 // The largest socket buffer that the kernel allows: net.core.wmem_max of the machine where
 // behaviour was observed.
 constexpr int kBufferMax = 4194304;
-constexpr size_t kNameAt = offsetof(struct sockaddr_un, sun_path);
+constexpr size_t kPathAt = offsetof(struct sockaddr_un, sun_path);
 
 // `name` is the part of the address after the family. A socket without a name has only the family.
 void GiveName(std::string_view name, struct sockaddr* address, socklen_t* size) {
@@ -31,7 +31,7 @@ void GiveName(std::string_view name, struct sockaddr* address, socklen_t* size) 
   un.sun_family = AF_UNIX;
   std::memcpy(un.sun_path, name.data(), std::min(name.size(), sizeof un.sun_path));
   const bool is_file = !name.empty() && name[0] != '\0';  // with its NUL
-  const auto needed = static_cast<socklen_t>(kNameAt + name.size() + (is_file ? 1 : 0));
+  const auto needed = static_cast<socklen_t>(kPathAt + name.size() + (is_file ? 1 : 0));
   std::memcpy(address, &un, std::min<size_t>({*size, needed, sizeof un}));
   *size = needed;
 }

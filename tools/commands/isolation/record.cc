@@ -8,12 +8,12 @@ namespace {
 // The record remembers this many processes that have executed another program.
 constexpr size_t kKnownProcesses = 16'384;
 
-struct Words {
+struct Phrases {
   const char* one;  // for a count of 1
   const char* many;
 };
 
-Words WordsOf(Refused kind) {
+Phrases PhrasesOf(Refused kind) {
   switch (kind) {
     case Refused::kConnection:
       return {"connection to a corosync service", "connections to corosync services"};
@@ -97,7 +97,7 @@ std::vector<std::string> IsolationRecord::Sentences() const {
     for (const auto& [what, by] : refusals.named) {
       items.push_back(what + (what.empty() ? "" : ", ") + "by " + by);
     }
-    const Words words = WordsOf(kind);
+    const Phrases words = PhrasesOf(kind);
     sentences.push_back("refused " + std::to_string(refusals.count) + " " +
                         (refusals.count == 1 ? words.one : words.many) + ": " +
                         List(items, refusals.more));

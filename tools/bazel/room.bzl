@@ -1,0 +1,86 @@
+"""The rules of rules_cc, made quicker by precompiled.bzl and joined.bzl, and the two rules of a room.
+
+    cc_room(name = "judge", deps = ["//conformance/spec"])
+    cc_room_tests(deps = [":judge"])
+
+A new source or test needs no line in a BUILD file. All rooms are public: tools/floors says who may
+include whom.
+"""
+
+load("@rules_cc//cc:defs.bzl", _cc_binary = "cc_binary", _cc_library = "cc_library", _cc_test = "cc_test")
+load("//tools/bazel:joined.bzl", "joined")
+load("//tools/bazel:precompiled.bzl", "if_precompiled")
+
+# What a test needs to run plans: on the virtual host, and beside a real corosync too.
+SIMULATED = [
+    "//fixtures/plans",
+    "//sim/host:worker",
+    "@system//:libcmap",
+]
+LIVE = SIMULATED + [
+    "//conformance/targets:live_worker",
+    "@system//:corosync_daemon",
+]
+
+# A sanitizer has its own malloc, stack and threads: no plan strikes them, and no worker puts them back.
+NO_SANITIZER = [
+    "no-asan",
+    "no-tsan",
+]
+
+def _quick(rule, name, header, srcs = [], apart = [], copts = [], deps = [], **kwargs):
+    if [src for src in srcs if src.endswith(".c")]:
+        rule(name = name, srcs = srcs, copts = copts, deps = deps, **kwargs)
+        return
+    rule(
+        name = name,
+        srcs = if_precompiled(joined(name, srcs, apart), srcs),
+        copts = copts + if_precompiled(["-include", "tools/bazel/precompiled/{}.h".format(header)]),
+        deps = deps + if_precompiled([str(Label("//tools/bazel:" + header))]),
+        **kwargs
+    )
+
+def cc_library(name, **kwargs):
+    _quick(_cc_library, name, "standard", **kwargs)
+
+def cc_binary(name, linkopts = [], **kwargs):
+    # A room brings the shared libraries of all its sources: the program loads only those that it calls.
+    _quick(_cc_binary, name, "standard", linkopts = ["-Wl,--as-needed"] + linkopts, **kwargs)
+
+def cc_test(name, **kwargs):
+    _quick(_cc_test, name, "standard_test", **kwargs)
+
+def cc_room(name, without = [], srcs = [], **kwargs):
+    """One cc_library of all sources below this folder but the tests.
+
+    Args:
+      name: the folder's name.
+      without: patterns of sources that belong to other targets.
+      srcs: generated sources.
+      **kwargs: as for cc_library, and `apart` as for joined().
+    """
+    cc_library(
+        name = name,
+        srcs = native.glob(["**/*.cc"], exclude = ["**/*_test.cc"] + without) + srcs,
+        hdrs = native.glob(["**/*.h"]),
+        textual_hdrs = native.glob(["**/*.inc"]),
+        visibility = ["//visibility:public"],
+        **kwargs
+    )
+
+def cc_room_tests(deps, others = {}, **kwargs):
+    """The cc_test `:tests` of all *_test.cc below this folder.
+
+    Args:
+      deps: for each test program.
+      others: test programs that need something else, or take long: their names, and attributes as for cc_test.
+        Their `srcs` are by default NAME.cc.
+      **kwargs: for `:tests`, as for cc_test.
+    """
+    deps = deps + ["@system//:gtest_main", "@system//:rapidcheck"]
+    taken = []
+    for name, given in others.items():
+        attributes = dict(given, deps = deps + given.get("deps", []))
+        taken += attributes.setdefault("srcs", native.glob(["**/{}.cc".format(name)]))
+        cc_test(name = name, **attributes)
+    cc_test(name = "tests", srcs = native.glob(["**/*_test.cc"], exclude = taken), deps = deps, **kwargs)
