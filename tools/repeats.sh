@@ -2,7 +2,8 @@
 # Tests that the same program and plan give the same trace and the same system calls: runs each
 # program of a table many times, from two folders, and half of the times on a busy machine.
 #
-#   bazel run //tools:repeats -- 50      # 50 runs of each program; the test has 4
+#   bazel run //tools:repeats -- 50               # 50 runs of each program; the test has 4
+#   bazel run //tools:repeats -- 100 corosync     # real programs beside the real corosync, as root
 #
 # Prints the first lines in which a run differs from the first one.
 set -uo pipefail
@@ -39,6 +40,19 @@ table="
 --corosync corosync-quorumtool -s
 --virtual-host $programs/threads
 --virtual-host $programs/folders"
+until=10d least=15
+if [[ ${2-} == corosync ]]; then
+  until=5s least=2
+  echo 'corosync-qnetd -f -s off & exec corosync-qdevice -f' >"$work/qdevice.sh"
+  export SBD_SYNC_RESOURCE_STARTUP=no
+  table="
+--corosync corosync-quorumtool -s
+--corosync corosync-cfgtool -s
+--corosync corosync-notifyd -f -o -n
+--config=$plans/quorum-device.conf sh $work/qdevice.sh
+--corosync sbd -W -W -P -P -c -ZZ watch
+--corosync pacemakerd -f"
+fi
 
 # Enough busy processes to interrupt each run again and again.
 for ((i = 0; i < 2 * $(nproc); ++i)); do
@@ -62,7 +76,8 @@ while read -r option program arguments; do
     if ((2 * run < runs)); then kill -STOP "${busy[@]}"; else kill -CONT "${busy[@]}"; fi
     # Programs ask for their folder, so each folder has a log of its own.
     log=$work/$((run % 2)).log
-    options=(--until=10d --trace="$work/trace" "$option")
+    options=(--until="$until" --trace="$work/trace" "$option")
+    [[ $option != --config=* ]] || options+=(--corosync)
     if [[ $option != --virtual-host ]]; then
       if [[ -e $log ]]; then options+=(--same-as="$log"); else options+=(--world-log="$log"); fi
     fi
@@ -84,4 +99,4 @@ while read -r option program arguments; do
 done <<<"$table"
 
 echo "$count runs of $tried programs, $differing differ"
-((differing == 0 && tried >= 15))
+((differing == 0 && tried >= least))
