@@ -29,7 +29,7 @@ CMAPSIM_TEST(Bad, Exits) { std::exit(0); }
 CMAPSIM_TEST(Bad, ExitsAtOnce) { _exit(3); }
 CMAPSIM_TEST(Bad, Crashes) {
   volatile int* volatile nowhere = nullptr;
-  *nowhere = 1;
+  *nowhere = 1;  // NOLINT(clang-analyzer-core.NullDereference)
 }
 CMAPSIM_TEST(Bad, Aborts) { std::abort(); }
 CMAPSIM_TEST(Bad, Throws) { throw std::runtime_error("thrown"); }

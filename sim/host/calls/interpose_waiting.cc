@@ -97,10 +97,10 @@ int SelectClient(LibcCall id, int count, fd_set* read, fd_set* write, fd_set* ex
   for (nfds_t i = 0; i < n; ++i) {
     const short got = entries[i].revents;
     if ((got & POLLNVAL) != 0) return call.Return(count, -EBADF);
-    if ((entries[i].events & POLLIN) != 0) {
+    if (read != nullptr && (entries[i].events & POLLIN) != 0) {
       (got & (POLLIN | POLLHUP | POLLERR)) != 0 ? void(++ready) : FD_CLR(entries[i].fd, read);
     }
-    if ((entries[i].events & POLLOUT) != 0) {
+    if (write != nullptr && (entries[i].events & POLLOUT) != 0) {
       (got & (POLLOUT | POLLERR)) != 0 ? void(++ready) : FD_CLR(entries[i].fd, write);
     }
   }
