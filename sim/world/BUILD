@@ -1,4 +1,5 @@
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
+load("//tools/bazel:joined.bzl", "joined")
 load("//tools/bazel:room.bzl", "cc_binary", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
@@ -49,14 +50,18 @@ cc_binary(
 # What each process of a world begins with. It has no C library, and stands where no program is.
 plain_cc_binary(
     name = "starter",
-    srcs = glob(
-        [
-            "*.cc",
-            "calls/*.cc",
-            "guest/*.cc",
-            "snapshot/*.cc",
-        ],
-        exclude = OUTSIDE + TEST_PROGRAMS + ["first_process.cc"],
+    srcs = joined(
+        "starter",
+        glob(
+            [
+                "*.cc",
+                "calls/*.cc",
+                "guest/*.cc",
+                "snapshot/*.cc",
+            ],
+            exclude = OUTSIDE + TEST_PROGRAMS + ["first_process.cc"],
+        ),
+        apart = ["kernel.cc"],
     ),
     copts = [
         "-O2",

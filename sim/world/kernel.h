@@ -12,6 +12,8 @@
 
 namespace cmapsim::inline world {
 
+inline constexpr uint64_t kPage = 4096;
+
 template <typename T>
 long Word(T value) {
   if constexpr (std::is_null_pointer_v<T>) {

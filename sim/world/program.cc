@@ -18,7 +18,6 @@
 namespace cmapsim::inline world {
 namespace {
 
-constexpr uint64_t kPage = 4096;
 constexpr uint64_t kProgram = 0x555555554000;
 constexpr uint64_t kVdso = kProgram - (uint64_t{1} << 20);
 constexpr uint64_t kStackEnd = 0x7ef000000000;

@@ -23,11 +23,8 @@ namespace cmapsim::inline world {
 namespace {
 
 constexpr uint64_t kHasRestorer = 0x04000000;
-constexpr long kMaskSize = sizeof(SignalMask);
 constexpr std::array<int, 6> kFaults = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, kCallSignal};
 constexpr int kCancelSignal = 32;  // of the C library
-
-constexpr int kMostSignals = 64;
 
 // The program's own actions for kFaults.
 std::array<KernelAction, kFaults.size()> fault_actions;

@@ -19,6 +19,9 @@ struct Call;
 inline constexpr int kCallSignal = SIGSYS;
 
 using SignalMask = uint64_t;
+inline constexpr int kMostSignals = 64;
+inline constexpr long kMaskSize = sizeof(SignalMask);
+
 [[nodiscard]] constexpr SignalMask MaskOf(int signal) { return SignalMask{1} << (signal - 1); }
 inline constexpr SignalMask kOwnSignals = MaskOf(kCallSignal);
 

@@ -141,8 +141,6 @@ namespace {
 
 extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
 
-constexpr long kMaskSize = sizeof(SignalMask);
-
 void OnCall(int signal, siginfo_t* information, void* given) {
   if (information->si_code <= 0) return OnFault(signal, information, given);  // it was sent
   auto& context = *static_cast<ucontext_t*>(given);

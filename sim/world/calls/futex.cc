@@ -14,7 +14,7 @@
 namespace cmapsim::inline world {
 namespace {
 
-constexpr uint64_t kPage = 4095;
+constexpr uint64_t kInPage = 4095;
 
 uint32_t ValueAt(uint64_t address) { return *reinterpret_cast<const volatile uint32_t*>(address); }
 
@@ -38,7 +38,7 @@ long WaitAt(const Call& call, uint64_t address, bool shared, Nanos deadline, uin
 // concern finds its word unchanged.
 bool Concerns(const Thread& thread, uint64_t address, bool shared) {
   if (thread.state != State::kWaits || (thread.awaits & kFutex) == 0 || thread.woken) return false;
-  if (shared && thread.shares_futex) return (thread.futex & kPage) == (address & kPage);
+  if (shared && thread.shares_futex) return (thread.futex & kInPage) == (address & kInPage);
   return thread.futex == address && thread.pid == Me().pid;
 }
 

@@ -29,7 +29,7 @@ void PutIpv4(sockaddr& address, const Ip& ip) {
   std::memcpy(&address, &ipv4, sizeof address);
 }
 
-Ip MaskOf(int prefix) {
+Ip NetmaskOf(int prefix) {
   const uint32_t mask = htonl(~uint32_t{0} << (32 - prefix));
   Ip ip = kAnyIpv4;
   std::memcpy(ip.data() + 12, &mask, sizeof mask);
@@ -60,7 +60,7 @@ long AddressOf(uint64_t request, int interface, ifreq& asked) {
     if (own.interface != interface || !IsIpv4(own.ip) || result == 0) return;
     result = 0;
     Ip ip = own.ip;
-    if (request == SIOCGIFNETMASK) ip = MaskOf(own.prefix);
+    if (request == SIOCGIFNETMASK) ip = NetmaskOf(own.prefix);
     if (request == SIOCGIFBRDADDR) ip = interface == kLoopback ? kAnyIpv4 : BroadcastOf(own);
     PutIpv4(asked.ifr_addr, ip);
   });

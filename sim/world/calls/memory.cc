@@ -11,7 +11,6 @@
 namespace cmapsim::inline world {
 namespace {
 
-constexpr uint64_t kPage = 4096;
 constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 
 // Ranges that sanitizers take for a program's own, below what the kernel uses.

@@ -28,10 +28,6 @@
 namespace cmapsim::inline world {
 namespace {
 
-constexpr long kMaskSize = sizeof(SignalMask);
-constexpr int kMostSignals = 64;
-constexpr uint64_t kPage = 4096;
-
 // What the process had on the real host.
 std::array<char, 4 * kPage> own_vdso;
 std::array<uint64_t, 16> own_processors;

@@ -22,9 +22,6 @@
 namespace cmapsim::inline world {
 namespace {
 
-constexpr int kMostSignals = 64;
-constexpr long kMaskSize = sizeof(SignalMask);
-
 // All that a process keeps. It does not go back itself.
 struct Kept {
   int twin;  // a fork that sleeps for ever: it has the memory and the files of the snapshot
