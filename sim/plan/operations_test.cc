@@ -9,7 +9,7 @@ namespace cmapsim::inline plan {
 namespace {
 
 // If you add an operation, decide here whether it asks the service.
-// //conformance/targets:asks_service_test compares the answer with what the library does.
+// asks_service_test.cc compares the answer with what the library does.
 TEST(AsksService, IsTrueForAllOperationsButThese) {
   const std::set<std::string_view> asking_nobody = {
       "finalize", "fd_get",  "dispatch", "context_set", "context_get", "poll",

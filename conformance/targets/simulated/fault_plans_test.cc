@@ -6,7 +6,8 @@
 //
 // A plan that names no transport runs on both. To record the traces again after an intended change:
 //
-//   CMAPSIM_RECORD=$PWD/fixtures/plans/faults/traces bazel run //conformance/targets:fault_plans_test
+//   export CMAPSIM_RECORD=$PWD/fixtures/plans/faults/traces
+//   bazel run //conformance/targets:simulated_tests -- --gtest_filter='*FaultPlan*'
 #include <algorithm>
 #include <array>
 #include <cstdio>
