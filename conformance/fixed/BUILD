@@ -32,6 +32,13 @@ cc_room(
 
 cc_room_tests(
     data = SIMULATED,
-    tags = NO_SANITIZER,
+    others = {"simulated_tests": {
+        "srcs": [
+            "defects_test.cc",
+            "errors_test.cc",
+        ],
+        "data": SIMULATED,
+        "tags": NO_SANITIZER,
+    }},
     deps = [":fixed"],
 )

@@ -9,7 +9,14 @@ cc_room(
 )
 
 cc_room_tests(
-    data = SIMULATED,
-    tags = NO_SANITIZER,
+    others = {"simulated_tests": {
+        "srcs": [
+            "parts_test.cc",
+            "reach_test.cc",
+            "schedules_test.cc",
+        ],
+        "data": SIMULATED,
+        "tags": NO_SANITIZER,
+    }},
     deps = ["//conformance/fixed"],
 )

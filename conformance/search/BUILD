@@ -10,7 +10,6 @@ cc_room(
 )
 
 cc_room_tests(
-    data = SIMULATED,
     others = {
         # It compiles what it made, and runs it beside a real daemon.
         "c_program_test": {
@@ -22,8 +21,11 @@ cc_room_tests(
             "shard_count": 2,
             "tags": NO_SANITIZER,
         },
+        "evidence_test": {
+            "data": SIMULATED,
+            "tags": NO_SANITIZER,
+        },
     },
-    tags = NO_SANITIZER,
     deps = ["//conformance/report"],
 )
 
