@@ -245,4 +245,15 @@ for program in "${programs[@]}"; do
   done
 done
 
+# The C library draws names of files from the stack's address, which long words must not move.
+name='import ctypes, os, sys
+name = ctypes.create_string_buffer(sys.argv[1].encode())
+ctypes.CDLL(None).mkdtemp(name)
+os.rmdir(name.value)
+print(name.value)'
+run 0 -- /usr/bin/python3 -c "$name" "$work/XXXXXX"
+first=$out
+run 0 -- /usr/bin/python3 -c "$name" "$work/XXXXXX" "$(printf '%0300d' 0)"
+prints_just "$first"
+
 finish

@@ -167,8 +167,11 @@ class Stack {
   }
   // Room that the caller fills.
   uint64_t Take(size_t size) { return top_ -= size; }
+  // Where the program's stack begins. It is the same place however long the paths above it are:
+  // mkstemp and mkdtemp make their names of an address on the stack.
   uint64_t* Words(size_t count) {
-    top_ = (top_ - count * sizeof(uint64_t)) & ~uint64_t{15};
+    constexpr uint64_t kStep = 64 << 10;
+    top_ = (top_ - count * sizeof(uint64_t)) / kStep * kStep;
     return reinterpret_cast<uint64_t*>(top_);
   }
 
