@@ -28,7 +28,13 @@ void Apart(Script& s) {
   s.Add(Set("test.a", Small(200)));
   s.Add(Get("test.a", 8, 1));
   s.Add(Get("test.a", 8, 2));
-  s.Repeat(1, 16, [&] { s.Add(AnyCallOnMap(s, s.Between(0, 2))); });
+  bool iterates = false;
+  s.Repeat(1, 16, [&] {
+    const Step call = AnyCallOnMap(s, s.Between(0, 2));
+    iterates = iterates || call.op == Op::kIterInit;
+    // While an iterator exists, a second deletion of a key crashes corosync 3.1.7.
+    if (!s.live() || !iterates || call.op != Op::kDelete) s.Add(call);
+  });
 }
 
 // Adds trackers of keys and prefixes on both maps, with each mask, while the statistics change.
