@@ -76,6 +76,9 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
       const auto a = simulated->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(a.has_value()) << a.error();
       const std::string expected = comparable(*a);
+      // Earlier cases leave nodes in a daemon's tree, and an iterator behaves by the tree's shape.
+      if (property.name == "iteration/changes") live = OpenLiveForTest(GetParam());
+      ASSERT_TRUE(live.has_value()) << live.error();
       const auto b = (*live)->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(b.has_value()) << property.name << ": " << b.error() << "\n" << FormatPlan(plan);
       EXPECT_EQ(comparable(*b), expected) << property.name << ", seed " << seed << "\n"
