@@ -6,8 +6,8 @@ package(default_visibility = ["//visibility:public"])
 # What a preloaded host offers to the program.
 exports_files(["process/preload.lds"])
 
-# The sources that define names of the C library, or need them, are not in the room's library: a process
-# that links them has them in place of the C library's own.
+# What any program may link. The other sources define names of the C library, or need those: a
+# process that links them has them in place of the C library's own.
 PLAIN = [
     "calls/real_calls.cc",
     "files/descriptors.cc",
@@ -90,7 +90,7 @@ cc_library(
     alwayslink = 1,
 )
 
-# Writes a process's calls of libcmap to its trace. Its definitions of them come before libcmap's own.
+# Writes a process's calls of libcmap to its trace. Its definitions come before libcmap's own.
 cc_library(
     name = "process_record",
     srcs = ["process/program_calls.cc"],

@@ -22,7 +22,8 @@ LIVE = SIMULATED + [
     "@system//:corosync_daemon",
 ]
 
-# A sanitizer has its own malloc, stack and threads: no plan strikes them, and no worker puts them back.
+# A sanitizer has its own malloc, stack and threads: no plan strikes them, and no worker puts them
+# back.
 NO_SANITIZER = [
     "no-asan",
     "no-tsan",
@@ -44,7 +45,7 @@ def cc_library(name, **kwargs):
     _quick(_cc_library, name, "standard", **kwargs)
 
 def cc_binary(name, linkopts = [], **kwargs):
-    # A room brings the shared libraries of all its sources: the program loads only those that it calls.
+    # A room brings the shared libraries of all its sources: load only those that are called.
     _quick(_cc_binary, name, "standard", linkopts = ["-Wl,--as-needed"] + linkopts, **kwargs)
 
 def cc_test(name, **kwargs):

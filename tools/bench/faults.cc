@@ -15,7 +15,6 @@
 namespace cmapsim::inline tools {
 namespace {
 
-
 // The calls that kGet makes, with this fault at the first call that it can strike.
 Plan GetOneKey(const char* fault_name, int error_number) {
   Plan plan;

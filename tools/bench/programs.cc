@@ -11,7 +11,6 @@
 namespace cmapsim::inline tools {
 namespace {
 
-
 Sides ARun() {
   constexpr int kRuns = 50;
   return {.ours = [] { return Commands(std::string(kCmapsim) + " run -- " + kGet, kRuns); },
