@@ -64,7 +64,7 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
     // Its trackers hear of connections that end, and a daemon notices that only after some time.
     if (!property.live || property.name == "boundaries/statistics") continue;
     const auto comparable = [&property](std::string_view trace) {
-      const std::string all = Comparable(trace);
+      std::string all = Comparable(trace);
       if (property.name.find("statistics") == std::string::npos) return all;
       return WithoutCounts(WithoutProcessName(all));
     };
