@@ -73,9 +73,11 @@ double SecondsOf(const std::function<void()>& body) {
 }
 
 Rate BesideDaemon(const std::string& binary, Transport transport,
-                  const std::function<double()>& body) {
+                  const std::function<double()>& body, const std::string& configuration) {
   const auto text = RunInSandbox([&]() -> std::string {
-    Daemon daemon({.binary = std::filesystem::absolute(binary), .transport = transport});
+    Daemon daemon({.binary = std::filesystem::absolute(binary),
+                   .transport = transport,
+                   .configuration_appendix = configuration});
     if (const auto started = daemon.Start(); !started) return started.error();
     return std::to_string(body());
   });
@@ -88,8 +90,10 @@ Rate BesideDaemon(const std::string& binary, Transport transport,
 }
 
 Rate CommandsBesideCorosync(const std::string& command, int times, bool any_status) {
-  return BesideDaemon(kCorosync, Transport::kShm,
-                      [&] { return CommandRate(command, times, any_status); });
+  return BesideDaemon(
+      kCorosync, Transport::kShm, [&] { return CommandRate(command, times, any_status); },
+      // corosync-quorumtool fails without it.
+      "quorum {\n  provider: corosync_votequorum\n}\n");
 }
 
 Rate Commands(const std::string& command, int times, bool any_status) {

@@ -33,7 +33,8 @@ inline constexpr char kServedService[] = "sim/server/corosync";
 // Calls `body` in a sandbox with a daemon that accepts clients. `body` returns a rate, or less than
 // 0 if something failed.
 [[nodiscard]] Rate BesideDaemon(const std::string& binary, Transport transport,
-                                const std::function<double()>& body);
+                                const std::function<double()>& body,
+                                const std::string& configuration = "");
 
 // How many times per second a shell runs this command beside a corosync, one after another. Each
 // run must end with status 0, unless `any_status`.
