@@ -3,8 +3,8 @@
 //   RowOf(Op::kSetUInt8).page      // Page::kSet
 //   AsksService(Op::kSetUInt8)     // true: cmap_set_uint8 waits while the service is stopped
 //
-// A switch over Op, Page or OpEffect has no `default`. So the compiler names each switch that lacks
-// a new row.
+// Outside the judge, a switch over Op, Page or OpEffect has no `default`. So the compiler names
+// each switch that lacks a new row.
 #pragma once
 
 #include <array>
