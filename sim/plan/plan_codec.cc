@@ -161,7 +161,8 @@ class Reader {
   void Read(ProgramName& name) {
     std::string text;
     Read(text);
-    if (text.copy(name.data(), name.size() - 1) != text.size()) Fail();
+    text.copy(name.data(), name.size() - 1);
+    if (text != name.data()) Fail();  // too long, or with a zero byte
   }
   template <typename T>
   void Read(std::optional<T>& value) {

@@ -90,6 +90,15 @@ RC_GTEST_PROP(PlanCodec, SurvivesAnyDamage, ()) {
   if (const auto plan = DecodePlan(bytes)) RC_ASSERT(DecodePlan(Encoded(*plan)) == *plan);
 }
 
+TEST(PlanCodec, RefusesTheNameOfAProcessWithAZeroByte) {
+  Plan plan;
+  plan.faults.emplace_back().process = {'s', 'b', 'd'};
+  std::string bytes = Encoded(plan);
+  ASSERT_TRUE(DecodePlan(bytes));
+  bytes[bytes.find("sbd") + 1] = '\0';
+  EXPECT_FALSE(DecodePlan(bytes));
+}
+
 TEST(PlanCodec, RefusesReactionsThatNestTooDeep) {
   Plan plan;
   plan.steps.resize(1);
