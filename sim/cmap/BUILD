@@ -12,7 +12,7 @@ cc_room_tests(
     others = {
         # It replaces operator new.
         "service_allocation_test": {"tags": NO_SANITIZER},
-        "service_model_test": {"env": {"RC_PARAMS": "max_success=1000"}},
+        "service_model_test": {"env": {"RC_PARAMS": "seed=1 max_success=1000"}},
     },
     deps = [
         ":cmap",
