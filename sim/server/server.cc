@@ -227,6 +227,13 @@ void Server::HearOfProgram() {
 // Over shared memory a client sends a byte here for each request. The bytes only wake the server;
 // their number is not used.
 void Server::ReadStream(Client& client) {
+  // As corosync does, it answers first and takes the byte while the client wakes up. But a service
+  // that dies with an unread byte gives its client another error, so not where a fault may strike.
+  if (client.channel->wakes_by_stream() && faults_.empty() && options_.surroundings == nullptr) {
+    const cmap::ConnectionId id = client.id;
+    ReadRequests(client);
+    if (!clients_.contains(id)) return;
+  }
   std::array<char, kRequestsInARow> bytes;
   const ssize_t size = recv(client.stream, bytes.data(), bytes.size(), MSG_DONTWAIT);
   if (size == 0 || (size < 0 && errno != EAGAIN && errno != EINTR)) return Disconnect(client);
