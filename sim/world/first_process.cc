@@ -47,6 +47,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   const Plan plan = AwaitPlan(ready);
   ServiceTrace trace(plan, input);
   const bool has_guest = TheWorld().guest.exists();
+  RunningThread().unconnected = !has_guest;  // only a guest gives orders
   server::Leader leader(
       {.plan = plan,
        .control = std::string(kOrdersSocket, has_guest ? sizeof kOrdersSocket : 0),

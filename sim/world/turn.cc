@@ -306,9 +306,9 @@ int NewThread() {
 }
 
 void NoticeOn(int node, uint32_t awaited) {
-  World& world = TheWorld();
-  for (int i = 0; i < world.top; ++i) {
-    Thread& thread = world.threads[static_cast<size_t>(i)];
+  const bool program_sends = Me().of_program && Me().call == SYS_sendto;
+  for (Thread& thread : UsedThreads()) {
+    if (program_sends && thread.unconnected) continue;
     const bool waits = thread.state == State::kWaits && (thread.awaits & awaited) != 0;
     if (waits && thread.node == node && thread.aside == Me().aside) thread.looks = true;
   }

@@ -109,10 +109,11 @@ struct Thread {
   bool of_program;      // and not of the service
   uint64_t last_words;  // a handler for a crash and for kCloseSignal, or 0
 
-  bool aside;       // its descriptors lead only to threads that have this too (lasting_world.h)
-  bool closes;      // its wait ends, because the world does (closing.h)
-  bool keeps_turn;  // for example while it writes a line of the trace
-  int task;         // its number in traces and schedules, in the first process of the program
+  bool aside;        // its descriptors lead only to threads that have this too (lasting_world.h)
+  bool unconnected;  // what the program sends cannot reach it, so it need not look then
+  bool closes;       // its wait ends, because the world does (closing.h)
+  bool keeps_turn;   // for example while it writes a line of the trace
+  int task;          // its number in traces and schedules, in the first process of the program
   int stop_signal;
   int raises;     // a fault's signal, which comes when it waits next
   int libc_call;  // a LibcCall that has not returned, plus 1
