@@ -48,6 +48,27 @@ printf 'cmapsim: 1\nsteps: [{op: member, node: 7, status: left}]\n' >"$work/plan
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'step 0 (member): there is no node 7'
 
+# A reload reaches all nodes, and a restart keeps it.
+configuration knet one two >"$work/two.conf"
+printf 'cmapsim: 1\n%s\n' 'steps:
+  - {op: reload, after: 10s, keys: [{key: totem.token, value: "uint32:7000"}, {key: a.b, value: string:"c"}]}
+  - {op: reload, after: 20s, deleted: [nodelist.node.1.]}
+  - {op: service, action: kill, after: 30s}
+  - {op: service, action: start, after: 31s}' >"$work/plan.yaml"
+run 0 --corosync --config="$work/two.conf" --plan="$work/plan.yaml" -- sh -c \
+  'show() { corosync-cmapctl runtime.config.totem.token a.b nodelist. | grep -e "token " -e a.b -e name; }
+sleep 11; show; sleep 30; show'
+prints_just 'runtime.config.totem.token (u32) = 7000
+a.b (str) = c
+nodelist.node.0.name (str) = one
+nodelist.node.1.name (str) = two
+runtime.config.totem.token (u32) = 7000
+a.b (str) = c
+nodelist.node.0.name (str) = one'
+printf 'cmapsim: 1\nsteps: [{op: reload, keys: [{key: totem.a, value: "binary:00"}]}]\n' >"$work/plan.yaml"
+run 2 --corosync --plan="$work/plan.yaml" -- true
+says 'step 0 (reload): corosync.conf cannot hold the value of totem.a'
+
 # --- faults of the service strike as in the simulated one
 
 printf 'cmapsim: 1\n%s\n' 'keys: [{key: test.a, value: "uint8:0"}]

@@ -1,6 +1,6 @@
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
 load("//tools/bazel:joined.bzl", "joined")
-load("//tools/bazel:room.bzl", "cc_binary", "cc_library")
+load("//tools/bazel:room.bzl", "cc_binary", "cc_library", "cc_room_tests")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -11,6 +11,7 @@ OUTSIDE = [
     "guest/guest_world.cc",
     "lasting/lasting_world.cc",
     "record.cc",
+    "service/configuration_file.cc",
     "service/service_trace.cc",
 ]
 
@@ -31,6 +32,8 @@ cc_library(
     ],
 )
 
+cc_room_tests(deps = [":world"])
+
 # The service of a world, or the leader of a cluster.
 cc_binary(
     name = "first_process",
@@ -39,7 +42,7 @@ cc_binary(
             "cluster/*.cc",
             "service/*.cc",
         ],
-        exclude = OUTSIDE,
+        exclude = OUTSIDE + ["**/*_test.cc"],
     ),
     deps = [
         ":world",

@@ -189,19 +189,10 @@ void ClusterNode::Kill() {
 
 void ClusterNode::Reload() {
   if (Fork() != 0) return;
-  const CorosyncLibrary cfg("libcfg.so.7");
-  uint64_t handle = 0;
-  const auto insist = [&](const char* name, auto... arguments) {
-    cs_error_t result = CS_OK;
-    while ((result = cfg.Call(name, arguments...)) == CS_ERR_TRY_AGAIN) Sleep(kReconnect);
-    if (result == CS_OK) return;
+  if (const cs_error_t result = CorosyncClient::Reload(); result != CS_OK) {
     Note(index_, Happening::kOutput, {static_cast<int>(Source::kProgram)},
-         std::string(name) + ": error " + std::to_string(result));
-    _exit(0);
-  };
-  insist("corosync_cfg_initialize", &handle, nullptr);
-  insist("corosync_cfg_reload_config", handle);
-  cfg.Call("corosync_cfg_finalize", handle);
+         "reload: error " + std::to_string(result));
+  }
   _exit(0);
 }
 

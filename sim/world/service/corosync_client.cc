@@ -8,6 +8,7 @@
 
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"
+#include "sim/world/cluster/corosync_library.h"
 #include "sim/world/service/virtual_time.h"
 
 namespace cmapsim::inline world {
@@ -95,6 +96,21 @@ cs_error_t CorosyncClient::Request(Operation operation) {
       Sleep(kMillisecond);
     }
   }
+  return result;
+}
+
+cs_error_t CorosyncClient::Reload() {
+  const CorosyncLibrary cfg("libcfg.so.7");
+  uint64_t handle = 0;
+  const auto insist = [&](const char* name, auto... arguments) {
+    cs_error_t result = CS_OK;
+    while ((result = cfg.Call(name, arguments...)) == CS_ERR_TRY_AGAIN) Sleep(kReconnect);
+    return result;
+  };
+  const cs_error_t connected = insist("corosync_cfg_initialize", &handle, nullptr);
+  if (connected != CS_OK) return connected;
+  const cs_error_t result = insist("corosync_cfg_reload_config", handle);
+  cfg.Call("corosync_cfg_finalize", handle);
   return result;
 }
 

@@ -28,6 +28,8 @@ class CorosyncClient {
   [[nodiscard]] std::string CarryOut(const Step& step);
   // The result, and after CS_OK the value as a plan has it.
   [[nodiscard]] std::string Get(const std::string& key);
+  // Asks the daemons of all nodes to read corosync.conf again.
+  [[nodiscard]] static cs_error_t Reload();
   // Waits for some seconds until a daemon that has just been started takes clients.
   void AwaitDaemon();
   // Uses another daemon from now on.

@@ -9,11 +9,15 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <fstream>
+#include <sstream>
 #include <thread>
 #include <utility>
 
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
+#include "sim/trace/trace.h"
+#include "sim/world/service/configuration_file.h"
 #include "sim/world/service/corosync_service.h"
 #include "sim/world/service/program_processes.h"
 
@@ -27,6 +31,18 @@ bool IsOfPeer(const Step& step) {
 
 const std::vector<FirstKey>& FirstKeys(const Plan& plan) {
   return plan.keys ? *plan.keys : plan.added_keys;
+}
+
+void EditConfiguration(int node, const Step& reload) {
+  constexpr char kPath[] = "/etc/corosync/corosync.conf";
+  const int before = std::exchange(RunningThread().node, node);
+  std::ostringstream text;
+  text << std::ifstream(kPath).rdbuf();
+  ConfigurationFile file(text.str());
+  for (const std::string& key : reload.deleted) file.Delete(key);
+  for (const FirstKey& one : reload.keys) file.Set(one.key, SettingOf(one.value).value_or(""));
+  std::ofstream(kPath) << file.Text();
+  RunningThread().node = before;
 }
 
 }  // namespace
@@ -216,6 +232,10 @@ void CorosyncLeader::ServePeers() {
 void CorosyncLeader::TakeAsPeer(int64_t index) {
   if (index != kFirstKeys) {
     const Step& step = plan_.steps[static_cast<size_t>(index)];
+    if (step.op == Op::kReload) {
+      for (int node = 0; node < world_.nodes; ++node) EditConfiguration(node, step);
+      return trace_.OnStep(step, CsErrorName(CorosyncClient::Reload()));
+    }
     CorosyncClient& peer = peers_.try_emplace(step.peer, unconnected_).first->second;
     return trace_.OnStep(step, peer.CarryOut(step));
   }

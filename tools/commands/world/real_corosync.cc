@@ -15,6 +15,7 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/operations.h"
+#include "sim/world/service/configuration_file.h"
 #include "sim/world/service/corosync_state.h"
 #include "tools/commands/read_file.h"
 #include "tools/commands/runfiles.h"
@@ -45,12 +46,6 @@ std::string OwnSections() {
   return text;
 }
 
-std::string_view Trimmed(std::string_view text) {
-  constexpr std::string_view kBlank = " \t\r";
-  const size_t first = std::min(text.find_first_not_of(kBlank), text.size());
-  return text.substr(first, text.find_last_not_of(kBlank) + 1 - first);
-}
-
 std::optional<Ip> ReadIp(const std::string& text) {
   Ip ip = {};
   if (inet_pton(AF_INET6, text.c_str(), ip.data()) == 1) return ip;
@@ -79,29 +74,16 @@ void AddAddress(Node& node, const std::string& text, size_t ring, size_t number)
   Put(text, node.names[at]);
 }
 
-// The nodes of a nodelist. What the daemon does not understand, it says itself.
 std::vector<Node> NodesOf(std::string_view configuration) {
   std::vector<Node> nodes;
-  std::vector<std::string> sections;
-  while (!configuration.empty()) {
-    const std::string_view line = Trimmed(TakeTo(configuration, "\n"));
-    if (line.starts_with('#')) continue;
-    if (line.ends_with('{')) {
-      sections.emplace_back(Trimmed(line.substr(0, line.size() - 1)));
-      if (sections == std::vector<std::string>{"nodelist", "node"}) nodes.emplace_back();
-      continue;
-    }
-    if (line == "}" && !sections.empty()) sections.pop_back();
-    const size_t colon = line.find(':');
-    if (sections.size() != 2 || sections[1] != "node" || nodes.empty() || colon == line.npos) {
-      continue;
-    }
-    const std::string_view key = Trimmed(line.substr(0, colon));
-    const std::string value(Trimmed(line.substr(colon + 1)));
-    if (key == "name") Put(value, nodes.back().name);
-    if (key == "nodeid") nodes.back().id = ParseNumber<uint32_t>(value).value_or(0);
-    if (key.starts_with("ring") && key.ends_with("_addr")) {
-      AddAddress(nodes.back(), value, static_cast<size_t>(key[4] - '0'), nodes.size());
+  for (const auto& section : ConfigurationFile(configuration).Nodes()) {
+    Node& node = nodes.emplace_back();
+    for (const auto& [key, value] : section.settings) {
+      if (key == "name") Put(value, node.name);
+      if (key == "nodeid") node.id = ParseNumber<uint32_t>(value).value_or(0);
+      if (key.starts_with("ring") && key.ends_with("_addr")) {
+        AddAddress(node, value, static_cast<size_t>(key[4] - '0'), nodes.size());
+      }
     }
   }
   if (nodes.empty()) AddAddress(nodes.emplace_back(), "10.0.0.1", 0, 1);
@@ -250,15 +232,21 @@ ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) con
 
 ErrorOr<void> RealCorosync::TakePlan(const Plan& plan, const std::string& file) {
   using enum Op;
-  constexpr std::array kCan = {kGet,      kSet,     kDelete, kInc,   kDec,  kInitialize,
-                               kFinalize, kService, kSignal, kInput, kSync, kMember};
+  constexpr std::array kCan = {kGet,     kSet,    kDelete, kInc,  kDec,    kInitialize, kFinalize,
+                               kService, kSignal, kInput,  kSync, kMember, kReload};
   for (const Step& step : plan.steps) {
     const std::string name =
         file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) + ")";
     if (std::ranges::count(kCan, step.op) == 0 || step.map != kIcmap) {
-      return Error(name +
-                   " needs the simulated service; beside --corosync expected get, set, delete, "
-                   "inc, dec, initialize, finalize, service, signal, input, sync or member");
+      return Error(
+          name +
+          " needs the simulated service; beside --corosync expected get, set, delete, "
+          "inc, dec, initialize, finalize, service, signal, input, sync, member or reload");
+    }
+    for (const FirstKey& one : step.keys) {
+      if (SettingOf(one.value)) continue;
+      return Error(name + ": corosync.conf cannot hold the value of " + one.key +
+                   "; expected an integer, or a string of one line without braces");
     }
     if (step.op == kMember && std::ranges::count(nodes_, step.node, &Node::id) == 0) {
       return Error(name + ": there is no node " + std::to_string(step.node) +
