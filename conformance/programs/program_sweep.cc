@@ -213,7 +213,7 @@ class ProgramSubject : public SweepSubject {
         Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, !swept.ended()});
         if (table == &of_pairs_ &&
             !alone_.insert(CauseKey(cause.finding, cause.run, cause.trial)).second) {
-          report.pairs.of_one += cause.count();
+          report.pairs.of_one += cause.runs;
         } else if (!cause.finding.library.empty()) {
           report.of_libraries.push_back(std::move(cause));
         } else if (cause.repeated) {

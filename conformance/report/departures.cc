@@ -127,7 +127,7 @@ std::string FormatUnderFaults(const KnownFindings& known) {
       "Each was simulated, unless [observed.md](observed.md) says more.\n\n| finding | why | plan "
       "|\n|---|---|---|\n";
   for (const KnownFinding& finding : known.list) {
-    out += "| `" + Cell(finding.signature.text()) + "` | " + Cell(finding.reason) + " | " +
+    out += "| `" + Cell(finding.id.text()) + "` | " + Cell(finding.reason) + " | " +
            LinkTo(finding.evidence) + " |\n";
   }
   return out;

@@ -11,7 +11,7 @@
 #include "conformance/search/derived_results.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/findings/c_program.h"
-#include "conformance/search/findings/findings.h"
+#include "conformance/search/findings/finding_folder.h"
 #include "conformance/search/findings/shrink_findings.h"
 #include "conformance/search/findings/structural.h"
 #include "conformance/search/lists.h"
@@ -139,11 +139,12 @@ class CheckRun {
     if (auto done = phase(); !done) trouble_ = std::move(done.error());
   }
 
-  // Says that a file cannot be written. The check then has no answer.
-  void Note(const ErrorOr<std::string>& written) const {
-    if (written) return;
+  // Says if a file could not be written. The check then has no answer.
+  bool Note(const ErrorOr<void>& written) const {
+    if (written) return true;
     options_.say(written.error());
     if (unwritten_.empty()) unwritten_ = written.error();
+    return false;
   }
 
   ErrorOr<void> Search(const std::vector<Property>& properties) {
@@ -286,14 +287,12 @@ class CheckRun {
   }
 
   void AnnounceFlaky(const SearchJob& job, std::string_view clause, const Failing& failing) {
-    const Plan plan = CaseOf(job, failing.case_index);
-    const auto path = folder_.WriteDrawn({job.property->name, failing}, plan);
-    Note(path);
-    if (!path) return;
-    paths_[{job.property, clause}] = *path;
-    Note(folder_.WriteTrace(*path, failing.trace));
-    options_.say("flaky: " + info_.name + ": " + std::string(clause) + " by " + job.property->name +
-                 ", " + std::string(kNotTheTargets) + ": " + *path);
+    CaseFinding flaky(job.property->name, failing);
+    if (!Note(folder_.WriteDrawn(flaky, CaseOf(job, failing.case_index)))) return;
+    Note(WriteBeside(flaky, ".trace", failing.trace));
+    options_.say("flaky: " + info_.name + ": " + flaky.id + " by " + flaky.property + ", " +
+                 std::string(kNotTheTargets) + ": " + flaky.path);
+    examples_.insert_or_assign({job.property, clause}, std::move(flaky));
   }
 
   ErrorOr<FixedCases> RunFixedCases() {
@@ -310,32 +309,32 @@ class CheckRun {
   // Writes and announces a finding at once, before anything else can fail. A defect breaks a clause
   // in many properties, so only the first few are announced, and the others are counted.
   void Announce(const SearchJob& job, std::string_view clause) {
-    const Failing& failing = *job.tally.clauses().at(clause).first_failing;
-    const Plan plan = CaseOf(job, failing.case_index);
-    const auto path = folder_.WriteDrawn({job.property->name, failing}, plan);
-    if (!path && unwritten_.empty()) unwritten_ = path.error();
-    if (path && ++announced_[clause] > kPropertiesAnnounced) {
+    CaseFinding found(job.property->name, *job.tally.clauses().at(clause).first_failing);
+    const auto written = folder_.WriteDrawn(found, CaseOf(job, found.failing.case_index));
+    if (!written && unwritten_.empty()) unwritten_ = written.error();
+    if (written && ++announced_[clause] > kPropertiesAnnounced) {
       ++unannounced_;
       return;
     }
-    options_.say("finding: " + info_.name + ": " + std::string(clause) + " by " +
-                 job.property->name + ", seed " + std::to_string(options_.seed) + ": " +
-                 (path ? *path : path.error()));
+    options_.say("finding: " + info_.name + ": " + found.id + " by " + found.property + ", seed " +
+                 std::to_string(options_.seed) + ": " + (written ? found.path : written.error()));
   }
 
   void Announce(const FixedCase& fixed, Result& result) const {
     if (fixed.finding) {
-      const auto path = folder_.WriteDrawn({fixed.property, {0, *fixed.seen}}, *fixed.finding);
-      Note(path);
-      result.plan = path.value_or("");
-      if (path) KeepTrace(*fixed.finding, *path);
+      CaseFinding found(fixed.property, {0, *fixed.seen});
+      if (Note(folder_.WriteDrawn(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
+      result.plan = found.path;
     }
     options_.say("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property + ": " +
                  result.plan);
   }
 
-  void KeepTrace(const Plan& plan, const std::string& path) const {
-    if (const std::string* trace = TraceOf(plan)) Note(folder_.WriteTrace(path, *trace));
+  // Writes the trace beside the finding's plan. Null: the plan could not be run.
+  const std::string* KeepTrace(const Finding& finding, const Plan& plan) const {
+    const std::string* const trace = TraceOf(plan);
+    if (trace != nullptr) Note(WriteBeside(finding, ".trace", *trace));
+    return trace;
   }
 
   // Runs the plan, or returns its trace if it was the last one: a case that breaks many clauses is
@@ -379,12 +378,12 @@ class CheckRun {
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
         if (auto seen = SeenAgain(shrunk.plan.plan, *trace, failing.seen)) failing.seen = *seen;
       }
-      examples_[{job.property, failing.seen.clause}] = {failing.seen, CountSteps(shrunk.plan.plan)};
-      const auto path =
-          folder_.WriteShrunk({job.property->name, failing}, shrunk.plan, shrunk.reproduced);
-      Note(path);
-      paths_[{job.property, failing.seen.clause}] = path.value_or("");
-      if (path && !late) Keep(shrunk.plan.plan, *path, failing.seen);
+      CaseFinding small(job.property->name, failing);
+      small.rank = CountSteps(shrunk.plan.plan);
+      if (Note(folder_.WriteShrunk(small, shrunk.plan, shrunk.reproduced)) && !late) {
+        Keep(small, shrunk.plan.plan);
+      }
+      examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
     });
   }
 
@@ -401,16 +400,16 @@ class CheckRun {
     return std::nullopt;
   }
 
-  // Writes the trace of a shrunk finding beside its plan in `path`. Shows the first few.
-  void Keep(const Plan& plan, const std::string& path, const Observation& seen) {
-    const std::string* const trace = TraceOf(plan);
+  // Writes the trace of a shrunk finding beside its plan. Shows the first few.
+  void Keep(const CaseFinding& small, const Plan& plan) {
+    const std::string* const trace = KeepTrace(small, plan);
     if (trace == nullptr) return;
-    Note(folder_.WriteTrace(path, *trace));
+    const std::string& path = small.path;
     // If the finding needs no faults or tasks, a C program can show it without cmapsim.
     const auto program =
-        FormatCProgram(plan, std::string(seen.clause) + ": " + seen.outcome,
+        FormatCProgram(plan, small.id + ": " + small.failing.seen.outcome,
                        std::filesystem::absolute(path).replace_extension(".c").lexically_normal());
-    if (program) Note(folder_.WriteCProgram(path, *program));
+    if (program) Note(WriteBeside(small, ".c", *program));
     if (shown_++ >= kFindingsShown) return;
     options_.show("finding, made smaller: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
                   IndentedApiTrace(*trace, kLinesShown) + "replay: " + ReplayCommand(info_, path));
@@ -421,17 +420,16 @@ class CheckRun {
     Result result = tally.result;
     result.clause = clause;
     result.property = job.property->name;
-    const auto path = paths_.find({job.property, clause});
-    result.plan = path != paths_.end() ? path->second : tally.evidence;
-    if (const auto at = examples_.find({job.property, clause}); at != examples_.end()) {
-      const auto& [seen, steps] = at->second;
-      // Notes on repetitions and on expectations stand behind the words of the first case.
-      const std::string first = Describe(tally.first_failing->seen);
-      if (!result.detail.starts_with(first)) return result;
-      result.detail = Describe(seen) + result.detail.substr(first.size());
-      result.outcome = seen.outcome;
-      result.steps = steps;
-    }
+    const auto at = examples_.find({job.property, clause});
+    result.plan = at != examples_.end() ? at->second.path : tally.evidence;
+    if (at == examples_.end() || !tally.first_failing) return result;
+    const CaseFinding& small = at->second;
+    // Notes on repetitions and on expectations stand behind the words of the first case.
+    const std::string first = Describe(tally.first_failing->seen);
+    if (!result.detail.starts_with(first)) return result;
+    result.detail = small.detail + result.detail.substr(first.size());
+    result.outcome = small.failing.seen.outcome;
+    result.steps = small.rank;
     return result;
   }
 
@@ -494,9 +492,8 @@ class CheckRun {
   };
   std::vector<SearchJob> jobs_;
   std::vector<Result> skipped_;  // of properties that cannot run on this target
-  std::map<std::pair<const Property*, std::string_view>, std::string> paths_;
-  // What each shrunk plan shows, and its number of steps.
-  std::map<std::pair<const Property*, std::string_view>, std::pair<Observation, size_t>> examples_;
+  // The plans that results name: shrunk ones with their steps as their rank, and flaky ones.
+  std::map<std::pair<const Property*, std::string_view>, CaseFinding> examples_;
   mutable std::optional<std::pair<Plan, std::string>> last_run_;  // of TraceOf
   int shown_ = 0;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge

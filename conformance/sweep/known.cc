@@ -12,13 +12,6 @@ namespace cmapsim::inline sweep {
 
 extern const EmbeddedTexts kKnownFindingTexts;
 
-const KnownFinding* KnownFindings::Find(const std::string& signature) const {
-  for (const KnownFinding& known : list) {
-    if (known.signature.Matches(signature)) return &known;
-  }
-  return nullptr;
-}
-
 ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text, std::string_view file_name) {
   const auto root = ReadYaml(text, file_name);
   if (!root) return Error(root.error());

@@ -10,26 +10,12 @@
 // A signature is a glob (sim/core/match/glob.h).
 #pragma once
 
-#include <string>
 #include <string_view>
-#include <vector>
 
+#include "conformance/search/findings/finding.h"
 #include "sim/core/error_or.h"
-#include "sim/core/match/glob.h"
 
 namespace cmapsim::inline sweep {
-
-struct KnownFinding {
-  Glob signature;
-  std::string reason;
-  std::string evidence;  // a plan that shows it
-};
-
-struct KnownFindings {
-  std::vector<KnownFinding> list;
-  // Returns the first entry that matches. Null: the finding is not known.
-  [[nodiscard]] const KnownFinding* Find(const std::string& signature) const;
-};
 
 [[nodiscard]] ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text,
                                                        std::string_view file_name);

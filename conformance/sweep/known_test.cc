@@ -43,7 +43,7 @@ std::set<std::string> EntriesFor(const Signatures& signatures, const KnownFindin
   std::set<std::string> entries;
   for (const std::string& signature : signatures) {
     const KnownFinding* entry = known.Find(signature);
-    if (entry != nullptr) entries.insert(entry->signature.text());
+    if (entry != nullptr) entries.insert(entry->id.text());
   }
   return entries;
 }
@@ -52,8 +52,8 @@ TEST_F(KnownFindingsTest, AreShownByTheirPlans) {
   const KnownFindings& known = CorosyncKnownFindings();
   for (const KnownFinding& entry : known.list) {
     const Signatures seen = Show(ReadPlan(entry.evidence));
-    EXPECT_TRUE(EntriesFor(seen, known).contains(entry.signature.text()))
-        << entry.signature.text() << "\nis not what " << entry.evidence
+    EXPECT_TRUE(EntriesFor(seen, known).contains(entry.id.text()))
+        << entry.id.text() << "\nis not what " << entry.evidence
         << " shows: " << testing::PrintToString(seen);
   }
 }
@@ -85,8 +85,8 @@ TEST_F(KnownFindingsTest, AreNotShownForAnotherFunctionOrWithoutTheFault) {
   KnownFinding& entry = known.list.front();
   Plan plan = ReadPlan(entry.evidence);
   EXPECT_FALSE(EntriesFor(Show(plan), known).empty());
-  entry.signature = Glob::Checked("crash: cmap_fd_get: host.*");
-  EXPECT_FALSE(EntriesFor(Show(plan), known).contains(entry.signature.text()));
+  entry.id = Glob::Checked("crash: cmap_fd_get: host.*");
+  EXPECT_FALSE(EntriesFor(Show(plan), known).contains(entry.id.text()));
   plan.faults.clear();
   EXPECT_EQ(Show(plan), Signatures());
 }

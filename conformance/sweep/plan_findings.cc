@@ -38,18 +38,18 @@ PlanJudge::PlanJudge(Target& target, const Expectations& expectations)
 
 void PlanJudge::JudgeEnding(std::vector<PlanFinding>& findings) const {
   const std::string ending = BadEnding(trace_);
-  if (!ending.empty()) findings.push_back({"ends as " + ending, {}, {}, {}});
+  if (!ending.empty()) findings.push_back({{"ends as " + ending}});
 }
 
 void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                              std::vector<PlanFinding>& known) const {
   for (const Observation& seen :
        cmapsim::Judge(plan, trace_, {.live = live_, .in_world = target_.info().in_world()})) {
-    PlanFinding finding = {NameOf(seen), std::string(seen.clause), seen.detail, {}};
+    PlanFinding finding = {{NameOf(seen), seen.detail}, std::string(seen.clause)};
     const bool fails = weighing_.Fails(weighing_.Of(seen));
     if (!fails && seen.conformity != Conformity::kDeparts) continue;
     if (const Expectation* expected = weighing_.ExpectationFor(seen)) {
-      finding.reason = expected->reason;
+      finding.known = expected->reason;
     }
     (fails ? unknown : known).push_back(std::move(finding));
   }
@@ -65,8 +65,8 @@ ErrorOr<void> PlanJudge::JudgeFaults(const Plan& plan, std::vector<PlanFinding>&
   for (RunFinding& found : baseline.judge->Judge(plan.faults, *run)) {
     const KnownFinding* entry =
         CorosyncKnownFindings().Find(baseline.SignatureOf(found, FaultsText(plan.faults)));
-    PlanFinding finding = {found.kind + ": " + found.function, {}, std::move(found.detail), {}};
-    if (entry != nullptr) finding.reason = entry->reason;
+    PlanFinding finding = {{found.kind + ": " + found.function, std::move(found.detail)}};
+    if (entry != nullptr) finding.known = entry->reason;
     (entry != nullptr ? known : unknown).push_back(std::move(finding));
   }
   return {};

@@ -3,15 +3,16 @@
 //
 //   PlanJudge judge(*target, CorosyncExpectations());
 //   auto findings = judge.Judge(plan);          // the gravest first
-//   findings->front().name                      // "cmap_dispatch.one: CS_OK, 0 callbacks"
+//   findings->front().id                        // "cmap_dispatch.one: CS_OK, 0 callbacks"
 //
-// The same defect has the same name in each plan that shows it.
+// The same defect has the same id in each plan that shows it.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/search/findings/finding.h"
 #include "conformance/search/tally/tally.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/target.h"
@@ -19,11 +20,8 @@
 
 namespace cmapsim::inline sweep {
 
-struct PlanFinding {
-  std::string name;
-  std::string clause;  // empty: none
-  std::string detail;
-  std::string reason;  // why it is known for this target; empty: it is new
+struct PlanFinding : Finding {
+  std::string clause = {};  // empty: none
 };
 
 class PlanJudge {

@@ -13,12 +13,12 @@ constexpr auto kNever = std::chrono::steady_clock::time_point::max();
 
 bool Shows(const std::vector<PlanFinding>& findings, std::string_view name) {
   return std::any_of(findings.begin(), findings.end(),
-                     [&](const PlanFinding& f) { return f.name == name; });
+                     [&](const PlanFinding& f) { return f.id == name; });
 }
 
 std::string Names(const std::vector<PlanFinding>& findings) {
   std::string all;
-  for (const PlanFinding& f : findings) all += f.name + (f.reason.empty() ? "\n" : " (known)\n");
+  for (const PlanFinding& f : findings) all += f.id + (f.known.empty() ? "\n" : " (known)\n");
   return all;
 }
 
@@ -37,7 +37,7 @@ class PlanFindings : public testing::Test {
 
   // Shrinks the plan as long as it shows its worst finding.
   Plan Shrink(const Plan& plan) {
-    const std::string name = Judge(plan).front().name;
+    const std::string name = Judge(plan).front().id;
     const ShrunkPlan small = ShrinkStructure(
         plan, [&](const Plan& p) { return Shows(Judge(p), name); }, kNever);
     EXPECT_TRUE(Shows(Judge(small.plan), name));
@@ -73,7 +73,7 @@ TEST_F(PlanFindings, OfACorrectPlanAreOnlyKnownOnes) {
   CMAPSIM_NEEDS_LIBCMAP();
   Open();
   const auto findings = Judge(Busy());
-  for (const PlanFinding& finding : findings) EXPECT_NE(finding.reason, "") << finding.name;
+  for (const PlanFinding& finding : findings) EXPECT_NE(finding.known, "") << finding.id;
   EXPECT_LE(CountSteps(Shrink(Busy())), 5U);
 }
 
@@ -104,7 +104,7 @@ steps: []
                     ->faults;
   const auto findings = Judge(plan);
   ASSERT_FALSE(findings.empty());
-  EXPECT_TRUE(findings.front().name.starts_with("ends as crash")) << Names(findings);
+  EXPECT_TRUE(findings.front().id.starts_with("ends as crash")) << Names(findings);
   const Plan small = Shrink(plan);
   EXPECT_EQ(small.faults.size(), 1U) << FormatPlan(small);
   EXPECT_EQ(CountSteps(small), 1U) << FormatPlan(small);

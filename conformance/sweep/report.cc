@@ -4,7 +4,6 @@
 
 #include <utility>
 
-#include "conformance/search/findings/finding_files.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -20,25 +19,19 @@ std::string FormatClasses(const UnitReport& report) {
   return text;
 }
 
-// Groups signatures that differ only in their error, by the signature without the error.
-using Groups = std::map<std::string, std::vector<std::string>>;
-
-Groups GroupByError(const UnitReport& report, const SweepVerdict& verdict) {
-  Groups groups;
-  for (const std::string& signature : verdict.fresh) {
-    std::string group = signature;
-    for (const Fault& fault : report.found.at(signature).plan.faults) {
-      const std::string whole = FaultText(fault);
-      const size_t at = group.find(whole);
-      if (at != std::string::npos) group.replace(at, whole.size(), FaultName(fault));
-    }
-    groups[group].push_back(signature);
+// Findings that differ only in their error are told together, under this name.
+std::string WithoutErrors(const SweptFinding& found) {
+  std::string group = found.id;
+  for (const Fault& fault : found.plan.faults) {
+    const std::string whole = FaultText(fault);
+    const size_t at = group.find(whole);
+    if (at != std::string::npos) group.replace(at, whole.size(), FaultName(fault));
   }
-  return groups;
+  return group;
 }
 
 // Returns "EACCES" for "host.open.errno EACCES".
-std::string ErrorsOf(const Found& found) {
+std::string ErrorsOf(const SweptFinding& found) {
   std::string text;
   for (const Fault& fault : found.plan.faults) {
     const std::string whole = FaultText(fault);
@@ -48,21 +41,18 @@ std::string ErrorsOf(const Found& found) {
   return text;
 }
 
-std::string FormatGroup(const std::string& group, const std::vector<std::string>& signatures,
-                        const UnitReport& report, const std::map<std::string, std::string>& paths) {
-  int64_t count = 0;
+std::string FormatGroup(const std::string& name, const std::vector<const SweptFinding*>& group) {
+  int64_t runs = 0;
   std::string errors;
-  for (const std::string& signature : signatures) {
-    const Found& found = report.found.at(signature);
-    count += found.count;
-    errors += " " + ErrorsOf(found);
+  for (const SweptFinding* found : group) {
+    runs += found->runs;
+    errors += " " + ErrorsOf(*found);
   }
-  const Found& first = report.found.at(signatures.front());
-  std::string text = "finding: " + group + " (" + Count(count, "time") + ")\n";
-  if (errors.size() > signatures.size()) text += "  with" + errors + "\n";
+  const SweptFinding& first = *group.front();
+  std::string text = "finding: " + name + " (" + Count(runs, "time") + ")\n";
+  if (errors.size() > group.size()) text += "  with" + errors + "\n";
   text += "  " + first.scenario + ": " + first.detail + "\n";
-  const auto path = paths.find(signatures.front());
-  return path == paths.end() ? text : text + "  " + path->second + "\n";
+  return first.path.empty() ? text : text + "  " + first.path + "\n";
 }
 
 // A finding with two faults is known if it is known for one of them.
@@ -99,43 +89,46 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
   return text + (counts.Complete() ? ": complete\n" : ": NOT COMPLETE\n");
 }
 
-SweepVerdict WeighSweep(const UnitReport& report, const KnownFindings& known) {
-  SweepVerdict verdict;
-  for (const auto& [signature, found] : report.found) {
-    const KnownFinding* entry = FindKnown(signature, found.plan.faults, known);
-    if (entry == nullptr) {
-      verdict.fresh.push_back(signature);
-    } else {
-      verdict.known[entry->signature.text()] += found.count;
-    }
+void MarkKnown(UnitReport& report, const KnownFindings& known) {
+  for (auto& [id, found] : report.found) {
+    const KnownFinding* entry = FindKnown(id, found.plan.faults, known);
+    if (entry == nullptr) continue;
+    found.known = entry->reason;
+    found.known_as = entry->id.text();
   }
-  return verdict;
 }
 
-ErrorOr<std::map<std::string, std::string>> WriteFindings(const UnitReport& report,
-                                                          const SweepVerdict& verdict,
-                                                          const std::string& folder,
-                                                          const TargetInfo& target) {
-  std::map<std::string, std::string> paths;
-  for (const std::string& signature : verdict.fresh) {
-    const Found& found = report.found.at(signature);
-    const std::string path = folder + "/sweep/" + FileNameOf(signature) + ".yaml";
-    const std::string head = FindingHead({{"finding", signature},
+ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
+                            const TargetInfo& target) {
+  for (auto& [id, found] : report.found) {
+    if (!found.known.empty()) continue;
+    const std::string path = folder + "/sweep/" + FileNameOf(id) + ".yaml";
+    const std::string head = FindingHead({{"finding", id},
                                           {"detail", found.detail},
                                           {"scenario", found.scenario},
                                           {"library", target.library},
                                           {"library sha256", target.library_sha256},
                                           {"replay", ReplayCommand(target, path)}});
     if (auto written = WriteFindingFile(path, head + FormatPlan(found.plan)); !written) {
-      return Error(written.error());
+      return written;
     }
-    paths.emplace(signature, path);
+    found.path = path;
   }
-  return paths;
+  return {};
 }
 
-std::string FormatSweep(const UnitReport& report, const SweepVerdict& verdict,
-                        const std::map<std::string, std::string>& paths) {
+std::string FormatSweep(const UnitReport& report) {
+  std::map<std::string, int64_t> known;  // runs, by entry
+  std::map<std::string, std::vector<const SweptFinding*>> groups;
+  size_t plans = 0;
+  for (const auto& [id, found] : report.found) {
+    if (found.known.empty()) {
+      groups[WithoutErrors(found)].push_back(&found);
+      ++plans;
+    } else {
+      known[found.known_as] += found.runs;
+    }
+  }
   std::string text = "call or fault                   points    faults\n";
   text += FormatClasses(report);
   text += FormatSweepCounts("one at a time", report.singles);
@@ -143,17 +136,13 @@ std::string FormatSweep(const UnitReport& report, const SweepVerdict& verdict,
   SweepCounts all = report.singles;
   all.Add(report.pairs);
   for (const std::string& one : all.not_taken) text += "not taken: " + one + "\n";
-  for (const auto& [entry, count] : verdict.known) {
-    text += "known: " + entry + " (" + Count(count, "time") + ")\n";
+  for (const auto& [entry, runs] : known) {
+    text += "known: " + entry + " (" + Count(runs, "time") + ")\n";
   }
-  const Groups groups = GroupByError(report, verdict);
-  for (const auto& [group, signatures] : groups) {
-    text += FormatGroup(group, signatures, report, paths);
-  }
-  if (verdict.Good(report)) return text + "no finding\n";
+  for (const auto& [name, group] : groups) text += FormatGroup(name, group);
+  if (report.Good()) return text + "no finding\n";
   if (groups.empty()) return text + "not complete; no finding until then\n";
-  return text + Count(groups.size(), "finding") + " in " + Count(verdict.fresh.size(), "plan") +
-         "\n";
+  return text + Count(groups.size(), "finding") + " in " + Count(plans, "plan") + "\n";
 }
 
 }  // namespace cmapsim::sweep

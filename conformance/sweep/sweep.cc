@@ -121,9 +121,13 @@ class PlanSubject : public SweepSubject {
         continue;
       }
       if (!turn.is_pair) of_one_.insert(finding.kind + ": " + FaultText(last));
-      Found& found = report_.found[baseline_.SignatureOf(finding, TextOf(trial))];
-      if (++found.count == 1)
-        found = {1, std::move(finding.detail), scenario_.name, baseline_.plan};
+      const std::string id = baseline_.SignatureOf(finding, TextOf(trial));
+      SweptFinding& found = report_.found[id];
+      if (!found.AddRuns(1, baseline_.plan.steps.size())) continue;
+      found.id = id;
+      found.detail = std::move(finding.detail);
+      found.scenario = scenario_.name;
+      found.plan = baseline_.plan;
     }
     if (!options_.pairs || turn.is_pair || !struck || !BeginsPair(last)) return tried;
     tried.ended_early = !run->has_summary || run->ending != EndingKind::kFinished;
@@ -193,12 +197,17 @@ void UnitReport::Add(UnitReport other) {
     classes[name].points += counts.points;
     classes[name].faults += counts.faults;
   }
-  for (auto& [signature, one] : std::exchange(other.found, {})) {
-    Found& kept = found[signature];
-    const int64_t count = kept.count + one.count;
-    if (kept.count == 0 || one.plan.steps.size() < kept.plan.steps.size()) kept = std::move(one);
-    kept.count = count;
+  for (auto& [id, one] : std::exchange(other.found, {})) {
+    SweptFinding& kept = found[id];
+    if (!kept.AddRuns(one.runs, one.rank)) continue;
+    one.runs = kept.runs;
+    kept = std::move(one);
   }
+}
+
+bool UnitReport::Good() const {
+  const auto is_new = [](const auto& one) { return one.second.known.empty(); };
+  return singles.Complete() && pairs.Complete() && std::ranges::none_of(found, is_new);
 }
 
 ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,

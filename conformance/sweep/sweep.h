@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "conformance/generate/scenarios.h"
+#include "conformance/search/findings/finding.h"
 #include "conformance/sweep/engine.h"
 #include "conformance/sweep/points.h"
 #include "conformance/targets/target.h"
@@ -40,12 +41,11 @@ struct SweepOptions {
   std::function<bool(int64_t more_runs)> go_on = [](int64_t) { return true; };
 };
 
-// What was found under one signature.
-struct Found {
-  int64_t count = 0;
-  std::string detail;  // from the run of `plan`
+// Its id is its signature.
+struct SweptFinding : Finding {
   std::string scenario;
-  Plan plan;  // the shortest plan that shows the finding
+  Plan plan;             // the shortest plan that shows the finding
+  std::string known_as;  // the glob of the entry that knows it
 };
 
 struct ClassCounts {  // of "poll", "service.reply.error", ...
@@ -55,9 +55,11 @@ struct ClassCounts {  // of "poll", "service.reply.error", ...
 
 struct UnitReport : Swept {
   std::map<std::string, ClassCounts> classes;  // of single faults
-  std::map<std::string, Found> found;          // by signature
+  std::map<std::string, SweptFinding> found;   // by id
 
   void Add(UnitReport other);
+  // Tells whether the sweep is complete, and all its findings are known.
+  [[nodiscard]] bool Good() const;
 };
 
 // Sweeps one plan on one target, over the target's transport. The error says why the plan cannot be

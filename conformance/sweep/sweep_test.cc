@@ -26,26 +26,21 @@ TEST(Sweep, TakesEveryFaultAtEveryPointAndFindsNothingNew) {
   const OpenTarget open = [](Transport transport) -> ErrorOr<std::unique_ptr<Target>> {
     return std::unique_ptr<Target>(OpenForTest(transport));
   };
-  const auto report = SweepAll(scenarios, {Transport::kShm, Transport::kSocket}, open, {}, 2,
-                               [](int64_t, int64_t) {});
+  auto report = SweepAll(scenarios, {Transport::kShm, Transport::kSocket}, open, {}, 2,
+                         [](int64_t, int64_t) {});
   ASSERT_TRUE(report) << report.error();
-  const SweepVerdict verdict = WeighSweep(*report, CorosyncKnownFindings());
-  const std::string text = FormatSweep(*report, verdict, {});
+  MarkKnown(*report, CorosyncKnownFindings());
   RecordProperty("runs", std::to_string(report->singles.runs));
   EXPECT_GT(report->singles.runs, 4'000 * static_cast<int64_t>(scenarios.size()));
-  EXPECT_TRUE(report->singles.Complete()) << text;
-  EXPECT_TRUE(verdict.fresh.empty()) << text;
+  EXPECT_TRUE(report->Good()) << FormatSweep(*report);
   if (scenarios.size() < all.size()) return;  // a share does not meet every known finding
   // No entry may be wider than needed. Each must match a finding, and one with a glob must match
   // several signatures.
   std::map<std::string, int> met;
-  for (const auto& [signature, found] : report->found) {
-    if (const KnownFinding* entry = CorosyncKnownFindings().Find(signature))
-      ++met[entry->signature.text()];
-  }
+  for (const auto& [id, found] : report->found) ++met[found.known_as];
   for (const KnownFinding& entry : CorosyncKnownFindings().list) {
-    const int least = entry.signature.text().find('*') == std::string::npos ? 1 : 2;
-    EXPECT_GE(met[entry.signature.text()], least) << entry.signature.text();
+    const int least = entry.id.text().find('*') == std::string::npos ? 1 : 2;
+    EXPECT_GE(met[entry.id.text()], least) << entry.id.text();
   }
 }
 

@@ -10,7 +10,7 @@
 #include "conformance/fixed/fixed_cases.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
-#include "conformance/search/findings/finding_files.h"
+#include "conformance/search/findings/finding_folder.h"
 #include "conformance/search/runner.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"

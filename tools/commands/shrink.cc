@@ -49,9 +49,8 @@ const PlanFinding* Choose(const std::vector<PlanFinding>& findings, const std::s
   return nullptr;
 }
 
-const PlanFinding* Find(const std::vector<PlanFinding>& findings, const std::string& name) {
-  const auto at = std::find_if(findings.begin(), findings.end(),
-                               [&](const PlanFinding& finding) { return finding.name == name; });
+const PlanFinding* Find(const std::vector<PlanFinding>& findings, const std::string& id) {
+  const auto at = std::ranges::find(findings, id, &Finding::id);
   return at == findings.end() ? nullptr : &*at;
 }
 
@@ -72,7 +71,7 @@ class ShrinkRun {
         (Clock::now() - begin);
     const PlanFinding* chosen = Choose(*findings, options_.clause);
     if (chosen == nullptr) return SayNothingFound(*findings);
-    name_ = chosen->name;
+    name_ = chosen->id;
     Inform("cmapsim: it shows: " + name_);
     plan = WithExplicitSchedule(std::move(plan));
     const size_t steps = CountSteps(plan);
@@ -87,7 +86,7 @@ class ShrinkRun {
     Inform("cmapsim: " + options_.run.plan + " shows nothing bad on " + target_.info().name +
            (options_.clause.empty() ? "" : " that matches --clause"));
     for (const PlanFinding& other : findings) {
-      Inform("cmapsim: it shows: " + other.name);
+      Inform("cmapsim: it shows: " + other.id);
     }
     return kConforms;
   }
@@ -119,8 +118,8 @@ class ShrinkRun {
     } else {
       Inform("cmapsim: it still shows: " + name_ + (still->detail.empty() ? "" : ": ") +
              still->detail);
-      if (!still->reason.empty()) {
-        Inform("cmapsim: known departure: " + still->reason);
+      if (!still->known.empty()) {
+        Inform("cmapsim: known departure: " + still->known);
       }
     }
     const std::string trace = IndentedApiTrace(judge_.trace(), kTraceLines);

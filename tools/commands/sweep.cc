@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -14,6 +13,7 @@
 
 #include "conformance/generate/scenarios.h"
 #include "conformance/report/progress.h"
+#include "conformance/search/lists.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/match/glob.h"
@@ -142,8 +142,6 @@ std::string_view OptionOfPrograms(const ProgramSweepLine& given) {
   return {};
 }
 
-using NoFiles = std::map<std::string, std::string>;
-
 // Returns the exit status, or an error. After trouble, prints the findings until then.
 ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (const std::string_view name = OptionOfPrograms(options.of_program); !name.empty()) {
@@ -167,32 +165,31 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   TakeInterrupt();
   SweepWatch watch(scenarios->size() * transports.size(), options.jobs, *for_ns);
   sweep.go_on = [&watch](int64_t more_runs) { return watch.GoOn(more_runs); };
-  const auto report = SweepAll(
+  auto report = SweepAll(
       *scenarios, transports, [&](Transport transport) { return bench->OpenSimulated(transport); },
       sweep, options.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });
   watch.End();
   if (!report) return Error(report.error());
-  const SweepVerdict verdict = WeighSweep(*report, *known);
+  MarkKnown(*report, *known);
   TargetInfo info;
   info.library = bench->library.path;
   info.library_sha256 = bench->library.sha256;
   info.service = "sim";
   const std::string& folder = options.output.empty() ? options.findings_folder : options.output;
-  const auto paths = WriteFindings(*report, verdict, folder, info);
-  const std::string head = std::to_string(scenarios->size()) +
-                           (scenarios->size() == 1 ? " scenario, " : " scenarios, ") +
-                           (options.transport == "both" ? "shm and socket" : options.transport);
-  const std::string text = head + "\n" + FormatSweep(*report, verdict, paths.value_or(NoFiles()));
+  const auto kept = WriteFindings(*report, folder, info);
+  const std::string text = Count(scenarios->size(), "scenario") + ", " +
+                           (options.transport == "both" ? "shm and socket" : options.transport) +
+                           "\n" + FormatSweep(*report);
   if (auto written = WriteText(text); !written) return Error(written.error());
   if (!report->trouble.empty()) {
     return Error("the sweep is not complete: " + report->trouble);
   }
-  if (!paths) return Error(paths.error());
+  if (!kept) return Error(kept.error());
   if (Interrupted()) return kInterruptedStatus;
   if (report->stopped()) {
     return Error("the sweep is not complete: the time was over; give it more with --for");
   }
-  return verdict.Good(*report) ? kConforms : kFinding;
+  return report->Good() ? kConforms : kFinding;
 }
 
 int Run(const SweepCommandOptions& options) {

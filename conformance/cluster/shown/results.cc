@@ -39,7 +39,7 @@ void AddClause(const ClusterResults& results, const std::string& clause, Json& t
                                {"verdict", verdict},
                                {"compatible", verdict},
                                {"cases", results.runs},
-                               {"detail", fails ? cause->text : ""},
+                               {"detail", fails ? cause->detail : ""},
                                {"plan", fails ? Json(cause->path) : Json()}});
   target["situations"].push_back({{"clause", clause},
                                   {"situation", "cluster"},
@@ -56,7 +56,7 @@ std::string FormatClusterResults(const ClusterResults& results) {
   std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
   for (const ClusterCause& cause : results.causes) {
     text += fmt::format("\n{}, in {}\n  {}\n  replay: {}\n", cause.id, Count(cause.runs, "run"),
-                        cause.text, cause.replay);
+                        cause.detail, cause.replay);
   }
   return text + "\nagain: " + results.command + "\n" + OutcomeLine(results) + "\n";
 }
@@ -96,7 +96,7 @@ std::string FormatClusterJson(const ClusterResults& results) {
                                 {"situation", cause.id},
                                 {"cases", cause.runs},
                                 {"of", results.runs},
-                                {"detail", cause.text},
+                                {"detail", cause.detail},
                                 {"also", Json::array()}});
     target["plans"].push_back({{"plan", cause.path},
                                {"clauses", Json::array({cause.id})},

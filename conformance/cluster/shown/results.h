@@ -6,17 +6,15 @@
 #include <string>
 #include <vector>
 
+#include "conformance/search/findings/finding.h"
+
 namespace cmapsim::inline cluster {
 
 // All runs with one id.
-struct ClusterCause {
-  std::string id;
-  std::string text;  // of the plan below
-  int64_t runs = 0;
-  std::string plan = {};  // its text
-  std::string trace = {};
-  std::string path = {};    // of the plan
-  std::string replay = {};  // a command
+struct ClusterCause : Finding {
+  std::string plan;  // its text
+  std::string trace;
+  std::string replay;  // a command
 };
 
 struct ClusterResults {

@@ -29,10 +29,17 @@ std::string TroubleKind(const Trial& trial) {
 
 }  // namespace
 
-int64_t ProgramCause::count() const {
-  int64_t all = 0;
-  for (const auto& [text, runs] : faults) all += runs;
-  return all;
+bool ProgramCause::AddRun(size_t index, const Trial& with) {
+  ++faults[TroubleText(with)];
+  return AddRuns(1, index);
+}
+
+void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial with) {
+  detail = found.detail;
+  finding = std::move(found);
+  site = StrikeSite(in);
+  run = std::move(in);
+  trial = std::move(with);
 }
 
 std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, const Trial& trial) {
@@ -60,22 +67,15 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
 
 bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramOutcome& run,
                      const Trial& trial) {
-  const auto [at, fresh] = entries_.try_emplace(CauseKey(finding, run, trial));
-  Entry& entry = at->second;
-  if (fresh || index < entry.index) {
-    std::map<std::string, int64_t> faults = std::move(entry.cause.faults);
-    entry = {index, {finding, StrikeSite(run), std::move(faults), trial, {}, run, {}, false}};
-  }
-  ++entry.cause.faults[TroubleText(trial)];
-  return fresh;
+  ProgramCause& cause = causes_[CauseKey(finding, run, trial)];
+  if (cause.AddRun(index, trial)) cause.SetExample(finding, run, trial);
+  return cause.runs == 1;
 }
 
 std::vector<ProgramCause> CauseTable::Take() {
-  std::multimap<size_t, ProgramCause*> in_order;
-  for (auto& [key, entry] : entries_) in_order.emplace(entry.index, &entry.cause);
   std::vector<ProgramCause> causes;
-  for (const auto& [index, cause] : in_order) causes.push_back(std::move(*cause));
-  entries_.clear();
+  for (auto& [key, cause] : std::exchange(causes_, {})) causes.push_back(std::move(cause));
+  std::ranges::stable_sort(causes, {}, &Finding::rank);
   SortByKind(causes);
   return causes;
 }

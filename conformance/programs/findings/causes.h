@@ -13,11 +13,12 @@
 
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judge_program.h"
+#include "conformance/search/findings/finding.h"
 
 namespace cmapsim::inline programs {
 
-// Findings that come from one defect.
-struct ProgramCause {
+// Findings that come from one defect. It gets its id when it is told (program_report.h).
+struct ProgramCause : Finding {
   ProgramFinding finding;
   CallSite site;                          // where the fault struck
   std::map<std::string, int64_t> faults;  // by text: the number of runs with this fault
@@ -27,7 +28,9 @@ struct ProgramCause {
   ProgramOutcome baseline;  // of the plan without the trial
   bool repeated = false;    // a second run showed the finding again
 
-  [[nodiscard]] int64_t count() const;
+  // Counts the run with this number. Returns whether it is the first.
+  bool AddRun(size_t index, const Trial& with);
+  void SetExample(ProgramFinding found, ProgramOutcome in, Trial with);
 };
 
 class CauseTable {
@@ -39,11 +42,7 @@ class CauseTable {
   [[nodiscard]] std::vector<ProgramCause> Take();
 
  private:
-  struct Entry {
-    size_t index;
-    ProgramCause cause;
-  };
-  std::map<std::string, Entry> entries_;  // by CauseKey
+  std::map<std::string, ProgramCause> causes_;  // by CauseKey
 };
 
 // Puts the worst first. Causes of one kind keep their order.

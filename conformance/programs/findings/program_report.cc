@@ -8,7 +8,6 @@
 #include "conformance/programs/lines.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/findings/finding_files.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/shell.h"
@@ -43,6 +42,13 @@ std::string FaultsOf(const ProgramCause& cause) {
   return text;
 }
 
+// The id without its number.
+std::string PlainId(const ProgramCause& cause) {
+  std::string id(FindingKindName(cause.finding.kind));
+  if (!cause.site.function.empty()) id += "-" + cause.site.function;
+  return FileNameOf(id + "-" + cause.faults.begin()->first);
+}
+
 std::string Headline(const ProgramCause& cause) {
   std::string text(FindingKindName(cause.finding.kind));
   const std::string called = Called(cause);
@@ -70,11 +76,11 @@ std::string TroubleSentences(const Trial& trial) {
 std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      const std::string& folder) {
   const FindingKind kind = cause.finding.kind;
-  std::string text = "finding: " + Headline(cause) + "\nid: " + CauseId(cause) + "\n\n" +
+  std::string text = "finding: " + Headline(cause) + "\nid: " + PlainId(cause) + "\n\n" +
                      command.Text() + "\n" + std::string(FindingKindSentence(kind)) + "\n" +
-                     "Here " + cause.finding.detail + ".\n\nWhat goes wrong:\n" +
+                     "Here " + cause.detail + ".\n\nWhat goes wrong:\n" +
                      TroubleSentences(cause.trial);
-  text += "The same came of " + Count(cause.count(), "run") + " with: " + FaultsOf(cause) + ".\n";
+  text += "The same came of " + Count(cause.runs, "run") + " with: " + FaultsOf(cause) + ".\n";
   if (!cause.run.struck.empty()) text += "\nWhere it strikes:\n";
   for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
   if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
@@ -88,9 +94,9 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
 
 // Removes old folders of findings, and nothing else. A folder of a known finding stays, because the
 // user's expectations may refer to it.
-void RemoveOld(const std::string& folder, const std::vector<ToldCause>& told) {
+void RemoveOld(const std::string& folder, const std::vector<ProgramCause>& causes) {
   std::set<std::string> old = ReadFindingIds(folder).value_or(std::set<std::string>());
-  for (const ToldCause& one : told) {
+  for (const ProgramCause& one : causes) {
     if (!one.known.empty()) old.erase(one.id);
   }
   std::error_code error;
@@ -119,8 +125,7 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                                      DiffOf(cause.baseline.files, cause.run.files))},
       {"trace.txt", cause.run.trace}};
   for (const auto& [name, text] : files) {
-    const auto written = WriteFindingFile(fs::path(folder) / name, text);
-    if (!written) return Error(written.error());
+    if (auto written = WriteFindingFile(fs::path(folder) / name, text); !written) return written;
   }
   return {};
 }
@@ -144,36 +149,26 @@ std::string ProgramCommand::TextAnywhere() const {
 
 std::string ProgramCommand::Name() const { return program.substr(program.rfind('/') + 1); }
 
-std::string CauseId(const ProgramCause& cause) {
-  std::string id(FindingKindName(cause.finding.kind));
-  if (!cause.site.function.empty()) id += "-" + cause.site.function;
-  return FileNameOf(id + "-" + cause.faults.begin()->first);
-}
-
-std::vector<ToldCause> TellCauses(std::vector<ProgramCause> causes,
-                                  const std::map<std::string, std::string>& known) {
-  std::vector<ToldCause> told;
+void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
   std::map<std::string, int> same;
   for (ProgramCause& cause : causes) {
-    std::string id = CauseId(cause);
-    const int number = ++same[id];
-    if (number > 1) id.append("-").append(std::to_string(number));
-    const auto reason = known.find(id);
-    told.push_back({std::move(cause), id, reason == known.end() ? "" : reason->second, {}});
+    cause.id = PlainId(cause);
+    const int number = ++same[cause.id];
+    if (number > 1) cause.id.append("-").append(std::to_string(number));
+    if (const KnownFinding* entry = known.Find(cause.id)) cause.known = entry->reason;
   }
-  return told;
 }
 
 ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::string& folder,
-                                   std::vector<ToldCause>& told, bool whole) {
-  if (whole) RemoveOld(folder, told);
+                                   std::vector<ProgramCause>& causes, bool whole) {
+  if (whole) RemoveOld(folder, causes);
   ErrorOr<void> all;
-  for (ToldCause& one : told) {
+  for (ProgramCause& one : causes) {
     if (!one.known.empty()) continue;
     const std::string path = folder + "/" + one.id;
-    auto written = WriteOne(one.cause, command, path);
+    auto written = WriteOne(one, command, path);
     if (written) {
-      one.folder = path;
+      one.path = path;
     } else if (all) {
       all = written;
     }
@@ -192,15 +187,16 @@ ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& folder) {
   return ids;
 }
 
-std::string FormatCauses(const std::vector<ToldCause>& told) {
+std::string FormatCauses(const std::vector<ProgramCause>& causes) {
   std::string text;
-  for (const auto& [cause, id, known, folder] : told) {
-    if (!known.empty()) continue;
-    text += "finding: " + Headline(cause) + " (" + Count(cause.count(), "run") + ")\n";
-    text += "  " + cause.finding.detail + "\n";
+  for (const ProgramCause& cause : causes) {
+    if (!cause.known.empty()) continue;
+    text += "finding: " + Headline(cause) + " (" + Count(cause.runs, "run") + ")\n";
+    text += "  " + cause.detail + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
-    text += folder.empty() ? "  its plan, which could not be written:\n" + FormatPlan(cause.plan)
-                           : "  " + folder + "\n";
+    text += cause.path.empty()
+                ? "  its plan, which could not be written:\n" + FormatPlan(cause.plan)
+                : "  " + cause.path + "\n";
   }
   return text;
 }
@@ -209,7 +205,7 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
   if (causes.empty()) return {};
   std::string text = "libcmap and libqb do so to any program, which does not decide the result:\n";
   for (const ProgramCause& cause : causes) {
-    text += "  " + Headline(cause) + " (" + Count(cause.count(), "run") + "), with " +
+    text += "  " + Headline(cause) + " (" + Count(cause.runs, "run") + "), with " +
             FaultsOf(cause) + "\n";
   }
   return text;

@@ -2,9 +2,9 @@
 // summary.
 //
 //   const ProgramCommand command = {"/usr/sbin/corosync-cmapctl", {"-g", "totem.token"}};
-//   std::vector<ToldCause> told = TellCauses(std::move(report.causes), known);
-//   auto written = WriteProgramFindings(command, folder, told, true);
-//   std::string text = FormatCauses(told);
+//   NameCauses(report.causes, known);
+//   auto written = WriteProgramFindings(command, folder, report.causes, true);
+//   std::string text = FormatCauses(report.causes);
 //
 // A folder has
 //   plan.yaml      the shortest plan that shows the finding
@@ -14,7 +14,6 @@
 //   trace.txt      the run, with the interposed calls
 #pragma once
 
-#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -39,33 +38,22 @@ struct ProgramCommand {
   [[nodiscard]] std::string Name() const;  // the name of the program's file
 };
 
-// Returns an id that stays the same in each build of the program:
-// "wrong-answer-cmap_iter_next-error".
-[[nodiscard]] std::string CauseId(const ProgramCause& cause);
-
-// A cause with the id that reports use.
-struct ToldCause {
-  ProgramCause cause;
-  std::string id;      // from CauseId; the second cause with this id ends with "-2", and so on
-  std::string known;   // why the cause does not count; empty: it counts
-  std::string folder;  // the folder with its files; empty: there is none
-};
-// `known`: reasons by id.
-[[nodiscard]] std::vector<ToldCause> TellCauses(std::vector<ProgramCause> causes,
-                                                const std::map<std::string, std::string>& known);
+// Gives each cause an id that stays the same in each build of the program, and marks the known
+// ones: "wrong-answer-cmap_iter_next-error". The second cause with an id ends with "-2", and so on.
+void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
 
 // Writes a folder for each cause that counts. `whole`: the search was complete, so the folders of
 // findings that it did not meet are removed. After an error, such as a full disk, the written files
 // stay.
 [[nodiscard]] ErrorOr<void> WriteProgramFindings(const ProgramCommand& command,
                                                  const std::string& folder,
-                                                 std::vector<ToldCause>& told, bool whole);
+                                                 std::vector<ProgramCause>& causes, bool whole);
 inline constexpr std::string_view kTrialFile = "trial.yaml";
 // Returns the ids of the findings in a folder that WriteProgramFindings wrote.
 [[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& folder);
 
 // Formats the causes that count. If a cause has no folder, the text has its plan.
-[[nodiscard]] std::string FormatCauses(const std::vector<ToldCause>& told);
+[[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes);
 // Formats the defects of the client libraries, with one line for each cause.
 [[nodiscard]] std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes);
 

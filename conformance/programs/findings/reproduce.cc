@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judge_run.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/shrinker.h"
@@ -32,10 +31,7 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
   auto finding = RunJudge(baseline).Find(trial, *run, runner);
   if (!finding || finding->kind != cause.finding.kind) return false;
   if (!key.empty() && CauseKey(*finding, *run, trial) != key) return false;
-  cause.finding = std::move(*finding);
-  cause.site = StrikeSite(*run);
-  cause.trial = Trial(trial);
-  cause.run = std::move(*run);
+  cause.SetExample(std::move(*finding), std::move(*run), trial);
   cause.baseline = baseline.run;
   cause.plan = std::move(plan);
   return true;
@@ -94,7 +90,7 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
 std::string NotRepeated(const ProgramCause& cause) {
   return "left out, because a second run with " + TroubleText(cause.trial) +
          " did not show it: " + std::string(FindingKindName(cause.finding.kind)) + ", " +
-         cause.finding.detail;
+         cause.detail;
 }
 
 }  // namespace cmapsim::programs

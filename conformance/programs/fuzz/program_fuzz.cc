@@ -8,7 +8,6 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judge_run.h"
 #include "conformance/programs/trials/draw_trial.h"
@@ -188,10 +187,7 @@ class Fuzzer {
     // This check comes before shrinking, because most findings come again and again.
     if (!met_.insert(CauseKey(*result.finding, result.run, one.trial)).second) return;
     ProgramCause cause;
-    cause.finding = std::move(*result.finding);
-    cause.site = StrikeSite(result.run);
-    cause.trial = one.trial;
-    cause.run = std::move(result.run);
+    cause.SetExample(std::move(*result.finding), std::move(result.run), one.trial);
     Plan given = given_;
     given.transport = one.transport;
     Confirm(cause, grounds_.at(one.transport).baseline,
@@ -201,7 +197,7 @@ class Fuzzer {
       return;
     }
     if (!causes_.insert(CauseKey(cause.finding, cause.run, cause.trial)).second) return;
-    cause.faults[TroubleText(cause.trial)] = 1;
+    cause.AddRun(0, cause.trial);
     if (!cause.finding.library.empty()) return report_.of_libraries.push_back(std::move(cause));
     ++report_.state.findings[cause.finding.kind];
     report_.causes.push_back(std::move(cause));

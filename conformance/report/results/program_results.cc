@@ -16,11 +16,11 @@ namespace {
 
 RecordedCause RecordOf(const ProgramCause& cause) {
   return {.kind = std::string(FindingKindName(cause.finding.kind)),
-          .detail = cause.finding.detail,
+          .detail = cause.detail,
           .call = cause.site.function,
           .from = cause.site.program,
           .faults = {cause.faults.begin(), cause.faults.end()},
-          .runs = cause.count(),
+          .runs = cause.runs,
           .repeated = cause.repeated};
 }
 
@@ -54,30 +54,29 @@ std::string OutputToShow(const ProgramCause& cause) {
          (text.size() > kMost ? " ...\n" : "");
 }
 
-RecordedFinding RecordOf(const ToldCause& told, const ProgramCommand& command) {
+RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& command) {
   const std::string plan =
-      told.folder.empty() ? "plan.yaml" : AbsoluteWord(told.folder + "/plan.yaml");
-  return {.id = told.id,
-          .cause = RecordOf(told.cause),
-          .known = told.known,
-          .folder = told.folder,
-          .sentence = std::string(FindingKindSentence(told.cause.finding.kind)),
-          .plan = FormatPlan(told.cause.plan),
+      cause.path.empty() ? "plan.yaml" : AbsoluteWord(cause.path + "/plan.yaml");
+  return {.id = cause.id,
+          .cause = RecordOf(cause),
+          .known = cause.known,
+          .folder = cause.path,
+          .sentence = std::string(FindingKindSentence(cause.finding.kind)),
+          .plan = FormatPlan(cause.plan),
           .again = command.cmapsim + " run --plan=" + plan + command.run_words + " -- " +
                    command.TextAnywhere(),
-          .output = OutputToShow(told.cause),
-          .trace = LinesToShow(told.cause.run.trace)};
+          .output = OutputToShow(cause),
+          .trace = LinesToShow(cause.run.trace)};
 }
 
-std::string Failure(const ToldCause& told) {
+std::string Failure(const ProgramCause& cause) {
   std::string evidence;
-  for (const auto& [fault, runs] : told.cause.faults) {
+  for (const auto& [fault, runs] : cause.faults) {
     evidence += "fault: " + fault + ", in " + std::to_string(runs) + " runs\n";
   }
-  if (!told.cause.site.function.empty()) evidence += "call: " + told.cause.site.function + "\n";
-  if (!told.folder.empty()) evidence += "folder: " + told.folder + "\n";
-  return JunitElement("failure", {{"message", told.cause.finding.detail}, {"type", told.id}},
-                      evidence);
+  if (!cause.site.function.empty()) evidence += "call: " + cause.site.function + "\n";
+  if (!cause.path.empty()) evidence += "folder: " + cause.path + "\n";
+  return JunitElement("failure", {{"message", cause.detail}, {"type", cause.id}}, evidence);
 }
 
 }  // namespace
@@ -91,8 +90,8 @@ std::string FormatProgramJson(const ProgramResults& results) {
                            .notes = results.notes,
                            .trouble = results.trouble,
                            .search_ms = std::llround(results.seconds * 1000)};
-  for (const ToldCause& told : results.findings) {
-    search.findings.push_back(RecordOf(told, results.command));
+  for (const ProgramCause& cause : results.findings) {
+    search.findings.push_back(RecordOf(cause, results.command));
   }
   for (const ProgramCause& cause : results.of_libraries) {
     search.of_libraries.push_back({RecordOf(cause), std::string(cause.finding.library)});
@@ -108,8 +107,8 @@ std::string FormatProgramJunit(const ProgramResults& results) {
   for (const auto& [what, count] : results.counts) suite.AddProperty(what, std::to_string(count));
   for (const FindingKind kind : AllFindingKinds()) {
     std::string failures;
-    for (const ToldCause& told : results.findings) {
-      if (told.cause.finding.kind == kind && told.known.empty()) failures += Failure(told);
+    for (const ProgramCause& cause : results.findings) {
+      if (cause.finding.kind == kind && cause.known.empty()) failures += Failure(cause);
     }
     suite.AddCase(std::string(FindingKindName(kind)), failures);
   }

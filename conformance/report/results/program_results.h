@@ -29,7 +29,7 @@ struct ProgramResults {
   std::string outcome;                                  // the last line: "2 findings"
   int status = 0;                                       // the exit status
   double seconds = 0;
-  std::vector<ToldCause> findings;
+  std::vector<ProgramCause> findings;
   std::vector<ProgramCause> of_libraries;  // defects of the client libraries, which do not count
 };
 

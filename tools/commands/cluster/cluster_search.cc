@@ -15,7 +15,6 @@
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/findings/finding_files.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/duration_problem.h"
@@ -48,16 +47,15 @@ class Searcher {
     if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
     if (Interrupted()) results_.trouble = "interrupted";
     for (auto& [id, found] : found_) {
-      if (auto written = Write(found.cause); !written) return Error(written.error());
-      results_.causes.push_back(found.cause);
+      if (auto written = Write(found); !written) return Error(written.error());
+      results_.causes.push_back(found);
     }
     return Tell();
   }
 
  private:
-  struct Found {
-    ClusterCause cause;
-    ClusterPlan plan;  // the smallest that has shown it
+  struct Found : ClusterCause {
+    ClusterPlan smallest;  // of the runs that have shown it
   };
 
   ErrorOr<void> Prepare() {
@@ -127,13 +125,14 @@ class Searcher {
       }
       Found& found = found_[finding.id];
       const ClusterPlan plan = PlanOf(index);
-      const auto size = [](const ClusterPlan& one) { return one.steps.size() * one.nodes.size(); };
-      if (++found.cause.runs == 1) {
+      if (!found.AddRuns(1, plan.steps.size() * plan.nodes.size())) continue;
+      if (found.runs == 1) {
         progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id);
-      } else if (size(plan) >= size(found.plan)) {
-        continue;
       }
-      found = {{finding.id, {}, found.cause.runs, FormatClusterPlan(plan), result}, plan};
+      found.id = finding.id;
+      found.plan = FormatClusterPlan(plan);
+      found.trace = result;
+      found.smallest = plan;
     }
     return options_.verdict.bisect.empty() || found_.empty();
   }
@@ -145,12 +144,12 @@ class Searcher {
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
       const Found& found = *all[static_cast<size_t>(i)];
-      const ClusterPlan plan = ShrinkFor(found.cause.id, found.plan, builds_, options_.shrink_runs);
+      const ClusterPlan plan = ShrinkFor(found.id, found.smallest, builds_, options_.shrink_runs);
       return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan, builds_);
     };
     auto done = InProcesses(std::ssize(all), options_.jobs, shrink,
                             [&](int64_t i, const std::string& both) {
-                              ClusterCause& cause = all[static_cast<size_t>(i)]->cause;
+                              ClusterCause& cause = *all[static_cast<size_t>(i)];
                               cause.plan = both.substr(0, both.find('\0'));
                               cause.trace = both.substr(cause.plan.size() + 1);
                               progress_.Update(i + 1, std::ssize(all));
@@ -164,11 +163,11 @@ class Searcher {
     const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
     for (const ClusterEvent& event : trace.events) {
       if (event.kind != Happening::kFinding || !event.text.starts_with(cause.id + " ")) continue;
-      cause.text = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
-                   event.text.substr(cause.id.size() + 1);
+      cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
+                     event.text.substr(cause.id.size() + 1);
     }
-    if (cause.text.empty()) {
-      cause.text = "it did not show again; do the plan's commands depend on the machine?";
+    if (cause.detail.empty()) {
+      cause.detail = "it did not show again; do the plan's commands depend on the machine?";
       results_.trouble = cause.id + " is flaky";
     }
     const std::string folder = options_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
@@ -176,10 +175,10 @@ class Searcher {
     const std::string name = folder + "/" + FileNameOf(cause.id);
     cause.path = name + ".yaml";
     cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
-    const std::string head = Commented(cause.id + ": " + cause.text + "\nreplay: " + cause.replay);
-    auto written = WriteFindingFile(name + ".trace", cause.trace);
-    if (written) written = WriteFindingFile(cause.path, head + cause.plan);
-    return written ? ErrorOr<void>() : Error(written.error());
+    const std::string head =
+        Commented(cause.id + ": " + cause.detail + "\nreplay: " + cause.replay);
+    if (auto written = WriteFindingFile(name + ".trace", cause.trace); !written) return written;
+    return WriteFindingFile(cause.path, head + cause.plan);
   }
 
   void Describe() {

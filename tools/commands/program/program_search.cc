@@ -138,7 +138,7 @@ std::string Findings(size_t count) {
 
 std::string FormatText(const ProgramResults& results, const ProgramFindings& found) {
   size_t known = 0;
-  for (const ToldCause& told : results.findings) known += told.known.empty() ? 0 : 1;
+  for (const Finding& told : results.findings) known += told.known.empty() ? 0 : 1;
   return found.head + FormatLibraryCauses(results.of_libraries) +
          (known == 0 ? "" : "known: " + Findings(known) + "\n") + FormatCauses(results.findings) +
          results.outcome + "\n";
@@ -265,7 +265,9 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   if (!options.known.empty()) {
     const auto ids = ReadFindingIds(options.known);
     if (!ids) return Error("--baseline=" + ids.error());
-    for (const std::string& id : *ids) search.known.emplace(id, "in " + options.known);
+    for (const std::string& id : *ids) {
+      if (search.known.Find(id) == nullptr) search.known.AddId(id, "in " + options.known);
+    }
   }
   if (!options.plan.empty()) {
     auto plan = ReadProgramPlan(options.plan);
@@ -299,14 +301,15 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
   results.counts = found.counts;
   results.notes = found.baseline.told;
   results.seconds = found.seconds;
-  results.findings = TellCauses(std::move(found.causes), search.known);
+  results.findings = std::move(found.causes);
+  NameCauses(results.findings, search.known);
   results.of_libraries = std::move(found.of_libraries);
   const auto written = WriteProgramFindings(search.command, folder + "/" + search.command.Name(),
                                             results.findings, found.whole && found.trouble.empty());
   results.trouble = found.trouble.empty() && !written ? written.error() : found.trouble;
   const auto fresh =
       static_cast<size_t>(std::count_if(results.findings.begin(), results.findings.end(),
-                                        [](const ToldCause& told) { return told.known.empty(); }));
+                                        [](const Finding& told) { return told.known.empty(); }));
   results.outcome = Findings(fresh);
   results.status = found.interrupted          ? kInterruptedStatus
                    : !results.trouble.empty() ? kTrouble

@@ -10,7 +10,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -55,7 +54,7 @@ struct ProgramSearch {
   std::string path;  // of the program's file
   Plan plan;
   BaselineOptions baseline;
-  std::map<std::string, std::string> known;  // why findings do not count, by id
+  KnownFindings known;
   // One of these is empty: runs are on the virtual host, or in worlds.
   std::vector<std::unique_ptr<SnapshotProgram>> programs;
   std::vector<std::unique_ptr<WorldProgram>> worlds;

@@ -59,7 +59,7 @@ void ReadList(FieldReader& fields, const List& list, ExpectationOptions& options
 }
 
 // Adds the file's expectations to the options.
-ErrorOr<void> ReadFileOf(ExpectationOptions& options, std::map<std::string, std::string>& known) {
+ErrorOr<void> ReadFileOf(ExpectationOptions& options, KnownFindings& known) {
   if (options.file.empty()) return {};
   const auto text = ReadFile(options.file);
   if (!text) return Error("--expectations=" + options.file + ": " + text.error());
@@ -72,7 +72,7 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, std::map<std::string, std:
   for (const YamlNode* const node : fields.Maps("known")) {
     FieldReader one(*node, options.file);
     const std::string finding = one.Text("finding");
-    known[finding] = one.Text("reason");
+    known.AddId(finding, one.Text("reason"));
     if (auto error = one.Finish()) return Error(*error);
   }
   if (auto error = fields.Finish()) return Error(*error);

@@ -15,12 +15,12 @@
 //     - {finding: left-open-cmap_initialize-error, reason: issue 42}
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
+#include "conformance/search/findings/finding.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 
@@ -41,7 +41,7 @@ void AddExpectationOptions(CommandLine& line, ExpectationOptions& options);
 struct GivenExpectations {
   ProgramExpectations every_run;
   std::vector<Pattern> ignored;
-  std::map<std::string, std::string> known;  // ids of findings, with the reason
+  KnownFindings known;
 };
 
 [[nodiscard]] ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options);

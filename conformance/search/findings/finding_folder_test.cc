@@ -1,4 +1,4 @@
-#include "conformance/search/findings/finding_files.h"
+#include "conformance/search/findings/finding_folder.h"
 
 #include <gtest/gtest.h>
 
@@ -20,7 +20,7 @@ class FindingIndex : public testing::Test {
   void Touch(const std::string& name) const { std::ofstream(folder_ / name) << "x"; }
   [[nodiscard]] bool Has(const std::string& name) const { return fs::exists(folder_ / name); }
 
-  const fs::path folder_ = fs::path(testing::TempDir()) / "finding_files_test";
+  const fs::path folder_ = fs::path(testing::TempDir()) / "finding_folder_test";
 };
 
 TEST_F(FindingIndex, NamesAFolderByLibraryAndSeed) {

@@ -1,0 +1,68 @@
+#include "conformance/search/findings/finding.h"
+
+#include <cctype>
+#include <filesystem>
+#include <system_error>
+
+#include "conformance/search/findings/atomic_file.h"
+#include "sim/core/text.h"
+
+namespace cmapsim::inline search {
+
+bool Finding::AddRuns(int64_t more, size_t their_rank) {
+  const bool is_example = runs == 0 || their_rank < rank;
+  if (is_example) rank = their_rank;
+  runs += more;
+  return is_example;
+}
+
+const KnownFinding* KnownFindings::Find(const std::string& id) const {
+  for (const KnownFinding& known : list) {
+    if (known.id.Matches(id)) return &known;
+  }
+  return nullptr;
+}
+
+void KnownFindings::AddId(std::string_view id, std::string reason) {
+  std::string escaped;
+  for (const char c : id) escaped.append({'\\', c});
+  list.insert(list.begin(), {Glob::Checked(escaped), std::move(reason)});
+}
+
+std::string FileNameOf(std::string_view text) {
+  std::string name;
+  for (const char c : text) {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '_') {
+      name += c;
+    } else if (!name.empty() && name.back() != '-') {
+      name += '-';
+    }
+  }
+  return name;
+}
+
+std::string Commented(std::string_view text) {
+  std::string comment;
+  while (!text.empty()) comment.append("# ").append(TakeTo(text, "\r\n")).append("\n");
+  return comment;
+}
+
+std::string FindingHead(const FindingFacts& facts) {
+  std::string head;
+  for (const auto& [label, text] : facts) {
+    head.append("# ").append(label).append(": ");
+    for (const char c : text) head += c == '\n' || c == '\r' ? ' ' : c;
+    head += '\n';
+  }
+  return head;
+}
+
+ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
+  const std::string folder = std::filesystem::path(path).parent_path();
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (error) return Error(folder + ": cannot make this folder: " + error.message());
+  return WriteFileAtomically(path, text);
+}
+
+}  // namespace cmapsim::search

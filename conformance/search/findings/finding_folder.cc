@@ -1,0 +1,96 @@
+#include "conformance/search/findings/finding_folder.h"
+
+#include <array>
+#include <filesystem>
+#include <system_error>
+
+#include "conformance/search/findings/atomic_file.h"
+#include "conformance/search/lists.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/plan/yaml/plan_yaml.h"
+
+namespace cmapsim::inline search {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kIndex = "index.txt";
+constexpr size_t kDigits = 12;
+constexpr std::array<std::string_view, 3> kOurs = {".yaml", ".trace", ".c"};
+
+bool IsOurs(const fs::path& path) {
+  return IsListed(path.extension().string(), kOurs) || path.filename() == kIndex;
+}
+
+}  // namespace
+
+ErrorOr<void> FindingFolder::Write(CaseFinding& finding, const std::string& which,
+                                   const std::string& text) const {
+  const std::string path = folder_ + "/" + FileNameOf(target_.name) + "/" +
+                           FileNameOf(finding.property) + "." + which + ".yaml";
+  const Observation& seen = finding.failing.seen;
+  FindingFacts facts = {{"clause", finding.id}};
+  if (!seen.situation.IsUsual()) {
+    facts.emplace_back("situation", seen.situation.Sentence() + " [" + seen.situation.Id() + "]");
+  }
+  facts.emplace_back("outcome", seen.outcome);
+  if (!seen.detail.empty()) facts.emplace_back("detail", seen.detail);
+  facts.emplace_back("target", target_.name + ", " + target_.library);
+  facts.emplace_back("library sha256", target_.library_sha256);
+  facts.emplace_back("property", finding.property + ", seed " + std::to_string(seed_) + ", case " +
+                                     std::to_string(finding.failing.case_index));
+  facts.emplace_back("replay", ReplayCommand(target_, path));
+  auto written = WriteFindingFile(path, FindingHead(facts) + text);
+  if (written) finding.path = path;
+  return written;
+}
+
+ErrorOr<void> FindingFolder::WriteDrawn(CaseFinding& finding, const Plan& plan) const {
+  return Write(finding, "case-" + std::to_string(finding.failing.case_index), FormatPlan(plan));
+}
+
+ErrorOr<void> FindingFolder::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
+                                         bool reproduced) const {
+  FindingFacts facts = {{"made smaller", std::to_string(shrunk.accepted) + " times, by trying " +
+                                             std::to_string(shrunk.tried) + " plans" +
+                                             (shrunk.complete ? "" : ", then the time was up")}};
+  if (!reproduced)
+    facts.emplace_back("note", "it did not fail in this way when it was run once more");
+  return Write(finding, finding.id, FindingHead(facts) + FormatPlan(shrunk.plan));
+}
+
+ErrorOr<void> WriteBeside(const Finding& finding, std::string_view extension,
+                          std::string_view text) {
+  return WriteFindingFile(fs::path(finding.path).replace_extension(extension), text);
+}
+
+std::string FindingFolderOf(const std::string& folder, const std::string& library_sha256,
+                            uint64_t seed) {
+  return folder + "/" + library_sha256.substr(0, kDigits) + "-seed-" + std::to_string(seed);
+}
+
+ErrorOr<void> ClearFindings(const std::string& folder) {
+  std::error_code error;
+  if (!fs::exists(fs::path(folder) / kIndex, error)) return {};
+  std::vector<fs::path> old;
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, error)) {
+    if (entry.is_regular_file(error) && IsOurs(entry.path())) old.push_back(entry.path());
+  }
+  for (const fs::path& path : old) {
+    if (!fs::remove(path, error) && error) {
+      return Error("cannot remove " + path.string() +
+                   ", a finding of an earlier check: " + error.message());
+    }
+  }
+  return {};
+}
+
+ErrorOr<void> WriteFindingIndex(const std::string& folder, const std::string& head,
+                                const std::vector<std::string>& lines) {
+  if (lines.empty()) return {};
+  std::string text = head + "\n";
+  for (const std::string& line : lines) text += line + "\n";
+  return WriteFileAtomically(fs::path(folder) / kIndex, text);
+}
+
+}  // namespace cmapsim::search

@@ -1,0 +1,74 @@
+// The folder of a check's findings. It has the plan that failed as it was drawn, and the smallest
+// plan that fails in the same way. The head of each plan says what it shows and how to run it
+// again. An index lists the findings, their files and the command.
+//
+//   FindingFolder folder(FindingFolderOf("cmapsim-findings", sha256, seed), info, seed);
+//   CaseFinding finding(property, failing);
+//   auto written = folder.WriteDrawn(finding, plan);       // sets finding.path
+//   written = WriteBeside(finding, ".trace", trace);
+//
+// The first file creates the folder. File names depend only on target, property, clause and case.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "conformance/search/findings/finding.h"
+#include "conformance/search/findings/shrink.h"
+#include "conformance/search/tally/tally.h"
+#include "conformance/targets/target.h"
+#include "sim/core/error_or.h"
+
+namespace cmapsim::inline search {
+
+// A clause that a property breaks. The clause is its id.
+struct CaseFinding : Finding {
+  CaseFinding(std::string by, Failing shown)
+      : Finding{std::string(shown.seen.clause), Describe(shown.seen)},
+        property(std::move(by)),
+        failing(std::move(shown)) {}
+
+  std::string property;
+  Failing failing;
+};
+
+class FindingFolder {
+ public:
+  FindingFolder(std::string folder, const TargetInfo& target, uint64_t seed)
+      : folder_(std::move(folder)), target_(target), seed_(seed) {}
+
+  [[nodiscard]] ErrorOr<void> WriteDrawn(CaseFinding& finding, const Plan& plan) const;
+  // `reproduced`: whether it failed in the same way when it was run once more.
+  [[nodiscard]] ErrorOr<void> WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
+                                          bool reproduced) const;
+
+ private:
+  [[nodiscard]] ErrorOr<void> Write(CaseFinding& finding, const std::string& which,
+                                    const std::string& text) const;
+
+  std::string folder_;
+  const TargetInfo& target_;
+  uint64_t seed_;
+};
+
+// Writes a file with the name of the finding's plan, and another extension.
+[[nodiscard]] ErrorOr<void> WriteBeside(const Finding& finding, std::string_view extension,
+                                        std::string_view text);
+
+// "cmapsim-findings/641b48ef71de-seed-1". The name has the library's hash and the seed, so that
+// checks of other builds keep their findings.
+[[nodiscard]] std::string FindingFolderOf(const std::string& folder,
+                                          const std::string& library_sha256, uint64_t seed);
+
+// Removes the plans, traces and programs of an earlier check, and its index. Removes nothing from a
+// folder without an index, because no check made that folder.
+[[nodiscard]] ErrorOr<void> ClearFindings(const std::string& folder);
+
+// `head`: what was checked; `lines`: one for each finding. Without a finding nothing is written.
+[[nodiscard]] ErrorOr<void> WriteFindingIndex(const std::string& folder, const std::string& head,
+                                              const std::vector<std::string>& lines);
+
+}  // namespace cmapsim::search
