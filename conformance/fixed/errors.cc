@@ -1,14 +1,11 @@
 #include "conformance/fixed/errors.h"
 
-#include <future>
-#include <mutex>
-#include <optional>
-
 #include "conformance/fixed/breakdowns.h"
 #include "conformance/fixed/project_plans.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/history.h"
 #include "conformance/targets/daemon/service_offer.h"
+#include "conformance/targets/jobs.h"
 #include "conformance/targets/live/live_faults.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/fault.h"
@@ -64,42 +61,26 @@ struct WitnessRun {
   const ErrorPair* pair;
   const ErrorWitness* witness;
   size_t place;  // the index in the cases
-  std::optional<std::string> trace = {};
 };
 
-// Runs witnesses on several targets at once. It judges the traces in the order of the witnesses, so
-// that the number of targets does not change which ones are left out.
-ErrorOr<void> RunWitnesses(std::vector<WitnessRun>& runs, Target& target,
+// Judges the traces in the order of the witnesses, so that the number of targets does not change
+// which ones are left out.
+ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
                            const std::vector<Target*>& others, std::vector<FixedCase>& cases) {
-  std::mutex mutex;  // guards all that the targets share
-  size_t taken = 0;
-  size_t judged = 0;
-  Breakdowns breakdowns;
-  ErrorOr<void> result;
-  const auto work = [&](Target* on) {
-    std::unique_lock lock(mutex);
-    while (result && !breakdowns.Enough() && taken < runs.size()) {
-      WitnessRun& mine = runs[taken++];
-      lock.unlock();
-      const auto trace = on->Run(mine.witness->plan, TraceLevel::kApi);
-      lock.lock();
-      if (trace) mine.trace = *trace;
-      if (!trace && result) result = Error(mine.witness->path + ": " + trace.error());
-      for (; judged < taken && runs[judged].trace && !breakdowns.Enough(); ++judged) {
-        const WitnessRun& run = runs[judged];
-        FixedCase& shown = cases[run.place];
-        shown = JudgeErrorWitness(*run.pair, *run.witness, *run.trace);
-        breakdowns.CountService(*run.trace);
-        if (shown.seen) breakdowns.Count(shown.seen->outcome);
-      }
-    }
+  const auto run = [&](size_t job, size_t i) -> ErrorOr<std::string> {
+    const ErrorWitness& witness = *runs[i].witness;
+    const auto trace = (job == 0 ? target : *others[job - 1]).Run(witness.plan, TraceLevel::kApi);
+    if (!trace) return Error(witness.path + ": " + trace.error());
+    return std::string(*trace);
   };
-  std::vector<std::future<void>> working;
-  working.reserve(others.size());
-  for (Target* other : others) working.push_back(std::async(std::launch::async, work, other));
-  work(&target);
-  for (std::future<void>& one : working) one.get();
-  return result;
+  Breakdowns breakdowns;
+  return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const std::string& trace) {
+    FixedCase& shown = cases[runs[i].place];
+    shown = JudgeErrorWitness(*runs[i].pair, *runs[i].witness, trace);
+    breakdowns.CountService(trace);
+    if (shown.seen) breakdowns.Count(shown.seen->outcome);
+    return !breakdowns.Enough();
+  });
 }
 
 }  // namespace

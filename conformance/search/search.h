@@ -1,7 +1,6 @@
 // Runs all cases on several threads, and sums up the observations in the order of the cases.
 //
-//   Search search(jobs, options, weighing);
-//   auto done = search.Run(targets, on_finding);   // one thread for each target object
+//   auto done = RunSearch(jobs, targets, options, weighing, on_finding);   // a thread a target
 //
 // Threads take short runs of cases. Their tallies are merged in the order of the cases, so the
 // result does not depend on timing.

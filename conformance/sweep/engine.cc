@@ -1,8 +1,6 @@
 #include "conformance/sweep/engine.h"
 
-#include <atomic>
 #include <iterator>
-#include <thread>
 #include <utility>
 
 #include "conformance/sweep/points.h"
@@ -142,18 +140,6 @@ void Sweeper::TellNotTaken(SweepCounts& counts) {
   SweepCounts more;
   for (auto& [order, text] : std::exchange(not_taken_, {})) more.not_taken.push_back(text);
   counts.Add(more);
-}
-
-void InThreads(size_t count, size_t jobs,
-               const std::function<void(size_t job, size_t index)>& work) {
-  std::atomic<size_t> next = 0;
-  const auto take = [&](size_t job) {
-    for (size_t index = next++; index < count; index = next++) work(job, index);
-  };
-  std::vector<std::thread> threads;
-  for (size_t job = 1; job < jobs; ++job) threads.emplace_back(take, job);
-  take(0);
-  for (std::thread& thread : threads) thread.join();
 }
 
 }  // namespace cmapsim::sweep

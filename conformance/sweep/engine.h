@@ -19,6 +19,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/targets/jobs.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
@@ -127,9 +128,5 @@ class Sweeper {
   std::map<size_t, std::string> not_taken_;  // by order
   Swept swept_;
 };
-
-// Calls `work` once with each index below `count`, on `jobs` threads. Job 0 is the caller's thread.
-void InThreads(size_t count, size_t jobs,
-               const std::function<void(size_t job, size_t index)>& work);
 
 }  // namespace cmapsim::sweep
