@@ -31,9 +31,6 @@ class Breakdowns {
     return hangs_ >= kMostHangs || crashes_ >= kMostCrashes || loops_ >= kMostLoops;
   }
 
-  // The note in reports about cases that were left out.
-  static constexpr char kLeftOut[] =
-      "left out, after others that crashed, hung, or cost a new daemon";
   // The dispatch matrix calls a livelock by this word.
   static constexpr std::string_view kLoops = "loops";
 

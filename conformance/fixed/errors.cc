@@ -127,7 +127,7 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
       if (!witness.IsOf(target.info().transport)) continue;
       const std::string why = CannotStrike(witness.plan, target.info());
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
-      cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? Breakdowns::kLeftOut : why));
+      cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));
     }
     if (cases.size() > before) continue;
     cases.push_back(ErrorCase(pair).SawNothing(pair.reason.empty() ? kNoPlan : pair.reason));

@@ -19,6 +19,10 @@
 
 namespace cmapsim::inline fixed {
 
+// The note in reports about cases that were left out, fixed or drawn.
+inline constexpr char kLeftOut[] =
+    "left out, after others that crashed, hung, or cost a new daemon";
+
 struct FixedCase {
   std::string clause = {};
   std::string property = {};  // "errors/cmap_set/CS_ERR_TRY_AGAIN"

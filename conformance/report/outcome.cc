@@ -7,7 +7,6 @@
 #include <set>
 #include <string_view>
 
-#include "conformance/search/case_budget.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"

@@ -11,7 +11,6 @@
 
 #include "conformance/report/error_codes.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/case_budget.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim::inline report {

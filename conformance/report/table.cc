@@ -9,7 +9,6 @@
 
 #include "conformance/report/error_codes.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/case_budget.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 

@@ -257,10 +257,9 @@ class CheckRun {
       if (weighing_.Fails(weighing_.Of(seen))) rerun.failing.push_back(std::move(seen));
     }
     if (!live()) rerun.digest = TraceDigest(*trace);
-    CaseBudget patience(live(), options_.generate.in_world);
-    patience.After(*trace);
-    patience.AfterUpkeep(targets_[0]->AwaitUpkeep());
-    rerun.costly = patience.costly() > 0 || patience.cost() > 0 || patience.exhausted();
+    Cost cost;
+    cost.Add(*trace, targets_[0]->AwaitUpkeep(), options_.generate);
+    rerun.costly = cost.ms > 0 || cost.EndsRun();
     return rerun;
   }
 
@@ -460,7 +459,7 @@ class CheckRun {
 
   [[nodiscard]] std::string WhyNotSeen(const SearchJob& job) const {
     if (!trouble_.empty()) return "the check did not complete";
-    if (job.cases_run == 0 && CasesOfShard(job) > 0) return std::string(kLeftOut);
+    if (job.cases_run == 0 && CasesOfShard(job) > 0) return kLeftOut;
     return "the situation did not arise in " + Count(job.cases_run, "case");
   }
 

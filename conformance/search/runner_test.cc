@@ -523,15 +523,19 @@ TEST_F(Runs, SkipCasesOfASlowDaemonOnlyAfterAFailure) {
   options_.cases = 10 * 30;
   options_.shrink_limit = milliseconds{0};
   options_.generate.live = true;
-  behaviour_->ending = "finished service-ended signal SIGABRT";  // costs five seconds
-  options_.judge = &JudgeLeniently;
-  auto report = CheckTarget(many, options_);
-  ASSERT_TRUE(report) << report.error();
-  EXPECT_EQ(report->cases, 3 * 30);
-  options_.judge = [](auto&&...) { return std::vector{Seen(kSleeps, Conformity::kDeparts, "no")}; };
-  report = CheckTarget(many, options_);
-  ASSERT_TRUE(report) << report.error();
-  EXPECT_EQ(report->cases, 12);
+  const auto cases = [&](std::string_view ending, Conformity conformity) {
+    behaviour_->ending = ending;
+    options_.judge = [=](auto&&...) { return std::vector{Seen(kSleeps, conformity, "so")}; };
+    return CheckTarget(many, options_).value().cases;
+  };
+  constexpr char kDies[] = "finished service-ended signal SIGABRT";  // costs five seconds
+  EXPECT_EQ(cases(kDies, Conformity::kConforms), 3 * 30);
+  EXPECT_EQ(cases(kDies, Conformity::kDeparts), 12);
+  EXPECT_EQ(cases("stall", Conformity::kConforms), 10 * 30) << "plans stop the service on purpose";
+  EXPECT_EQ(cases("stall", Conformity::kDeparts), 20);
+  EXPECT_EQ(cases("finished", Conformity::kDeparts), 10 * 30);
+  behaviour_->upkeep = {.daemons_ended = 1};
+  EXPECT_EQ(cases("finished", Conformity::kConforms), 12) << "that is a failure by itself";
 }
 
 TEST_F(Runs, LeaveOutTheSameCasesForAnyTiming) {

@@ -49,7 +49,7 @@ class Searcher {
   struct Finished {
     int64_t cases = 0;  // that were run
     Tally tally;
-    CaseBudget patience;
+    Cost cost;
   };
 
   [[nodiscard]] CaseRun RunOf(size_t number) const {
@@ -66,7 +66,7 @@ class Searcher {
                                   .in_world = options_.generate.in_world};
     // The host level of a simulated trace ends with the resources that the client left behind.
     const TraceLevel level = options_.generate.live ? TraceLevel::kApi : TraceLevel::kHost;
-    Finished done = {0, {}, CaseBudget(judging.live, judging.in_world)};
+    Finished done;
     const int64_t end = run.first + run.count;
     if (IsLeftOut(run)) return done;
     for (int64_t i = options_.shard.From(job.first + run.first) - job.first; i < end;
@@ -91,9 +91,9 @@ class Searcher {
       done.tally.NoteCause(findings);
       done.tally.NoteTrace(i, *trace, options_.generate.live);
       ++done.cases;
-      done.patience.After(*trace, EndedAsRecorded(observations, *trace));
-      done.patience.AfterUpkeep(target.AwaitUpkeep());
-      if (done.patience.exhausted()) break;
+      const bool recorded = EndedAsRecorded(observations, *trace);
+      done.cost.Add(*trace, target.AwaitUpkeep(), options_.generate, recorded);
+      if (done.cost.EndsRun()) break;
     }
     return done;
   }
@@ -120,10 +120,10 @@ class Searcher {
     // These cases may have run before the budget was spent. They do not count then, so that the
     // same cases count for every timing.
     if (!budget_.IsSpent(run.job)) {
-      budget_.Spend(run.job, done.patience);
+      budget_.Spend(run.job, done.cost);
       SearchJob& job = jobs_[run.job];
       job.cases_run += done.cases;
-      job.lost_daemons += done.patience.lost_daemons();
+      job.lost_daemons += done.cost.lost_daemons;
       for (const std::string_view clause : job.tally.Merge(std::move(done.tally))) {
         budget_.NoteFinding();
         on_finding_(job, clause);
@@ -141,8 +141,8 @@ class Searcher {
   std::vector<int64_t> first_runs_ = {0};  // the number of each job's first run, and of all runs
   int64_t total_ = 0;
 
-  std::mutex mutex_;  // guards all below
-  Budget budget_;     // of the runs that were merged
+  std::mutex mutex_;                       // guards all below
+  Budget budget_{options_.generate.live};  // of the runs that were merged
   int64_t done_ = 0;
 };
 
