@@ -13,7 +13,6 @@
 #include "conformance/search/findings/c_program.h"
 #include "conformance/search/findings/finding_folder.h"
 #include "conformance/search/findings/shrink_findings.h"
-#include "conformance/search/findings/structural.h"
 #include "conformance/search/lists.h"
 #include "conformance/search/repeat.h"
 #include "conformance/search/tally/causes.h"

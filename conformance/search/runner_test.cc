@@ -615,8 +615,8 @@ TEST_F(Runs, GiveAllTargetsToTheFixedCases) {
 TEST_F(Runs, ShrinkNoLongerThanToTheDeadline) {
   options_.shrink_deadline = std::chrono::steady_clock::now();
   const TargetReport report = Check();
-  EXPECT_NE(Read(Find(report, kSleeps, "sleeps/a").plan).find("then the time was up"),
-            std::string::npos);
+  const std::string text = Read(Find(report, kSleeps, "sleeps/a").plan);
+  EXPECT_NE(text.find("by trying 0 plans, then the time was up"), std::string::npos) << text;
 }
 
 FixedCase Written(std::string property, Conformity conformity) {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "conformance/search/findings/structural.h"
+#include "conformance/search/findings/shrink.h"
 #include "conformance/targets/simulated/test_support.h"
 
 namespace cmapsim::inline sweep {

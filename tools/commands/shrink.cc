@@ -1,5 +1,7 @@
 // cmapsim shrink: makes a plan that shows a finding as small as possible.
 
+#include "conformance/search/findings/shrink.h"
+
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -12,7 +14,6 @@
 #include "conformance/generate/explicit_schedule.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/c_program.h"
-#include "conformance/search/findings/structural.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/plan_findings.h"
 #include "sim/core/match/glob.h"

@@ -1,12 +1,12 @@
-// Makes a failing plan smaller, as long as it fails in the same way.
+// Makes any failing plan smaller by removing and simplifying its parts. It need not know how the
+// plan was made.
 //
-//   ShrunkPlan small = ShrinkPlan(shrinkable, fails, deadline);
+//   ShrunkPlan small = ShrinkStructure(plan, &CrashesAgain, deadline);
 //
-// The search is greedy: it takes the first of RapidCheck's smaller plans that still fails, and goes
-// on from there.
+// It removes tasks, faults, steps, reactions, first keys and switches, first many at a time, then
+// one by one. Then it makes values, buffers, delays, occurrences, masks, keys and numbers smaller.
+// It repeats this until no change helps. Every plan that it tries can be read from its text.
 #pragma once
-
-#include <rapidcheck.h>
 
 #include <chrono>
 #include <cstdint>
@@ -23,9 +23,12 @@ struct ShrunkPlan {
   bool complete = false;  // no smaller plan fails; false: the time was up
 };
 
-// `fails` runs a plan. No plan runs after `deadline`.
-[[nodiscard]] ShrunkPlan ShrinkPlan(rc::Shrinkable<Plan> shrinkable,
-                                    const std::function<bool(const Plan&)>& fails,
-                                    std::chrono::steady_clock::time_point deadline);
+// `shows` runs a plan and tells whether it still fails; for `plan` itself it must return true. No
+// plan runs after `deadline`.
+[[nodiscard]] ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& shows,
+                                         std::chrono::steady_clock::time_point deadline);
+
+// Counts the steps, with those in tasks and reactions.
+[[nodiscard]] size_t CountSteps(const Plan& plan);
 
 }  // namespace cmapsim::search

@@ -3,17 +3,32 @@
 #include <algorithm>
 #include <utility>
 
-#include "conformance/search/findings/structural.h"
+#include "conformance/search/findings/shrinker.h"
 
 namespace cmapsim::inline search {
 namespace {
 
 using Clock = std::chrono::steady_clock;
 
+// Takes the first of RapidCheck's smaller plans that still fails, and goes on from there.
+ShrunkPlan ShrinkDrawn(rc::Shrinkable<Plan> drawn, const std::function<bool(const Plan&)>& fails,
+                       Clock::time_point deadline) {
+  Shrinker<Plan> shrinker(drawn.value(), fails, [deadline] { return Clock::now() >= deadline; });
+  const bool complete = shrinker.Repeat([&] {
+    for (auto smaller = drawn.shrinks(); const auto next = smaller.next();) {
+      if (shrinker.IsSpent()) return;
+      if (!shrinker.Try([&](Plan& plan) { plan = next->value(); })) continue;
+      drawn = *next;
+      return;
+    }
+  });
+  return {shrinker.best(), shrinker.tried(), shrinker.accepted(), complete};
+}
+
 ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
                      Clock::time_point deadline) {
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
-  ShrunkPlan small = ShrinkPlan(shrinking.draw(finding), fails, deadline);
+  ShrunkPlan small = ShrinkDrawn(shrinking.draw(finding), fails, deadline);
   // A property always writes some steps that the finding may not need.
   if (small.complete) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);
