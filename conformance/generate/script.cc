@@ -89,6 +89,7 @@ Step& Script::Add(Step step) {
   if (step.op == Op::kSleep && step.by == Actor::kClient) {
     last_ns_ = std::max<Nanos>(0, last_ns_ - step.duration_ns);
   }
+  if (step.op == Op::kIterInit) iterates_ = true;
   return plan_.steps.emplace_back(std::move(step));
 }
 
@@ -158,6 +159,10 @@ Step Script::AnyChange(const ChangeBounds& bounds) {
                          Below(bounds.sizes)};
   const bool peer = bounds.by ? bounds.by == Actor::kPeer : !OneIn(2);
   return ByPeerIf(peer, StepFor(change, Between(0, bounds.connections - 1)));
+}
+
+bool Script::MayDelete(const std::string& key, bool stays_deleted) {
+  return !iterates_ || ((stays_deleted || !live()) && deleted_.insert(key).second);
 }
 
 size_t Script::Changes(size_t least, size_t most, const ChangeBounds& bounds) {

@@ -14,6 +14,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -113,6 +114,11 @@ class Script : public Choices {
 
   [[nodiscard]] Step StepFor(const Change& change, int32_t connection = 0);
   [[nodiscard]] Step AnyChange(const ChangeBounds& bounds = {});
+  // While an iterator exists, a second deletion of a key crashes corosync 3.1.7. So a property that
+  // iterates asks before it deletes, and a yes counts as the deletion. Beside a real daemon, the
+  // answer is yes only if the key `stays_deleted`: the property does not set it again.
+  [[nodiscard]] bool MayDelete(const std::string& key, bool stays_deleted = false);
+  [[nodiscard]] bool WasDeleted(const std::string& key) const { return deleted_.contains(key); }
   // Adds a list of changes, and returns how many.
   size_t Changes(size_t least, size_t most, const ChangeBounds& bounds = {});
   // The same by another client. Each comes some time after the previous later step.
@@ -152,6 +158,8 @@ class Script : public Choices {
   int32_t mode_;
   Plan plan_;
   std::map<std::string_view, Value> keys_;
+  bool iterates_ = false;
+  std::set<std::string> deleted_;  // since the first iterator
   std::vector<int32_t> connections_;
   std::map<int32_t, std::vector<Step>> tasks_;  // but the first
   int32_t trackers_ = 0;

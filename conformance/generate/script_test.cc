@@ -59,6 +59,17 @@ TEST(Script, LaterStepsComeInTheOrderInWhichTheyWereWritten) {
   }
 }
 
+TEST(Script, DeletesNoKeyTwiceUnderAnIterator) {
+  for (const bool live : {false, true}) {
+    Script script({.live = live});
+    EXPECT_TRUE(script.MayDelete("test.a"));
+    script.Add(IterInit(0, "test."));
+    EXPECT_TRUE(script.MayDelete("test.a", /*stays_deleted=*/true));
+    EXPECT_FALSE(script.MayDelete("test.a", /*stays_deleted=*/true));
+    EXPECT_EQ(script.MayDelete("test.b"), !live);
+  }
+}
+
 TEST(Script, ValuesHaveTheSizeOfTheirType) {
   for (uint32_t type = 0; type < kTypeCount; ++type) {
     for (uint32_t size = 0; size < kSizeCount; ++size) {

@@ -45,9 +45,7 @@ class AnyCalls {
     } else if (call < 12) {
       s_.Add(GetTyped(static_cast<ValueType>(s_.Between(1, 11)), key, slot));
     } else if (call < 14) {
-      // While an iterator exists, a second deletion of a key crashes corosync 3.1.7.
-      if (iterates_ && (s_.live() || !deleted_.insert(key).second)) return;
-      s_.Add(ByPeerIf(peer, Delete(key, slot)));
+      if (s_.MayDelete(key)) s_.Add(ByPeerIf(peer, Delete(key, slot)));
     } else {
       s_.Add(ByPeerIf(peer, OnKey(call == 14 ? Op::kInc : Op::kDec, key, slot)));
     }
@@ -58,7 +56,6 @@ class AnyCalls {
     const char* prefix = s_.Pick({"test.", "test.a", "test.b", "test.a.", "tes"});
     const uint32_t call = s_.Below(10);
     if (call < 3) {
-      iterates_ = true;
       s_.Add(IterInit(iterator, prefix, slot));
       // Few later calls meet the same iterator on the same connection.
       s_.AddTimes(s_.Below(3), IterNext(iterator, slot));
@@ -103,8 +100,6 @@ class AnyCalls {
   }
 
   Script& s_;
-  bool iterates_ = false;
-  std::set<std::string> deleted_;
   std::set<int32_t> made_;
   std::vector<int32_t> slots_of_trackers_;
 };

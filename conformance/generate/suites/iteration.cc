@@ -1,8 +1,6 @@
 // Tests cmap_iter_init, cmap_iter_next and cmap_iter_finalize. Each key must be returned once, even
 // if other keys are added or deleted meanwhile.
 
-#include <set>
-
 #include "conformance/generate/suites/registry.h"
 
 namespace cmapsim::inline generate::suite {
@@ -84,8 +82,7 @@ void SeveralIterators(Script& s) {
   });
 }
 
-// Adds, deletes and changes keys, and adds trackers, while iterators exist. No key is deleted
-// twice, because that crashes corosync 3.1.7 while an iterator exists.
+// Adds, deletes and changes keys, and adds trackers, while iterators exist.
 void ChangedMeanwhile(Script& s) {
   s.Connect();
   SetAnyKeys(s, 1);
@@ -93,17 +90,16 @@ void ChangedMeanwhile(Script& s) {
   s.Add(IterNext(0));
   const int32_t last = s.Between(0, 1);
   if (last == 1) s.Add(IterInit(1, AnyPrefix(s)));
-  std::set<std::string> deleted;
   s.Repeat(1, 20, [&] {
     const std::string& key = IteratedKey(s.Below(kIteratedKeys));
     const uint32_t turn = s.Below(8);
     if (turn < 4) {
       s.Add(IterNext(s.Between(0, last)));
-    } else if (turn == 4 && deleted.insert(key).second) {
+    } else if (turn == 4 && s.MayDelete(key, /*stays_deleted=*/true)) {
       s.Add(Delete(key));
     } else if (turn == 5) {
       s.Track(AnyPrefix(s), kTrackAll | kTrackPrefix);
-    } else if (!deleted.contains(key)) {
+    } else if (!s.WasDeleted(key)) {
       s.Add(Set(key, s.AnyValue(1)));
     }
   });

@@ -28,12 +28,9 @@ void Apart(Script& s) {
   s.Add(Set("test.a", Small(200)));
   s.Add(Get("test.a", 8, 1));
   s.Add(Get("test.a", 8, 2));
-  bool iterates = false;
   s.Repeat(1, 16, [&] {
     const Step call = AnyCallOnMap(s, s.Between(0, 2));
-    iterates = iterates || call.op == Op::kIterInit;
-    // While an iterator exists, a second deletion of a key crashes corosync 3.1.7.
-    if (!s.live() || !iterates || call.op != Op::kDelete) s.Add(call);
+    if (!s.live() || call.op != Op::kDelete || s.MayDelete(call.key.value_or(""))) s.Add(call);
   });
 }
 
