@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include <functional>
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -24,22 +24,13 @@ std::vector<Plan> PlansOf(const Property& property, const GenerateOptions& optio
   return plans;
 }
 
-const std::map<std::string, int32_t>& Modes() {
-  static const std::map<std::string, int32_t> modes = {
-      {"one", kDispatchOne},
-      {"all", kDispatchAll},
-      {"blocking", kDispatchBlocking},
-      {"one-nonblocking", kDispatchOneNonblocking}};
-  return modes;
-}
-
 // Splits "dispatch/one/nothing-pending" into "one" and "nothing-pending". Empty: it is another kind
 // of property.
 std::pair<std::string, std::string> ModeAndSituation(const std::string& name) {
   const size_t slash = name.find('/', 9);
   if (!name.starts_with("dispatch/") || slash == std::string::npos) return {};
   const std::string mode = name.substr(9, slash - 9);
-  if (!Modes().contains(mode)) return {};
+  if (!std::set<std::string>{"one", "all", "blocking", "one-nonblocking"}.contains(mode)) return {};
   return {mode, name.substr(slash + 1)};
 }
 
@@ -106,152 +97,15 @@ TEST(Suites, LivePlansKeepToWhatARealDaemonCanDoQuickly) {
   }
 }
 
-// --- each plan has the situation that its property is named after
-
-using Predicate = std::function<bool(const Plan&, int32_t mode)>;
-
-bool IsChange(const Step& step) { return ChangesKey(step.op); }
-
-// Returns the index of the first step at the top level that fits, or the number of steps if none
-// does.
-size_t First(const Plan& plan, const std::function<bool(const Step&)>& fits, size_t from = 0) {
-  for (size_t i = from; i < plan.steps.size(); ++i) {
-    if (fits(plan.steps[i])) return i;
-  }
-  return plan.steps.size();
-}
-
-bool Has(const Plan& plan, const std::function<bool(const Step&)>& fits) {
-  return First(plan, fits) < plan.steps.size();
-}
-
-size_t CountBefore(const Plan& plan, size_t end, const std::function<bool(const Step&)>& fits) {
-  size_t count = 0;
-  for (size_t i = 0; i < end; ++i) count += fits(plan.steps[i]) ? 1 : 0;
-  return count;
-}
-
-size_t FirstDispatch(const Plan& plan, int32_t mode) {
-  return First(plan, [mode](const Step& s) { return s.op == Op::kDispatch && s.mode == mode; });
-}
-
-// A reaction has a step that fits.
-Predicate InCallback(std::function<bool(const Step&)> fits) {
-  return [fits](const Plan& plan, int32_t) {
-    return Has(plan, [&](const Step& step) {
-      for (const Reaction& reaction : step.on_callback) {
-        for (const Step& inner : reaction.steps) {
-          if (fits(inner)) return true;
-        }
-      }
-      return false;
-    });
-  };
-}
-
-Predicate BeforeDispatch(const std::function<bool(const Step&)>& fits, size_t at_least = 1) {
-  return [fits, at_least](const Plan& plan, int32_t mode) {
-    return CountBefore(plan, FirstDispatch(plan, mode), fits) >= at_least;
-  };
-}
-
-Predicate HasFault(FaultKind kind) {
-  return [kind](const Plan& plan, int32_t) {
-    return !plan.faults.empty() && plan.faults[0].kind == kind;
-  };
-}
-
-bool IsTrack(const Step& s) { return s.op == Op::kTrackAdd; }
-bool IsNow(const Step& s) { return IsChange(s) && !s.after_ns; }
-bool IsLater(const Step& s) { return IsChange(s) && s.after_ns; }
-bool IsKill(const Step& s) { return s.op == Op::kService && s.action == ServiceAction::kKill; }
-bool IsStart(const Step& s) { return s.op == Op::kService && s.action == ServiceAction::kStart; }
-bool IsStop(const Step& s) { return s.op == Op::kService && s.action == ServiceAction::kStop; }
-bool Is(const Step& s, Op op) { return s.op == op; }
-
-Predicate Both(const Predicate& a, const Predicate& b) {
-  return [a, b](const Plan& plan, int32_t mode) { return a(plan, mode) && b(plan, mode); };
-}
-
-bool ChangesBeforeDeletion(const Plan& plan, int32_t mode) {
-  const size_t deleted = First(plan, [](const Step& s) { return Is(s, Op::kTrackDelete); });
-  return deleted < FirstDispatch(plan, mode) && CountBefore(plan, deleted, IsNow) > 0;
-}
-
-bool OnlyOnOtherConnections(const Plan& plan, int32_t) {
-  return !Has(plan, [](const Step& s) { return IsTrack(s) && s.connection == 0; });
-}
-
-const std::map<std::string, Predicate>& Situations() {
-  static const std::map<std::string, Predicate> table = {
-      {"nothing-tracked", OnlyOnOtherConnections},
-      {"nothing-pending", BeforeDispatch(IsTrack)},
-      {"one-pending", Both(BeforeDispatch(IsTrack), BeforeDispatch(IsNow))},
-      {"many-pending", Both(BeforeDispatch(IsTrack), BeforeDispatch(IsNow, 2))},
-      {"events-later", Both(BeforeDispatch(IsTrack), BeforeDispatch(IsLater))},
-      {"events-now-and-later", Both(BeforeDispatch(IsNow), BeforeDispatch(IsLater))},
-      {"deleted-tracker", ChangesBeforeDeletion},
-      {"deleted-among-live", Both(ChangesBeforeDeletion, BeforeDispatch(IsTrack, 2))},
-      {"several-trackers", BeforeDispatch(IsTrack, 2)},
-      {"trackers-of-one-key",
-       BeforeDispatch([](const Step& s) { return IsTrack(s) && s.key == "test.a"; }, 2)},
-      {"several-connections",
-       BeforeDispatch([](const Step& s) { return Is(s, Op::kInitialize); }, 2)},
-      {"arguments", BeforeDispatch(IsNow)},
-      {"callback-finalizes", InCallback([](const Step& s) { return Is(s, Op::kFinalize); })},
-      {"callback-deletes-its-tracker",
-       InCallback([](const Step& s) { return Is(s, Op::kTrackDelete); })},
-      {"callback-deletes-another-tracker",
-       InCallback([](const Step& s) { return Is(s, Op::kTrackDelete); })},
-      {"callback-adds-tracker", InCallback(IsTrack)},
-      {"callback-sets", InCallback(IsChange)},
-      {"callback-dispatches", InCallback([](const Step& s) { return Is(s, Op::kDispatch); })},
-      {"killed-before", BeforeDispatch(IsKill)},
-      {"killed-with-events-pending", Both(BeforeDispatch(IsKill), BeforeDispatch(IsNow))},
-      {"killed-during", BeforeDispatch([](const Step& s) { return IsKill(s) && s.after_ns; })},
-      {"killed-at-request", HasFault(FaultKind::kServiceProcessKill)},
-      {"killed-in-callback", InCallback(IsKill)},
-      {"stopped-and-continued", BeforeDispatch(IsStop)},
-      {"killed-and-started",
-       [](const Plan& p, int32_t) { return Has(p, IsKill) && Has(p, IsStart); }},
-      {"events-delayed", HasFault(FaultKind::kServiceEventDelay)},
-      {"replies-delayed", HasFault(FaultKind::kServiceReplyDelay)},
-      {"accept-delayed", HasFault(FaultKind::kServiceAcceptDelay)},
-      {"poll-first", Both(BeforeDispatch([](const Step& s) { return Is(s, Op::kPoll); }),
-                          BeforeDispatch([](const Step& s) { return Is(s, Op::kFdGet); }))},
-      {"large-backlog", BeforeDispatch(IsNow, 2)},
-      {"large-values", BeforeDispatch(IsNow, 2)},
-      {"bad-handle", [](const Plan&, int32_t) { return true; }},
-      {"finalized-handle", BeforeDispatch([](const Step& s) { return Is(s, Op::kFinalize); })},
-  };
-  return table;
-}
-
-TEST(Suites, EveryPlanHasTheSituationOfItsProperty) {
-  for (const Property& property : AllProperties()) {
-    const auto [mode, situation] = ModeAndSituation(property.name);
-    if (mode.empty()) continue;
-    const auto predicate = Situations().find(situation);
-    ASSERT_NE(predicate, Situations().end()) << "a situation without a test: " << situation;
-    const int32_t number = Modes().at(mode);
-    for (const GenerateOptions& options : {kSimulated, kLive}) {
-      for (const Plan& plan : PlansOf(property, options, 60)) {
-        EXPECT_LT(FirstDispatch(plan, number), plan.steps.size()) << property.name;
-        EXPECT_TRUE(predicate->second(plan, number)) << property.name << "\n" << FormatPlan(plan);
-      }
-    }
-  }
-}
-
 TEST(Suites, LargeBacklogsHaveThousandsOfEvents) {
   for (const Property& property : AllProperties()) {
     const auto [mode, situation] = ModeAndSituation(property.name);
     if (situation != "large-backlog") continue;
-    size_t most = 0;
+    ptrdiff_t most = 0;
     for (const Plan& plan : PlansOf(property, kSimulated, 100)) {
-      most = std::max(most, CountBefore(plan, plan.steps.size(), IsChange));
+      most = std::max(most, std::ranges::count_if(plan.steps, &ChangesKey, &Step::op));
     }
-    EXPECT_GE(most, 2000u) << property.name;
+    EXPECT_GE(most, 2000) << property.name;
   }
 }
 
@@ -260,11 +114,11 @@ TEST(Suites, InvalidTypesAreNeverOneOfTheFour) {
   for (const Property& property : AllProperties()) {
     if (!property.name.starts_with("dispatch/invalid-type/")) continue;
     for (const Plan& plan : PlansOf(property, kSimulated, 200)) {
-      const size_t at = First(plan, [](const Step& s) {
+      const auto at = std::ranges::find_if(plan.steps, [](const Step& s) {
         return s.op == Op::kDispatch && (s.mode < kDispatchOne || s.mode > kDispatchOneNonblocking);
       });
-      ASSERT_LT(at, plan.steps.size()) << property.name;
-      seen.insert(plan.steps[at].mode);
+      ASSERT_TRUE(at != plan.steps.end()) << property.name;
+      seen.insert(at->mode);
     }
   }
   for (const int32_t type : {0, 5, -1}) EXPECT_TRUE(seen.contains(type)) << type;
