@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
+#include <fstream>
 #include <map>
 #include <memory>
 #include <set>
@@ -38,57 +38,36 @@ class KnownFindingsTest : public testing::Test {
   std::map<Transport, std::unique_ptr<Target>> targets_;
 };
 
-// Returns the entries that match one of the signatures.
-std::set<std::string> EntriesFor(const Signatures& signatures, const KnownFindings& known) {
-  std::set<std::string> entries;
-  for (const std::string& signature : signatures) {
-    const KnownFinding* entry = known.Find(signature);
-    if (entry != nullptr) entries.insert(entry->id.text());
-  }
-  return entries;
-}
-
-TEST_F(KnownFindingsTest, AreShownByTheirPlans) {
+TEST_F(KnownFindingsTest, AreAllThatTheirPlansShowAndWhatTheseName) {
   const KnownFindings& known = CorosyncKnownFindings();
   for (const KnownFinding& entry : known.list) {
     const Signatures seen = Show(ReadPlan(entry.evidence));
-    EXPECT_TRUE(EntriesFor(seen, known).contains(entry.id.text()))
-        << entry.id.text() << "\nis not what " << entry.evidence
-        << " shows: " << testing::PrintToString(seen);
-  }
-}
-
-TEST_F(KnownFindingsTest, CoverEverythingThatTheirPlansShow) {
-  const KnownFindings& known = CorosyncKnownFindings();
-  for (const KnownFinding& entry : known.list) {
-    for (const std::string& signature : Show(ReadPlan(entry.evidence))) {
-      EXPECT_NE(known.Find(signature), nullptr) << entry.evidence << ": " << signature;
+    SCOPED_TRACE(entry.evidence + " shows " + testing::PrintToString(seen));
+    std::string head;
+    std::getline(std::ifstream(entry.evidence), head);
+    bool is_shown = false;
+    bool is_named = false;
+    for (const std::string& signature : seen) {
+      EXPECT_NE(known.Find(signature), nullptr) << signature;
+      is_shown = is_shown || known.Find(signature) == &entry;
+      is_named = is_named || head == "# finding: " + signature;
     }
+    EXPECT_TRUE(is_shown) << entry.id.text();
+    EXPECT_TRUE(is_named) << head;
   }
 }
 
-TEST_F(KnownFindingsTest, AreTheFindingsThatTheirPlansName) {
-  for (const KnownFinding& entry : CorosyncKnownFindings().list) {
-    std::ifstream file(entry.evidence);
-    std::string line;
-    std::getline(file, line);
-    const Signatures seen = Show(ReadPlan(entry.evidence));
-    const bool shown = std::any_of(seen.begin(), seen.end(), [&line](const std::string& s) {
-      return line == "# finding: " + s;
-    });
-    EXPECT_TRUE(shown) << entry.evidence << ": " << line << "\n" << testing::PrintToString(seen);
-  }
-}
-
-TEST_F(KnownFindingsTest, AreNotShownForAnotherFunctionOrWithoutTheFault) {
-  KnownFindings known = CorosyncKnownFindings();
-  KnownFinding& entry = known.list.front();
-  Plan plan = ReadPlan(entry.evidence);
-  EXPECT_FALSE(EntriesFor(Show(plan), known).empty());
-  entry.id = Glob::Checked("crash: cmap_fd_get: host.*");
-  EXPECT_FALSE(EntriesFor(Show(plan), known).contains(entry.id.text()));
+TEST_F(KnownFindingsTest, AreNotShownWithoutTheFault) {
+  Plan plan = ReadPlan(CorosyncKnownFindings().list.front().evidence);
   plan.faults.clear();
   EXPECT_EQ(Show(plan), Signatures());
+}
+
+TEST(KnownFindingsOfPrograms, AreIdsAndNoGlobs) {
+  KnownFindings known;
+  known.AddId("crash-[a]*", "why");
+  EXPECT_NE(known.Find("crash-[a]*"), nullptr);
+  EXPECT_EQ(known.Find("crash-a"), nullptr);
 }
 
 TEST(KnownFindingsFile, WithABadGlobIsRefusedWithItsPlace) {

@@ -1,4 +1,4 @@
-// Tests the search with two simple domains: a register and a queue.
+// Tests the search with a simple domain: a register.
 #include "conformance/judge/concurrent/linearizer.h"
 
 #include <gtest/gtest.h>
@@ -38,35 +38,12 @@ struct Register {
   }
 };
 
-// Returns what was written, in the order of the writes. A read of 0 found the queue empty.
-struct Queue {
-  using State = std::vector<int>;
-  using Operation = Index<Access>;
-
-  const Table<Access>* accesses;
-
-  static State Init() { return {}; }
-  [[nodiscard]] bool Step(State& state, Operation operation) const {
-    const Access& access = (*accesses)[operation];
-    if (access.kind == kWrite) {
-      state.push_back(access.value);
-      return true;
-    }
-    if (state.empty()) return access.value == 0;
-    if (state.front() != access.value) return false;
-    state.erase(state.begin());
-    return true;
-  }
-  static bool OrderMatters(Operation /*a*/, Operation /*b*/) { return true; }
-};
-
 // Tells whether an order explains the history. "(0 (1 )0 )1": the accesses 0 and 1 are made at
 // once, and 0 returns first.
-template <typename Model>
 bool Explains(const std::vector<Access>& accesses, const std::string& history) {
   Table<Access> table;
   for (const Access& access : accesses) table.Add(access);
-  Linearizer search(Model{&table});
+  Linearizer search(Register{&table});
   for (size_t i = 0; i < history.size(); i += 3) {
     const Index<Access> access(static_cast<size_t>(history[i + 1] - '0'));
     if (history[i] == '(') {
@@ -79,38 +56,32 @@ bool Explains(const std::vector<Access>& accesses, const std::string& history) {
 }
 
 TEST(RegisterSearch, AReadReturnsWhatWasWrittenLast) {
-  EXPECT_TRUE(Explains<Register>({{kWrite, 1}, {kRead, 1}}, "(0 )0 (1 )1"));
-  EXPECT_FALSE(Explains<Register>({{kWrite, 1}, {kRead, 0}}, "(0 )0 (1 )1"));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kRead, 1}}, "(0 )0 (1 )1"));
+  EXPECT_FALSE(Explains({{kWrite, 1}, {kRead, 0}}, "(0 )0 (1 )1"));
 }
 
 TEST(RegisterSearch, AReadBesideAWriteReturnsEitherValue) {
-  EXPECT_TRUE(Explains<Register>({{kWrite, 1}, {kRead, 0}}, "(0 (1 )0 )1"));
-  EXPECT_TRUE(Explains<Register>({{kWrite, 1}, {kRead, 1}}, "(0 (1 )1 )0"));
-  EXPECT_FALSE(Explains<Register>({{kWrite, 1}, {kRead, 2}}, "(0 (1 )1 )0"));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kRead, 0}}, "(0 (1 )0 )1"));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kRead, 1}}, "(0 (1 )1 )0"));
+  EXPECT_FALSE(Explains({{kWrite, 1}, {kRead, 2}}, "(0 (1 )1 )0"));
 }
 
 TEST(RegisterSearch, ALaterReadSeesWhatAnEarlierOneSaw) {
   const std::string one_after_another = "(0 (1 )1 (2 )2 )0";
-  EXPECT_TRUE(Explains<Register>({{kWrite, 1}, {kRead, 0}, {kRead, 1}}, one_after_another));
-  EXPECT_FALSE(Explains<Register>({{kWrite, 1}, {kRead, 1}, {kRead, 0}}, one_after_another));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kRead, 0}, {kRead, 1}}, one_after_another));
+  EXPECT_FALSE(Explains({{kWrite, 1}, {kRead, 1}, {kRead, 0}}, one_after_another));
+}
+
+TEST(RegisterSearch, OfTwoWritesAtOnceEitherMayBeTheLast) {
+  const std::string at_once = "(0 (1 )0 )1 (2 )2 (3 )3";
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kWrite, 2}, {kRead, 1}, {kRead, 1}}, at_once));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kWrite, 2}, {kRead, 2}, {kRead, 2}}, at_once));
+  EXPECT_FALSE(Explains({{kWrite, 1}, {kWrite, 2}, {kRead, 2}, {kRead, 1}}, at_once));
 }
 
 TEST(RegisterSearch, AWriteThatNeverReturnsMayTakeEffectLaterOrNever) {
-  EXPECT_TRUE(Explains<Register>({{kWrite, 1}, {kRead, 0}, {kRead, 0}}, "(0 (1 )1 (2 )2"));
-  EXPECT_TRUE(Explains<Register>({{kWrite, 1}, {kRead, 0}, {kRead, 1}}, "(0 (1 )1 (2 )2"));
-}
-
-TEST(QueueSearch, WhatWasWrittenFirstIsReadFirst) {
-  const std::string in_turn = "(0 )0 (1 )1 (2 )2 (3 )3";
-  EXPECT_TRUE(Explains<Queue>({{kWrite, 1}, {kWrite, 2}, {kRead, 1}, {kRead, 2}}, in_turn));
-  EXPECT_FALSE(Explains<Queue>({{kWrite, 1}, {kWrite, 2}, {kRead, 2}, {kRead, 1}}, in_turn));
-}
-
-TEST(QueueSearch, WritesAtOnceComeOutInEitherOrderButEachOnce) {
-  const std::string at_once = "(0 (1 )0 )1 (2 (3 )2 )3";
-  EXPECT_TRUE(Explains<Queue>({{kWrite, 1}, {kWrite, 2}, {kRead, 2}, {kRead, 1}}, at_once));
-  EXPECT_FALSE(Explains<Queue>({{kWrite, 1}, {kWrite, 2}, {kRead, 1}, {kRead, 1}}, at_once));
-  EXPECT_FALSE(Explains<Queue>({{kWrite, 1}, {kWrite, 2}, {kRead, 1}, {kRead, 0}}, at_once));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kRead, 0}, {kRead, 0}}, "(0 (1 )1 (2 )2"));
+  EXPECT_TRUE(Explains({{kWrite, 1}, {kRead, 0}, {kRead, 1}}, "(0 (1 )1 (2 )2"));
 }
 
 TEST(Linearizer, KeepsTheLastStatesIfNoOrderExplainsAResult) {

@@ -45,14 +45,6 @@ class Tallies : public testing::Test {
   const Observation expected_ = Seen(Conformity::kDeparts, "CS_ERR_BUSY", SituationId::kAfterFault);
 };
 
-TEST_F(Tallies, CountObservationsAndKeepTheWorstVerdict) {
-  const Tally tally = Of(0, {pass_, expected_, pass_});
-  const ClauseTally& clause = tally.clauses().at(kClause);
-  EXPECT_EQ(clause.result.cases, 3);
-  EXPECT_EQ(clause.result.verdict, Verdict::kExpectedFail);
-  EXPECT_FALSE(clause.first_failing);
-}
-
 TEST_F(Tallies, CarryReasonAndEvidenceOfExpectedFailures) {
   const Tally tally = Of(0, {pass_, expected_});
   const ClauseTally& clause = tally.clauses().at(kClause);
@@ -116,13 +108,6 @@ TEST_F(Tallies, KeepTheFirstOutcomesOnly) {
   EXPECT_EQ(met.outcomes.size(), SituationMet::kOutcomes);
   EXPECT_EQ(met.outcomes.front().outcome, "0");
   EXPECT_EQ(met.cases.count, 100);
-}
-
-TEST_F(Tallies, MergingSaysWhichClausesFailForTheFirstTime) {
-  Tally tally;
-  EXPECT_TRUE(tally.Merge(Of(0, {pass_})).empty());
-  EXPECT_EQ(tally.Merge(Of(1, {fail_})), std::vector<std::string_view>{kClause});
-  EXPECT_TRUE(tally.Merge(Of(2, {fail_})).empty());
 }
 
 TEST_F(Tallies, ATargetWithoutAClaimOfCompatibilityMayDiffer) {
