@@ -4,7 +4,7 @@
 //   const Plan plan = DrawFaultPlan(seed);     // the same seed, the same plan
 //
 // Such plans are not judged; they are run for what must hold whatever happens: the same trace every
-// time, an ending with a name, and a harness that lives (determinism.cc).
+// time, an ending with a name, and a harness that lives (determinism_test.cc).
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,7 @@
-load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_binary", "cc_library", "cc_room", "cc_room_tests", "cc_test")
+load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "search",
-    without = ["determinism.cc"],
     deps = [
         "//conformance/fixed",
         "@system//:pthread",
@@ -16,6 +15,10 @@ cc_room_tests(
             "data": LIVE,
             "tags": NO_SANITIZER,
         },
+        "determinism_test": {
+            "data": SIMULATED,
+            "tags": NO_SANITIZER,
+        },
         "evidence_live_test": {
             "data": LIVE,
             "shard_count": 2,
@@ -27,29 +30,4 @@ cc_room_tests(
         },
     },
     deps = ["//conformance/report"],
-)
-
-# To run 100,000 plans: bazel run //conformance/search:determinism -- --plans=100000
-cc_library(
-    name = "determinism_main",
-    srcs = ["determinism.cc"],
-    deps = [
-        "//conformance/generate",
-        "//conformance/targets",
-    ],
-)
-
-cc_binary(
-    name = "determinism",
-    data = SIMULATED,
-    visibility = ["//docs:__pkg__"],
-    deps = [":determinism_main"],
-)
-
-cc_test(
-    name = "determinism_share_test",
-    args = ["--plans=2000"],
-    data = SIMULATED,
-    tags = NO_SANITIZER,
-    deps = [":determinism_main"],
 )
