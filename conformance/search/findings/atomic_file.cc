@@ -9,21 +9,13 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/core/process/files.h"
+
 namespace cmapsim::inline search {
 namespace {
 
 std::string Problem(const std::string& path, int error) {
   return path + ": cannot be written: " + std::strerror(error);
-}
-
-bool WriteAll(int fd, std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t n = write(fd, text.data(), text.size());
-    if (n < 0 && errno == EINTR) continue;
-    if (n < 0) return false;
-    text.remove_prefix(static_cast<size_t>(n));
-  }
-  return true;
 }
 
 // Returns the mode that open(2) gives a new file.
