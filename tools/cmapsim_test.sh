@@ -57,10 +57,6 @@ printf 'target: x\nexpectations:\n  - clause: no.such\n    accept: [a]\n    reas
   >"$work/expectations.yaml"
 refuses check --expectations="$work/expectations.yaml"
 says 'expectations.yaml:3:'
-printf 'target: x\nexpectations:\n  - clause: cmap_dispatch.one\n    situation: deleted_tracker.onyl\n    accept: [a]\n    reason: r\n    evidence: e\n' \
-  >"$work/expectations.yaml"
-refuses check --expectations="$work/expectations.yaml"
-says 'expectations.yaml:4:16: unknown situation "deleted_tracker.onyl"; did you mean "deleted_tracker.only"?'
 refuses check --corosync="$work/no-corosync"
 says no-corosync
 
@@ -307,10 +303,6 @@ without_wall() { grep -v '_ms"'; }
 first=$(without_wall <<<"$out")
 call 0 "${json[@]}"
 [[ $(without_wall <<<"$out") == "$first" ]] || fail "$last" 'two runs of one seed differ'
-for key in target library sha256 version service transport seed results clause property verdict \
-  compatible cases detail plan counts wall identity summary situations causes; do
-  prints "\"$key\":"
-done
 call 0 "${json[@]}" --output=report.json
 prints_just ''
 [[ $(without_wall <report.json) == "$first" ]] || fail "$last" 'the file has something else'

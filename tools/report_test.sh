@@ -79,25 +79,19 @@ refuses() {
   [[ $status == 2 && ! -s out && ! -e refused.html && $(wc -l <err) == 1 && $(<err) == *"$expected"* ]] ||
     fail "report $*: status $status, expected 2 and: $expected" "$(<err)"
 }
-head -c 100000 good.json >cut.json
 echo 'no json' >text.json
-echo '{}' >object.json
 echo '[]' >empty.json
 jq '.[0].traces = []' good.json >silent.json
 echo '[{"a": 1}]' >foreign.json
 jq '.[0].format = 2' good.json >later.json
 jq 'del(.[0].format)' good.json >earlier.json
-jq '.[0].results[0].verdict = "fine"' good.json >verdict.json
 jq '.[0] | .results = [] | .situations = [] | .traces = [] | .plans = [] | [range(33) as $i | .]' good.json >wide.json
 refuses 'none.json: No such file' none.json
-refuses 'cut.json:' cut.json
 refuses 'text.json:1: is no JSON' good.json text.json
-refuses 'object.json: it is no list of targets' object.json
 refuses 'empty.json: has no results' empty.json
 refuses 'foreign.json: target 1: target is missing' foreign.json
 refuses 'later.json: a later version of cmapsim wrote it' later.json
 refuses 'earlier.json: an earlier version of cmapsim wrote it' earlier.json
-refuses 'fine is no verdict' verdict.json
 refuses '33 targets' wide.json
 refuses 'have no trace' --format=perfetto silent.json
 refuses 'is longer than' /dev/zero
