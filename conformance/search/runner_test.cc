@@ -517,6 +517,7 @@ TEST_F(Runs, StopTryingADaemonThatIsLostBetweenCases) {
 // On a loaded machine a genuine daemon is slow too, and skipped cases would be missing as evidence.
 TEST_F(Runs, SkipCasesOfASlowDaemonOnlyAfterAFailure) {
   std::vector<Property> many;
+  many.reserve(30);
   for (int i = 0; i < 30; ++i) {
     many.push_back({"p" + std::to_string(i), {std::string(kSleeps)}, "", true, &GenSleeps});
   }
