@@ -17,6 +17,18 @@ Sides ARun() {
           .instead = [] { return CommandsBesideCorosync(kGet, kRuns); }};
 }
 
+// The kernel does next to nothing for this call.
+tl::expected<Sides, std::string> CaughtCalls() {
+  if (auto there = Needs("strace", "strace"); !there) return tl::unexpected(there.error());
+  const auto under = [](const std::string& tool, int calls) {
+    const Rate runs =
+        Commands(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'", /*times=*/1);
+    return runs ? Rate(*runs * calls) : runs;
+  };
+  return Sides{.ours = [=] { return under(std::string(kCmapsim) + " run --", 400'000); },
+               .instead = [=] { return under("strace -o /dev/null", 20'000); }};
+}
+
 // Cases per second of a check, from the command's start to its last line. `client` is an option, or
 // empty.
 Rate Check(const std::string& service, int cases, const std::string& client = "") {
@@ -30,7 +42,12 @@ Rate Check(const std::string& service, int cases, const std::string& client = ""
 
 Sides AWholeCheck() {
   return {.ours = [] { return Check("sim", 10'000); },
-          .instead = [] { return Check("corosync", 300); }};
+          .instead = [] { return Check("corosync", 300, "--real-time"); }};
+}
+
+Sides ALiveCheck() {
+  return {.ours = [] { return Check("corosync", 1000); },
+          .instead = [] { return Check("corosync", 300, "--real-time"); }};
 }
 
 // With a driver in Python, the driver itself takes most of the time of a case.
@@ -110,7 +127,14 @@ void ComparePrograms() {
   Compare({.figure = "faults of a sweep --corosync of corosync-quorumtool -s",
            .instead = "runs beside corosync",
            .open = [] { return ASweepInWorlds("--corosync", "corosync-quorumtool -s"); }});
-  Compare({.figure = "cases of a whole check", .instead = "beside corosync", .open = AWholeCheck});
+  Compare({.figure = "cases of a whole check",
+           .instead = "beside corosync, --real-time",
+           .open = AWholeCheck});
+  Compare({.figure = "cases of check --service=corosync",
+           .instead = "with --real-time",
+           .open = ALiveCheck});
+  Compare(
+      {.figure = "system calls caught in a world", .instead = "by strace", .open = CaughtCalls});
   Compare({.figure = "cases of a driver in Python", .instead = "beside corosync", .open = ADriver});
 }
 

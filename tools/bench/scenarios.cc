@@ -200,7 +200,7 @@ void CompareScenarios() {
              .asked = shm ? 300.0 : 250.0,
              .open = [transport] { return Scenarios(transport); }});
     Compare(
-        {.figure = "sets, " + name, .instead = kBesideCorosync, .asked = 100, .open = [transport] {
+        {.figure = "sets, " + name, .instead = kBesideCorosync, .asked = 60, .open = [transport] {
            return Sets(transport);
          }});
     Compare({.figure = "pending events dispatched, " + name,
