@@ -61,10 +61,13 @@ struct Candidate {
 // Returns the pending event of this connection that fits best, and the oldest of equal ones.
 Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callback& cb) {
   Candidate best;
+  Index<MapChange> fitted;  // the events of one change stand together
+  int fit = 0;
   for (const Index<Event> index : delivery.QueueOf(c)) {
     const Event& e = delivery.events()[index];
     if (e.state != Event::State::kWaiting) continue;
-    const int fit = Fit(cb, delivery.ChangeOf(e));
+    if (e.change != fitted) fit = Fit(cb, delivery.ChangeOf(e));
+    fitted = e.change;
     const int evidence = TrackerEvidence(cb, delivery.TrackerOf(e));
     if (fit < best.fit || (fit == best.fit && evidence < best.evidence)) continue;
     if (!best.event || fit != best.fit || evidence != best.evidence) {

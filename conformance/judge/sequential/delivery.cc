@@ -44,9 +44,10 @@ bool Delivery::Floods(Connection& c) const {
   constexpr size_t kBytesSurelySent = 400'000;
   if (!live_) return false;
   if (c.queue_.empty()) c.flooded_ = false;
+  if (c.flooded_) return true;
   size_t bytes = 0;
   for (const Index<Event> index : c.queue_) bytes += ChangeOf(events_[index]).bytes;
-  c.flooded_ = c.flooded_ || c.queue_.size() >= kSurelySent || bytes >= kBytesSurelySent;
+  c.flooded_ = c.queue_.size() >= kSurelySent || bytes >= kBytesSurelySent;
   return c.flooded_;
 }
 
@@ -79,6 +80,7 @@ void Delivery::DueBy(Index<MapChange> change, Nanos now_ns) {
 
 void Delivery::DeleteTracker(Tracker& tracker) {
   tracker.state = Tracker::State::kDeleted;
+  tracker.connection->may_have_ghosts_ = true;
   for (const Index<Event> index : tracker.connection->queue_) {
     Event& e = events_[index];
     if (&trackers_[e.tracker] == &tracker) e.state = Event::State::kGhost;
@@ -98,14 +100,20 @@ void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
   e.state = Event::State::kDispatched;
   e.dispatched_in = serial;
   c.last_event_ = event;
-  std::erase(c.queue_, event);
+  const auto at = std::find(c.queue_.begin(), c.queue_.end(), event);  // mostly the first
+  if (at != c.queue_.end()) c.queue_.erase(at);
   DropGhostsBefore(c, e.change);
 }
 
 void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change) {
+  if (!std::exchange(c.may_have_ghosts_, false)) return;
   std::erase_if(c.queue_, [&](Index<Event> index) {
     Event& e = events_[index];
-    if (e.state != Event::State::kGhost || e.change >= change) return false;
+    if (e.state != Event::State::kGhost) return false;
+    if (e.change >= change) {
+      c.may_have_ghosts_ = true;
+      return false;
+    }
     e.state = Event::State::kGone;
     return true;
   });

@@ -75,6 +75,7 @@ struct Connection {
   friend class Delivery;
   std::deque<Index<Event>> queue_;  // pending events and ghosts, oldest first
   Index<Event> last_event_;         // the event that was dispatched last
+  bool may_have_ghosts_ = false;    // else nobody has to look through a long queue
   bool flooded_ = false;  // so much is pending that the daemon may hold events back (live only)
 };
 
