@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "conformance/targets/daemon/daemon.h"
-#include "conformance/targets/daemon/sandbox.h"
+#include "sim/sandbox/sandbox.h"
 
 namespace cmapsim::inline tools {
 namespace {

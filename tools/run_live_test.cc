@@ -15,7 +15,7 @@
 #include <string>
 
 #include "conformance/targets/daemon/daemon.h"
-#include "conformance/targets/daemon/sandbox.h"
+#include "sim/sandbox/sandbox.h"
 
 namespace cmapsim::inline tools {
 namespace {

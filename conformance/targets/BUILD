@@ -35,7 +35,10 @@ cc_room(
         "live/live_target.cc",
     ],
     without = SHIM + LIVE_WORKER + TEST_LIBRARIES.keys(),
-    deps = ["//sim/driver"],
+    deps = [
+        "//sim/driver",
+        "//sim/sandbox",
+    ],
 )
 
 cc_binary(

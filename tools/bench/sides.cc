@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "conformance/targets/daemon/daemon.h"
-#include "conformance/targets/daemon/sandbox.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/sandbox/sandbox.h"
 
 namespace cmapsim::inline tools {
 namespace {

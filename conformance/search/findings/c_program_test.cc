@@ -8,8 +8,8 @@
 #include <cstdlib>
 
 #include "conformance/targets/daemon/daemon.h"
-#include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/sandbox/sandbox.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline search {

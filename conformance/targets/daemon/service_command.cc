@@ -5,46 +5,19 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <charconv>
 #include <chrono>
 #include <cstdlib>
-#include <filesystem>
-#include <system_error>
 #include <thread>
 
 #include "conformance/targets/daemon/handshake.h"
-#include "conformance/targets/daemon/sandbox.h"
 #include "sim/core/process/proc.h"
 
 namespace cmapsim::inline targets {
 namespace {
 
-namespace fs = std::filesystem;
-
 void WaitABit() { std::this_thread::sleep_for(std::chrono::milliseconds(1)); }
 
-// The last number of "NSpid:  4711  12" is the id in the process's own namespace.
-bool IsCalled(const fs::path& process, pid_t pid) {
-  const std::string ids = FieldOf(process / "status", "NSpid:");
-  return ids.substr(ids.find_last_of(" \t") + 1) == std::to_string(pid);
-}
-
 }  // namespace
-
-// /proc may belong to an outer namespace, where the process has another id.
-pid_t ProcIdOf(pid_t pid) {
-  std::error_code error;
-  const fs::path own = fs::read_symlink("/proc/self/ns/pid", error);
-  for (const auto& entry : fs::directory_iterator("/proc", error)) {
-    const std::string name = entry.path().filename().string();
-    pid_t number = -1;
-    std::from_chars(name.data(), name.data() + name.size(), number);
-    if (number <= 0 || !IsCalled(entry.path(), pid)) continue;
-    std::error_code gone;
-    if (fs::read_symlink(entry.path() / "ns/pid", gone) == own) return number;
-  }
-  return -1;
-}
 
 void ExecuteServiceCommand(const std::string& command, Transport transport) {
   setpgid(0, 0);

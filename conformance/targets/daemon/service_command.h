@@ -23,9 +23,6 @@ void ExecuteServiceCommand(const std::string& command, Transport transport);
 // Returns the process that listens as `cmap`. It can be a child of the command. -1: there is none.
 [[nodiscard]] pid_t ListenerPid();
 
-// Returns the number under which /proc shows a process of this namespace. -1: there is none.
-[[nodiscard]] pid_t ProcIdOf(pid_t pid);
-
 // Kills the processes that are left in the group of a leader that has ended. Returns when all are
 // gone.
 void EndGroupOf(pid_t leader);

@@ -8,10 +8,10 @@
 #include <thread>
 
 #include "conformance/targets/daemon/handshake.h"
-#include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "sim/client/cmap_api.h"
 #include "sim/core/match/pattern.h"
+#include "sim/sandbox/sandbox.h"
 
 namespace cmapsim::inline targets {
 namespace {

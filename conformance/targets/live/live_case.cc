@@ -18,7 +18,6 @@
 #include <thread>
 #include <utility>
 
-#include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/live/client_watch.h"
 #include "conformance/targets/live/live_environment.h"
 #include "conformance/targets/live/live_faults.h"
@@ -28,6 +27,7 @@
 #include "sim/host/machine/forked_children.h"
 #include "sim/host/machine/injector.h"
 #include "sim/host/machine/turns.h"
+#include "sim/sandbox/processes.h"
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 

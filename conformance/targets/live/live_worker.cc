@@ -17,6 +17,7 @@
 #include <malloc.h>
 #include <signal.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -32,7 +33,6 @@
 
 #include "conformance/targets/daemon/daemon.h"
 #include "conformance/targets/daemon/daemon_places.h"
-#include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/driver/piped_driver.h"
 #include "conformance/targets/live/live_case.h"
 #include "conformance/targets/live/live_faults.h"
@@ -44,6 +44,7 @@
 #include "sim/core/error_or.h"
 #include "sim/driver/remote_api.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/sandbox/sandbox.h"
 #include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
@@ -264,13 +265,13 @@ ErrorOr<void> MakeLockFolder(const DaemonOptions& daemon) {
                made.error() + "; use a build whose --localstatedir is /var");
 }
 
-// Stays outside, and ends as the worker inside does.
+// Stays outside of the world, and ends as the worker inside does.
 int GuardWorld(const Options& options, std::vector<std::string> words) {
   const MessageChannel control(options.control_fd);
   const std::filesystem::path self = OwnProgram();
   words.front() = self;
   setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
-  ErrorOr<void> entered = EnterSandboxForWorld();
+  ErrorOr<void> entered = EnterSandbox(Tenant::kDaemonInWorld);
   if (entered) entered = MakeLockFolder(options.daemon);
   if (!entered) {
     static_cast<void>(control.Send("E" + entered.error()));
@@ -316,7 +317,10 @@ int Main(int argc, char** argv) {
   const bool in_world = IsInWorld();
   if (!in_world && options->clock == "virtual") return GuardWorld(*options, {argv, argv + argc});
   options->run.in_world = options->daemon.in_world = in_world;
-  if (in_world) MoveLinkFromInput(*options);
+  if (in_world) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    MoveLinkFromInput(*options);
+  }
   // Otherwise libqb's buffer of a megabyte comes from the heap, and each of its pages is written.
   constexpr int kUsualThreshold = 128 << 10;
   mallopt(M_MMAP_THRESHOLD, kUsualThreshold);

@@ -13,9 +13,9 @@
 #include <optional>
 #include <string>
 
-#include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/worker_process.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/sandbox/sandbox.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline targets {

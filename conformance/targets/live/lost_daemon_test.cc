@@ -7,8 +7,8 @@
 #include <fstream>
 #include <string>
 
-#include "conformance/targets/daemon/sandbox.h"
 #include "conformance/targets/live/live_test_support.h"
+#include "sim/sandbox/sandbox.h"
 #include "sim/trace/ending.h"
 
 namespace cmapsim::inline targets {

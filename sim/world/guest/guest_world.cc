@@ -4,12 +4,10 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/auxv.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -25,7 +23,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/core/real_machine.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
 #include "sim/world/record.h"
@@ -74,16 +71,6 @@ ErrorOr<VisitFunction> MapStarter(const std::string& path) {
 }
 
 const char* Vdso() { return reinterpret_cast<const char*>(getauxval(AT_SYSINFO_EHDR)); }
-
-// Above the descriptors of a world, so that no dup2 overwrites one that is still needed.
-int High(int fd) {
-  if (fd < 0) return fd;
-  const int high = fcntl(fd, F_DUPFD_CLOEXEC, kMemoryFd + 1);
-  const int error = errno;
-  close(fd);
-  errno = error;
-  return high;
-}
 
 ErrorOr<void> CopyCorosync(const std::string& from, const std::string& to, Transport transport,
                            World& world) {
@@ -156,18 +143,22 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
                                                        const GuestOptions& options) {
   const std::string starter = options.folder + "/world/starter";
   if (const auto mapped = MapStarter(starter); !mapped) return Error(mapped.error());
+  const auto folder = MakeWorldFolder();
+  if (!folder) return Error(folder.error());
   std::unique_ptr<GuestWorld> made(new GuestWorld);
-  const std::string preload = options.folder + "/" + options.preload;
-  made->preload_ = High(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
-  if (made->preload_ < 0) return SystemError("opening " + preload);
-  made->memory_ = High(memfd_create("cmapsim-world", MFD_CLOEXEC));
-  void* const memory =
-      ftruncate(made->memory_, kWorldSize) != 0
-          ? MAP_FAILED
-          : mmap(nullptr, kWorldSize, PROT_READ | PROT_WRITE, MAP_SHARED, made->memory_, 0);
-  if (memory == MAP_FAILED) return SystemError("no memory for a world");
-  // The new file is all zeros, as a World begins.
-  World& world = *(made->world_ = static_cast<World*>(memory));
+  const auto started = made->Start(plan, options, starter, *folder);
+  if (started) return made;
+  std::error_code error;
+  std::filesystem::remove_all(*folder, error);
+  return Error(started.error());
+}
+
+ErrorOr<void> GuestWorld::Start(const Plan& plan, const GuestOptions& options,
+                                const std::string& starter, const std::string& folder) {
+  auto made = NewWorld::Make(folder, options.folder + "/" + options.preload);
+  if (!made) return Error(made.error());
+  made_ = std::move(*made);
+  World& world = *(world_ = &made_->world());
   if (auto put = PutPlan(plan, world); !put) return Error(put.error());
   starter.copy(world.guest.starter.data(), world.guest.starter.size() - 1);
   world.guest.is_plan_client = options.is_plan_client;
@@ -183,24 +174,13 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
   world.output_limit = options.output_limit;
   world.processor_limit = options.processor_limit_ns;
   world.random = plan.seed;
-  world.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as the kernel stamps files
   world.of_program.call_cost = options.call_ns;
   world.of_program.next_call = static_cast<int64_t>(plan.steps.size());
-
-  std::string folder = "/dev/shm/cmapsim-XXXXXX";
-  if (mkdtemp(folder.data()) == nullptr) return SystemError("making a folder in /dev/shm");
-  chmod(folder.c_str(), 01777);  // as /dev/shm
-  folder.copy(world.folder.data(), world.folder.size() - 1, folder.rfind('/'));
-  ErrorOr<void> begun;
-  if (!options.corosync.empty())
-    begun = CopyCorosync(options.corosync, folder, plan.transport, world);
-  if (begun) begun = made->Spawn(options.folder + "/world/first_process");
-  if (!begun) {
-    std::error_code error;
-    std::filesystem::remove_all(folder, error);
-    return Error(begun.error());
+  if (!options.corosync.empty()) {
+    if (auto done = CopyCorosync(options.corosync, folder, plan.transport, world); !done)
+      return done;
   }
-  return made;
+  return Spawn(starter, options.folder + "/world/first_process");
 }
 
 GuestWorld::~GuestWorld() {
@@ -208,53 +188,26 @@ GuestWorld::~GuestWorld() {
     shutdown(link_, SHUT_WR);
     static_cast<void>(AwaitKeeper(-1));
   }
-  if (world_ != nullptr) munmap(world_, kWorldSize);
-  for (const int fd : {memory_, preload_, link_}) {
-    if (fd >= 0) close(fd);
-  }
+  if (link_ >= 0) close(link_);
 }
 
-ErrorOr<void> GuestWorld::Spawn(const std::string& first) {
+ErrorOr<void> GuestWorld::Spawn(const std::string& starter, const std::string& first) {
   std::array<int, 2> ends;
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError("cannot make a socket pair");
   }
-  link_ = High(ends[0]);
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, ends[1], STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, preload_, kPreloadFd);
-  posix_spawn_file_actions_adddup2(&actions, preload_, kLogFd);  // it only keeps the number
-  posix_spawn_file_actions_adddup2(&actions, memory_, kMemoryFd);
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  sigfillset(&signals);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  const std::array<const char*, 7> words = {"cmapsim-world", first.c_str(), first.c_str(),
-                                            "cmapsim-first", "guest",       "guest"};
-  const std::array<const char*, 3> variables = {"LC_ALL=C", "TZ=UTC"};
-  const char* const starter = world_->guest.starter.data();
-  const int error =
-      posix_spawn(&keeper_, starter, &actions, &attributes, const_cast<char**>(words.data()),
-                  const_cast<char**>(variables.data()));
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
+  link_ = AboveWorld(ends[0]);
+  const auto keeper =
+      made_->Spawn(starter, StarterWords(first, {"cmapsim-first", "guest", "guest"}),
+                   {"LC_ALL=C", "TZ=UTC"}, ends[1]);
   close(ends[1]);
-  if (error == 0) return {};
-  keeper_ = -1;
-  return Error(std::string("cannot start ") + starter + ": " + std::strerror(error));
+  if (!keeper) return Error(keeper.error());
+  keeper_ = *keeper;
+  return {};
 }
 
 ErrorOr<void> GuestWorld::Visit() {
-  dup2(preload_, kPreloadFd);
-  dup2(preload_, kLogFd);
-  dup2(memory_, kMemoryFd);
-  close(std::exchange(preload_, -1));
-  close(std::exchange(memory_, -1));
+  made_->PlaceDescriptors();
   const long result = (*MapStarter({}))(Visit::kBegins, Vdso());
   if (result == 0) return {};
   world_->detail = static_cast<int>(-result);

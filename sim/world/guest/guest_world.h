@@ -25,6 +25,7 @@
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "sim/world/new_world.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {
@@ -80,15 +81,16 @@ class GuestWorld {
 
  private:
   GuestWorld() = default;
-  [[nodiscard]] ErrorOr<void> Spawn(const std::string& first);
+  [[nodiscard]] ErrorOr<void> Start(const Plan& plan, const GuestOptions& options,
+                                    const std::string& starter, const std::string& folder);
+  [[nodiscard]] ErrorOr<void> Spawn(const std::string& starter, const std::string& first);
   [[nodiscard]] ErrorOr<void> Visit();
   // Returns false if the keeper has not ended in that time.
   [[nodiscard]] bool AwaitKeeper(int timeout_ms);
   [[nodiscard]] ErrorOr<GuestEnd> Read(int status) const;
 
+  std::unique_ptr<NewWorld> made_;
   World* world_ = nullptr;
-  int memory_ = -1;
-  int preload_ = -1;
   int link_ = -1;  // to the keeper (visit.h): each sees the other's end
   pid_t keeper_ = -1;
 };

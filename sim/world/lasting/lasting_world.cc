@@ -6,67 +6,29 @@
 #include <sched.h>
 #include <signal.h>
 #include <sys/auxv.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <atomic>
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
-#include <fstream>
 #include <string_view>
 #include <utility>
 
+#include "sim/core/process/proc.h"
+#include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"
+#include "sim/world/new_world.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {
 namespace {
 
-constexpr std::string_view kFolder = "/cmapsim-lasting";
-
-Nanos ProcessorTimeOf(pid_t pid) {
-  clockid_t clock = 0;
-  return pid > 0 && clock_getcpuclockid(pid, &clock) == 0 ? RealNow(clock) : 0;
-}
-
-ErrorOr<int> MakeWorld() {
-  const int memory = memfd_create("cmapsim-world", MFD_CLOEXEC);
-  if (memory < 0 || ftruncate(memory, kWorldSize) != 0) return SystemError("no memory for a world");
-  return memory;
-}
-
-[[noreturn]] void BecomeFirst(const LastingStart& start, int memory) {
-  prctl(PR_SET_PDEATHSIG, SIGKILL);
-  dup2(start.link, STDIN_FILENO);
-  close(start.link);
-  dup2(memory, kMemoryFd);
-  // The kernel must not give these numbers to a program.
-  const int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
-  dup2(nothing, kLogFd);
-  dup2(nothing, kPreloadFd);
-  std::vector<const char*> words = {"cmapsim-world", start.words[0].c_str(),
-                                    start.words[0].c_str()};
-  for (const std::string& word : start.words) words.push_back(word.c_str());
-  words.push_back(nullptr);
-  execv(start.starter.c_str(), const_cast<char* const*>(words.data()));
-  std::fprintf(stderr, "cmapsim: cannot start %s: %s\n", start.starter.c_str(), strerror(errno));
-  _exit(127);
-}
-
 bool IsHalted(const Thread& thread) {
-  std::ifstream file("/proc/" + std::to_string(thread.pid) + "/task/" + std::to_string(thread.tid) +
-                     "/stat");
-  std::string line;
-  if (!std::getline(file, line)) return true;
-  return std::string_view("TZX").find(line[line.rfind(')') + 2]) != std::string_view::npos;
+  const char state = StatOf(ProcOf(thread.pid) + "/task/" + std::to_string(thread.tid)).state;
+  return std::string_view("TZX?").find(state) != std::string_view::npos;
 }
 
 // Watches a world from outside.
@@ -79,7 +41,7 @@ class Guard {
     const int turn = std::atomic_ref<int>(world_.turn).load();
     const uint64_t calls = std::atomic_ref<uint64_t>(world_.calls).load();
     Thread& thread = world_.threads[static_cast<size_t>(turn)];
-    const Nanos used_ns = ProcessorTimeOf(thread.pid);
+    const Nanos used_ns = ProcessCpuTime(thread.pid);
     const bool same = std::exchange(turn_, turn) == turn;
     if (std::exchange(calls_, calls) != calls || !same) since_ns_ = used_ns;
     // A service that has looped once will do so again. Clients are forks of the first process.
@@ -131,15 +93,6 @@ std::string WhyEnded(const World& world) {
   }
 }
 
-// The processes of the world have become children of this one, or will.
-void EndAll(const World& world) {
-  for (const Thread& thread : world.threads) {
-    if (thread.state != State::kFree && thread.pid > 0) kill(thread.pid, SIGKILL);
-  }
-  while (wait(nullptr) > 0 || errno == EINTR) {
-  }
-}
-
 bool CanRun(const Thread& thread) {
   const bool woken = thread.looks || thread.deadline <= TheWorld().now;
   return !thread.stopped &&
@@ -156,36 +109,27 @@ void HoldSiblings(bool hold) {
 }  // namespace
 
 ErrorOr<int> RunLastingWorld(const LastingStart& start) {
-  const auto memory = MakeWorld();
-  if (!memory) return Error(memory.error());
-  void* const mapped = mmap(nullptr, sizeof(World), PROT_READ | PROT_WRITE, MAP_SHARED, *memory, 0);
-  if (mapped == MAP_FAILED) return SystemError("no memory for a world");
-  // The new file is all zeros, as a World begins.
-  World& world = *static_cast<World*>(mapped);
-  const std::string_view name = kFolder.substr(0, world.folder.size() - 1);
-  name.copy(world.folder.data(), name.size());
-  if (mkdir(("/dev/shm" + std::string(name)).c_str(), 0755) != 0) {
-    return SystemError("making a folder in /dev/shm");
-  }
+  const auto folder = MakeWorldFolder();
+  if (!folder) return Error(folder.error());
+  const auto made = NewWorld::Make(*folder, "/dev/null");
+  if (!made) return Error(made.error());
+  World& world = (*made)->world();
   world.has_namespaces = true;
   world.processor = ProcessorOf(start.job) + 1;
   world.corosync = {'-'};  // the first process starts it
-  world.real_start = RealNow(CLOCK_REALTIME_COARSE);
-  prctl(PR_SET_CHILD_SUBREAPER, 1);
-  const pid_t first = fork();
-  if (first == 0) BecomeFirst(start, *memory);
-  if (first < 0) return SystemError("fork");
+  fcntl(start.link, F_SETFD, FD_CLOEXEC);
+  const auto first = (*made)->Spawn(start.starter, StarterWords(start.words[0], start.words),
+                                    OwnVariables(), start.link);
+  if (!first) return Error(first.error());
   constexpr int kLookMs = 20;
-  pollfd end = {static_cast<int>(syscall(SYS_pidfd_open, first, 0)), POLLIN, 0};
+  pollfd end = {static_cast<int>(syscall(SYS_pidfd_open, *first, 0)), POLLIN, 0};
   Guard guard(world, start.processor_limit_ns);
   ErrorOr<int> status = 0;
-  while (status && waitpid(first, &*status, WNOHANG) != first) {
+  while (status && waitpid(*first, &*status, WNOHANG) != *first) {
     poll(&end, 1, kLookMs);
     if (world.end.load() != WorldEnd::kNone) status = Error(WhyEnded(world));
     if (!guard.Look()) status = Error("the library computes without end while it is loaded");
   }
-  if (status) world.threads[0].state = State::kFree;
-  EndAll(world);
   return status;
 }
 

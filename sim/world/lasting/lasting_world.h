@@ -30,8 +30,8 @@ struct LastingStart {
   int job = 0;
 };
 
-// Returns the wait status of the first process, when all processes are gone. The error says why the
-// world could not go on. /dev/shm must be one of this process alone: nothing is removed from it.
+// Returns the wait status of the first process. The error says why the world could not go on. Call
+// this in a daemon's sandbox (sim/sandbox/sandbox.h): the world's processes and files go with it.
 [[nodiscard]] ErrorOr<int> RunLastingWorld(const LastingStart& start);
 
 // --- For the processes inside

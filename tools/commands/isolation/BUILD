@@ -3,7 +3,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 cc_room(
     name = "isolation",
     deps = [
-        "//conformance/targets",
+        "//sim/sandbox",
         "@system//:seccomp",
     ],
 )

@@ -51,8 +51,8 @@ int AddRules(scmp_filter_ctx context, const CallFilterOptions& options) {
   }
   // A pid_t; the kernel ignores the rest of the register.
   constexpr uint64_t kPid = 0xffffffff;
-  for (const pid_t target : {options.keeper, pid_t{-1}}) {
-    if (options.keeper == 0) break;
+  for (const pid_t target : {options.launcher, pid_t{-1}}) {
+    if (options.launcher == 0) break;
     if (const int error =
             seccomp_rule_add(context, SCMP_ACT_NOTIFY, SCMP_SYS(kill), 1,
                              SCMP_A0_64(SCMP_CMP_MASKED_EQ, kPid, static_cast<uint32_t>(target)))) {

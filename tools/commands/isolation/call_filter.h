@@ -25,7 +25,7 @@ struct CallFilterOptions {
   // machine's /dev/shm.
   bool files = false;
   // Also filters signals to this process, and to all processes at once. 0: does not.
-  pid_t keeper = 0;
+  pid_t launcher = 0;
 };
 
 using CallFilter = std::vector<sock_filter>;

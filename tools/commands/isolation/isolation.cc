@@ -3,25 +3,20 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <poll.h>
-#include <sched.h>
-#include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/sandbox/processes.h"
 #include "tools/commands/isolation/call_filter.h"
-#include "tools/commands/isolation/keeper.h"
+#include "tools/commands/isolation/launcher.h"
 #include "tools/commands/isolation/messages.h"
-#include "tools/commands/isolation/processes.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -31,7 +26,7 @@ constexpr char kRemedy[] =
     "them, as "
     "with docker run --security-opt seccomp=unconfined";
 
-// Closes the command's own descriptors in the keeper. Otherwise a pipe that the command closes
+// Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
 // would stay open here, and its reader would not see the end.
 void CloseOthers(int kept) {
   std::vector<int> open;
@@ -48,46 +43,25 @@ void CloseOthers(int kept) {
 }
 
 [[noreturn]] void Fail(int control, const std::string& why) {
-  const KeeperReply reply = {KeeperReply::kFailed, 0, 0, 0, 0};
+  const LauncherReply reply = {LauncherReply::kFailed, 0, 0, 0, 0};
   SendMessage(control, &reply, sizeof reply, why);
   _exit(1);
 }
 
-// Process 1 of a namespace. It adopts only the keeper's own orphans, and ends with the keeper.
-// The keeper itself is not process 1, because some daemons take such a parent for a sign.
-[[noreturn]] void Init(pid_t keeper, int control) {
-  prctl(PR_SET_NAME, "sandbox-init");
-  close(control);
-  for (;;) {
-    const pid_t ended = waitpid(-1, nullptr, 0);
-    if (ended == keeper || (ended < 0 && errno != EINTR)) _exit(0);
-  }
-}
-
-// Runs in the new process, until the keeper ends.
-[[noreturn]] void RunKeeper(NamespaceKind kind, int control, const IsolationOptions& isolation) {
+// Runs in the sandbox.
+[[noreturn]] void RunLauncher(NamespaceKind kind, int control, const IsolationOptions& isolation) {
   CloseOthers(control);
-  Message mapped;
-  if (!ReceiveMessage(control, mapped)) _exit(1);
-  if (auto ready = SetUpNamespaces(kind); !ready) Fail(control, ready.error());
-  KeeperOptions options;
+  LauncherOptions options;
   options.filter_needed = kind == NamespaceKind::kNone;
   options.own_processes = HasOwnProcesses(kind);
-  if (HasOwnProcesses(kind)) {
-    // If the command dies, the whole namespace ends, whatever state the keeper is in.
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    const pid_t keeper = fork();
-    if (keeper < 0) Fail(control, std::string("fork: ") + std::strerror(errno));
-    if (keeper > 0) Init(keeper, control);
-  }
   if (isolation.filters_calls && !isolation.companion_first) {
-    auto filter = MakeCallFilter({.files = kind == NamespaceKind::kNone, .keeper = getpid()});
+    auto filter = MakeCallFilter({.files = kind == NamespaceKind::kNone, .launcher = getpid()});
     if (!filter) Fail(control, filter.error());
     options.call_filter = std::move(*filter);
   }
   if (kind != NamespaceKind::kNone) options.companion = isolation.companion;
   options.companion_first = isolation.companion_first;
-  KeepRuns(control, options);
+  LaunchPrograms(control, options);
 }
 
 int WordsInMemory(const std::string& bytes) {
@@ -103,79 +77,44 @@ int WordsInMemory(const std::string& bytes) {
 ErrorOr<std::unique_ptr<Isolation>> Isolation::Enter(const IsolationOptions& options) {
   // If the keeper is killed, its children become children of this process.
   prctl(PR_SET_CHILD_SUBREAPER, 1);
-  std::unique_ptr<Isolation> isolation(new Isolation);
-  for (const NamespaceKind kind : kNamespaceKinds) {
-    if (kind == NamespaceKind::kNone && options.companion_first) break;
-    auto done = isolation->Try(kind, options);
-    if (done) {
-      if (kind != NamespaceKind::kNone) isolation->no_namespaces_.clear();
-      return isolation;
-    }
-    // Reports the error of the last kind of namespaces, because it needs the fewest rights.
-    if (kind != NamespaceKind::kNone) isolation->no_namespaces_ = done.error();
-    if (kind == NamespaceKind::kNone) return Error(done.error());
-  }
-  return Error(isolation->no_namespaces_);
-}
-
-ErrorOr<void> Isolation::Try(NamespaceKind kind, const IsolationOptions& options) {
-  std::array<int, 2> link;
-  if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link.data()) != 0) {
+  std::array<int, 2> control;
+  if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, control.data()) != 0) {
     return SystemError("socketpair");
   }
-  const auto child =
-      static_cast<pid_t>(syscall(SYS_clone, NamespaceFlags(kind) | SIGCHLD, 0, 0, 0, 0));
-  if (child == 0) {
-    close(link[0]);
-    RunKeeper(kind, link[1], options);
+  std::unique_ptr<Isolation> isolation(new Isolation(control[0]));
+  const auto sandbox = ForkIntoSandbox(Tenant::kProgram, /*or_without=*/!options.companion_first);
+  if (sandbox && sandbox->inside()) {
+    close(control[0]);
+    RunLauncher(sandbox->namespaces, control[1], options);
   }
-  const int error = errno;
-  close(link[1]);
-  std::string problem;
-  if (child < 0) problem = std::string("clone: ") + std::strerror(error);
-  if (problem.empty() && HasOwnUsers(kind)) {
-    if (auto mapped = MapUsers(child); !mapped) problem = mapped.error();
-  }
-  const KeeperRequest mapped = {KeeperRequest::kMapped, 0, 0, 0, {}, false, 0};
+  close(control[1]);
+  if (!sandbox) return Error(sandbox.error());
+  isolation->sandbox_ = *sandbox;
   Message message;
-  if (problem.empty()) {
-    if (!SendMessage(link[0], &mapped, sizeof mapped) || !ReceiveMessage(link[0], message)) {
-      problem = "the process in them ended";
-    } else if (message.As<KeeperReply>().kind == KeeperReply::kFailed) {
-      problem = message.TextAfter<KeeperReply>();
-    }
+  if (!ReceiveMessage(control[0], message)) return Error("the process in the sandbox ended");
+  if (message.As<LauncherReply>().kind == LauncherReply::kFailed) {
+    return Error(message.TextAfter<LauncherReply>());
   }
-  if (problem.empty()) {
-    kind_ = kind;
-    control_ = link[0];
-    keeper_ = child;
-    return {};
-  }
-  close(link[0]);
-  if (child > 0) {
-    kill(child, SIGKILL);
-    waitpid(child, nullptr, 0);
-  }
-  return Error(problem);
+  return isolation;
 }
 
 Isolation::~Isolation() {
-  if (control_ >= 0) close(control_);
-  if (keeper_ > 0) waitpid(keeper_, nullptr, 0);
+  close(control_);
+  if (sandbox_.keeper > 0) AwaitSandbox(sandbox_);
 }
 
 ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
   std::vector<std::string> words = {start.program};
   words.insert(words.end(), start.arguments.begin(), start.arguments.end());
   words.insert(words.end(), start.variables.begin(), start.variables.end());
-  KeeperRequest request = {KeeperRequest::kStart,
-                           static_cast<uint32_t>(start.arguments.size()),
-                           static_cast<uint32_t>(start.variables.size()),
-                           static_cast<uint32_t>(start.descriptors.size()),
-                           {},
-                           start.forks_runs,
-                           start.number};
-  if (start.descriptors.size() >= KeeperRequest::kMaxDescriptors) {
+  LauncherRequest request = {LauncherRequest::kStart,
+                             static_cast<uint32_t>(start.arguments.size()),
+                             static_cast<uint32_t>(start.variables.size()),
+                             static_cast<uint32_t>(start.descriptors.size()),
+                             {},
+                             start.forks_runs,
+                             start.number};
+  if (start.descriptors.size() >= LauncherRequest::kMaxDescriptors) {
     return Error("too many descriptors for a program; expected at most 7");
   }
   const int words_fd = WordsInMemory(EncodeWords(words));
@@ -191,23 +130,23 @@ ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
   if (!sent || !ReceiveMessage(control_, message)) {
     return Error("the keeper of the sandbox was killed before the program began; run it again");
   }
-  const auto reply = message.As<KeeperReply>();
+  const auto reply = message.As<LauncherReply>();
   pid_t pid = reply.value;
   if (!message.descriptors.empty()) {
     pid = NumberOfPidfd(message.descriptors[0], pid);
     for (const int fd : message.descriptors) close(fd);
   }
   filter_error_ = reply.error;
-  const bool isolated = filter_error_ == 0 || kind_ != NamespaceKind::kNone;
-  if (reply.kind == KeeperReply::kStarted && isolated) return pid;
-  if (reply.kind != KeeperReply::kStarted) {
+  const bool isolated = filter_error_ == 0 || namespaces() != NamespaceKind::kNone;
+  if (reply.kind == LauncherReply::kStarted && isolated) return pid;
+  if (reply.kind != LauncherReply::kStarted) {
     return Error(std::string("cannot start ") + start.program +
                  ": fork: " + std::strerror(reply.error));
   }
   IsolatedEnd end;
   (void)Ended(end, -1);
-  return Error("programs cannot be kept from a real corosync here: namespaces: " + no_namespaces_ +
-               "; seccomp: " + std::strerror(filter_error_) + kRemedy);
+  return Error("programs cannot be kept from a real corosync here: namespaces: " +
+               sandbox_.no_namespaces + "; seccomp: " + std::strerror(filter_error_) + kRemedy);
 }
 
 bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {
@@ -217,17 +156,17 @@ bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {
   end = IsolatedEnd();
   if (!ReceiveMessage(control_, message)) {
     end.lost = true;
-    // Without a process namespace, the program's children have become children of this process.
+    // If the keeper was killed too, the program's children have become children of this process.
     EndOwnChildren();
-    keeper_ = -1;
+    if (std::exchange(sandbox_.keeper, -1) > 0) close(sandbox_.link);
     return true;
   }
-  const auto reply = message.As<KeeperReply>();
+  const auto reply = message.As<LauncherReply>();
   end.status = reply.value;
   end.execution_error = reply.error;
   end.processes = reply.processes;
   end.refused = reply.refused;
-  std::string text = message.TextAfter<KeeperReply>();
+  std::string text = message.TextAfter<LauncherReply>();
   for (size_t begin = 0, line = 0; (line = text.find('\n', begin)) != text.npos; begin = line + 1) {
     end.told.push_back(text.substr(begin, line - begin));
   }
@@ -242,14 +181,14 @@ void Isolation::Tell(IsolatedEnd& end) const {
         std::string(std::strerror(filter_error_)) +
         (filter_error_ == EBUSY ? ": another supervisor watches this process)" : ")"));
   }
-  if (end.processes > 0 && !no_namespaces_.empty()) {
-    end.told.push_back("without namespaces of their own (" + no_namespaces_ +
+  if (end.processes > 0 && !sandbox_.no_namespaces.empty()) {
+    end.told.push_back("without namespaces of their own (" + sandbox_.no_namespaces +
                        ") those are kept from corosync and libqb's files only");
   }
 }
 
 void Isolation::Kill() {
-  const KeeperRequest request = {KeeperRequest::kKill, 0, 0, 0, {}, false, 0};
+  const LauncherRequest request = {LauncherRequest::kKill, 0, 0, 0, {}, false, 0};
   SendMessage(control_, &request, sizeof request);
 }
 

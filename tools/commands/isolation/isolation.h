@@ -10,11 +10,11 @@
 // It has two layers. Each is used if the kernel and the container allow it:
 // - calls (call_filter.h, supervisor.h): connecting to a corosync service fails with ECONNREFUSED,
 //   and using libqb's files with EACCES;
-// - namespaces (namespaces.h): programs have a network, IPC, a /dev/shm and processes of their own.
+// - namespaces (sim/sandbox): programs have a network, IPC, a /dev/shm and processes of their own.
 //
 // If neither is possible, Enter or Start fails and says why.
 //
-// When this process ends for any reason, the program and all its descendants are killed (keeper.h).
+// When this process ends for any reason, the program and all its descendants are killed.
 // When a program ends, the processes that it left are killed too. An Isolation runs one program at
 // a time. Only one thread may use it, and that thread must outlive it. A command that runs several
 // programs at once has an Isolation for each.
@@ -30,7 +30,7 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "tools/commands/isolation/namespaces.h"
+#include "sim/sandbox/keeper.h"
 
 namespace cmapsim::inline tools {
 
@@ -53,7 +53,7 @@ struct IsolatedEnd {
   uint64_t processes = 0;   // processes that it started on the real host
   uint64_t refused = 0;     // refused calls, which tried to reach a corosync
   bool lost =
-      false;  // the keeper was killed, and the program with it: nothing of the above is known
+      false;  // the sandbox was killed, and the program with it: nothing of the above is known
   std::vector<std::string> told;  // sentences for the user
 };
 
@@ -86,18 +86,15 @@ class Isolation {
   [[nodiscard]] bool Ended(IsolatedEnd& end, int timeout_ms);
   void Kill();
 
-  [[nodiscard]] NamespaceKind namespaces() const { return kind_; }
+  [[nodiscard]] NamespaceKind namespaces() const { return sandbox_.namespaces; }
 
  private:
-  Isolation() = default;
-  [[nodiscard]] ErrorOr<void> Try(NamespaceKind kind, const IsolationOptions& options);
+  explicit Isolation(int control) : control_(control) {}
   void Tell(IsolatedEnd& end) const;
 
-  NamespaceKind kind_ = NamespaceKind::kNone;
-  std::string no_namespaces_;  // why there are none; empty if there are
-  int filter_error_ = 0;       // errno if the kernel refused the filter of calls
-  int control_ = -1;
-  pid_t keeper_ = -1;  // or process 1 of its namespace
+  int control_;  // to the launcher
+  Sandbox sandbox_;
+  int filter_error_ = 0;  // errno if the kernel refused the filter of calls
 };
 
 }  // namespace cmapsim::tools

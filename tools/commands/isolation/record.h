@@ -28,7 +28,7 @@ enum class Refused {
   kProgram32,   // a 32-bit program was to be started; `what`: its path
   kCall32,      // a call by the kernel's entry for 32-bit programs
   kIoUring,
-  kSignal,      // to the keeper of the run
+  kSignal,      // to the launcher of the run
   kUnreadable,  // a call whose arguments could not be read
 };
 

@@ -19,8 +19,8 @@
 #include <exception>
 #include <utility>
 
-#include "tools/commands/isolation/cluster_names.h"
-#include "tools/commands/isolation/processes.h"
+#include "sim/sandbox/cluster_names.h"
+#include "sim/sandbox/processes.h"
 
 namespace cmapsim::inline tools {
 namespace {

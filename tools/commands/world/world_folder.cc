@@ -2,15 +2,15 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <stdlib.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
 #include <filesystem>
+
+#include "sim/world/new_world.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -40,9 +40,9 @@ namespace {
 
 ErrorOr<std::unique_ptr<WorldFolder>> WorldFolder::Make() {
   std::unique_ptr<WorldFolder> folder(new WorldFolder);
-  std::string path = "/dev/shm/cmapsim-XXXXXX";
-  if (mkdtemp(path.data()) == nullptr) return SystemError("making a folder in /dev/shm");
-  chmod(path.c_str(), 01777);  // as /dev/shm
+  const auto made = MakeWorldFolder();
+  if (!made) return Error(made.error());
+  const std::string& path = *made;
   folder->path_ = path;
   std::array<int, 2> pipe = {-1, -1};
   if (pipe2(pipe.data(), O_CLOEXEC) == 0) folder->remover_ = fork();

@@ -1,6 +1,5 @@
 #include "tools/commands/world/world_run.h"
 
-#include <fcntl.h>
 #include <linux/futex.h>
 #include <string.h>
 #include <sys/syscall.h>
@@ -24,9 +23,7 @@ namespace {
 
 constexpr int kLookMs = 20;
 
-void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
-  const std::string name = folder.path().substr(folder.path().rfind('/'));
-  name.copy(world.folder.data(), world.folder.size() - 1);
+void SetUp(World& world, const WorldStart& start) {
   world.logs = start.logs;
   world.traces = start.traces;
   world.lists_calls = start.lists_calls;
@@ -37,7 +34,6 @@ void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
   world.processor_limit = start.bounds.cpu_limit_ns;
   if (!start.is_client) world.random = start.plan.seed;  // a cluster has no gate
   world.output_limit = start.bounds.output_limit;
-  world.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as the kernel stamps files
   world.has_program = start.is_client;
   world.idle_limit = start.idle_limit;
   world.memory_limit = start.memory_limit;
@@ -48,9 +44,8 @@ void SetUp(World& world, const WorldStart& start, const WorldFolder& folder) {
 IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
                       const std::string& first) {
   IsolatedStart isolated = {.program = starter,
-                            .arguments = {"cmapsim-world", first, first, "cmapsim-first"},
+                            .arguments = StarterWords(first, {"cmapsim-first", start.program}),
                             .variables = start.variables};
-  isolated.arguments.push_back(start.program);
   isolated.arguments.insert(isolated.arguments.end(), start.arguments.begin(),
                             start.arguments.end());
   if (start.output >= 0) isolated.descriptors.emplace_back(start.output, STDOUT_FILENO);
@@ -68,20 +63,6 @@ ErrorOr<void> PutRun(const WorldStart& start, World& world) {
     world.of_program.next_call = static_cast<int64_t>(plan.steps.size());
   }
   return PutPlan(plan, world);
-}
-
-// Returns once the world has the library. Its descriptor is open even where nothing is counted, so
-// that the kernel never gives that number to a program.
-ErrorOr<void> StartIn(Isolation& isolation, IsolatedStart start) {
-  const auto library = FindPreload();
-  if (!library) return Error(library.error());
-  const int fd = open(library->c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return SystemError("opening " + *library);
-  start.descriptors.emplace_back(fd, kPreloadFd);
-  const auto pid = isolation.Start(start);
-  close(fd);
-  if (!pid) return Error(pid.error());
-  return {};
 }
 
 SnapshotNews AwaitNews(SnapshotState& snapshot) {
@@ -146,13 +127,14 @@ ErrorOr<void> Worlds::Begin(const WorldStart& start, SnapshotPlace place,
       std::filesystem::remove_all(entry.path(), error);
     }
   }
-  memory_ = std::make_unique<MemoryFile>("cmapsim-world");
+  const auto library = FindPreload();
+  if (!library) return Error(library.error());
+  auto made = NewWorld::Make(folder_->path(), *library);
+  if (!made) return Error(made.error());
+  made_ = std::move(*made);
   log_ = std::make_unique<MemoryFile>("cmapsim-log");
-  // The new file is all zeros, as a World begins.
-  world_ = reinterpret_cast<World*>(memory_->Map(kWorldSize));
-  if (world_ == nullptr) return SystemError("no memory for a world");
-  World& world = *world_;
-  SetUp(world, start, *folder_);
+  World& world = *(world_ = &made_->world());
+  SetUp(world, start);
   world.has_namespaces = isolation_->namespaces() != NamespaceKind::kNone;
   world.processor = processor_ + 1;
   world.snapshot.place = place;
@@ -163,11 +145,12 @@ ErrorOr<void> Worlds::Begin(const WorldStart& start, SnapshotPlace place,
   }
   if (auto put = PutRun(start, world); !put) return put;
   IsolatedStart isolated = StartOf(start, starter_, first_);
-  isolated.descriptors.emplace_back(memory_->fd(), kMemoryFd);
-  isolated.descriptors.emplace_back(log_->fd(), kLogFd);
-  auto started = StartIn(*isolation_, std::move(isolated));
-  lives_ = started.has_value();
-  return started;
+  for (const auto& descriptor : made_->Descriptors(log_->fd())) {
+    isolated.descriptors.push_back(descriptor);
+  }
+  if (const auto first = isolation_->Start(isolated); !first) return Error(first.error());
+  lives_ = true;
+  return {};
 }
 
 ErrorOr<WorldRun> Worlds::Run(const WorldStart& start) {

@@ -16,6 +16,7 @@
 #include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "sim/world/new_world.h"
 #include "tools/commands/isolation/isolation.h"
 #include "tools/commands/program/program_process.h"
 #include "tools/commands/program/run_bounds.h"
@@ -94,7 +95,7 @@ class Worlds {
   int processor_ = -1;
   bool used_ = false;
   bool lives_ = false;  // the world's processes
-  std::unique_ptr<MemoryFile> memory_;
+  std::unique_ptr<NewWorld> made_;
   std::unique_ptr<MemoryFile> log_;
   World* world_ = nullptr;
   std::unique_ptr<WorldSnapshot> snapshot_;

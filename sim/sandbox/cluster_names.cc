@@ -1,11 +1,11 @@
-#include "tools/commands/isolation/cluster_names.h"
+#include "sim/sandbox/cluster_names.h"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim::inline sandbox {
 namespace {
 
 // Without mon and wd, which take no clients.
@@ -94,4 +94,4 @@ pid_t ServerOfLibqbFile(std::string_view path) {
   return 0;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace cmapsim::sandbox

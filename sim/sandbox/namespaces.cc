@@ -1,28 +1,62 @@
-#include "tools/commands/isolation/namespaces.h"
+#include "sim/sandbox/namespaces.h"
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <net/if.h>
 #include <sched.h>
+#include <sys/ioctl.h>
 #include <sys/mount.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
 #include <fstream>
+#include <functional>
 #include <memory>
 #include <sstream>
 #include <vector>
 
-#include "conformance/targets/daemon/namespace_parts.h"
-#include "tools/commands/isolation/cluster_names.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
+#include "sim/sandbox/cluster_names.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim::inline sandbox {
 namespace {
 
 constexpr char kShm[] = "/dev/shm";
 // At most this many folders and programs of the machine's /dev/shm stay visible.
 constexpr size_t kMaxKept = 256;
+
+// Files in /proc take their text in one write(2).
+ErrorOr<void> WriteOfProcess(pid_t proc_id, const std::string& name, const std::string& text) {
+  const int fd = open((ProcOf(proc_id) + "/" + name).c_str(), O_WRONLY | O_CLOEXEC);
+  if (fd < 0) return SystemError("writing " + name);
+  ErrorOr<void> written;
+  if (!WriteAll(fd, text)) written = SystemError("writing " + name);
+  close(fd);
+  return written;
+}
+
+ErrorOr<void> BringUpLoopback() {
+  const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  ifreq request{};
+  std::memcpy(request.ifr_name, "lo", sizeof "lo");
+  const bool known = fd >= 0 && ioctl(fd, SIOCGIFFLAGS, &request) == 0;
+  request.ifr_flags = static_cast<short>(request.ifr_flags | IFF_UP);
+  ErrorOr<void> done;
+  if (!known || ioctl(fd, SIOCSIFFLAGS, &request) != 0) {
+    done = SystemError("bringing up the loopback interface");
+  }
+  if (fd >= 0) close(fd);
+  return done;
+}
+
+ErrorOr<void> MountTmpfs(const char* where, const char* options) {
+  if (mount("tmpfs", where, "tmpfs", MS_NOSUID | MS_NODEV, options) == 0) return {};
+  return SystemError(std::string("mounting a tmpfs on ") + where);
+}
 
 // Returns this process's own map, with each id mapped to itself.
 std::string Identity(const char* own_map) {
@@ -87,10 +121,8 @@ ErrorOr<void> OwnSharedMemory() {
   const int shm = open(kShm, O_PATH | O_DIRECTORY | O_CLOEXEC);
   if (shm < 0) return {};  // then there is nothing to hide
   const std::vector<Kept> kept = KeptIn(shm);
-  ErrorOr<void> outcome;
-  if (mount("tmpfs", kShm, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777") != 0) {
-    outcome = SystemError("mounting a tmpfs on /dev/shm");
-  } else {
+  ErrorOr<void> outcome = MountTmpfs(kShm, "mode=1777");
+  if (outcome) {
     for (const Kept& entry : kept) Keep(shm, entry);
   }
   close(shm);
@@ -111,7 +143,38 @@ ErrorOr<void> HideSockets() {
   return {};
 }
 
+ErrorOr<void> MountFor(Tenant tenant) {
+  // Mounts that are made here must not appear outside. A program sees later mounts from outside.
+  const unsigned long spread = tenant == Tenant::kProgram ? MS_SLAVE : MS_PRIVATE;
+  if (mount("none", "/", nullptr, MS_REC | spread, nullptr) != 0) {
+    return SystemError("making the mounts private");
+  }
+  if (tenant == Tenant::kProgram) {
+    if (auto done = OwnSharedMemory(); !done) return done;
+    return HideSockets();
+  }
+  // corosync takes its lock file in /run, and libqb its rings in /dev/shm.
+  if (auto done = MountTmpfs("/run", "mode=755"); !done) return done;
+  // Each connection over shared memory makes rings of 3 MB there. With large folios, if the kernel
+  // has them, that takes a sixth of the time.
+  if (tenant == Tenant::kDaemon && MountTmpfs(kShm, "mode=1777,huge=within_size")) return {};
+  return MountTmpfs(kShm, "mode=1777");
+}
+
 }  // namespace
+
+std::vector<NamespaceKind> KindsFor(Tenant tenant) {
+  using enum NamespaceKind;
+  // A privileged process needs no user namespace, and in one root would lose access to other users'
+  // files.
+  if (tenant == Tenant::kProgram) return {kAll, kAllButProcesses, kOfUser, kOfUserButProcesses};
+  // A daemon is better without root's real rights. But a privileged container may refuse user
+  // namespaces, and allow root the others.
+  std::vector kinds = {kOfUser, kOfUserButProcesses};
+  if (geteuid() == 0) kinds.insert(kinds.end(), {kAll, kAllButProcesses});
+  if (tenant == Tenant::kDaemon) std::erase_if(kinds, std::not_fn(&HasOwnProcesses));
+  return kinds;
+}
 
 int NamespaceFlags(NamespaceKind kind) {
   if (kind == NamespaceKind::kNone) return 0;
@@ -127,38 +190,32 @@ bool HasOwnProcesses(NamespaceKind kind) {
   return kind == NamespaceKind::kAll || kind == NamespaceKind::kOfUser;
 }
 
-ErrorOr<void> MapUsers(pid_t child) {
-  const std::string folder = "/proc/" + std::to_string(child);
-  if (WriteWhole(folder + "/uid_map", Identity("/proc/self/uid_map"))) {
-    if (WriteWhole(folder + "/gid_map", Identity("/proc/self/gid_map"))) return {};
-  } else {
-    const std::string uid = std::to_string(geteuid());
-    if (!WriteWhole(folder + "/uid_map", uid + " " + uid + " 1"))
-      return SystemError("writing uid_map");
+// A program gets all of the caller's users if the caller may give them, and else only its own.
+ErrorOr<void> MapUsers(Tenant tenant, pid_t proc_id) {
+  const bool of_program = tenant == Tenant::kProgram;
+  const auto own = [of_program](unsigned id) {
+    return std::to_string(of_program ? id : 0) + " " + std::to_string(id) + " 1";
+  };
+  if (of_program && WriteOfProcess(proc_id, "uid_map", Identity("/proc/self/uid_map"))) {
+    if (WriteOfProcess(proc_id, "gid_map", Identity("/proc/self/gid_map"))) return {};
+  } else if (auto done = WriteOfProcess(proc_id, "uid_map", own(geteuid())); !done) {
+    return done;
   }
   // Without this an unprivileged process may not map its group.
-  if (!WriteWhole(folder + "/setgroups", "deny") && errno != ENOENT)
-    return SystemError("writing setgroups");
-  const std::string gid = std::to_string(getegid());
-  if (!WriteWhole(folder + "/gid_map", gid + " " + gid + " 1"))
-    return SystemError("writing gid_map");
-  return {};
+  auto denied = WriteOfProcess(proc_id, "setgroups", "deny");
+  if (!denied && errno != ENOENT) return denied;
+  return WriteOfProcess(proc_id, "gid_map", own(getegid()));
 }
 
-ErrorOr<void> SetUpNamespaces(NamespaceKind kind) {
+ErrorOr<void> SetUpNamespaces(Tenant tenant, NamespaceKind kind) {
   if (kind == NamespaceKind::kNone) return {};
-  // Mounts that are made here must not appear outside. Later mounts from outside may appear here.
-  if (mount("none", "/", nullptr, MS_REC | MS_SLAVE, nullptr) != 0) {
-    return SystemError("making the mounts private");
-  }
-  if (auto done = OwnSharedMemory(); !done) return done;
-  if (auto done = HideSockets(); !done) return done;
-  if (!BringUpLoopback()) return SystemError("bringing up the loopback interface");
-  if (HasOwnProcesses(kind) &&
+  if (auto done = MountFor(tenant); !done) return done;
+  if (auto done = BringUpLoopback(); !done) return done;
+  if (HasOwnProcesses(kind) && tenant != Tenant::kDaemon &&
       mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) {
     return SystemError("mounting /proc");
   }
   return {};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace cmapsim::sandbox

@@ -1,10 +1,10 @@
-#include "tools/commands/isolation/cluster_names.h"
+#include "sim/sandbox/cluster_names.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim::inline sandbox {
 namespace {
 
 std::string Padded(std::string name) {
@@ -65,4 +65,4 @@ TEST(ClusterNamesTest, TheServerOfAFile) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace cmapsim::sandbox

@@ -17,7 +17,7 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline tools {
+namespace cmapsim::inline sandbox {
 
 // corosync's services to which clients connect.
 [[nodiscard]] std::span<const std::string_view> CorosyncServices();
@@ -38,4 +38,4 @@ namespace cmapsim::inline tools {
 // "/dev/shm/qb-corosync-7-blackbox-data".
 [[nodiscard]] pid_t ServerOfLibqbFile(std::string_view path);
 
-}  // namespace cmapsim::tools
+}  // namespace cmapsim::sandbox

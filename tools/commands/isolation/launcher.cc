@@ -1,6 +1,6 @@
-// The keeper is the program's parent for two reasons. Only an ancestor can adopt orphans. And a
+// The launcher is the program's parent for two reasons. Only an ancestor can adopt orphans. And a
 // parent may read its children's memory where containers allow nothing else.
-#include "tools/commands/isolation/keeper.h"
+#include "tools/commands/isolation/launcher.h"
 
 #include <fcntl.h>
 #include <linux/sched.h>
@@ -21,14 +21,14 @@
 #include <utility>
 
 #include "sim/core/process/files.h"
+#include "sim/sandbox/processes.h"
 #include "tools/commands/isolation/messages.h"
-#include "tools/commands/isolation/processes.h"
 #include "tools/commands/isolation/supervisor.h"
 
 namespace cmapsim::inline tools {
 namespace {
 
-// The keeper's own descriptors are above those that programs have.
+// The launcher's own descriptors are above those that programs have.
 constexpr int kHigh = 200;
 constexpr int kLessHigh = 20;  // if the limit of descriptors is low
 
@@ -53,7 +53,7 @@ std::vector<char*> Pointers(std::vector<std::string>& words, size_t begin, size_
 }
 
 // Signals of a terminal reach all processes in its foreground. They end the command, and the
-// program handles them as it likes. The keeper ignores them and stays until the command is gone.
+// program handles them as it likes. The launcher ignores them and stays until the command is gone.
 class Signals {
  public:
   static constexpr std::array<int, 8> kIgnored = {SIGINT,  SIGQUIT, SIGTERM, SIGHUP,
@@ -100,9 +100,9 @@ struct Starting {
   int error;
 };
 
-class Keeper {
+class Launcher {
  public:
-  Keeper(int control, const KeeperOptions& options) : options_(options), control_(control) {
+  Launcher(int control, const LauncherOptions& options) : options_(options), control_(control) {
     std::array<int, 2> pipe = {-1, -1};
     if (pipe2(pipe.data(), O_CLOEXEC | O_NONBLOCK) != 0) _exit(1);
     starting_ = MoveUp(pipe[0]);
@@ -172,13 +172,13 @@ class Keeper {
   bool Obey() {
     Message message;
     if (!ReceiveMessage(control_, message)) return false;
-    const auto request = message.As<KeeperRequest>();
-    if (request.kind == KeeperRequest::kStart) Start(request, message.descriptors);
-    if (request.kind == KeeperRequest::kKill && program_ > 0) kill(program_, SIGKILL);
+    const auto request = message.As<LauncherRequest>();
+    if (request.kind == LauncherRequest::kStart) Start(request, message.descriptors);
+    if (request.kind == LauncherRequest::kKill && program_ > 0) kill(program_, SIGKILL);
     return true;
   }
 
-  void Start(const KeeperRequest& request, std::vector<int>& descriptors) {
+  void Start(const LauncherRequest& request, std::vector<int>& descriptors) {
     for (int& fd : descriptors) fd = MoveUp(fd);
     if (descriptors.size() != request.count + 1) _exit(1);
     lseek(descriptors[0], 0, SEEK_SET);
@@ -190,7 +190,7 @@ class Keeper {
     forks_runs_ = request.forks_runs;
     const std::vector<char*> arguments = Pointers(words, 1, request.arguments);
     const std::vector<char*> variables = Pointers(words, 1 + request.arguments, request.variables);
-    // The new process shares the keeper's descriptors until its exec. So the keeper has the
+    // The new process shares the launcher's descriptors until its exec. So the launcher has the
     // listener that the process makes. The process cannot send the listener in a message, because
     // the filter would hold up that call until somebody answers on the listener.
     program_ = Begin(options_.own_processes ? request.number : 0);
@@ -244,7 +244,7 @@ class Keeper {
       supervisor_.Adopt(MoveUp(starting.listener), program_, forks_runs_);
       // Gives the process's number in the command's own namespace.
       const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, program_, 0));
-      const KeeperReply reply = {KeeperReply::kStarted, program_, starting.error, 0, 0};
+      const LauncherReply reply = {LauncherReply::kStarted, program_, starting.error, 0, 0};
       SendMessage(control_, &reply, sizeof reply, {},
                   pidfd < 0 ? std::vector<int>() : std::vector<int>{pidfd});
       if (pidfd >= 0) close(pidfd);
@@ -285,8 +285,8 @@ class Keeper {
     const IsolationRecord& record = supervisor_.record();
     std::string text;
     for (const std::string& sentence : record.Sentences()) text += sentence + "\n";
-    const KeeperReply reply = {KeeperReply::kEnded, status, error, record.processes(),
-                               record.refused()};
+    const LauncherReply reply = {LauncherReply::kEnded, status, error, record.processes(),
+                                 record.refused()};
     SendMessage(control_, &reply, sizeof reply, text);
   }
 
@@ -312,7 +312,7 @@ class Keeper {
 
   static constexpr char kReady[] = "!";
 
-  const KeeperOptions& options_;
+  const LauncherOptions& options_;
   const int control_;
   pid_t companion_ = -1;
   bool companion_failed_ = false;
@@ -347,23 +347,23 @@ std::vector<std::string> DecodeWords(const std::string& bytes) {
   return words;
 }
 
-void KeepRuns(int control, const KeeperOptions& options) {
+void LaunchPrograms(int control, const LauncherOptions& options) {
   // `pkill cmapsim` must not end this process, because it ends what the others left.
-  prctl(PR_SET_NAME, "sandbox-keeper");
+  prctl(PR_SET_NAME, "sandbox-launch");
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   control = MoveUp(control);
-  Keeper keeper(control, options);
+  Launcher launcher(control, options);
   if (options.companion_first) {
-    if (const std::string problem = keeper.StartCompanion(); !problem.empty()) {
-      const KeeperReply failed = {KeeperReply::kFailed, 0, 0, 0, 0};
+    if (const std::string problem = launcher.StartCompanion(); !problem.empty()) {
+      const LauncherReply failed = {LauncherReply::kFailed, 0, 0, 0, 0};
       SendMessage(control, &failed, sizeof failed, problem);
       _exit(1);
     }
   }
-  const KeeperReply ready = {KeeperReply::kReady, 0, 0, 0, 0};
+  const LauncherReply ready = {LauncherReply::kReady, 0, 0, 0, 0};
   SendMessage(control, &ready, sizeof ready);
-  keeper.Loop();
-  keeper.EndAll();
+  launcher.Loop();
+  launcher.EndAll();
   _exit(0);
 }
 

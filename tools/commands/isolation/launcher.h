@@ -1,12 +1,11 @@
-// The keeper is a process between the command and the programs that it runs. It starts them,
-// answers for their calls (supervisor.h), and adopts their orphans. When the program or the command
-// has ended, in whatever way, it kills all that is left.
+// The launcher is the process in a sandbox (sim/sandbox/keeper.h) that starts the command's programs.
+// It answers for their calls (supervisor.h), and adopts their orphans. When a program has ended, it
+// kills all that is left of it.
 //
-//   // in a process of its own, which the command has forked (isolation.cc)
-//   KeepRuns(control, {.call_filter = *filter, .filter_needed = true});
+//   LaunchPrograms(control, {.call_filter = *filter, .filter_needed = true});
 //
-// Command and keeper talk over a SOCK_SEQPACKET socket. When the command ends, the socket closes.
-// The keeper does one run after another.
+// Command and launcher talk over a SOCK_SEQPACKET socket. When the command ends, the socket closes.
+// The launcher does one run after another.
 #pragma once
 
 #include <sys/types.h>
@@ -21,11 +20,11 @@
 
 namespace cmapsim::inline tools {
 
-struct KeeperOptions {
+struct LauncherOptions {
   CallFilter call_filter;  // empty: programs are not watched
   // If the filter cannot be installed, no program is started.
   bool filter_needed = true;
-  // The keeper is in a namespace of processes of its own, where only process 1 is beside it.
+  // The launcher is in a namespace of processes of its own, where only process 1 is beside it.
   bool own_processes = false;
   // See IsolationOptions.
   std::function<void(const std::function<void(const std::string& problem)>& ready)> companion = {};
@@ -34,9 +33,9 @@ struct KeeperOptions {
 
 // A request from the command. kStart brings descriptors: first a file with the encoded words, then
 // `count` descriptors for the program.
-struct KeeperRequest {
+struct LauncherRequest {
   static constexpr size_t kMaxDescriptors = 8;
-  enum Kind : uint32_t { kMapped, kStart, kKill };
+  enum Kind : uint32_t { kStart, kKill };
   Kind kind;
   uint32_t arguments;  // words: the path, arguments (the first is argv[0]), and the environment
   uint32_t variables;
@@ -46,11 +45,11 @@ struct KeeperRequest {
   pid_t number;                  // see IsolatedStart
 };
 
-// A reply from the keeper. A text follows. kStarted brings a pidfd.
-struct KeeperReply {
+// A reply from the launcher. A text follows. kStarted brings a pidfd.
+struct LauncherReply {
   enum Kind : uint32_t {
-    kReady,    // namespaces are set up
-    kFailed,   // the text says what failed; the keeper ends
+    kReady,    // programs can be started
+    kFailed,   // the text says what failed; the launcher ends
     kStarted,  // `value`: the process; `error`: errno with which the filter was refused, else 0
     kEnded,    // `value`: as from wait; `error`: errno with which it could not be executed, else 0
   };
@@ -65,6 +64,6 @@ struct KeeperReply {
 [[nodiscard]] std::string EncodeWords(const std::vector<std::string>& words);
 [[nodiscard]] std::vector<std::string> DecodeWords(const std::string& bytes);
 
-[[noreturn]] void KeepRuns(int control, const KeeperOptions& options);
+[[noreturn]] void LaunchPrograms(int control, const LauncherOptions& options);
 
 }  // namespace cmapsim::tools

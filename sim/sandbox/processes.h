@@ -16,7 +16,12 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim::inline sandbox {
+
+// The name of a process's folder in /proc; 0: there is none. If /proc belongs to an outer namespace,
+// only the first thread of a process is found.
+[[nodiscard]] pid_t ProcIdOf(pid_t process);
+[[nodiscard]] pid_t OwnProcId();
 
 enum class MemoryRead { kOk, kNotMapped, kNotAllowed };
 
@@ -56,4 +61,4 @@ void EndOwnChildren();
 // if /proc belongs to an outer namespace. Returns `otherwise` if /proc does not tell.
 [[nodiscard]] pid_t NumberOfPidfd(int pidfd, pid_t otherwise);
 
-}  // namespace cmapsim::tools
+}  // namespace cmapsim::sandbox

@@ -1,4 +1,4 @@
-#include "tools/commands/isolation/processes.h"
+#include "sim/sandbox/processes.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -19,7 +19,7 @@
 #include "sim/core/process/files.h"
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim::inline sandbox {
 namespace {
 
 constexpr uint64_t kPage = 4096;
@@ -48,18 +48,7 @@ pid_t OwnNumber(const std::vector<pid_t>& numbers) {
   return further_in < numbers.size() ? numbers[further_in] : 0;
 }
 
-// A process's number in /proc. If /proc belongs to an outer namespace, only the first thread of a
-// process is found.
-pid_t ProcNumber(pid_t process) {
-  if (NamespacesFurtherIn() == 0) return process;
-  const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, process, 0));
-  if (pidfd < 0) return 0;
-  const pid_t number = NumberOfPidfd(pidfd, 0);
-  close(pidfd);
-  return number;
-}
-
-std::string ProcFolder(pid_t process) { return ProcOf(ProcNumber(process)); }
+std::string ProcFolder(pid_t process) { return ProcOf(ProcIdOf(process)); }
 
 std::string ProcPath(pid_t process, const char* name) { return ProcFolder(process) + "/" + name; }
 
@@ -87,6 +76,20 @@ std::string PathOf(int fd) {
 }
 
 }  // namespace
+
+pid_t OwnProcId() {
+  const std::string name = ReadLink("/proc/self");
+  return name.empty() ? getpid() : std::atoi(name.c_str());
+}
+
+pid_t ProcIdOf(pid_t process) {
+  if (NamespacesFurtherIn() == 0) return process;
+  const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, process, 0));
+  if (pidfd < 0) return 0;
+  const pid_t number = NumberOfPidfd(pidfd, 0);
+  close(pidfd);
+  return number;
+}
 
 MemoryRead ReadMemory(pid_t process, uint64_t address, void* to, size_t size) {
   iovec local = {to, size};
@@ -151,8 +154,8 @@ pid_t ProcessOf(pid_t thread) {
 
 bool IsDescendant(pid_t process, pid_t ancestor) {
   if (process <= 0) return false;
-  const pid_t sought = ProcNumber(ancestor);
-  pid_t number = ProcNumber(process);
+  const pid_t sought = ProcIdOf(ancestor);
+  pid_t number = ProcIdOf(process);
   // Bounded, since the processes of a chain can be replaced while it is walked.
   for (int i = 0; i < 1024 && number > 1; ++i) {
     const std::vector<pid_t> parent = StatusNumbers(ProcOf(number), "PPid");
@@ -199,4 +202,4 @@ pid_t NumberOfPidfd(int pidfd, pid_t otherwise) {
   return number.empty() ? otherwise : static_cast<pid_t>(number[0]);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace cmapsim::sandbox

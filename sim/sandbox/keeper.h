@@ -1,0 +1,38 @@
+// Makes a sandbox: a process in namespaces of its own (namespaces.h), below a keeper.
+//
+//   const auto sandbox = ForkIntoSandbox(Tenant::kProgram);
+//   if (!sandbox) return Error(sandbox.error());       // "clone: Operation not permitted"
+//   if (sandbox->inside()) _exit(Work());
+//   const int status = AwaitSandbox(*sandbox);
+//
+// When the process inside or the caller has ended, in whatever way, the keeper kills all that is
+// left. With a namespace of processes the keeper is process 1, and the kernel does that. Without
+// one it adopts the orphans, and kills them itself.
+#pragma once
+
+#include <sys/types.h>
+
+#include <string>
+
+#include "sim/core/error_or.h"
+#include "sim/sandbox/namespaces.h"
+
+namespace cmapsim::inline sandbox {
+
+struct Sandbox {
+  NamespaceKind namespaces = NamespaceKind::kNone;
+  std::string no_namespaces = {};  // why there are none; empty if there are
+  pid_t keeper = 0;                // only the caller has these two
+  int link = -1;
+
+  [[nodiscard]] bool inside() const { return keeper == 0; }
+};
+
+// Returns twice, like fork(2). The caller must have one thread. `or_without`: if the machine
+// refuses namespaces, there is only the keeper.
+[[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(Tenant tenant, bool or_without = false);
+
+// Waits until all processes are gone. Returns the status of the one inside, as from wait.
+int AwaitSandbox(const Sandbox& sandbox);
+
+}  // namespace cmapsim::sandbox

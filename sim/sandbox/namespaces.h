@@ -1,0 +1,47 @@
+// The namespaces of a sandbox (keeper.h): network, System V and POSIX IPC, mounts, and processes if
+// possible. Inside, lo is the only network interface, and abstract socket names are private.
+#pragma once
+
+#include <sys/types.h>
+
+#include <vector>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim::inline sandbox {
+
+// Whom a sandbox is for. All files that are not named here are the machine's.
+enum class Tenant {
+  // A user's program, in a world or not. It keeps its user and group. /dev/shm shows only the
+  // machine's folders and executable files that are not libqb's. Connections to corosync's sockets
+  // in /run are refused.
+  kProgram,
+  // A real corosync and its clients in a world. They are root, and /run and /dev/shm are empty.
+  kDaemonInWorld,
+  // The same on the machine's clock. They always have processes of their own, because no world
+  // translates their signals. So /proc stays as it was: containers seldom allow a new one.
+  kDaemon,
+};
+
+enum class NamespaceKind {
+  kAll,              // without a user namespace: needs CAP_SYS_ADMIN
+  kAllButProcesses,  // like kAll, if /proc cannot be mounted
+  kOfUser,           // with a user namespace
+  kOfUserButProcesses,
+  kNone,
+};
+
+// The best comes first. kNone is not among them.
+[[nodiscard]] std::vector<NamespaceKind> KindsFor(Tenant tenant);
+
+[[nodiscard]] int NamespaceFlags(NamespaceKind kind);  // of clone(2)
+[[nodiscard]] bool HasOwnUsers(NamespaceKind kind);
+[[nodiscard]] bool HasOwnProcesses(NamespaceKind kind);
+
+// Call this outside, for the process in a new user namespace. `proc_id` is its folder in /proc.
+[[nodiscard]] ErrorOr<void> MapUsers(Tenant tenant, pid_t proc_id);
+
+// Call this in the new process, when its users are mapped.
+[[nodiscard]] ErrorOr<void> SetUpNamespaces(Tenant tenant, NamespaceKind kind);
+
+}  // namespace cmapsim::sandbox
