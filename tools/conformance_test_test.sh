@@ -7,6 +7,7 @@ set -uo pipefail
 source tools/run_testing.sh
 program=$PWD/tools/conformance_test
 wrong=$PWD/fixtures/wrong/same_handle.so
+corosync=$TEST_SRCDIR/system/sbin/corosync
 # The inner test must not see this test's own environment.
 mapfile -t own < <(env | sed -n 's/^\(TEST[A-Z_]*\|XML_OUTPUT_FILE\|GTEST[A-Z_]*\)=.*/\1/p')
 unset "${own[@]}"
@@ -23,7 +24,7 @@ in_bazel() {
     variables+=("$1")
     shift
   done
-  ends "$expected" env "${variables[@]}" "$program" --service=sim --transport=shm "$@"
+  ends "$expected" env "${variables[@]}" "$program" --service="${service:-sim}" --transport=shm "$@"
 }
 xml_has() { grep -q -- "$1" "$dir/test.xml" || fail "expected in the XML: $1"; }
 cases_run() { sed -n 's/.*"cases" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
@@ -92,9 +93,11 @@ blames_the_machine() { # TEXT
   failures=$((failures + 1))
 in_bazel 2 XML_OUTPUT_FILE=/dev/full TESTBRIDGE_TEST_ONLY='cmap_set.*' --cases=30
 blames_the_machine 'No space left on device'
-# This library leaves a file beside itself, so the test uses a copy.
-cp -L fixtures/wrong/unsteady/late_once.so "$work/"
-in_bazel 2 --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=200
-blames_the_machine 'cmap_dispatch.all is flaky'
+if [[ -x $corosync ]]; then
+  # This library leaves a file beside itself, so the test uses a copy.
+  cp -L fixtures/wrong/unsteady/late_once.so "$work/"
+  service=corosync in_bazel 2 --real-time --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=60
+  blames_the_machine 'cmap_dispatch.all is flaky'
+fi
 
 finish

@@ -14,7 +14,7 @@
 #include "conformance/search/findings/finding_folder.h"
 #include "conformance/search/findings/shrink_findings.h"
 #include "conformance/search/lists.h"
-#include "conformance/search/repeat.h"
+#include "conformance/search/real_time/repeat.h"
 #include "conformance/search/tally/causes.h"
 #include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause_filter.h"
@@ -48,7 +48,7 @@ class CheckRun {
         asked_(options.clause_glob),
         targets_(std::move(targets)),
         info_(targets_[0]->info()),
-        weighing_(*options.expectations, {info_.version, info_.libqb}, options.generate.live),
+        weighing_(*options.expectations, {info_.version, info_.libqb}, real_time()),
         folder_(options.findings_folder, info_, options.seed) {}
 
   TargetReport Run(const std::vector<Property>& properties) {
@@ -95,8 +95,10 @@ class CheckRun {
     std::erase_if(report.situations,
                   [this](const SituationMet& met) { return !asked_.Fits(met.clause); });
     std::vector<const Result*> failing;
-    for (const Result& result : report.results) {
-      if (IsBad(report, result)) failing.push_back(&result);
+    for (Result& result : report.results) {
+      if (!IsBad(report, result)) continue;
+      if (real_time()) result.detail += "; found in real time";
+      failing.push_back(&result);
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
     report.tables = std::move(fixed.tables);
@@ -205,6 +207,7 @@ class CheckRun {
   [[nodiscard]] bool IsFirstShard() const { return options_.shard.index == 0; }
 
   [[nodiscard]] bool live() const { return options_.generate.live; }
+  [[nodiscard]] bool real_time() const { return live() && !options_.generate.in_world; }
   [[nodiscard]] JudgeOptions judging() const {
     return {.live = live(), .in_world = options_.generate.in_world};
   }
@@ -214,12 +217,12 @@ class CheckRun {
   [[nodiscard]] bool IsBeyondHelp() const {
     const bool lost = std::any_of(jobs_.begin(), jobs_.end(),
                                   [](const SearchJob& job) { return job.lost_daemons > 0; });
-    return live() && (lost || AnythingToRepeat()) &&
+    return live() && (lost || AnythingFails()) &&
            std::any_of(jobs_.begin(), jobs_.end(),
                        [this](const SearchJob& job) { return job.cases_run < CasesOfShard(job); });
   }
 
-  [[nodiscard]] bool AnythingToRepeat() const {
+  [[nodiscard]] bool AnythingFails() const {
     return std::any_of(jobs_.begin(), jobs_.end(), [](const SearchJob& job) {
       const auto& clauses = job.tally.clauses();
       return std::any_of(clauses.begin(), clauses.end(), [](const auto& one) {
@@ -229,33 +232,25 @@ class CheckRun {
   }
 
   ErrorOr<void> Repeat() {
-    if (!AnythingToRepeat()) return {};
-    if (live()) {
-      if (auto alone = BeAlone(); !alone) return alone;
-    }
-    return RepeatFindings(
-        jobs_, [this](const SearchJob& job, int64_t index) { return RunAgain(job, index); }, live(),
-        asked_);
-  }
-
-  // Closes all targets and opens one patient one, so that nothing else of this check runs.
-  ErrorOr<void> BeAlone() {
+    if (!real_time() || !AnythingFails()) return {};
+    // Nothing else of this check may run meanwhile, so one patient target replaces all.
     targets_.clear();
     auto opened = options_.open_patient ? options_.open_patient() : options_.open();
     if (!opened) return Error(opened.error());
     targets_.push_back(std::move(*opened));
-    return {};
+    return RepeatFindings(
+        jobs_, [this](const SearchJob& job, int64_t index) { return RunAgain(job, index); },
+        asked_);
   }
 
   [[nodiscard]] ErrorOr<Rerun> RunAgain(const SearchJob& job, int64_t index) {
     const Plan plan = CaseOf(job, index);
-    const auto trace = targets_[0]->Run(plan, live() ? TraceLevel::kApi : TraceLevel::kHost);
+    const auto trace = targets_[0]->Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
     Rerun rerun;
     for (Observation& seen : options_.judge(plan, *trace, judging())) {
       if (weighing_.Fails(weighing_.Of(seen))) rerun.failing.push_back(std::move(seen));
     }
-    if (!live()) rerun.digest = TraceDigest(*trace);
     Cost cost;
     cost.Add(*trace, targets_[0]->AwaitUpkeep(), options_.generate);
     rerun.costly = cost.ms > 0 || cost.EndsRun();
@@ -304,6 +299,8 @@ class CheckRun {
     return DrawCase(*job.property, options_.generate, options_.seed, index, job.cases);
   }
 
+  [[nodiscard]] const char* ClockNote() const { return real_time() ? ", in real time" : ""; }
+
   // Writes and announces a finding at once, before anything else can fail. A defect breaks a clause
   // in many properties, so only the first few are announced, and the others are counted.
   void Announce(const SearchJob& job, std::string_view clause) {
@@ -315,7 +312,8 @@ class CheckRun {
       return;
     }
     options_.say("finding: " + info_.name + ": " + found.id + " by " + found.property + ", seed " +
-                 std::to_string(options_.seed) + ": " + (written ? found.path : written.error()));
+                 std::to_string(options_.seed) + ClockNote() + ": " +
+                 (written ? found.path : written.error()));
   }
 
   void Announce(const FixedCase& fixed, Result& result) const {
@@ -324,8 +322,8 @@ class CheckRun {
       if (Note(folder_.WriteDrawn(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
       result.plan = found.path;
     }
-    options_.say("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property + ": " +
-                 result.plan);
+    options_.say("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
+                 ClockNote() + ": " + result.plan);
   }
 
   // Writes the trace beside the finding's plan. Null: the plan could not be run.
@@ -481,7 +479,7 @@ class CheckRun {
 
   const RunnerOptions& options_;
   const ClauseFilter asked_;
-  std::vector<std::unique_ptr<Target>> targets_;  // one for each thread; after the search only one
+  std::vector<std::unique_ptr<Target>> targets_;  // one for each thread, until Repeat
   const TargetInfo info_;
   Weighing weighing_;
   FindingFolder folder_;

@@ -13,7 +13,7 @@
 //   search      runs all cases on several threads. The findings depend on the seed alone; live runs
 //               depend on the daemon too.
 //   steering    draws more cases for clauses that lack evidence (evidence.h).
-//   repeating   runs failing cases again, while nothing else of the check runs (repeat.h).
+//   repeating   only in real time: runs failing cases again, alone (real_time/repeat.h).
 //   shrinking   makes each finding's plan small, within a time limit.
 //   reproducing runs the small plan once more.
 // If the machine fails in a phase (a worker is killed, a disk is full), later phases are left out.

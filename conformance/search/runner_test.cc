@@ -657,20 +657,26 @@ TEST_F(Runs, GiveAResultForEachFixedCase) {
   EXPECT_EQ(unlike.compatible, Verdict::kFail);
   EXPECT_NE(Read(unlike.plan).find("op: sleep"), std::string::npos) << "the plan that shows it";
   EXPECT_EQ(said_.size(), 2U) << "each finding, when it is made";
-  EXPECT_EQ(asked_for, (std::vector<std::string>{"test.*", "test.written"})) << "what fails, again";
+  EXPECT_EQ(asked_for, std::vector<std::string>{"test.*"}) << "nothing is run again";
 }
 
-TEST_F(Runs, CallAFixedCaseThatFailsOnceFlaky) {
+TEST_F(Runs, CallAFixedCaseThatStallsOnceFlakyOnlyInRealTime) {
   options_.judge = &JudgeLeniently;
+  options_.generate.live = true;
   int runs = 0;
   options_.fixed_cases = [&](Target&, const FixedCaseOptions&) -> ErrorOr<FixedCases> {
     FixedCases fixed;
     fixed.cases = {Written("once", ++runs == 1 ? Conformity::kDeparts : Conformity::kConforms)};
+    fixed.cases[0].seen->outcome = "stall";
     return fixed;
   };
   const TargetReport report = Check();
   EXPECT_EQ(Find(report, "test.written", "once").verdict, Verdict::kFlaky);
   EXPECT_FALSE(IsBad(report));
+  options_.generate.in_world = true;
+  runs = 0;
+  EXPECT_EQ(Find(Check(), "test.written", "once").verdict, Verdict::kFail);
+  EXPECT_EQ(runs, 1);
 }
 
 TEST_F(Runs, ReportFixedCasesThatCannotRun) {

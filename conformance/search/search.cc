@@ -89,7 +89,7 @@ class Searcher {
         if (done.tally.Add(number, seen, weighing_, judged)) findings.push_back(&seen);
       }
       done.tally.NoteCause(findings);
-      done.tally.NoteTrace(i, *trace, options_.generate.live);
+      if (options_.generate.live) done.tally.NoteTrace(number, *trace);
       ++done.cases;
       const bool recorded = EndedAsRecorded(observations, *trace);
       done.cost.Add(*trace, target.AwaitUpkeep(), options_.generate, recorded);

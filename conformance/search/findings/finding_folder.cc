@@ -36,6 +36,7 @@ ErrorOr<void> FindingFolder::Write(CaseFinding& finding, const std::string& whic
   facts.emplace_back("outcome", seen.outcome);
   if (!seen.detail.empty()) facts.emplace_back("detail", seen.detail);
   facts.emplace_back("target", target_.name + ", " + target_.library);
+  if (target_.real_time) facts.emplace_back("found", "in real time, so another run may differ");
   facts.emplace_back("library sha256", target_.library_sha256);
   facts.emplace_back("property", finding.property + ", seed " + std::to_string(seed_) + ", case " +
                                      std::to_string(finding.failing.case_index));

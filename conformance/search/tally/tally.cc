@@ -6,7 +6,6 @@
 #include "conformance/judge/evidence_kind.h"
 #include "conformance/judge/parts.h"
 #include "conformance/spec/versions.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::inline search {
 namespace {
@@ -74,7 +73,7 @@ bool Weighing::Fails(const Judgement& judgement) const {
 }
 
 bool Weighing::MustRepeat(const Observation& seen, const Judgement& judgement) const {
-  return live_ && Fails(judgement) && RestsOnTime(seen);
+  return real_time_ && Fails(judgement) && RestsOnTime(seen);
 }
 
 const Expectation* Weighing::ExpectationFor(const Observation& seen) const {
@@ -211,18 +210,12 @@ void Tally::NoteCause(const std::vector<const Observation*>& findings) {
   AddCause(cause, causes_);
 }
 
-void Tally::NoteTrace(int64_t case_index, std::string_view trace, bool live) {
+void Tally::NoteTrace(int64_t case_index, std::string_view trace) {
   constexpr size_t kLongest = size_t{64} << 10;
-  const auto ending = EndingOf(trace);
-  const bool hangs = ending && ending->kind == EndingKind::kHang;
-  std::string digest;
   for (auto& [clause, tally] : clauses_) {
     for (Failing& failing : tally.to_repeat.first) {
       if (failing.case_index == case_index && trace.size() <= kLongest) failing.trace = trace;
     }
-    if (live || !tally.first_failing || tally.first_failing->case_index != case_index) continue;
-    if (digest.empty() && !hangs) digest = TraceDigest(trace);
-    tally.first_failing->digest = digest;
   }
 }
 
@@ -244,18 +237,6 @@ void Tally::CallFlaky(std::string_view clause, const Failing& shown, const std::
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);
   TallyOf(shown.seen.situation, tally.situations).Weigh(shown.seen.outcome, flaky, false);
   if (Worsen(tally.result, flaky)) TellOf(shown.seen, note, tally.result);
-}
-
-void Tally::TakeBack(std::string_view clause, const std::string& note) {
-  ClauseTally& tally = clauses_.at(clause);
-  tally.result.verdict = FlakyIfFinding(tally.result.verdict);
-  tally.result.compatible = FlakyIfFinding(tally.result.compatible);
-  for (SituationTally& situation : tally.situations) {
-    situation.worst = AsFlaky(situation.worst);
-    situation.failing = {};
-  }
-  causes_.clear();
-  AddNote(clause, note);
 }
 
 void Tally::AddNote(std::string_view clause, const std::string& note) {

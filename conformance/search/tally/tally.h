@@ -26,9 +26,9 @@ namespace cmapsim::inline search {
 // Judges observations for one target.
 class Weighing {
  public:
-  // `live`: the target runs beside a real daemon, where a finding may rest on time alone.
-  Weighing(const Expectations& expectations, TestedVersions build, bool live = false)
-      : expectations_(expectations), build_(std::move(build)), live_(live) {}
+  // `real_time`: the target runs on the machine's clock, where a finding may rest on time alone.
+  Weighing(const Expectations& expectations, TestedVersions build, bool real_time = false)
+      : expectations_(expectations), build_(std::move(build)), real_time_(real_time) {}
 
   [[nodiscard]] Judgement Of(const Observation& seen) const {
     return Weigh(seen, expectations_, build_);
@@ -38,7 +38,6 @@ class Weighing {
   [[nodiscard]] bool Fails(const Judgement& judgement) const;
   // Tells whether the finding must be seen again before it counts.
   [[nodiscard]] bool MustRepeat(const Observation& seen, const Judgement& judgement) const;
-  [[nodiscard]] bool live() const { return live_; }
   // The expectation that makes a failure an expected one, or null.
   [[nodiscard]] const Expectation* ExpectationFor(const Observation& seen) const;
   // Returns a remark about versions for reports, such as " (mended in 3.2.0)". Can be empty.
@@ -53,17 +52,14 @@ class Weighing {
  private:
   const Expectations& expectations_;
   TestedVersions build_;
-  bool live_;
+  bool real_time_;
 };
 
 // An observation that is a finding, and the case that showed it.
 struct Failing {
   int64_t case_index = 0;
   Observation seen;
-  // The run that showed the finding, if NoteTrace was called. Only simulated runs have a digest.
-  // Hangs have none, because a clock finds them. The trace is kept if the finding must be seen
-  // again.
-  std::string digest = {};
+  // The run that showed the finding, if that must be seen again and NoteTrace was called.
   std::string trace = {};
 };
 
@@ -153,15 +149,13 @@ class Tally {
   std::vector<std::string_view> Merge(Tally later);
   // `findings` are those of one case in the order of its trace. The first one is the cause.
   void NoteCause(const std::vector<const Observation*>& findings);
-  // Keeps the trace or its digest with the findings of this case.
-  void NoteTrace(int64_t case_index, std::string_view trace, bool live);
-  // Enter the result of repeating a clause's findings (conformance/search/repeat.h). Confirm: they
+  // Keeps the trace with the findings of this case.
+  void NoteTrace(int64_t case_index, std::string_view trace);
+  // Enter the result of repeating a clause's findings (conformance/search/real_time/repeat.h). Confirm: they
   // were seen again. CallFlaky: they were not. `shown` is the finding for the report, and `note` is
   // added to the detail.
   void Confirm(std::string_view clause, const Failing& shown, const std::string& note);
   void CallFlaky(std::string_view clause, const Failing& shown, const std::string& note);
-  // Makes the clause's findings flaky, because one that had counted at once was not seen again.
-  void TakeBack(std::string_view clause, const std::string& note);
   void AddNote(std::string_view clause, const std::string& note);
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
   [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }

@@ -1,4 +1,4 @@
-#include "conformance/search/repeat.h"
+#include "conformance/search/real_time/repeat.h"
 
 #include <algorithm>
 #include <map>
@@ -20,8 +20,6 @@ constexpr int kMostRuns = 1'000;
 // After this many slow runs in which a target failed again, its other failures count without a
 // repetition.
 constexpr int kMostCostly = 8;
-// The maximum number of simulated cases that are repeated, one for each clause.
-constexpr int kSimulatedCases = 40;
 
 // One case that showed a clause.
 struct Sighting {
@@ -45,7 +43,7 @@ class Repeating {
   Repeating(std::vector<SearchJob>& jobs, const RerunFn& rerun, const ClauseFilter& asked)
       : jobs_(jobs), rerun_(rerun), asked_(asked) {}
 
-  ErrorOr<void> Live() {
+  ErrorOr<void> Run() {
     std::map<std::string_view, std::vector<Sighting>> of_time;
     std::map<std::string_view, Sighting> hard;
     for (SearchJob& job : jobs_) {
@@ -66,19 +64,6 @@ class Repeating {
     }
     for (const auto& [clause, sighting] : hard) {
       if (auto told = Tell(clause, sighting); !told) return told;
-    }
-    return {};
-  }
-
-  ErrorOr<void> Simulated() {
-    std::set<std::string_view> done;
-    for (SearchJob& job : jobs_) {
-      for (const auto& [clause, tally] : job.tally.clauses()) {
-        if (!tally.first_failing || tally.first_failing->digest.empty()) continue;
-        if (!asked_.Needs(clause) || !done.insert(clause).second) continue;
-        if (static_cast<int>(done.size()) > kSimulatedCases) return {};
-        if (auto compared = Compare(job, clause, *tally.first_failing); !compared) return compared;
-      }
     }
     return {};
   }
@@ -161,19 +146,6 @@ class Repeating {
     return {};
   }
 
-  ErrorOr<void> Compare(SearchJob& job, std::string_view clause, const Failing& failing) {
-    const auto rerun = rerun_(job, failing.case_index);
-    if (!rerun) return Error(rerun.error());
-    if (rerun->digest == failing.digest) return {};
-    const std::string digests = failing.digest + ", then " + rerun->digest;
-    if (Has(rerun->failing, failing.seen)) {
-      job.tally.AddNote(clause, "; failed again, with another trace: digest " + digests);
-    } else {
-      job.tally.TakeBack(clause, "; not again with the same plan: digest " + digests);
-    }
-    return {};
-  }
-
   std::vector<SearchJob>& jobs_;
   const RerunFn& rerun_;
   const ClauseFilter& asked_;
@@ -185,11 +157,11 @@ class Repeating {
 // seconds. So after this many cases that failed again, the others count without a repetition.
 constexpr int kMostAgain = 3;
 constexpr int kMostRepeated = 20;
+constexpr int kFixedTries = 3;
 
 bool IsSuspect(const FixedCase& one, const Weighing& weighing) {
   if (!one.seen || one.unlike_corosync) return false;
-  const Judgement judgement = weighing.Of(*one.seen);
-  return weighing.live() ? weighing.MustRepeat(*one.seen, judgement) : weighing.Fails(judgement);
+  return weighing.MustRepeat(*one.seen, weighing.Of(*one.seen));
 }
 
 bool FailsAgain(const FixedCase& one, const std::vector<FixedCase>& again,
@@ -202,10 +174,9 @@ bool FailsAgain(const FixedCase& one, const std::vector<FixedCase>& again,
 
 }  // namespace
 
-ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun, bool live,
+ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
                              const ClauseFilter& asked) {
-  Repeating repeating(jobs, rerun, asked);
-  return live ? repeating.Live() : repeating.Simulated();
+  return Repeating(jobs, rerun, asked).Run();
 }
 
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
@@ -221,7 +192,6 @@ ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cas
                                                      const FixedCasesFn& run,
                                                      const Weighing& weighing) {
   std::set<const FixedCase*> flaky;
-  const int most = weighing.live() ? 3 : 1;
   int repeated = 0;
   int failed_again = 0;
   for (FixedCase& one : cases) {
@@ -229,8 +199,8 @@ ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cas
     if (!IsSuspect(one, weighing)) continue;
     ++repeated;
     bool again = false;
-    for (int of = 0; !again && of < most; ++of) {
-      auto more = run(target, {.clause_glob = one.clause, .live = weighing.live()});
+    for (int of = 0; !again && of < kFixedTries; ++of) {
+      auto more = run(target, {.clause_glob = one.clause, .live = true});
       if (!more) return Error(more.error());
       again = FailsAgain(one, more->cases, weighing);
     }
@@ -238,7 +208,7 @@ ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cas
       ++failed_again;
       continue;
     }
-    one.detail += "; not again in " + Count(most, "run");
+    one.detail += "; not again in " + Count(kFixedTries, "run");
     flaky.insert(&one);
   }
   return flaky;

@@ -1,5 +1,5 @@
 // Tests which cases are run again, how often, and which verdict follows.
-#include "conformance/search/repeat.h"
+#include "conformance/search/real_time/repeat.h"
 
 #include <gtest/gtest.h>
 
@@ -30,17 +30,16 @@ class Repeats : public testing::Test {
     jobs_[job].tally.Add(index, seen, live_);
   }
   // `fails` decides by a run's number whether it fails.
-  void Repeat(const std::function<bool(int run)>& fails, bool live = true) {
+  void Repeat(const std::function<bool(int run)>& fails) {
     const auto done = RepeatFindings(
         jobs_,
         [&](const SearchJob&, int64_t index) -> ErrorOr<Rerun> {
           cases_.push_back(index);
           Rerun rerun;
-          rerun.digest = "second";
           if (fails(static_cast<int>(cases_.size()) - 1)) rerun.failing = {seen_};
           return rerun;
         },
-        live, ClauseFilter("*"));
+        ClauseFilter("*"));
     EXPECT_TRUE(done);
   }
   [[nodiscard]] const ClauseTally& Of(size_t job) const {
@@ -120,26 +119,6 @@ TEST_F(Repeats, HardEvidenceFailsAtFirstSight) {
   EXPECT_EQ(Of(0).result.detail, "crash SIGSEGV; failed again in 0 of 3 repetitions");
 }
 
-TEST_F(Repeats, ASimulatedFailureThatIsNotSeenAgainIsFlaky) {
-  const Weighing simulated(known_, {});
-  jobs_[0].tally.Add(1, seen_, simulated);
-  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail) << "simulated, nothing rests on time";
-  jobs_[0].tally.NoteTrace(1, "0 = finished\n", /*live=*/false);
-  Repeat([](int) { return false; }, /*live=*/false);
-  EXPECT_EQ(Of(0).result.verdict, Verdict::kFlaky);
-  EXPECT_EQ(Of(0).situations.at(0).worst.documented, Verdict::kFlaky);
-  EXPECT_EQ(Of(0).situations.at(0).failing.count, 0);
-  EXPECT_NE(Of(0).result.detail.find(", then second"), std::string::npos) << Of(0).result.detail;
-}
-
-TEST_F(Repeats, ASimulatedFailureThatIsSeenAgainCountsWithAnyTrace) {
-  const Weighing simulated(known_, {});
-  jobs_[0].tally.Add(1, seen_, simulated);
-  jobs_[0].tally.NoteTrace(1, "0 = finished\n", /*live=*/false);
-  Repeat([](int) { return true; }, /*live=*/false);
-  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
-}
-
 TEST_F(Repeats, FailuresThatCannotBeRepeatedAreFlaky) {
   See(0, 1, seen_);
   CallUnrepeatedFlaky(jobs_);
@@ -160,9 +139,9 @@ TEST_F(Repeats, AfterSlowRepetitionsOtherFailuresCountAtOnce) {
       jobs_,
       [&](const SearchJob&, int64_t) -> ErrorOr<Rerun> {
         ++runs;
-        return Rerun{.failing = {seen_}, .digest = {}, .costly = true};
+        return Rerun{.failing = {seen_}, .costly = true};
       },
-      /*live=*/true, ClauseFilter("*"));
+      ClauseFilter("*"));
   EXPECT_TRUE(done);
   EXPECT_EQ(runs, 8);
   for (const std::string& clause : clauses) {
@@ -178,7 +157,7 @@ TEST_F(Repeats, ClausesThatWereNotRequestedAreNotRepeated) {
         ADD_FAILURE() << "run again";
         return Rerun{};
       },
-      /*live=*/true, ClauseFilter("test.other"));
+      ClauseFilter("test.other"));
   EXPECT_TRUE(done);
 }
 

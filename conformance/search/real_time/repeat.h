@@ -1,15 +1,13 @@
-// Runs findings again, after the search and before shrinking, so that no target is blamed by
-// mistake.
+// Runs findings of a check in real time again, after the search and before shrinking, so that no
+// target is blamed by mistake. In a world and on the virtual host no clock decides, and each finding
+// counts at once.
 //
-//   auto done = RepeatFindings(jobs, rerun, /*live=*/true, asked);   // changes the jobs' tallies
+//   auto done = RepeatFindings(jobs, rerun, asked);   // changes the jobs' tallies
 //
-// In live runs, evidence that rests on time alone (evidence_kind.h) is a failure only if it is seen
-// again. The cases that showed it are run again in turn, up to 24 times, because a defect may show
-// in one run of three. One case that fails is enough. If none does, the clause is flaky. Hard
-// evidence is a failure at once, and the report says how often it was seen again.
-//
-// A simulated run always gives the same trace, so one repetition is enough. A finding that does not
-// fail again, with another trace, is flaky.
+// Evidence that rests on time alone (evidence_kind.h) is a failure only if it is seen again. The
+// cases that showed it are run again in turn, up to 24 times, because a defect may show in one run
+// of three. One case that fails is enough. If none does, the clause is flaky. Hard evidence is a
+// failure at once, and the report says how often it was seen again.
 //
 // Only the failures and their counts decide how often a case is run again, never the time.
 #pragma once
@@ -31,7 +29,6 @@ namespace cmapsim::inline search {
 // What a case showed when it was run once more.
 struct Rerun {
   std::vector<Observation> failing;  // those that no expectation accepts
-  std::string digest;                // of the trace; empty in live runs
   bool costly = false;               // it took seconds
 };
 // An error means that the case could not be run.
@@ -39,12 +36,12 @@ using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_
 
 // Findings of clauses that the user did not ask for are not repeated.
 [[nodiscard]] ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
-                                           bool live, const ClauseFilter& asked);
+                                           const ClauseFilter& asked);
 // For a check that cannot run more cases. Calls each finding flaky that had to be seen again.
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
 
-// Repeats fixed cases that fail: in live runs those that rest on time, up to three times; in
-// simulated runs each once. Returns the flaky ones, which did not fail again, and notes that in
+// Repeats the failing fixed cases that rest on time, up to three times.
+// Returns the flaky ones, which did not fail again, and notes that in
 // their details. An error means that they could not be run.
 [[nodiscard]] ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases,
                                                                    Target& target,
