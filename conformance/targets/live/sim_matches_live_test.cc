@@ -32,6 +32,18 @@ bool HasOneOrder(const Plan& plan) {
          });
 }
 
+// Such an iterator behaves by the tree's shape, and earlier cases leave nodes in a daemon's tree.
+bool ChangesTreeUnderIterator(const Plan& plan) {
+  bool iterates = false;
+  bool changed = false;
+  for (const Step* step : StepsById(plan)) {
+    if (changed && step->op == Op::kIterNext) return true;
+    iterates = iterates || step->op == Op::kIterInit;
+    changed = changed || (iterates && (ChangesKey(step->op) || step->op == Op::kTrackAdd));
+  }
+  return false;
+}
+
 // The client's process has another name in a live run.
 std::string WithoutProcessName(std::string trace) {
   constexpr std::string_view kName = ".procname ";
@@ -76,8 +88,7 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
       const auto a = simulated->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(a.has_value()) << a.error();
       const std::string expected = comparable(*a);
-      // Earlier cases leave nodes in a daemon's tree, and an iterator behaves by the tree's shape.
-      if (property.name == "iteration/changes") live = OpenLiveForTest(GetParam());
+      if (ChangesTreeUnderIterator(plan)) live = OpenLiveForTest(GetParam());
       ASSERT_TRUE(live.has_value()) << live.error();
       const auto b = (*live)->Run(plan, TraceLevel::kApi);
       ASSERT_TRUE(b.has_value()) << property.name << ": " << b.error() << "\n" << FormatPlan(plan);
