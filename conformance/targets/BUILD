@@ -30,7 +30,7 @@ cc_room(
     # Only the live worker links the rest of live/, and the pipes to a driver.
     apart = [
         "driver/piped_driver.cc",
-        "live/client_watch.cc",
+        "live/real_time/client_watch.cc",
         "live/live_faults.cc",
         "live/live_target.cc",
     ],

@@ -14,7 +14,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "conformance/targets/live/client_watch.h"
+#include "conformance/targets/live/real_time/client_watch.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
@@ -18,7 +17,6 @@
 #include <thread>
 #include <utility>
 
-#include "conformance/targets/live/client_watch.h"
 #include "conformance/targets/live/live_environment.h"
 #include "conformance/targets/live/live_faults.h"
 #include "sim/client/client_task.h"
@@ -27,7 +25,6 @@
 #include "sim/host/machine/forked_children.h"
 #include "sim/host/machine/injector.h"
 #include "sim/host/machine/turns.h"
-#include "sim/sandbox/processes.h"
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 
@@ -55,17 +52,36 @@ bool ReadsStatistics(const Plan& plan) {
 
 }  // namespace
 
-LiveCase::LiveCase(LiveCaseOptions options, const CmapApi& api, Daemon& daemon, LivePeer& peer,
-                   void* trace)
+bool RunningCase::OthersPending() const {
+  if (state.service_returns_ns != 0) return true;
+  if (orders != nullptr && orders->next_due_ns != 0 && !daemon.stopped()) return true;
+  if (!daemon.stopped()) return at_peer || !others.empty();
+  return std::any_of(others.begin(), others.end(), [](const Other& other) {
+    return other.step->op == Op::kService || other.due_ns > MonotonicNow();
+  });
+}
+
+Nanos RunningCase::TimeUntilOthers() const {
+  const Nanos now_ns = MonotonicNow();
+  Nanos left_ns = kNoTime;
+  const auto take = [&](Nanos due_ns) {
+    if (due_ns > now_ns) left_ns = std::min(left_ns, due_ns - now_ns);
+  };
+  for (const Other& other : others) take(other.due_ns);
+  take(state.service_returns_ns);
+  if (orders != nullptr) take(orders->next_due_ns);
+  return left_ns;
+}
+
+LiveCase::LiveCase(LiveCaseOptions options, const CmapApi& api, RunningCase& running,
+                   CaseClock& clock, LivePeer& peer)
     : options_(std::move(options)),
       api_(api),
-      daemon_(daemon),
-      peer_(peer),
-      shared_(static_cast<SharedState*>(trace)),
-      text_(static_cast<char*>(trace) + kTraceTextOffset) {
-  void* memory =
-      mmap(nullptr, sizeof(LiveState), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (memory != MAP_FAILED) state_ = new (memory) LiveState;
+      case_(running),
+      daemon_(running.daemon),
+      state_(running.state),
+      clock_(clock),
+      peer_(peer) {
   if (!options_.in_world) return;
   // A child that ends or stops ends the wait in Listen, and no other one.
   sigset_t of_children;
@@ -75,14 +91,10 @@ LiveCase::LiveCase(LiveCaseOptions options, const CmapApi& api, Daemon& daemon, 
   signal(SIGCHLD, [](int) {});
 }
 
-LiveCase::~LiveCase() {
-  KillClient();
-  if (state_ != nullptr) munmap(state_, sizeof *state_);
-}
+LiveCase::~LiveCase() { KillClient(); }
 
 ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
-  repeat_ = repeat;
-  if (state_ == nullptr) return Error("no memory to watch a client with");
+  case_.repeat = repeat;
   if (auto possible = CheckLiveFaults(plan, !options_.in_world); !possible) return possible;
   if (std::exchange(daemon_ready_, false) && !daemon_.running()) ++upkeep_.daemons_ended;
   if (options_.in_world && ReadsStatistics(plan)) {
@@ -94,20 +106,20 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   if (auto launched = Launch(plan); !launched) return launched;
   ErrorOr<void> watched = Watch();
   KillClient();
-  if (orders_ != nullptr) orders_->Withdraw();
+  if (case_.orders != nullptr) case_.orders->Withdraw();
   return watched;
 }
 
 // If the daemon does not answer, an earlier case left it stuck, and a new one replaces it. If the
 // new one does not answer either, the case runs all the same, and the client finds out.
 ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
-  ErrorOr<void> prepared = peer_.Prepare(plan, daemon_.proc_id());
+  ErrorOr<void> prepared = peer_.Prepare(plan);
   if (prepared || peer_.running()) return prepared;
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
-  prepared = peer_.Prepare(plan, daemon_.proc_id());
+  prepared = peer_.Prepare(plan);
   if (prepared || peer_.running() || (plan.keys && !plan.keys->empty())) return prepared;
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
-  return peer_.Learn(plan, daemon_.proc_id());
+  return peer_.Learn(plan);
 }
 
 ErrorOr<void> LiveCase::BeginWithNewDaemon(const Plan& plan) {
@@ -127,8 +139,8 @@ ErrorOr<void> LiveCase::StartDaemon() {
   return daemon_.Start();
 }
 
-void LiveCase::StopDaemon() {
-  if (!daemon_.stopped()) stopped_at_ns_ = MonotonicNow();
+void LiveCase::StopDaemon(bool by_itself) {
+  clock_.DaemonStops(by_itself);
   daemon_.Stop();
 }
 
@@ -143,27 +155,26 @@ ErrorOr<void> LiveCase::ReplaceDaemon() {
 }
 
 ErrorOr<void> LiveCase::GiveOrders(const Plan& plan) {
-  orders_ = nullptr;
+  case_.orders = nullptr;
   if (!HasServiceFaults(plan)) return {};
   if (daemon_.orders() == nullptr || !daemon_.orders()->attached) {
     return Error("the plan has faults of the service; " + std::string(kNoShim));
   }
-  orders_ = daemon_.orders();
-  orders_->Give(plan);
+  case_.orders = daemon_.orders();
+  case_.orders->Give(plan);
   return {};
 }
 
 ErrorOr<void> LiveCase::CleanUp() {
   if (daemon_.stopped()) {
-    // Otherwise it would form its cluster anew during the next case.
-    if (options_.in_world) HideTime(MonotonicNow() - stopped_at_ns_, daemon_.proc_id());
+    clock_.DaemonGoesOn();
     daemon_.Continue();
     const Aside as_client(false);
     if (auto ready = daemon_.WaitUntilReady(); !ready) return ready;
   }
   if (auto started = StartDaemon(); !started) return started;
   daemon_.RemoveLeftovers();
-  auto cleaned = peer_.CleanUp(daemon_.proc_id());
+  auto cleaned = peer_.CleanUp();
   // If the keys cannot be put back, replace the daemon.
   if (!cleaned) cleaned = ReplaceDaemon();
   daemon_ready_ = cleaned.has_value();
@@ -177,32 +188,24 @@ ErrorOr<void> LiveCase::Launch(const Plan& plan) {
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError("cannot start a client: socketpair");
   }
-  new (state_) LiveState;
-  shared_->trace_size = 0;
-  shared_->calls = 0;
+  new (&state_) LiveState;
+  case_.shared.trace_size = 0;
+  case_.shared.calls = 0;
   steps_ = StepsById(plan);
-  others_.clear();
-  at_peer_.reset();
+  case_.others.clear();
+  case_.at_peer.reset();
   daemon_meant_to_run_ = true;
   daemon_ended_by_.clear();
-  if (options_.in_world) BeginAnew(plan.seed);
-  started_ns_ = quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
-  shared_->now_ns = rounds_ = 0;
-  state_->begin_ns = started_ns_;
-  seen_trace_size_ = 0;
-  seen_wakeups_ = 0;
-  looks_asleep_ = looks_quiet_ = 0;
-  cpu_at_last_line_ns_ = 0;
-  daemon_cpu_at_last_line_ns_ = options_.in_world ? 0 : DaemonCpuTime();
-  daemon_at_last_line_ = daemon_.proc_id();
-  client_pid_ = fork();
-  if (client_pid_ == 0) {
+  case_.shared.now_ns = 0;
+  clock_.Begin(plan);
+  case_.client = fork();
+  if (case_.client == 0) {
     close(ends[0]);
     RunClient(ends[1], plan);
   }
   close(ends[1]);
   client_ = std::make_unique<MessageChannel>(ends[0]);
-  if (client_pid_ > 0) return {};
+  if (case_.client > 0) return {};
   return SystemError("cannot start a client: fork");
 }
 
@@ -228,30 +231,25 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
   constexpr rlim_t kMostPrinted = rlim_t{256} << 20;
   const rlimit printed = {kMostPrinted, kMostPrinted};
   setrlimit(RLIMIT_FSIZE, &printed);
-  DetachForkedChildren({{shared_, kTraceFileSize}, {state_, sizeof *state_}}, channel);
+  DetachForkedChildren({{&case_.shared, kTraceFileSize}, {&state_, sizeof state_}}, channel);
   // The library's output is not part of the result.
   const int output = options_.log_fd >= 0 ? options_.log_fd : open("/dev/null", O_RDWR);
   dup2(output, STDOUT_FILENO);
   dup2(output, STDERR_FILENO);
   if (peer_.fd() >= 0) close(peer_.fd());
-  if (!options_.in_world) state_->proc_id = OwnProcId();
-  TraceWriter trace(shared_, text_, kTraceTextCapacity);
+  TraceWriter trace(&case_.shared, case_.text(), kTraceTextCapacity);
   trace.Reset();
   const MessageChannel worker(channel);
-  LiveEnvironment world(steps_, *state_, *shared_, trace, worker);
-  if (options_.in_world) world.BeInWorld();
-  if (!options_.in_world && !plan.faults.empty()) world.AwaitService(daemon_.proc_id());
-  if (orders_ != nullptr) {
-    orders_->client_pid = getpid();
-    world.ReadStrikesFrom(orders_);
-  }
-  ClientTask task(api_, world, trace);
+  if (case_.orders != nullptr) case_.orders->client_pid = getpid();
+  const auto world =
+      clock_.EnvironmentFor(plan, {steps_, state_, case_.shared, trace, worker, case_.orders});
+  ClientTask task(api_, *world, trace);
   Injector injector(trace);
-  g_state = state_;
+  g_state = &state_;
   AllowEndOfWaits();
   if (options_.prepare) options_.prepare();
   const auto run = [&] {
-    for (uint32_t i = 0; i < repeat_; ++i) {
+    for (uint32_t i = 0; i < case_.repeat; ++i) {
       trace.Reset();
       injector.Begin(plan);
       SetRealClient({.injector = &injector,
@@ -263,9 +261,9 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
       g_turns.Begin(plan);
       task.Reset();
       task.Run(plan);
-      world.JoinAllTasks();
+      world->JoinAllTasks();
     }
-    state_->activity = LiveActivity::kDone;
+    state_.activity = LiveActivity::kDone;
   };
   // A new thread has a stack and a heap without what earlier cases left there. So a library that
   // reads uninitialised memory does the same each time.
@@ -278,30 +276,30 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
 }
 
 // Kills the client's process group before its pid can be reused.
-void LiveCase::EndClientGroup() const { kill(-client_pid_, SIGKILL); }
+void LiveCase::EndClientGroup() const { kill(-case_.client, SIGKILL); }
 
 void LiveCase::KillClient() {
-  if (client_pid_ > 0) {
+  if (case_.client > 0) {
     EndClientGroup();
-    kill(client_pid_, SIGKILL);
-    while (waitpid(client_pid_, &client_status_, 0) < 0 && errno == EINTR) {
+    kill(case_.client, SIGKILL);
+    while (waitpid(case_.client, &client_status_, 0) < 0 && errno == EINTR) {
     }
   }
-  client_pid_ = -1;
+  case_.client = -1;
   client_.reset();
 }
 
 bool LiveCase::ClientEnded() {
-  if (client_pid_ < 0) return true;
-  if (options_.in_world && !HasEnded(client_pid_)) return false;
+  if (case_.client < 0) return true;
+  if (options_.in_world && !HasEnded(case_.client)) return false;
   siginfo_t ended = {};
-  const auto client = static_cast<id_t>(client_pid_);
+  const auto client = static_cast<id_t>(case_.client);
   if (waitid(P_PID, client, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 && ended.si_pid == 0) {
     return false;
   }
   EndClientGroup();
-  if (waitpid(client_pid_, &client_status_, 0) != client_pid_) return false;
-  client_pid_ = -1;
+  if (waitpid(case_.client, &client_status_, 0) != case_.client) return false;
+  case_.client = -1;
   // Read the client's last requests.
   while (client_ && client_->WaitReadable(0)) Listen(0);
   client_.reset();
@@ -318,25 +316,22 @@ ErrorOr<void> LiveCase::Watch() {
     // If the client finished its plan, the remaining steps of others are still carried out. If it
     // ended early, they are dropped.
     const bool ended = ClientEnded();
-    if (ended && !(state_->activity == LiveActivity::kDone && OthersPending())) {
+    if (ended && !(state_.activity == LiveActivity::kDone && case_.OthersPending())) {
       Finish(EndingOfProcess());
       return {};
     }
-    const std::string ending = options_.in_world ? EndingInWorld() : ended ? "" : EndingOfQuiet();
-    if (!ending.empty()) {
+    const auto ending = clock_.Ending();
+    if (!ending) return Error(ending.error());
+    if (!ending->empty()) {
       KillClient();
-      Finish(ending);
+      Finish(*ending);
       return {};
     }
-    if (state_->carried_out == LiveState::kOtherStepsMax) {
+    if (state_.carried_out == LiveState::kOtherStepsMax) {
       return Error("more than " + std::to_string(LiveState::kOtherStepsMax) +
                    " steps of others in one case");
     }
-    const Nanos taken_ns = MonotonicNow() - started_ns_;
-    if (!options_.in_world && taken_ns > ToNanos(options_.given_up) * repeat_) {
-      return GiveUp(taken_ns);
-    }
-    Listen(TimeUntilNextLook());
+    Listen(std::min(clock_.TimeUntilNextLook(), case_.TimeUntilOthers()));
   }
 }
 
@@ -344,67 +339,46 @@ ErrorOr<void> LiveCase::Watch() {
 // gets a new daemon. A daemon that a fault killed does not count.
 void LiveCase::NoteDaemonEnd() {
   if (!daemon_meant_to_run_ || !daemon_ended_by_.empty()) return;
-  if (options_.in_world && TimeUntilRoundEnds() > 0 && !HasEnded(daemon_.proc_id())) return;
-  if (at_peer_ && !daemon_.stopped() && daemon_.running()) {
+  if (!clock_.DaemonMayBeLost()) return;
+  if (case_.at_peer && !daemon_.stopped() && daemon_.running()) {
+    if (!clock_.DaemonHoldsUpPeer()) return;
     // Kill a stuck daemon. The peer then sees that the service is gone, and the client goes on.
-    const bool delays = orders_ != nullptr && orders_->next_due_ns != 0;
-    if (options_.in_world ? delays || TimeUntilRoundEnds() > 0
-                          : !stuck_.IsStuck(daemon_.proc_id())) {
-      return;
-    }
     daemon_.Kill();
     daemon_ended_by_ = "hang";
   }
   if (daemon_.running() || !daemon_ended_by_.empty()) return;
-  if (orders_ != nullptr && orders_->signal == SIGKILL) return;
+  if (case_.orders != nullptr && case_.orders->signal == SIGKILL) return;
   daemon_ended_by_ = daemon_.ended_by();
 }
 
 // Brings the daemon back after a fault killed or stopped it. The daemon's shim strikes the fault.
 ErrorOr<void> LiveCase::FollowFaults() {
-  if (orders_ == nullptr) return {};
-  if (const int signal = orders_->signal.exchange(0); signal != 0) {
-    const Nanos after_ns = orders_->undone_after_ns;
+  if (case_.orders == nullptr) return {};
+  if (const int signal = case_.orders->signal.exchange(0); signal != 0) {
+    const Nanos after_ns = case_.orders->undone_after_ns;
     if (signal == SIGKILL) {
       daemon_meant_to_run_ = false;
       daemon_.Kill();
     } else {
-      // The daemon stops itself. If a signal came before that, it would stop again when it goes on.
-      constexpr int kMostLooks = 1000;
-      for (int look = 0; !options_.in_world && look < kMostLooks; ++look) {
-        if (ReadProcess(daemon_.proc_id()).state == 'T') break;
-        poll(nullptr, 0, 1);
-      }
-      StopDaemon();
+      StopDaemon(/*by_itself=*/true);
     }
-    if (after_ns >= 0) state_->service_returns_ns = MonotonicNow() + after_ns;
+    if (after_ns >= 0) state_.service_returns_ns = MonotonicNow() + after_ns;
   }
-  const Nanos returns_ns = state_->service_returns_ns;
+  const Nanos returns_ns = state_.service_returns_ns;
   if (returns_ns == 0 || returns_ns > MonotonicNow()) return {};
   daemon_.Continue();
   if (auto started = StartDaemon(); !started) return started;
   daemon_meant_to_run_ = true;
-  state_->service_returns_ns = 0;
+  state_.service_returns_ns = 0;
   return {};
-}
-
-// A client that neither sleeps nor computes gets no processor, so its case cannot be judged.
-ErrorOr<void> LiveCase::GiveUp(Nanos taken_ns) {
-  const std::string operation(OperationUnderWay(Trace()));
-  const Nanos cpu_ns = ProcessCpuTime(client_pid_);
-  KillClient();
-  return Error("this machine is too slow: after " + FormatDuration(taken_ns) +
-               " a case is still in " + operation +
-               ", its client having computed for no more than " + FormatDuration(cpu_ns) +
-               "; run fewer things beside it");
 }
 
 void LiveCase::Listen(Nanos timeout_ns) {
   std::array<pollfd, 2> sources = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   if (client_) sources[0].fd = client_->fd();
-  if (at_peer_) sources[1].fd = peer_.fd();
+  if (case_.at_peer) sources[1].fd = peer_.fd();
   // A client that has closed its socket is about to end.
-  if (client_ == nullptr && client_pid_ > 0) timeout_ns = std::min(timeout_ns, kMillisecond);
+  if (client_ == nullptr && case_.client > 0) timeout_ns = std::min(timeout_ns, kMillisecond);
   const timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
   sigset_t none;
   sigemptyset(&none);
@@ -430,9 +404,9 @@ void LiveCase::Hear(const std::string& message) {
     memcpy(&other.due_ns, message.data() + 1 + sizeof id, sizeof(int64_t));
   }
   const auto later =
-      std::upper_bound(others_.begin(), others_.end(), other.due_ns,
+      std::upper_bound(case_.others.begin(), case_.others.end(), other.due_ns,
                        [](Nanos due_ns, const Other& waiting) { return due_ns < waiting.due_ns; });
-  others_.insert(later, other);
+  case_.others.insert(later, other);
 }
 
 // --- Steps of others -----------------------------------------------------------------------------
@@ -440,17 +414,17 @@ void LiveCase::Hear(const std::string& message) {
 // Carries out the steps that are due, one after the other. While the service is stopped, the peer's
 // steps wait, but the service can still be continued or killed.
 ErrorOr<void> LiveCase::Advance() {
-  if (at_peer_) {
+  if (case_.at_peer) {
     pollfd answer = {peer_.fd(), POLLIN, 0};
     if (poll(&answer, 1, 0) > 0) {
       if (auto finished = FinishPeerStep(); !finished) return finished;
     }
   }
   const Nanos now_ns = MonotonicNow();
-  for (auto next = others_.begin(); next != others_.end() && next->due_ns <= now_ns;) {
+  for (auto next = case_.others.begin(); next != case_.others.end() && next->due_ns <= now_ns;) {
     const Other other = *next;
     const bool by_peer = other.step->op != Op::kService;
-    if (at_peer_ && !daemon_.stopped()) break;
+    if (case_.at_peer && !daemon_.stopped()) break;
     if (by_peer && daemon_.stopped()) {
       // The stopped service holds up this step, and the client need not wait for it.
       if (other.awaited && client_ && !client_->Send("K")) client_.reset();
@@ -458,17 +432,16 @@ ErrorOr<void> LiveCase::Advance() {
       ++next;
       continue;
     }
-    others_.erase(next);
+    case_.others.erase(next);
     if (by_peer) {
-      state_->in_flight = true;
+      state_.in_flight = true;
       peer_.Begin(other.step->id);
-      stuck_ = {};
-      quiet_since_ns_ = MonotonicNow();
-      at_peer_ = other;
+      clock_.PeerBegins();
+      case_.at_peer = other;
       return {};
     }
     if (auto acted = ActOnService(other); !acted) return acted;
-    next = others_.begin();
+    next = case_.others.begin();
   }
   return {};
 }
@@ -476,23 +449,23 @@ ErrorOr<void> LiveCase::Advance() {
 ErrorOr<void> LiveCase::FinishPeerStep() {
   const auto done = peer_.Finish();
   if (!done) {
-    at_peer_.reset();
+    case_.at_peer.reset();
     return Error("the peer process ended while it carried out a step");
   }
-  const Other other = *at_peer_;
-  at_peer_.reset();
+  const Other other = *case_.at_peer;
+  case_.at_peer.reset();
   if (done->step == other.step->id) Publish(other, done->result);
   return {};
 }
 
 ErrorOr<void> LiveCase::ActOnService(const Other& other) {
-  state_->in_flight = true;
+  state_.in_flight = true;
   ErrorOr<void> acted;
   switch (other.step->action) {
     case ServiceAction::kKill:
       daemon_meant_to_run_ = false;
       // Steps that wait for the stopped service are dropped: it dies without answering them.
-      std::erase_if(others_, [this](const Other& kept) {
+      std::erase_if(case_.others, [this](const Other& kept) {
         return daemon_.stopped() && kept.step->op != Op::kService && kept.due_ns <= MonotonicNow();
       });
       daemon_.Kill();
@@ -514,57 +487,28 @@ ErrorOr<void> LiveCase::ActOnService(const Other& other) {
 }
 
 void LiveCase::Publish(const Other& other, int32_t result) {
-  const uint32_t count = state_->carried_out;
+  const uint32_t count = state_.carried_out;
   if (count < LiveState::kOtherStepsMax) {
-    state_->others[count] = {other.step->id, result,
-                             orders_ != nullptr ? orders_->lines_size.load() : 0};
-    state_->carried_out.store(count + 1, std::memory_order_release);
+    state_.others[count] = {other.step->id, result,
+                            case_.orders != nullptr ? case_.orders->lines_size.load() : 0};
+    state_.carried_out.store(count + 1, std::memory_order_release);
   }
-  state_->in_flight = false;
-  looks_quiet_ = rounds_ = 0;
-  quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
+  state_.in_flight = false;
+  clock_.StepIsDone();
   if (other.awaited && client_ && !client_->Send("D")) client_.reset();
-}
-
-// Tells whether a step of the peer or of the service is still to come.
-bool LiveCase::OthersPending() const {
-  if (state_->service_returns_ns != 0) return true;
-  if (orders_ != nullptr && orders_->next_due_ns != 0 && !daemon_.stopped()) return true;
-  if (!daemon_.stopped()) return at_peer_ || !others_.empty();
-  return std::any_of(others_.begin(), others_.end(), [](const Other& other) {
-    return other.step->op == Op::kService || other.due_ns > MonotonicNow();
-  });
-}
-
-// Until the next step of others, or what a fault has put off. kNoTime: nothing is to come.
-Nanos LiveCase::TimeUntilOthers() const {
-  const Nanos now_ns = MonotonicNow();
-  Nanos left_ns = kNoTime;
-  const auto take = [&](Nanos due_ns) {
-    if (due_ns > now_ns) left_ns = std::min(left_ns, due_ns - now_ns);
-  };
-  for (const Other& other : others_) take(other.due_ns);
-  take(state_->service_returns_ns);
-  if (orders_ != nullptr) take(orders_->next_due_ns);
-  return left_ns;
-}
-
-Nanos LiveCase::TimeUntilNextLook() const {
-  Nanos tick_ns = (looks_asleep_ <= kQuickLooks ? kQuickTickMs : kTickMs) * kMillisecond;
-  if (options_.in_world) {
-    tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
-    // The shim sends what is due within a millisecond, and does not tell.
-    const Nanos due_ns = orders_ != nullptr && !daemon_.stopped() ? orders_->next_due_ns.load() : 0;
-    if (due_ns != 0 && due_ns <= MonotonicNow()) tick_ns = std::min(tick_ns, kMillisecond);
-  }
-  return std::min(tick_ns, TimeUntilOthers());
 }
 
 // --- The end of the trace
 
+std::string LiveCase::EndingOfProcess() const {
+  if (WIFSIGNALED(client_status_)) return "crash " + SignalName(WTERMSIG(client_status_));
+  if (state_.activity == LiveActivity::kDone) return "finished";
+  return "exit " + std::to_string(WEXITSTATUS(client_status_));
+}
+
 void LiveCase::Finish(const std::string& ending) {
-  for (uint32_t i = state_->written; i < state_->carried_out; ++i) {
-    const LiveOtherStep& other = state_->others[i];
+  for (uint32_t i = state_.written; i < state_.carried_out; ++i) {
+    const LiveOtherStep& other = state_.others[i];
     AppendStrikes(other.strikes);
     AppendLine("@" + OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result));
   }
@@ -576,17 +520,17 @@ void LiveCase::Finish(const std::string& ending) {
 }
 
 void LiveCase::AppendStrikes(uint64_t until) {
-  if (orders_ == nullptr) return;
-  orders_->TakeLines(state_->written_strikes, until,
-                     [this](std::string_view line) { AppendLine(std::string(line)); });
+  if (case_.orders == nullptr) return;
+  case_.orders->TakeLines(state_.written_strikes, until,
+                          [this](std::string_view line) { AppendLine(std::string(line)); });
 }
 
 void LiveCase::AppendLine(const std::string& rest) {
-  const std::string line = std::to_string(MonotonicNow() - state_->begin_ns) + " " + rest + "\n";
-  const uint64_t size = shared_->trace_size;
+  const std::string line = std::to_string(MonotonicNow() - state_.begin_ns) + " " + rest + "\n";
+  const uint64_t size = case_.shared.trace_size;
   if (size + line.size() > kTraceTextCapacity) return;
-  memcpy(text_ + size, line.data(), line.size());
-  shared_->trace_size = size + line.size();
+  memcpy(case_.text() + size, line.data(), line.size());
+  case_.shared.trace_size = size + line.size();
 }
 
 }  // namespace cmapsim::targets

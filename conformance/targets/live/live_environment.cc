@@ -4,15 +4,12 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <optional>
 #include <string>
-#include <thread>
 #include <utility>
 
-#include "conformance/targets/live/client_watch.h"
 #include "sim/host/machine/caller.h"
 #include "sim/host/machine/forked_children.h"
 #include "sim/trace/trace.h"
@@ -20,26 +17,6 @@
 
 namespace cmapsim::inline targets {
 namespace {
-
-// wait() would need the libstdc++ of GCC 12, and the archive runs with that of GCC 11.
-template <typename Holds>
-void WaitUntil(std::condition_variable& changed, std::unique_lock<std::mutex>& lock, Holds holds) {
-  while (!holds()) pthread_cond_wait(changed.native_handle(), lock.mutex()->native_handle());
-}
-
-void SleepReally(Nanos duration_ns) {
-  timespec left = {duration_ns / kSecond, duration_ns % kSecond};
-  while (nanosleep(&left, &left) != 0 && errno == EINTR) {
-  }
-}
-
-// The maximum number of looks in a wait. The short sleep between two looks takes at least 70 us.
-constexpr int kLooksMax = 1'000;
-
-// More calls and callbacks than this are a livelock. In real time the worker sees that by the
-// client's processor time.
-constexpr size_t kEntriesMax = 20'000;
-constexpr size_t kEntriesOfAStep = 100;
 
 // Sets the client's activity as long as the object lives.
 class Doing {
@@ -82,6 +59,12 @@ Nanos MonotonicNow() {
   return now.tv_sec * kSecond + now.tv_nsec;
 }
 
+void SleepReally(Nanos duration_ns) {
+  timespec left = {duration_ns / kSecond, duration_ns % kSecond};
+  while (nanosleep(&left, &left) != 0 && errno == EINTR) {
+  }
+}
+
 void StopCalling(LiveState& state) {
   state.activity = LiveActivity::kLivelock;
   for (;;) pause();
@@ -102,11 +85,7 @@ Nanos LiveEnvironment::Now() {
 void LiveEnvironment::EnterClient() {
   shared_.calls.fetch_add(1, std::memory_order_relaxed);
   state_.activity = LiveActivity::kInCall;
-  if (in_world_) {
-    if (++entries_ > kEntriesMax + kEntriesOfAStep * steps_.size()) StopCalling(state_);
-    LetOthersFinish();
-  }
-  if (service_proc_id_ != 0) AwaitRestingService();
+  BeforeCall();
   EnterRealClient();
 }
 
@@ -128,7 +107,6 @@ void LiveEnvironment::OtherStep(const Step& step) {
   if (step.after_ns) {
     const int64_t due_ns = MonotonicNow() + *step.after_ns;
     message.append(reinterpret_cast<const char*>(&due_ns), sizeof due_ns);
-    due_ns_.push_back(due_ns);
   }
   // The worker is gone.
   if (!worker_.Send(message)) _exit(1);
@@ -160,72 +138,12 @@ int LiveEnvironment::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   return ready;
 }
 
-bool LiveEnvironment::StartTask(int32_t number, std::function<void()> body) {
-  if (!in_world_ || tasks_.contains(number)) return false;
-  RunningBody& task = tasks_[number] = {std::move(body)};
-  std::thread([this, &task] {
-    task.body();
-    const std::lock_guard lock(finishing_);
-    task.finished = true;
-    finished_.notify_all();
-  }).detach();
-  NameNewTask(number);
-  return true;
-}
-
-bool LiveEnvironment::JoinTask(int32_t number) {
-  const auto task = tasks_.find(number);
-  if (task == tasks_.end()) return false;
-  std::unique_lock lock(finishing_);
-  WaitUntil(finished_, lock, [&task] { return task->second.finished; });
-  return true;
-}
-
-int32_t LiveEnvironment::RunningTask() { return tasks_.empty() ? 0 : OwnTask(); }
-
-void LiveEnvironment::JoinAllTasks() {
-  std::unique_lock lock(finishing_);
-  WaitUntil(finished_, lock, [this] {
-    return std::ranges::all_of(tasks_, [](const auto& task) { return task.second.finished; });
-  });
-  tasks_.clear();
-  entries_ = 0;
-}
-
-// The client may already have seen the effect of a step before the worker learns that the step is
-// done. The worker learns it within about a millisecond. Waiting for that keeps the trace's lines
-// in the order of the events. The bound counts looks, which take longer on a loaded machine, as the
-// worker does.
-void LiveEnvironment::AwaitInFlight() const {
-  if (in_world_) return LetOthersFinish();
-  constexpr Nanos kLook = 20 * kMicrosecond;
-  for (int look = 0; state_.in_flight && look < kLooksMax; ++look) SleepReally(kLook);
-}
-
-// The bound is for a service that computes without end.
-void LiveEnvironment::AwaitRestingService() const {
-  constexpr Nanos kLook = 10 * kMicrosecond;
-  for (int look = 0; look < kLooksMax && ReadProcess(service_proc_id_).state == 'R'; ++look) {
-    SleepReally(kLook);
-  }
-}
-
 // After a wait of the plan, all steps that were due meanwhile must be done, however busy the
-// machine is. The bound is for a step that a stopped service holds up.
-void LiveEnvironment::AwaitDue() const {
+// machine is.
+void LiveEnvironment::AwaitDue() {
   constexpr Nanos kLook = 50 * kMicrosecond;
   const Nanos now_ns = MonotonicNow();
-  if (in_world_) LetOthersFinish();
-  const auto due = std::count_if(due_ns_.begin(), due_ns_.end(),
-                                 [now_ns](Nanos at_ns) { return at_ns <= now_ns; });
-  const auto done = [this] {
-    const uint32_t count = state_.carried_out.load(std::memory_order_acquire);
-    return std::count_if(state_.others.begin(), state_.others.begin() + count,
-                         [this](const LiveOtherStep& other) {
-                           return steps_[static_cast<size_t>(other.step)]->after_ns.has_value();
-                         });
-  };
-  for (int look = 0; !in_world_ && done() < due && look < kLooksMax; ++look) SleepReally(kLook);
+  AwaitStepsDue(now_ns);
   const auto is_due = [now_ns](Nanos at_ns) { return at_ns != 0 && at_ns <= now_ns; };
   for (int look = 0; orders_ != nullptr && is_due(orders_->next_due_ns) && look < kLooksMax;
        ++look) {

@@ -1,5 +1,5 @@
-// The environment of a client beside a real corosync: real time and real sockets. The worker
-// carries out the steps of the peer and of the service.
+// The environment of a client beside a real corosync. The worker carries out the steps of the peer
+// and of the service. Each clock (case_clock.h) adds how the client waits for them.
 //
 // The object lives in the client process of one case. The client sends these requests over
 // `worker`:
@@ -13,10 +13,6 @@
 // step's line does not come too late.
 #pragma once
 
-#include <condition_variable>
-#include <functional>
-#include <map>
-#include <mutex>
 #include <set>
 #include <vector>
 
@@ -30,23 +26,23 @@
 
 namespace cmapsim::inline targets {
 
-class LiveEnvironment final : public ClientEnvironment {
+class LiveEnvironment : public ClientEnvironment {
  public:
-  // `steps` are StepsById(plan).
-  LiveEnvironment(const std::vector<const Step*>& steps, LiveState& state, SharedState& shared,
-                  TraceWriter& trace, const MessageChannel& worker)
-      : steps_(steps), state_(state), shared_(shared), trace_(trace), worker_(worker) {}
-
-  // From now on each call of the library begins only when the process `proc_id` is idle. The
-  // virtual host too lets the service finish its work first. Otherwise the number of calls would
-  // depend on timing, and faults that strike the nth call would strike at different places.
-  void AwaitService(int32_t proc_id) { service_proc_id_ = proc_id; }
-
-  // In a world, others finish their work before and after each call, and at once.
-  void BeInWorld() { in_world_ = true; }
-
-  // Takes the trace lines of the service's faults from `orders`.
-  void ReadStrikesFrom(const ServiceOrders* orders) { orders_ = orders; }
+  struct Parts {
+    const std::vector<const Step*>& steps;  // StepsById(plan)
+    LiveState& state;
+    SharedState& shared;
+    TraceWriter& trace;
+    const MessageChannel& worker;
+    const ServiceOrders* orders;  // has the trace lines of the service's faults; null: it has none
+  };
+  explicit LiveEnvironment(const Parts& parts)
+      : steps_(parts.steps),
+        state_(parts.state),
+        shared_(parts.shared),
+        trace_(parts.trace),
+        worker_(parts.worker),
+        orders_(parts.orders) {}
 
   [[nodiscard]] Nanos Now() override;
   void EnterClient() override;
@@ -54,40 +50,36 @@ class LiveEnvironment final : public ClientEnvironment {
   void OtherStep(const Step& step) override;
   void Sleep(Nanos duration_ns) override;
   int Poll(struct pollfd* fds, int count, Nanos timeout_ns) override;
-  // Only a world has tasks.
-  bool StartTask(int32_t number, std::function<void()> body) override;
-  bool JoinTask(int32_t number) override;
-  [[nodiscard]] int32_t RunningTask() override;
-  void JoinAllTasks();
+  virtual void JoinAllTasks() {}
 
- private:
-  class Waiting;
-  struct RunningBody {
-    std::function<void()> body;
-    bool finished = false;
-  };
-
-  void AwaitInFlight() const;
-  void AwaitRestingService() const;
-  void AwaitDue() const;
-  void WriteOtherSteps();
-  void WriteStrikes(uint64_t until);
+ protected:
+  // The maximum number of looks in a wait. The short sleep between two looks takes at least 70 us.
+  static constexpr int kLooksMax = 1'000;
 
   const std::vector<const Step*>& steps_;
   LiveState& state_;
+
+ private:
+  class Waiting;
+
+  virtual void BeforeCall() = 0;
+  // Returns when the worker has noted each step whose effect the client may have seen.
+  virtual void AwaitInFlight() = 0;
+  // Returns when the steps with `after` are done that are due at this time.
+  virtual void AwaitStepsDue(Nanos now_ns) = 0;
+  void AwaitDue();
+  void WriteOtherSteps();
+  void WriteStrikes(uint64_t until);
+
   SharedState& shared_;
   TraceWriter& trace_;
   const MessageChannel& worker_;
-  const ServiceOrders* orders_ = nullptr;  // null: the plan has no faults of the service
-  int32_t service_proc_id_ = 0;            // 0: calls do not wait for it
-  bool in_world_ = false;
-  size_t entries_ = 0;  // into the library
-  std::map<int32_t, RunningBody> tasks_;
-  std::mutex finishing_;
-  std::condition_variable finished_;
+  const ServiceOrders* orders_;
   std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in
-  std::vector<Nanos> due_ns_;      // of the steps with `after`, on MonotonicNow
 };
+
+// Sleeps by a system call, on whichever clock the process has.
+void SleepReally(Nanos duration_ns);
 
 // Stops the client until the worker ends the case.
 [[noreturn]] void StopCalling(LiveState& state);

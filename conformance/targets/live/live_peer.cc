@@ -12,15 +12,10 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "conformance/targets/live/client_watch.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim::inline targets {
 namespace {
-
-// A running daemon answers in far less than a millisecond, unless it gets no processor.
-constexpr int kPatienceMs = 60'000;
 
 [[noreturn]] void BecomePeer(int fd, const std::string& library_dir) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -71,25 +66,11 @@ void LivePeer::End() {
   pid_ = -1;
 }
 
-bool LivePeer::AwaitAnswer(pid_t daemon) {
-  // In a world time passes only if the daemon does nothing.
-  constexpr int kSilentMs = 5'000;
-  if (IsInWorld()) return channel_->WaitReadable(kSilentMs);
-  StuckDaemonWatch watch;
-  for (int waited_ms = 0; waited_ms < kPatienceMs; waited_ms += StuckDaemonWatch::kLookMs) {
-    if (channel_->WaitReadable(StuckDaemonWatch::kLookMs)) return true;
-    if (!watch.IsStuck(daemon, met_stuck_daemon_)) continue;
-    met_stuck_daemon_ = true;
-    return false;
-  }
-  return false;
-}
-
 // Sends a message whose answer is empty, or says why it failed.
-ErrorOr<void> LivePeer::Ask(const std::string& message, pid_t daemon) {
+ErrorOr<void> LivePeer::Ask(const std::string& message) {
   std::string answer;
   if (channel_ && channel_->Send(message)) {
-    while (AwaitAnswer(daemon) && channel_->Receive(answer)) {
+    while (clock_.AwaitAnswer(*channel_) && channel_->Receive(answer)) {
       // Skip the result of a step of the last case, which a stopped service held up until now.
       if (answer.starts_with('S')) continue;
       if (answer.size() <= 1) return {};
@@ -100,19 +81,19 @@ ErrorOr<void> LivePeer::Ask(const std::string& message, pid_t daemon) {
   return Error("the peer process has ended, or the daemon does not answer it");
 }
 
-ErrorOr<void> LivePeer::Prepare(const Plan& plan, pid_t daemon) {
+ErrorOr<void> LivePeer::Prepare(const Plan& plan) {
   std::string message = "P";
   EncodePlan(plan, message);
-  return Ask(message, daemon);
+  return Ask(message);
 }
 
-ErrorOr<void> LivePeer::Learn(const Plan& plan, pid_t daemon) {
+ErrorOr<void> LivePeer::Learn(const Plan& plan) {
   std::string message = "L";
   EncodePlan(plan, message);
-  return Ask(message, daemon);
+  return Ask(message);
 }
 
-ErrorOr<void> LivePeer::CleanUp(pid_t daemon) { return Ask("C", daemon); }
+ErrorOr<void> LivePeer::CleanUp() { return Ask("C"); }
 
 void LivePeer::Begin(int32_t step) {
   std::string message = "S";

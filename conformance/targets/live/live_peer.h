@@ -1,7 +1,7 @@
 // The second client of a live case. It is a separate process that uses the installed libcmap, never
 // the one under test.
 //
-//   LivePeer peer(daemon_library_dir);
+//   LivePeer peer(daemon_library_dir, clock);
 //   if (auto started = peer.Start(); !started) ...
 //   peer.Prepare(plan);         // sets the plan's first keys, and remembers the old ones
 //   peer.Begin(step_id);        // begins a step of the plan; the answer arrives on fd()
@@ -17,7 +17,7 @@
 #include <optional>
 #include <string>
 
-#include "conformance/targets/live/live_state.h"
+#include "conformance/targets/live/case_clock.h"
 #include "sim/client/message_channel.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
@@ -28,8 +28,8 @@ class LivePeer {
  public:
   // If the system has no libcmap installed, the peer takes the one in `daemon_library_dir`, which
   // may be empty.
-  explicit LivePeer(std::string daemon_library_dir)
-      : daemon_library_dir_(std::move(daemon_library_dir)) {}
+  LivePeer(std::string daemon_library_dir, CaseClock& clock)
+      : daemon_library_dir_(std::move(daemon_library_dir)), clock_(clock) {}
   ~LivePeer() { End(); }
   LivePeer(const LivePeer&) = delete;
   LivePeer& operator=(const LivePeer&) = delete;
@@ -39,18 +39,11 @@ class LivePeer {
   void End();
   // False after a request that was not answered.
   [[nodiscard]] bool running() const { return pid_ > 0; }
-  // `daemon` is the name of the daemon's folder in /proc, by which the peer notices that the daemon
-  // is stuck.
-  [[nodiscard]] ErrorOr<void> Prepare(const Plan& plan, pid_t daemon);
+  [[nodiscard]] ErrorOr<void> Prepare(const Plan& plan);
   // Like Prepare, but makes no request to the daemon. The plan must have no first keys, and its
   // changes cannot be undone.
-  [[nodiscard]] ErrorOr<void> Learn(const Plan& plan, pid_t daemon);
-  [[nodiscard]] ErrorOr<void> CleanUp(pid_t daemon);
-
-  // Tells whether a daemon got stuck before. The next stuck daemon is then given up sooner.
-  [[nodiscard]] bool met_stuck_daemon() const { return met_stuck_daemon_; }
-  // For a daemon that got stuck in a request of the client under test.
-  void NoteStuckDaemon() { met_stuck_daemon_ = true; }
+  [[nodiscard]] ErrorOr<void> Learn(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> CleanUp();
 
   void Begin(int32_t step);
   // Call this when fd() is readable. Nothing: the peer has ended.
@@ -59,13 +52,12 @@ class LivePeer {
 
  private:
   [[nodiscard]] ErrorOr<void> Launch(const std::string& library_dir);
-  [[nodiscard]] ErrorOr<void> Ask(const std::string& message, pid_t daemon);
-  [[nodiscard]] bool AwaitAnswer(pid_t daemon);
+  [[nodiscard]] ErrorOr<void> Ask(const std::string& message);
 
   std::string daemon_library_dir_;
+  CaseClock& clock_;
   std::unique_ptr<MessageChannel> channel_;
   pid_t pid_ = -1;
-  bool met_stuck_daemon_ = false;
 };
 
 // The peer's own main function; `fd` is its end of the socket. Returns the exit status.

@@ -4,7 +4,7 @@
 //   LD_LIBRARY_PATH=DIR cmapsim_live_worker --control-fd=N --trace-fd=N --library=DIR/libcmap.so.4
 //       [--corosync=PATH | --service-command=COMMAND] [--corosync-library-dir=DIR]
 //       [--transport=shm|socket] [--clock=virtual|real] [--job=N]
-//       [--log-fd=N | --log=FILE] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N]
+//       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N]
 //
 // On the virtual clock it begins a world (sim/world/lasting/lasting_world.h), whose first process
 // is this program again.
@@ -37,6 +37,8 @@
 #include "conformance/targets/live/live_case.h"
 #include "conformance/targets/live/live_faults.h"
 #include "conformance/targets/live/live_peer.h"
+#include "conformance/targets/live/real_time/real_clock.h"
+#include "conformance/targets/live/world_clock.h"
 #include "conformance/targets/target.h"
 #include "sim/client/cmap_api.h"
 #include "sim/client/message_channel.h"
@@ -62,9 +64,9 @@ struct Options {
   std::string driver;  // a shell command, in place of a library
   std::string clock = "virtual";
   int log_fd = -1;
-  std::string log = "/dev/null";
   DaemonOptions daemon;
   LiveCaseOptions run;
+  Patience patience;  // in a world only its `cpu_limit` counts
 };
 
 bool ParseInt(const std::string& text, int& out) {
@@ -86,9 +88,9 @@ bool ParseArgument(const std::string& name, const std::string& value, Options& o
   if (name == "--job") return ParseInt(value, options.job);
   if (name == "--log-fd") return ParseInt(value, options.log_fd);
   if (name == kLivePeerArgument) return ParseInt(value, options.peer_fd);
-  if (name == "--case-timeout-ms") return ParseMilliseconds(value, options.run.case_timeout);
-  if (name == "--grace-ms") return ParseMilliseconds(value, options.run.grace);
-  if (name == "--cpu-limit-ms") return ParseMilliseconds(value, options.run.cpu_limit);
+  if (name == "--case-timeout-ms") return ParseMilliseconds(value, options.patience.case_timeout);
+  if (name == "--grace-ms") return ParseMilliseconds(value, options.patience.grace);
+  if (name == "--cpu-limit-ms") return ParseMilliseconds(value, options.patience.cpu_limit);
   if (name == "--transport") {
     options.daemon.transport = value == "shm" ? Transport::kShm : Transport::kSocket;
     return value == "shm" || value == "socket";
@@ -99,8 +101,7 @@ bool ParseArgument(const std::string& name, const std::string& value, Options& o
       {"--clock", &options.clock},
       {"--corosync", &options.daemon.binary},
       {"--service-command", &options.daemon.command},
-      {"--corosync-library-dir", &options.daemon.library_dir},
-      {"--log", &options.log}};
+      {"--corosync-library-dir", &options.daemon.library_dir}};
   const auto text = texts.find(name);
   if (text == texts.end()) return false;
   *text->second = value;
@@ -144,12 +145,15 @@ ErrorOr<void> LoadLibrary(const std::string& path, CmapApi& api) {
 // Everything that runs beside the plans, inside the sandbox.
 class Worker {
  public:
-  Worker(const Options& options, void* trace, int log_fd)
+  Worker(const Options& options, SharedState& shared, LiveState& state, int log_fd)
       : options_(options),
         driver_(options.driver),
         daemon_(options.daemon),
-        peer_(options.daemon.library_dir),
-        case_(RunOptions(log_fd), api_, daemon_, peer_, trace) {}
+        running_{daemon_, shared, state},
+        clock_(options.run.in_world ? MakeWorldClock(running_)
+                                    : MakeRealClock(running_, options.patience)),
+        peer_(options.daemon.library_dir, *clock_),
+        case_(RunOptions(log_fd), api_, running_, *clock_, peer_) {}
 
   ErrorOr<std::string> Start() {
     std::string information = "service";
@@ -218,6 +222,8 @@ class Worker {
   PipedDriver driver_;
   CmapApi api_;
   Daemon daemon_;
+  RunningCase running_;
+  std::unique_ptr<CaseClock> clock_;
   LivePeer peer_;
   LiveCase case_;
 };
@@ -226,11 +232,13 @@ class Worker {
 int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   void* trace =
       mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, options.trace_fd, 0);
-  if (trace == MAP_FAILED) {
+  void* state =
+      mmap(nullptr, sizeof(LiveState), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  if (trace == MAP_FAILED || state == MAP_FAILED) {
     static_cast<void>(control.Send("Ecannot map the trace file: " + std::string(strerror(errno))));
     return 1;
   }
-  Worker worker(options, trace, log_fd);
+  Worker worker(options, *static_cast<SharedState*>(trace), *new (state) LiveState, log_fd);
   const auto ready = worker.Start();
   if (!control.Send(ready ? "R" + *ready : "E" + ready.error()) || !ready) return 1;
   std::string request;
@@ -281,7 +289,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
       RunLastingWorld({.starter = self.parent_path().parent_path().parent_path() / kStarter,
                        .words = std::move(words),
                        .link = options.control_fd,
-                       .processor_limit_ns = options.run.cpu_limit.count() * kMillisecond,
+                       .processor_limit_ns = options.patience.cpu_limit.count() * kMillisecond,
                        .job = options.job});
   if (!status) {
     static_cast<void>(control.Send("E" + status.error() + "; expected --real-time"));
@@ -306,8 +314,8 @@ int OpenLog(Options& options) {
     options.daemon.log_path = "/proc/self/fd/" + std::to_string(options.log_fd);
     return options.log_fd;
   }
-  options.daemon.log_path = std::filesystem::absolute(options.log).string();
-  return open(options.daemon.log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
+  options.daemon.log_path = "/dev/null";
+  return open("/dev/null", O_WRONLY);
 }
 
 int Main(int argc, char** argv) {

@@ -1,4 +1,4 @@
-#include "conformance/targets/live/client_watch.h"
+#include "conformance/targets/live/real_time/client_watch.h"
 
 #include <gtest/gtest.h>
 #include <poll.h>

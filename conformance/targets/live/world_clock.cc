@@ -1,0 +1,198 @@
+// In a world it is known what each thread waits for, and time is only spent where nobody can run.
+#include "conformance/targets/live/world_clock.h"
+
+#include <algorithm>
+#include <condition_variable>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include "sim/world/lasting/lasting_world.h"
+
+namespace cmapsim::inline targets {
+namespace {
+
+// After the last line the daemon gets so much time of its own, in which it may send what it owes.
+// It is longer than the interval of its statistics, and than a slice of libqb's waits.
+constexpr Nanos kRound = 2 * kSecond + 100 * kMillisecond;
+// A call that wakes now and then in so many rounds, and does not return, is a stall.
+constexpr int64_t kRoundsOfAStall = 5;
+// So is a client that goes on for so long while the plan has nothing to come: the daemon's own
+// changes can call it back for ever.
+constexpr Nanos kLongestAlone = 600 * kSecond;
+// What remains of a wait when the rest is skipped. The shim sets its timers anew in this time.
+constexpr Nanos kLead = 2 * ServiceOrders::kLongestTimer;
+// More calls and callbacks than this are a livelock.
+constexpr size_t kEntriesMax = 20'000;
+constexpr size_t kEntriesOfAStep = 100;
+
+// wait() would need the libstdc++ of GCC 12, and the archive runs with that of GCC 11.
+template <typename Holds>
+void WaitUntil(std::condition_variable& changed, std::unique_lock<std::mutex>& lock, Holds holds) {
+  while (!holds()) pthread_cond_wait(changed.native_handle(), lock.mutex()->native_handle());
+}
+
+// Others finish their work before and after each call, and at once. Only a world has tasks.
+class WorldEnvironment final : public LiveEnvironment {
+ public:
+  using LiveEnvironment::LiveEnvironment;
+
+  bool StartTask(int32_t number, std::function<void()> body) override {
+    if (tasks_.contains(number)) return false;
+    RunningBody& task = tasks_[number] = {std::move(body)};
+    std::thread([this, &task] {
+      task.body();
+      const std::lock_guard lock(finishing_);
+      task.finished = true;
+      finished_.notify_all();
+    }).detach();
+    NameNewTask(number);
+    return true;
+  }
+
+  bool JoinTask(int32_t number) override {
+    const auto task = tasks_.find(number);
+    if (task == tasks_.end()) return false;
+    std::unique_lock lock(finishing_);
+    WaitUntil(finished_, lock, [&task] { return task->second.finished; });
+    return true;
+  }
+
+  int32_t RunningTask() override { return tasks_.empty() ? 0 : OwnTask(); }
+
+  void JoinAllTasks() override {
+    std::unique_lock lock(finishing_);
+    WaitUntil(finished_, lock, [this] {
+      return std::ranges::all_of(tasks_, [](const auto& task) { return task.second.finished; });
+    });
+    tasks_.clear();
+    entries_ = 0;
+  }
+
+ private:
+  struct RunningBody {
+    std::function<void()> body;
+    bool finished = false;
+  };
+
+  void BeforeCall() override {
+    if (++entries_ > kEntriesMax + kEntriesOfAStep * steps_.size()) StopCalling(state_);
+    LetOthersFinish();
+  }
+  void AwaitInFlight() override { LetOthersFinish(); }
+  void AwaitStepsDue(Nanos /*now_ns*/) override { LetOthersFinish(); }
+
+  size_t entries_ = 0;  // into the library
+  std::map<int32_t, RunningBody> tasks_;
+  std::mutex finishing_;
+  std::condition_variable finished_;
+};
+
+class WorldClock final : public CaseClock {
+ public:
+  explicit WorldClock(const RunningCase& running) : case_(running) {}
+
+  // Time passes only if the daemon does nothing.
+  bool AwaitAnswer(const MessageChannel& peer) override {
+    constexpr int kSilentMs = 5'000;
+    return peer.WaitReadable(kSilentMs);
+  }
+
+  void Begin(const Plan& plan) override {
+    BeginAnew(plan.seed);
+    case_.state.begin_ns = quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
+    seen_trace_size_ = 0;
+    rounds_ = 0;
+  }
+
+  std::unique_ptr<LiveEnvironment> EnvironmentFor(const Plan& /*plan*/,
+                                                  const LiveEnvironment::Parts& parts) override {
+    return std::make_unique<WorldEnvironment>(parts);
+  }
+
+  void PeerBegins() override { quiet_since_ns_ = MonotonicNow(); }
+
+  void StepIsDone() override {
+    rounds_ = 0;
+    quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
+  }
+
+  void DaemonStops(bool /*by_itself*/) override {
+    if (!case_.daemon.stopped()) stopped_at_ns_ = MonotonicNow();
+  }
+
+  // Otherwise it would form its cluster anew during the next case.
+  void DaemonGoesOn() override {
+    HideTime(MonotonicNow() - stopped_at_ns_, case_.daemon.proc_id());
+  }
+
+  bool DaemonMayBeLost() override {
+    return TimeUntilRoundEnds() <= 0 || HasEnded(case_.daemon.proc_id());
+  }
+
+  bool DaemonHoldsUpPeer() override {
+    const bool delays = case_.orders != nullptr && case_.orders->next_due_ns != 0;
+    return !delays && TimeUntilRoundEnds() <= 0;
+  }
+
+  ErrorOr<std::string> Ending() override {
+    if (std::exchange(seen_trace_size_, case_.shared.trace_size) != case_.shared.trace_size)
+      rounds_ = 0;
+    if (case_.OthersPending() || case_.state.wakes_ns != 0) pending_at_ns_ = MonotonicNow();
+    if (MonotonicNow() - pending_at_ns_ > kLongestAlone) return "stall";
+    if (TimeUntilRoundEnds() > 0) return "";
+    if (case_.state.activity == LiveActivity::kLivelock) return "livelock calls";
+    const GroupLook client = LookAtGroup(case_.client);
+    if (client.stopped) return "hang";
+    const Nanos wakes_ns = case_.state.wakes_ns;
+    const bool pending = case_.OthersPending() || wakes_ns != 0;
+    const bool only_wakes = ++rounds_ >= kRoundsOfAStall;
+    if (!pending && case_.client > 0 && client.left_ns < 0) return "deadlock";
+    if (only_wakes && client.busy) return "hang";
+    if (only_wakes && !pending) return "stall";
+    // A client that waits in slices until others act sleeps through most of them.
+    Nanos left_ns = case_.TimeUntilOthers();
+    if (wakes_ns != 0) left_ns = std::min(left_ns, wakes_ns - MonotonicNow());
+    if (!only_wakes && client.left_ns >= 0) left_ns = std::min(left_ns, client.left_ns);
+    if (left_ns > kLead && left_ns != RunningCase::kNoTime) {
+      const Nanos skipped_ns = (left_ns - kLead) / kMillisecond * kMillisecond;
+      SkipTime(skipped_ns, case_.daemon.proc_id());
+      stopped_at_ns_ += skipped_ns;
+      pending_at_ns_ += skipped_ns;
+    }
+    quiet_since_ns_ = MonotonicNow();
+    return "";
+  }
+
+  Nanos TimeUntilNextLook() const override {
+    const Nanos tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
+    // The shim sends what is due within a millisecond, and does not tell.
+    const bool sends = case_.orders != nullptr && !case_.daemon.stopped();
+    const Nanos due_ns = sends ? case_.orders->next_due_ns.load() : 0;
+    return due_ns != 0 && due_ns <= MonotonicNow() ? std::min(tick_ns, kMillisecond) : tick_ns;
+  }
+
+ private:
+  [[nodiscard]] Nanos TimeUntilRoundEnds() const {
+    const Nanos last_line_ns = case_.state.begin_ns + case_.shared.now_ns.load();
+    return std::max(quiet_since_ns_, last_line_ns) + kRound - MonotonicNow();
+  }
+
+  const RunningCase& case_;
+  uint64_t seen_trace_size_ = 0;
+  Nanos quiet_since_ns_ = 0;  // the last step of others, or the end of the last round
+  Nanos pending_at_ns_ = 0;   // when something of the plan was last seen to be to come
+  int64_t rounds_ = 0;        // without a line, in one call
+  Nanos stopped_at_ns_ = 0;   // of the daemon, and what was skipped since
+};
+
+}  // namespace
+
+std::unique_ptr<CaseClock> MakeWorldClock(const RunningCase& running) {
+  return std::make_unique<WorldClock>(running);
+}
+
+}  // namespace cmapsim::targets
