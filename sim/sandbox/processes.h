@@ -18,8 +18,8 @@
 
 namespace cmapsim::inline sandbox {
 
-// The name of a process's folder in /proc; 0: there is none. If /proc belongs to an outer namespace,
-// only the first thread of a process is found.
+// The name of a process's folder in /proc; 0: there is none. If /proc belongs to an outer
+// namespace, only the first thread of a process is found.
 [[nodiscard]] pid_t ProcIdOf(pid_t process);
 [[nodiscard]] pid_t OwnProcId();
 

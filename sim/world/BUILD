@@ -10,7 +10,7 @@ OUTSIDE = [
     "cluster/orders.cc",
     "guest/guest_world.cc",
     "lasting/lasting_world.cc",
-    "new_world.cc",
+    "making/new_world.cc",
     "record.cc",
     "service/configuration_file.cc",
     "service/service_trace.cc",

@@ -1,6 +1,6 @@
 // Runs findings of a check in real time again, after the search and before shrinking, so that no
-// target is blamed by mistake. In a world and on the virtual host no clock decides, and each finding
-// counts at once.
+// target is blamed by mistake. In a world and on the virtual host no clock decides, and each
+// finding counts at once.
 //
 //   auto done = RepeatFindings(jobs, rerun, asked);   // changes the jobs' tallies
 //

@@ -151,9 +151,9 @@ class Tally {
   void NoteCause(const std::vector<const Observation*>& findings);
   // Keeps the trace with the findings of this case.
   void NoteTrace(int64_t case_index, std::string_view trace);
-  // Enter the result of repeating a clause's findings (conformance/search/real_time/repeat.h). Confirm: they
-  // were seen again. CallFlaky: they were not. `shown` is the finding for the report, and `note` is
-  // added to the detail.
+  // Enter the result of repeating a clause's findings (conformance/search/real_time/repeat.h).
+  // Confirm: they were seen again. CallFlaky: they were not. `shown` is the finding for the report,
+  // and `note` is added to the detail.
   void Confirm(std::string_view clause, const Failing& shown, const std::string& note);
   void CallFlaky(std::string_view clause, const Failing& shown, const std::string& note);
   void AddNote(std::string_view clause, const std::string& note);

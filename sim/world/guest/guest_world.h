@@ -25,7 +25,7 @@
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
-#include "sim/world/new_world.h"
+#include "sim/world/making/new_world.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {

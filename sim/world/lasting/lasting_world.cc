@@ -20,7 +20,7 @@
 #include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"
-#include "sim/world/new_world.h"
+#include "sim/world/making/new_world.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {

@@ -1,6 +1,6 @@
-// The launcher is the process in a sandbox (sim/sandbox/keeper.h) that starts the command's programs.
-// It answers for their calls (supervisor.h), and adopts their orphans. When a program has ended, it
-// kills all that is left of it.
+// The launcher is the process in a sandbox (sim/sandbox/keeper.h) that starts the command's
+// programs. It answers for their calls (supervisor.h), and adopts their orphans. When a program has
+// ended, it kills all that is left of it.
 //
 //   LaunchPrograms(control, {.call_filter = *filter, .filter_needed = true});
 //

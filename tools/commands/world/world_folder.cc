@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "sim/world/new_world.h"
+#include "sim/world/making/new_world.h"
 
 namespace cmapsim::inline tools {
 namespace {

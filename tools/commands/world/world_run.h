@@ -16,7 +16,7 @@
 #include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
-#include "sim/world/new_world.h"
+#include "sim/world/making/new_world.h"
 #include "tools/commands/isolation/isolation.h"
 #include "tools/commands/program/program_process.h"
 #include "tools/commands/program/run_bounds.h"

@@ -148,11 +148,13 @@ class RealClock final : public CaseClock {
     looks_asleep_ = looks_quiet_ = 0;
   }
 
-  // Returns the ending of a client that still runs but makes no progress. Empty: it may still go on.
+  // Returns the ending of a client that still runs but makes no progress. Empty: it may still go
+  // on.
   std::string EndingOfQuiet() {
     const Nanos cpu_ns = ProcessCpuTime(case_.client);
     const LiveActivity activity = case_.state.activity;
-    // This counts the whole case, because a livelock may call back, and so write a line now and then.
+    // This counts the whole case, because a livelock may call back, and so write a line now and
+    // then.
     if (4 * cpu_ns > ToNanos(patience_.case_timeout) * case_.repeat) {
       return "livelock " + std::string(OperationUnderWay(case_.Trace()));
     }

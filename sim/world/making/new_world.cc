@@ -1,4 +1,4 @@
-#include "sim/world/new_world.h"
+#include "sim/world/making/new_world.h"
 
 #include <fcntl.h>
 #include <signal.h>
