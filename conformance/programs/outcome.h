@@ -75,7 +75,7 @@ struct ProgramOutcome {
 // Returns the service's map at the end, in its order.
 [[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
 
-// Reads the run's notes (sim/host/process/run_notes.h) into `outcome`.
+// Reads the run's notes (sim/program/run_notes.h) into `outcome`.
 void ReadNotes(std::string_view notes, ProgramOutcome& outcome);
 
 class ProgramRunner {

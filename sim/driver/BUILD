@@ -23,7 +23,7 @@ cc_binary(
     # The same options as for libcmapsim_preload.so: the driver must not see this C++ library.
     linkopts = [
         "-Wl,--exclude-libs,ALL",
-        "-Wl,--version-script=$(location //sim/host:process/preload.lds)",
+        "-Wl,--version-script=$(location //sim/process:preload.lds)",
         "-Wl,-soname,libcmapsim_driver.so",
         "-l:libstdc++.a",
     ],
@@ -31,7 +31,7 @@ cc_binary(
     visibility = ["//visibility:public"],
     deps = [
         ":driver",
-        "//sim/host:process/preload.lds",
-        "//sim/host:world_program",
+        "//sim/process",
+        "//sim/process:preload.lds",
     ],
 )

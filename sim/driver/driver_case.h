@@ -16,8 +16,8 @@
 #include "sim/client/cmap_api.h"
 #include "sim/driver/exchange.h"
 #include "sim/driver/two_stacks.h"
-#include "sim/host/guest/guest_case.h"
 #include "sim/plan/plan.h"
+#include "sim/process/guest/guest_case.h"
 
 namespace cmapsim::inline driver {
 

@@ -6,7 +6,7 @@
 // driver's standard input and output: a read(2) by the driver returns the next line of the current
 // plan. At the driver's first read after its hello, the process begins to serve. It forks for each
 // case, so that each case finds the driver in the same state. The copy is the guest of a new
-// world (sim/host/guest/guest_case.h).
+// world (sim/process/guest/guest_case.h).
 //
 // For a driver that cannot be forked, the command sets CMAPSIM_DRIVER_EACH. Then the shell that
 // would start the driver serves, and each of its copies goes on to start the driver, in its world.
@@ -34,11 +34,11 @@
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/guest/guest_case.h"
 #include "sim/host/machine/caller.h"
-#include "sim/host/process/count_threads.h"
-#include "sim/host/process/world_program.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/process/count_threads.h"
+#include "sim/process/guest/guest_case.h"
+#include "sim/process/world_program.h"
 #include "sim/world/guest/guest_world.h"
 
 namespace cmapsim::inline driver {

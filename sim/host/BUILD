@@ -3,16 +3,11 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_ro
 
 package(default_visibility = ["//visibility:public"])
 
-# What a preloaded host offers to the program.
-exports_files(["process/preload.lds"])
-
 # What any program may link. The other sources define names of the C library, or need those: a
 # process that links them has them in place of the C library's own.
 PLAIN = [
     "calls/real_calls.cc",
     "files/descriptors.cc",
-    "files/pair_files.cc",
-    "files/virtual_file.cc",
     "machine/caller.cc",
     "machine/forked_children.cc",
     "machine/injector.cc",
@@ -20,32 +15,7 @@ PLAIN = [
     "memory/arena.cc",
     "memory/stack_memory.cc",
     "process/imports.cc",
-] + glob(["guest/*.cc"])
-
-WORLD_PROGRAM = [
-    "process/call_stack.cc",
-    "process/crash_record.cc",
-    "process/program_end.cc",
-    "process/world_program.cc",
-    "snapshot/edges.cc",
-    "snapshot/entry_hook.cc",
-    "snapshot/own_file.cc",
 ]
-
-PRELOAD = [
-    "process/preload.cc",
-    "process/program_kernel_calls.cc",
-    "process/program_symbols.cc",
-    "process/run_notes.cc",
-    "process/run_server.cc",
-    "process/told_calls.cc",
-] + glob(
-    [
-        "snapshot/*.cc",
-        "stdio/*.cc",
-    ],
-    exclude = WORLD_PROGRAM,
-)
 
 cc_library(
     name = "host",
@@ -57,6 +27,7 @@ cc_library(
     deps = [
         "//sim/world",
         "@system//:dl",
+        "@system//:dw",
     ],
 )
 
@@ -64,11 +35,9 @@ cc_library(
     name = "virtual_host",
     srcs = glob(
         ["**/*.cc"],
-        exclude = PLAIN + WORLD_PROGRAM + PRELOAD + [
+        exclude = PLAIN + [
             "**/*_test.cc",
             "process/imports_test_library.cc",
-            "process/program_calls.cc",
-            "process/worker.cc",
         ],
     ),
     # A program may have a malloc of its own: no call of ours is bound to ours when it is compiled.
@@ -82,49 +51,32 @@ cc_library(
     alwayslink = 1,
 )
 
-# Counts the calls of a process in a world.
-cc_library(
-    name = "world_program",
-    srcs = WORLD_PROGRAM,
-    deps = [":virtual_host"],
-    alwayslink = 1,
-)
+# The two files that the command and installations find here. Their code is on later floors.
 
-# Writes a process's calls of libcmap to its trace. Its definitions come before libcmap's own.
-cc_library(
-    name = "process_record",
-    srcs = ["process/program_calls.cc"],
-    deps = [":virtual_host"],
-    alwayslink = 1,
-)
-
-# The virtual host in an unmodified program: see preload.cc.
+# The virtual host in an unmodified program: see sim/program/preload.cc.
 cc_binary(
     name = "libcmapsim_preload.so",
-    srcs = PRELOAD,
     # It is loaded for each run. With a C++ library of its own, and without C++ names for others, it
     # has a tenth of the relocations.
     linkopts = [
         "-Wl,--exclude-libs,ALL",
-        "-Wl,--version-script=$(location process/preload.lds)",
+        "-Wl,--version-script=$(location //sim/process:preload.lds)",
         # Without it the path of the build is in the file.
         "-Wl,-soname,libcmapsim_preload.so",
         "-l:libstdc++.a",
     ],
     linkshared = 1,
     deps = [
-        "process/preload.lds",
-        ":process_record",
-        ":world_program",
+        "//sim/process:preload.lds",
+        "//sim/program:preload",
     ],
 )
 
-# One process for each target: see worker.cc. It must link neither libcmap nor libqb.
+# One process for each target: see sim/process/worker.cc. It must link neither libcmap nor libqb.
 cc_binary(
     name = "worker",
-    srcs = ["process/worker.cc"],
     linkopts = ["-rdynamic"],
-    deps = [":world_program"],
+    deps = ["//sim/process:worker"],
 )
 
 plain_cc_binary(
@@ -152,7 +104,7 @@ cc_room_tests(
                 "process/imports_test.cc",
             ],
         ),
-        "deps": [":virtual_host"],
+        "deps": ["//sim/program"],
         # Exported, as in the worker: only so does a definition interpose.
         "linkopts": ["-rdynamic"],
         "tags": NO_SANITIZER,

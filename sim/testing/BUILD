@@ -36,7 +36,7 @@ cc_binary(
     linkshared = 1,
     deps = [
         ":headers",
-        "//sim/host:process_record",
-        "//sim/host:world_program",
+        "//sim/process",
+        "//sim/process:program_calls",
     ],
 )

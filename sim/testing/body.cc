@@ -14,10 +14,10 @@
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/guest/guest_client.h"
 #include "sim/host/machine/world_client.h"
-#include "sim/host/process/world_program.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/process/guest/guest_client.h"
+#include "sim/process/world_program.h"
 #include "sim/world/guest/guest_world.h"
 #include "sim/world/record.h"
 

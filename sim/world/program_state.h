@@ -116,7 +116,7 @@ struct ProgramState {
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
 
-  // Lines as in sim/host/process/run_notes.h, "told SENTENCE" and "refused SERVICE".
+  // Lines as in sim/program/run_notes.h, "told SENTENCE" and "refused SERVICE".
   size_t notes_size;
   std::array<char, kNotesRoom> notes;
 

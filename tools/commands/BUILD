@@ -14,6 +14,7 @@ cc_room(
         "//conformance/cluster",
         "//conformance/report",
         "//conformance/report/page",
+        "//sim/program:run_server",
         "//tools/commands/isolation",
         "@system//:cli11",
         "@system//:dw",

@@ -7,7 +7,6 @@
 #include <cerrno>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/files/path_file.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/virtual_service.h"
 
@@ -85,26 +84,14 @@ ssize_t MapFile(VirtualHost& host, VirtualConnection& c, int kind, char* address
 
 }  // namespace
 
-int OpenFile(Descriptors& descriptors, VirtualService& service, const ClientThread& opener,
-             int file, int flags) {
-  const int fd = descriptors.Open(Descriptor::Kind::kFile);
-  if (fd < 0) return -EMFILE;
-  descriptors.Find(fd)->file = file;
-  descriptors.SetCloseOnExec(fd, (flags & O_CLOEXEC) != 0);
-  service.connection(file / 8).open |= Bit(file % 8);
-  service.connection(file / 8).opener = opener.number;
-  return fd;
-}
-
 int ResizeFile(VirtualHost& host, int fd, off_t size, bool grows) {
   const Descriptor* d = host.descriptors().Find(fd);
   if (d == nullptr) return -EBADF;
-  if (d->object != nullptr && d->object->AsPath() != nullptr) {
-    return d->object->AsPath()->only_path() ? -EBADF : -EINVAL;
-  }
-  if (d->kind != Descriptor::Kind::kFile || size < 0) return -EINVAL;
+  if (d->IsOnlyPath()) return -EBADF;
+  const ServiceFile* const file = d->As<ServiceFile>();
+  if (file == nullptr || size < 0) return -EINVAL;
   // The service has already given the file its size.
-  if (!grows) host.service().TruncateFile(d->file, size);
+  if (!grows) host.service().TruncateFile(file->file(), size);
   return 0;
 }
 
@@ -120,31 +107,27 @@ ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection,
     return MapReal(host, address, size, protection, flags, fd, static_cast<size_t>(offset));
   const Descriptor* d = host.descriptors().Find(fd);
   if (d == nullptr) return -EBADF;
-  const PathFile* const path = d->object == nullptr ? nullptr : d->object->AsPath();
-  if (path != nullptr && path->only_path()) return -EBADF;
-  if (d->kind != Descriptor::Kind::kFile) return -ENODEV;
-  return MapFile(host, host.service().connection(d->file / 8), d->file % 8,
+  const ServiceFile* const file = d->As<ServiceFile>();
+  if (file == nullptr) return d->IsOnlyPath() ? -EBADF : -ENODEV;
+  return MapFile(host, host.service().connection(file->file() / 8), file->file() % 8,
                  static_cast<char*>(address), size, protection, flags, static_cast<size_t>(offset));
 }
 
 int UnmapMemory(VirtualHost& host, void* address, size_t size) {
   char* p = static_cast<char*>(address);
   VirtualService& service = host.service();
-  for (int i = 0; i < service.connection_count(); ++i) {
-    VirtualConnection& c = service.connection(i);
-    if (c.control != nullptr && address == c.control) {
-      c.mapped &= ~Bit(static_cast<int>(FileKind::kControl));
-      return 0;
-    }
-    if (c.block == nullptr || p < c.block->client.header(0) ||
-        p >= c.block->client.header(0) + c.block->client.size())
-      continue;
+  if (const int index = service.FindControl(address); index >= 0) {
+    service.connection(index).mapped &= ~Bit(static_cast<int>(FileKind::kControl));
+    return 0;
+  }
+  if (const RingBlock* const block = service.rings().Find(p)) {
+    VirtualConnection& c = service.connection(block->connection);
     for (int ring = 0; ring < kRingCount; ++ring) {
       if (p == c.block->client.header(ring)) c.mapped &= ~Bit(ring);
       if (p == c.block->client.data(ring) && size >= c.block->data_size())
         c.mapped &= ~Bit(3 + ring);
     }
-    if ((c.mapped & kRingFiles) == 0) host.ProtectLater(c.block);
+    if ((c.mapped & kRingFiles) == 0) service.rings().NoteUnmapped(c.block);
     return 0;
   }
   auto& mappings = host.client_mappings();

@@ -8,15 +8,8 @@
 
 namespace cmapsim::inline host {
 
-struct ClientThread;
-class Descriptors;
 class VirtualHost;
-class VirtualService;
 
-// One of the service's files, by its number in VirtualService::FindFile. folder_tree.h says what
-// else a path can be.
-int OpenFile(Descriptors& descriptors, VirtualService& service, const ClientThread& opener,
-             int file, int flags);
 // `grows`: never makes a file shorter, as posix_fallocate.
 int ResizeFile(VirtualHost& host, int fd, off_t size, bool grows);
 // An address, or -errno.

@@ -88,12 +88,12 @@ class PointOfCancellation {
   // Does not return if the task was cancelled before.
   PointOfCancellation(VirtualHost& host, bool is_point)
       : outer_(std::exchange(Get(host).at_point, is_point)) {
-    if (Get(host).Acts()) host.CancelCurrent();
+    if (Get(host).Acts()) host.tasks().CancelCurrent();
   }
   // Does not return if the cancellation ended the call's waiting. Called as client code.
   void Leave(VirtualHost& host) const {
     Get(host).at_point = outer_;
-    if (Get(host).woken) host.CancelCurrent();
+    if (Get(host).woken) host.tasks().CancelCurrent();
   }
 
  private:
@@ -140,7 +140,7 @@ struct HostCall : PlainCall {
   // Ends the call: traces "<name> <argument> result=<result>" first.
   template <typename T>
   T Return(int64_t argument, T result) {
-    host.TraceResult(id, argument, static_cast<int64_t>(result));
+    host.lines().Result(id, argument, static_cast<int64_t>(result));
     return Leave(result);
   }
 };
@@ -162,10 +162,10 @@ bool AwaitRealDescriptor(int fd, short events);
 }
 
 // The virtual time at which `clock` shows `until`. Null: never.
-[[nodiscard]] inline Nanos DeadlineOf(const VirtualHost& host, clockid_t clock,
+[[nodiscard]] inline Nanos DeadlineOf(VirtualHost& host, clockid_t clock,
                                       const struct timespec* until) {
   if (until == nullptr) return kForever;
-  const Nanos start_ns = clock == CLOCK_REALTIME ? host.clock().RealtimeStart() : kMonotonicStart;
+  const Nanos start_ns = clock == CLOCK_REALTIME ? host.time().RealtimeStart() : kMonotonicStart;
   return ToNanos(*until) - start_ns;
 }
 
@@ -231,7 +231,7 @@ auto OnRealDescriptor(RealCall real) -> decltype(real(size_t{0})) {
   PlainCall call;
   call.Leave(0);
   const auto result = real(kNoLimit);
-  if (result > 0) call.host.Progress();
+  if (result > 0) call.host.time().Progress();
   return result;
 }
 
@@ -264,7 +264,7 @@ int OnThreads(LibcCall id, VirtualCall virtual_call, RealCall real) {
   }
   HostCall call(id);
   const int error = call.struck.error != 0 ? call.struck.error : virtual_call(call.host);
-  call.host.TraceResult(id, error);
+  call.host.lines().Result(id, error);
   call.Leave(0);
   return error;
 }

@@ -16,9 +16,8 @@ namespace cmapsim::inline host {
 off_t SeekInFile(VirtualHost& host, int fd, off_t offset, int whence) {
   const Descriptor* const d = host.descriptors().Find(fd);
   if (d == nullptr) return -EBADF;
-  const PathFile* const path = d->object == nullptr ? nullptr : d->object->AsPath();
-  if (path == nullptr) return -ESPIPE;
-  if (path->only_path()) return -EBADF;
+  if (d->As<PathFile>() == nullptr) return -ESPIPE;
+  if (d->IsOnlyPath()) return -EBADF;
   return offset == 0 && (whence == SEEK_SET || whence == SEEK_CUR) ? 0 : -EINVAL;
 }
 
@@ -27,6 +26,11 @@ int TruncateFile(VirtualHost& host, int fd, off_t size) {
 }
 
 // Semaphores ------------------------------------------------------------------------------------
+
+// Whether a real process may use a semaphore too.
+static bool HasChildren(VirtualHost& host) {
+  return host.program() != nullptr && host.program()->outside().HasChildren();
+}
 
 int InitSemaphore(VirtualHost& /*host*/, sem_t* semaphore, int shared, unsigned value) {
   std::memset(semaphore, 0, sizeof *semaphore);
@@ -38,8 +42,7 @@ int InitSemaphore(VirtualHost& /*host*/, sem_t* semaphore, int shared, unsigned 
 int DestroySemaphore(VirtualHost& /*host*/, sem_t* /*semaphore*/) { return 0; }
 
 int PostSemaphore(VirtualHost& host, sem_t* semaphore) {
-  // A real process may wait for it.
-  if (host.outside().HasChildren()) return Real().sem_post(semaphore);
+  if (HasChildren(host)) return Real().sem_post(semaphore);
   ++ValueOf(semaphore);
   return 0;
 }
@@ -59,26 +62,22 @@ int WaitSemaphore(LibcCall id, sem_t* semaphore, Nanos deadline_ns, RealCall rea
   HostCall call(id);
   const auto ready = [semaphore] { return ValueOf(semaphore) > 0; };
   int result = -call.struck.error;
-  // A real process may post it.
-  Outside::Watch watch;
-  watch.again = call.host.outside().HasChildren();
-  if (watch.again) call.host.outside().Add(watch);
   if (result == 0 && !ready()) {
     if (id == LibcCall::sem_trywait) {
       result = -EAGAIN;
     } else {
-      const Woken woken = call.host.WaitUntil(deadline_ns, ready, LibcCallName(id).data(),
-                                              call.host.OnSignalOf(deadline_ns));
+      const Woken woken = call.host.waits().Until(deadline_ns, ready, LibcCallName(id).data(),
+                                                  call.host.waits().OnSignalOf(deadline_ns),
+                                                  {.unseen = HasChildren(call.host)});
       if (woken == Woken::kTimeout) result = -ETIMEDOUT;
       if (woken == Woken::kInterrupted) result = -EINTR;
     }
   }
-  if (watch.again) call.host.outside().Remove(watch);
   if (result == 0) {
     --ValueOf(semaphore);
-    call.host.Progress();
+    call.host.time().Progress();
   }
-  call.host.TraceResult(id, result);
+  call.host.lines().Result(id, result);
   return call.Leave(result);
 }
 
@@ -144,7 +143,7 @@ void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t 
     result = call.struck.error != 0
                  ? -call.struck.error
                  : MapMemory(call.host, address, size, protection, flags, fd, offset);
-    TraceMapping(call.host.Line("mmap"), fd, size, result);
+    TraceMapping(call.host.lines().Line("mmap"), fd, size, result);
     result = call.Leave(result);
   }
   return reinterpret_cast<void*>(result);

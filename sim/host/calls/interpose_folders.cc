@@ -12,7 +12,6 @@
 #include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/interpose_paths.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/calls/socket_calls.h"
 #include "sim/host/files/descriptor_names.h"
 #include "sim/host/files/folder_streams.h"
 #include "sim/host/files/folder_tree.h"
@@ -49,7 +48,7 @@ int OpenAsStream(VirtualHost& host, const ResolvedPath& at) {
 const PathFile* FindFolder(VirtualHost& host, int fd, int& error) {
   const Descriptor* const d = host.descriptors().Find(fd);
   error = d == nullptr ? -EBADF : -ENOTDIR;
-  const PathFile* const path = d == nullptr || d->object == nullptr ? nullptr : d->object->AsPath();
+  const PathFile* const path = d == nullptr ? nullptr : d->As<PathFile>();
   return path != nullptr && path->is_folder() ? path : nullptr;
 }
 
@@ -257,7 +256,7 @@ int closedir(DIR* stream) {
   const int fd = ours->fd;
   int result = -call.struck.error;
   if (result == 0) {
-    result = ours->of_descriptors ? Real().close(fd) : CloseDescriptor(call.host, fd);
+    result = ours->of_descriptors ? Real().close(fd) : call.host.descriptors().Close(fd);
     call.host.folders().streams().Remove(stream);
   }
   return call.Return(fd, result);

@@ -3,31 +3,27 @@
 #include "sim/host/calls/interpose_paths.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstdarg>
 #include <cstdio>
 #include <cstring>
-#include <memory>
 #include <string_view>
 
 #include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/descriptor_names.h"
 #include "sim/host/files/folder_tree.h"
-#include "sim/host/files/path_file.h"
 
 namespace cmapsim::inline host {
 namespace {
 
 // The trace does not show the number of a real descriptor, because it depends on the machine.
 int ReturnOpened(HostCall& call, const char* path, int result, bool real) {
-  if (TraceWriter* line = call.host.Line(LibcCallName(call.id))) {
+  if (TraceWriter* line = call.host.lines().Line(LibcCallName(call.id))) {
     line->Word(path);
     if (real) {
       line->Word("result=real").End();
@@ -38,50 +34,16 @@ int ReturnOpened(HostCall& call, const char* path, int result, bool real) {
   return call.Leave(result);
 }
 
-// Notes the virtual time at which a program has created or truncated a real file.
-int NoteOpened(int fd, int flags) {
+// Opens a file of the real machine.
+int OpenReal(int folder, const char* path, int flags, mode_t mode) {
+  if (InProgram()) return CurrentHost()->program()->files().OpenReal(folder, path, flags, mode);
+  const int fd = Real().openat(folder, path, flags, mode);
   if (InWorld()) SetCounted(fd, false);
-  struct stat status;
-  const bool changes = (flags & (O_CREAT | O_TRUNC)) != 0 && (flags & O_ACCMODE) != O_RDONLY;
-  if (fd < 0 || !changes || !InProgram()) return fd;
-  if (Real().fstat(fd, &status) != 0) return fd;
-  PlainCall call;
-  call.host.file_times().NoteChange(status, call.host.clock().RealtimeNow());
-  return call.Leave(fd);
-}
-
-void TellOpening(int folder, const char* path, int flags) {
-  const bool writes = (flags & O_ACCMODE) != O_RDONLY && (flags & O_TMPFILE) != O_TMPFILE;
-  if (writes) TellWrite(folder, path, (flags & O_TRUNC) != 0);
-}
-
-// The kernel's random numbers. A program's are drawn from the plan's seed, so that its runs are
-// equal.
-class RandomFile : public VirtualFile {
- public:
-  short Readiness(const ClientThread&) override { return POLLIN | POLLOUT; }
-  ssize_t Read(ClientThread&, char* out, size_t size, int) override {
-    Random& random = CurrentHost()->client_random();
-    std::generate_n(out, size, [&random] { return static_cast<char>(random.Next()); });
-    return static_cast<ssize_t>(size);
-  }
-  ssize_t Write(std::string_view bytes) override { return static_cast<ssize_t>(bytes.size()); }
-  int GoToKernel() override { return Real().open("/dev/urandom", O_RDWR | O_CLOEXEC); }
-};
-
-int OpenRandom(int flags) {
-  PlainCall call;
-  Descriptors& descriptors = call.host.descriptors();
-  const int fd = descriptors.Open(std::make_unique<RandomFile>());
-  if (fd < 0) return call.Leave(-EMFILE);
-  descriptors.SetCloseOnExec(fd, (flags & O_CLOEXEC) != 0);
-  return call.Leave(fd);
+  return fd;
 }
 
 int OpenAt(int folder, const char* path, int flags, mode_t mode) {
   if (t_client == Caller::kNone) return Real().openat(folder, path, flags, mode);
-  const std::string_view name = path == nullptr ? "" : path;
-  if (InProgram() && (name == "/dev/urandom" || name == "/dev/random")) return OpenRandom(flags);
   ResolvedPath at;
   ResolveForClient(folder, path, at);
   const int number = InClient() ? NumberIn(at.path.view()) : -1;
@@ -90,14 +52,8 @@ int OpenAt(int folder, const char* path, int flags, mode_t mode) {
     return call.Leave(OpenByNumber(call.host, number, flags));
   }
   const bool nameless = (flags & O_TMPFILE) == O_TMPFILE && at.path.view() == "/dev/shm";
-  if (at.owner == PathOwner::kRealHost || nameless) {
-    TellOpening(folder, path, flags);
-    return NoteOpened(Real().openat(folder, path, flags, mode), flags);
-  }
-  if (at.owner == PathOwner::kRealHostAt) {
-    TellOpening(AT_FDCWD, at.path.text, flags);
-    return NoteOpened(Real().open(at.path.text, flags, mode), flags);
-  }
+  if (at.owner == PathOwner::kRealHost || nameless) return OpenReal(folder, path, flags, mode);
+  if (at.owner == PathOwner::kRealHostAt) return OpenReal(AT_FDCWD, at.path.text, flags, mode);
   if (t_client == Caller::kReal) {
     return OnRealHost(
         LibcCall::open, [&](size_t) { return Real().openat(folder, path, flags, mode); },
@@ -147,13 +103,6 @@ void ToStatx(const struct stat& from, struct statx* out) {
   out->stx_ctime = ToStamp(from.st_ctim);
 }
 
-int AccessAt(int folder, const char* path, int mode, int flags) {
-  return OnPathAt(
-      LibcCall::access, folder, path,
-      [&](VirtualHost& host, const VirtualPath& at) { return host.folders().Access(at, mode); },
-      [&](int from, const char* name) { return Real().faccessat(from, name, mode, flags); });
-}
-
 int UnlinkAt(LibcCall id, int folder, const char* path, bool is_folder) {
   return OnPathAt(
       id, folder, path,
@@ -165,20 +114,6 @@ int UnlinkAt(LibcCall id, int folder, const char* path, bool is_folder) {
       });
 }
 
-int ModeAt(int folder, const char* path, mode_t mode, int flags) {
-  return OnPathAt(
-      LibcCall::chmod, folder, path,
-      [&](VirtualHost& host, const VirtualPath& at) { return host.folders().SetMode(at, mode); },
-      [&](int from, const char* name) { return Real().fchmodat(from, name, mode, flags); });
-}
-
-int OwnerAt(int folder, const char* path, uid_t user, gid_t group, int flags) {
-  return OnPathAt(
-      LibcCall::chown, folder, path,
-      [&](VirtualHost& host, const VirtualPath& at) { return host.folders().SetOwner(at); },
-      [&](int from, const char* name) { return Real().fchownat(from, name, user, group, flags); });
-}
-
 // fchmod and fchown. They do not change virtual files, because there are no other users.
 template <typename RealCall>
 int OnOwnership(LibcCall id, int fd, RealCall real) {
@@ -186,44 +121,9 @@ int OnOwnership(LibcCall id, int fd, RealCall real) {
       id, fd,
       [&](HostCall& call) {
         const Descriptor* const d = call.host.descriptors().Find(fd);
-        if (d == nullptr) return -EBADF;
-        const PathFile* const path = d->object == nullptr ? nullptr : d->object->AsPath();
-        return path != nullptr && path->only_path() ? -EBADF : 0;
+        return d == nullptr || d->IsOnlyPath() ? -EBADF : 0;
       },
       real);
-}
-
-int RenameAt(int old_folder, const char* old_path, int folder, const char* path, unsigned flags) {
-  if (t_client == Caller::kNone) {
-    return Real().renameat2(old_folder, old_path, folder, path, flags);
-  }
-  ResolvedPath from;
-  ResolvedPath to;
-  ResolveForClient(old_folder, old_path, from);
-  ResolveForClient(folder, path, to);
-  const bool from_virtual = from.owner == PathOwner::kVirtualHost;
-  const bool to_virtual = to.owner == PathOwner::kVirtualHost;
-  if (!from_virtual && !to_virtual) {
-    const bool from_at = from.owner == PathOwner::kRealHostAt;
-    const bool to_at = to.owner == PathOwner::kRealHostAt;
-    TellWrite(folder, to_at ? to.path.text : path, true);
-    return Real().renameat2(old_folder, from_at ? from.path.text : old_path, folder,
-                            to_at ? to.path.text : path, flags);
-  }
-  if (t_client == Caller::kReal) {
-    const auto real = [&](size_t) {
-      return Real().renameat2(old_folder, old_path, folder, path, flags);
-    };
-    return OnRealHost(LibcCall::rename, real, from_virtual ? from.path.text : to.path.text);
-  }
-  HostCall call(LibcCall::rename);
-  int result = -call.struck.error;
-  if (result == 0) result = -(from.error != 0 ? from.error : to.error);
-  if (result == 0) {
-    result =
-        from_virtual && to_virtual ? call.host.folders().Rename(from.path, to.path, flags) : -EXDEV;
-  }
-  return ReturnPath(call, from_virtual ? from.path.text : to.path.text, result);
 }
 
 // For mkdtemp and mkstemp: tries random names until `make` succeeds with one that is free.
@@ -253,20 +153,9 @@ bool IsOnVirtualHost(const char* path) {
 
 }  // namespace
 
-void TellWrite(int folder, const char* path, bool replaces) {
-  if (g_write_note == nullptr || !InProgram()) return;
-  const int before = errno;
-  SetClient(Caller::kNone);
-  g_write_note(folder, path, replaces);
-  SetClient(Caller::kVirtual);
-  errno = before;
-}
-
 int ShowTimes(int result, struct stat* status) {
-  if (result != 0 || !InProgram()) return result;
-  PlainCall call;
-  call.host.file_times().Show(*status, call.host.clock().RealtimeNow());
-  return call.Leave(0);
+  if (result == 0 && InProgram()) CurrentHost()->program()->files().ShowTimes(*status);
+  return result;
 }
 
 void ResolveForClient(int folder, const char* path, ResolvedPath& at) {
@@ -274,7 +163,7 @@ void ResolveForClient(int folder, const char* path, ResolvedPath& at) {
 }
 
 int ReturnPath(HostCall& call, const char* path, int result) {
-  if (TraceWriter* line = call.host.Line(LibcCallName(call.id))) {
+  if (TraceWriter* line = call.host.lines().Line(LibcCallName(call.id))) {
     line->Word(path).Field("result", result).End();
   }
   return call.Leave(result);
@@ -304,13 +193,6 @@ int openat(int folder, const char* path, int flags, ...) {
   return OpenAt(folder, path, flags, mode);
 }
 
-int creat(const char* path, mode_t mode) {
-  return OpenAt(AT_FDCWD, path, O_CREAT | O_WRONLY | O_TRUNC, mode);
-}
-
-int mkstemps(char* path, int suffix) { return mkostemps(path, suffix, 0); }
-int mkostemp(char* path, int flags) { return mkostemps(path, 0, flags); }
-int mkstemp(char* path) { return mkostemps(path, 0, 0); }
 int mkostemps(char* path, int suffix, int flags) {
   if (!IsOnVirtualHost(path)) return Real().mkostemps(path, suffix, flags);
   return MakeNamed(path, suffix, [&] {
@@ -321,9 +203,6 @@ int mkostemps(char* path, int suffix, int flags) {
 // Properties of a path ---------------------------------------------------------------------------
 
 int stat(const char* path, struct stat* out) noexcept { return StatAt(AT_FDCWD, path, out, 0); }
-int lstat(const char* path, struct stat* out) noexcept {
-  return StatAt(AT_FDCWD, path, out, AT_SYMLINK_NOFOLLOW);
-}
 int fstatat(int folder, const char* path, struct stat* out, int flags) noexcept {
   return StatAt(folder, path, out, flags);
 }
@@ -359,12 +238,11 @@ int statx(int folder, const char* path, int flags, unsigned mask, struct statx* 
   return 0;
 }
 
-int access(const char* path, int mode) noexcept { return AccessAt(AT_FDCWD, path, mode, 0); }
-int eaccess(const char* path, int mode) noexcept {
-  return AccessAt(AT_FDCWD, path, mode, AT_EACCESS);
-}
 int faccessat(int folder, const char* path, int mode, int flags) noexcept {
-  return AccessAt(folder, path, mode, flags);
+  return OnPathAt(
+      LibcCall::access, folder, path,
+      [&](VirtualHost& host, const VirtualPath& at) { return host.folders().Access(at, mode); },
+      [&](int from, const char* name) { return Real().faccessat(from, name, mode, flags); });
 }
 
 // Changes ----------------------------------------------------------------------------------------
@@ -376,7 +254,6 @@ int truncate(const char* path, off_t size) noexcept {
       [&](int, const char* name) { return Real().truncate(name, size); });
 }
 
-int unlink(const char* path) noexcept { return UnlinkAt(LibcCall::unlink, AT_FDCWD, path, false); }
 int rmdir(const char* path) noexcept { return UnlinkAt(LibcCall::rmdir, AT_FDCWD, path, true); }
 
 int unlinkat(int folder, const char* path, int flags) noexcept {
@@ -399,7 +276,6 @@ int mkdirat(int folder, const char* path, mode_t mode) noexcept {
       [&](VirtualHost& host, const VirtualPath& at) { return host.folders().MakeFolder(at, mode); },
       [&](int from, const char* name) { return Real().mkdirat(from, name, mode); });
 }
-int mkdir(const char* path, mode_t mode) noexcept { return mkdirat(AT_FDCWD, path, mode); }
 
 char* mkdtemp(char* path) noexcept {
   if (!IsOnVirtualHost(path)) return Real().mkdtemp(path);
@@ -408,31 +284,54 @@ char* mkdtemp(char* path) noexcept {
 
 int renameat2(int old_folder, const char* old_path, int folder, const char* path,
               unsigned flags) noexcept {
-  return RenameAt(old_folder, old_path, folder, path, flags);
-}
-int renameat(int old_folder, const char* old_path, int folder, const char* path) noexcept {
-  return RenameAt(old_folder, old_path, folder, path, 0);
-}
-int rename(const char* old_path, const char* path) noexcept {
-  return RenameAt(AT_FDCWD, old_path, AT_FDCWD, path, 0);
+  if (t_client == Caller::kNone) {
+    return Real().renameat2(old_folder, old_path, folder, path, flags);
+  }
+  ResolvedPath from;
+  ResolvedPath to;
+  ResolveForClient(old_folder, old_path, from);
+  ResolveForClient(folder, path, to);
+  const bool from_virtual = from.owner == PathOwner::kVirtualHost;
+  const bool to_virtual = to.owner == PathOwner::kVirtualHost;
+  if (!from_virtual && !to_virtual) {
+    const bool from_at = from.owner == PathOwner::kRealHostAt;
+    const bool to_at = to.owner == PathOwner::kRealHostAt;
+    if (InProgram())
+      CurrentHost()->program()->files().BeforeWrite(folder, to_at ? to.path.text : path, true);
+    return Real().renameat2(old_folder, from_at ? from.path.text : old_path, folder,
+                            to_at ? to.path.text : path, flags);
+  }
+  if (t_client == Caller::kReal) {
+    const auto real = [&](size_t) {
+      return Real().renameat2(old_folder, old_path, folder, path, flags);
+    };
+    return OnRealHost(LibcCall::rename, real, from_virtual ? from.path.text : to.path.text);
+  }
+  HostCall call(LibcCall::rename);
+  int result = -call.struck.error;
+  if (result == 0) result = -(from.error != 0 ? from.error : to.error);
+  if (result == 0) {
+    result =
+        from_virtual && to_virtual ? call.host.folders().Rename(from.path, to.path, flags) : -EXDEV;
+  }
+  return ReturnPath(call, from_virtual ? from.path.text : to.path.text, result);
 }
 
-int chmod(const char* path, mode_t mode) noexcept { return ModeAt(AT_FDCWD, path, mode, 0); }
 int fchmodat(int folder, const char* path, mode_t mode, int flags) noexcept {
-  return ModeAt(folder, path, mode, flags);
+  return OnPathAt(
+      LibcCall::chmod, folder, path,
+      [&](VirtualHost& host, const VirtualPath& at) { return host.folders().SetMode(at, mode); },
+      [&](int from, const char* name) { return Real().fchmodat(from, name, mode, flags); });
 }
 int fchmod(int fd, mode_t mode) noexcept {
   return OnOwnership(LibcCall::chmod, fd, [&](size_t) { return Real().fchmod(fd, mode); });
 }
 
-int chown(const char* path, uid_t user, gid_t group) noexcept {
-  return OwnerAt(AT_FDCWD, path, user, group, 0);
-}
-int lchown(const char* path, uid_t user, gid_t group) noexcept {
-  return OwnerAt(AT_FDCWD, path, user, group, AT_SYMLINK_NOFOLLOW);
-}
 int fchownat(int folder, const char* path, uid_t user, gid_t group, int flags) noexcept {
-  return OwnerAt(folder, path, user, group, flags);
+  return OnPathAt(
+      LibcCall::chown, folder, path,
+      [&](VirtualHost& host, const VirtualPath& at) { return host.folders().SetOwner(at); },
+      [&](int from, const char* name) { return Real().fchownat(from, name, user, group, flags); });
 }
 int fchown(int fd, uid_t user, gid_t group) noexcept {
   return OnOwnership(LibcCall::chown, fd, [&](size_t) { return Real().fchown(fd, user, group); });

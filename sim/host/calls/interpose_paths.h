@@ -25,9 +25,6 @@ void ResolveForClient(int folder, const char* path, ResolvedPath& at);
 // call that filled `status`.
 int ShowTimes(int result, struct stat* status);
 
-// Calls g_write_note (globals.h). Also for calls that are interposed elsewhere.
-void TellWrite(int folder, const char* path, bool replaces);
-
 // Ends a call and writes its path to the trace. A virtual path depends only on the plan.
 int ReturnPath(HostCall& call, const char* path, int result);
 

@@ -1,5 +1,5 @@
 // Processes that client code starts, waits for and sends signals to. They are real. See
-// interposed.inc and outside/outside.h.
+// interposed.inc and ProgramOutside.
 #include <spawn.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -7,11 +7,9 @@
 
 #include <csignal>
 
-#include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/interpose.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/stack_memory.h"
-#include "sim/host/outside/idle_processes.h"
 #include "sim/host/service/virtual_service.h"
 
 namespace cmapsim::inline host {
@@ -23,10 +21,15 @@ void BoundBeginnings(VirtualHost& host) {
   constexpr int kMostAtAnInstant = 50'000;
   static Nanos instant_ns = 0;
   static int begun = 0;
-  const Nanos waited_ns = host.Now() - host.WorkedNs();
+  const Nanos waited_ns = host.Now() - host.time().Worked();
   if (waited_ns - instant_ns > kMillisecond) begun = 0;
   if (begun == 0) instant_ns = waited_ns;
   if (++begun > kMostAtAnInstant) host.End(EndingKind::kLivelock, "fork");
+}
+
+// Null for a library, whose children the virtual host does not follow.
+ProgramOutside* OutsideOf(VirtualHost& host) {
+  return host.program() == nullptr ? nullptr : &host.program()->outside();
 }
 
 // Starts a process. It is real and not a client, so pipes and pairs of sockets must first become
@@ -34,22 +37,10 @@ void BoundBeginnings(VirtualHost& host) {
 template <typename Begin>
 int BeginProcess(HostCall& call, Begin begin) {
   BoundBeginnings(call.host);
-  GiveToKernel(call.host);
-  if (TraceWriter* line = call.host.Line(LibcCallName(call.id))) line->End();
+  if (call.host.program() != nullptr) call.host.program()->files().GiveToKernel();
+  if (TraceWriter* line = call.host.lines().Line(LibcCallName(call.id))) line->End();
   NoteNearStack();
   return begin();
-}
-
-// A forked child keeps the signals that its parent handled and blocked.
-void GiveSignalsToKernel(VirtualHost& host) {
-  if (host.program() == nullptr) return;
-  for (int signal = 1; signal <= kSignalMax; ++signal) {
-    if (signal == SIGKILL || signal == SIGSTOP) continue;
-    Real().sigaction(signal, &host.signals().action(signal), nullptr);
-  }
-  sigset_t blocked;
-  SetMask(host.tasks().current().blocked_signals, blocked);
-  Real().sigprocmask(SIG_SETMASK, &blocked, nullptr);
 }
 
 // posix_spawn and posix_spawnp. They return the error and leave errno alone.
@@ -61,7 +52,7 @@ int SpawnOnHost(pid_t* child, RealCall real) {
   HostCall call(LibcCall::posix_spawn);
   const int error =
       call.struck.error != 0 ? call.struck.error : BeginProcess(call, [&] { return real(child); });
-  if (error == 0) call.host.outside().AddChild(*child);
+  if (error == 0 && OutsideOf(call.host) != nullptr) OutsideOf(call.host)->AddChild(*child);
   call.Leave(0);
   return error;
 }
@@ -78,14 +69,24 @@ pid_t AwaitChild(bool waits, bool is_point, Attempt attempt) {
     return result != 0;
   };
   if (!over() && waits) {
-    Outside::Watch watch;
-    watch.again = true;
-    call.host.outside().Add(watch);
-    const Woken woken = call.host.WaitUntil(kForever, over, "waitpid", OnSignal::kRestart);
-    call.host.outside().Remove(watch);
+    const Woken woken =
+        call.host.waits().Until(kForever, over, "waitpid", OnSignal::kRestart, {.unseen = true});
     if (woken == Woken::kInterrupted) result = -EINTR;
   }
   return call.Leave(result);
+}
+
+void NoteReaped(const siginfo_t& end) {
+  if (ProgramOutside* const outside = OutsideOf(*CurrentHost())) outside->NoteReaped(end);
+}
+
+void NoteReaped(pid_t pid, int status) {
+  siginfo_t end = {};
+  end.si_pid = pid;
+  end.si_uid = getuid();
+  end.si_code = WIFEXITED(status) ? CLD_EXITED : WCOREDUMP(status) ? CLD_DUMPED : CLD_KILLED;
+  end.si_status = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
+  NoteReaped(end);
 }
 
 // Carries out wait4(2) and similar calls. Calls that are declared noexcept are no cancellation
@@ -97,7 +98,7 @@ pid_t AwaitChildOf(pid_t pid, int* status, int options, struct rusage* usage, bo
     if (child <= 0) return child;
     if (status != nullptr) *status = its_status;
     if (!WIFSTOPPED(its_status) && !WIFCONTINUED(its_status)) {
-      CurrentHost()->NoteReaped(child, its_status);
+      NoteReaped(child, its_status);
     }
     return child;
   });
@@ -107,26 +108,17 @@ pid_t AwaitChildOf(pid_t pid, int* status, int options, struct rusage* usage, bo
 // has started.
 int SignalProcess(VirtualHost& host, pid_t pid, int signal) {
   if (pid == host.service().pid() && host.service().alive()) return signal == 0 ? 0 : -EPERM;
-  bool started = false;
-  host.outside().ForEachChild([&started, pid](pid_t child) { started = started || child == pid; });
-  if (host.program() == nullptr || !(started || StartedHere(pid))) return -ESRCH;
-  return Real().kill(pid, signal) == 0 ? 0 : -errno;
+  return OutsideOf(host) == nullptr ? -ESRCH : OutsideOf(host)->Kill(pid, signal);
 }
 
 // Sends a signal to the client's own group of processes, or to one of its children.
 int SignalGroup(VirtualHost& host, pid_t group, int signal) {
   const bool is_own = group == 0 || group == kClientPid || group == getpgrp();
-  int found = is_own ? 1 : 0;
-  if (host.program() != nullptr) {
-    host.outside().ForEachChild([&](pid_t child) {
-      const pid_t its = getpgid(child);
-      if (its < 0 || its != (is_own ? getpgrp() : group)) return;
-      ++found;
-      Real().kill(child, signal);
-    });
-  }
-  if (is_own && signal != 0) host.RaiseHere(signal);
-  return found > 0 ? 0 : -ESRCH;
+  ProgramOutside* const outside = OutsideOf(host);
+  const bool found =
+      outside != nullptr && outside->KillChildren(is_own ? getpgrp() : group, signal);
+  if (is_own && signal != 0) host.delivery().RaiseHere(signal);
+  return is_own || found ? 0 : -ESRCH;
 }
 
 }  // namespace
@@ -137,7 +129,7 @@ int SendSignal(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;
   if (process <= 0) return SignalGroup(host, process == -1 ? 0 : -process, signal);
   if (process != kClientPid) return SignalProcess(host, process, signal);
-  if (signal != 0) host.RaiseHere(signal);
+  if (signal != 0) host.delivery().RaiseHere(signal);
   return 0;
 }
 
@@ -165,12 +157,13 @@ pid_t fork() noexcept {
     child = Real().fork();
     return child < 0 ? errno : 0;
   });
+  ProgramOutside* const outside = OutsideOf(call.host);
   if (child == 0) {  // it does not go on as a client
-    GiveSignalsToKernel(call.host);
+    if (outside != nullptr) outside->BecomeChild();
     return 0;
   }
   if (error != 0) return call.Leave(-error);
-  call.host.outside().AddChild(child);
+  if (outside != nullptr) outside->AddChild(child);
   return call.Leave(child);
 }
 
@@ -199,10 +192,6 @@ pid_t waitpid(pid_t pid, int* status, int options) {
   if (!InClient()) return Real().waitpid(pid, status, options);
   return AwaitChildOf(pid, status, options, nullptr, true);
 }
-pid_t wait3(int* status, int options, struct rusage* usage) noexcept {
-  return wait4(-1, status, options, usage);
-}
-pid_t wait(int* status) { return waitpid(-1, status, 0); }
 
 int waitid(idtype_t type, id_t id, siginfo_t* info, int options) {
   if (!InClient()) return Real().waitid(type, id, info, options);
@@ -213,7 +202,7 @@ int waitid(idtype_t type, id_t id, siginfo_t* info, int options) {
     const bool ended =
         found.si_code == CLD_EXITED || found.si_code == CLD_KILLED || found.si_code == CLD_DUMPED;
     if (found.si_pid != 0 && ended && (options & WNOWAIT) == 0) {
-      CurrentHost()->NoteReaped(found);
+      NoteReaped(found);
     }
     return found.si_pid;
   });

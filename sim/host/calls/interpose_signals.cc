@@ -1,4 +1,4 @@
-// Signals of client code: see interposed.inc and machine/signals.h.
+// Signals of client code: see interposed.inc and tasks/signals.h.
 #include <csignal>
 #include <cstdint>
 
@@ -14,7 +14,7 @@ int RaiseForThread(VirtualHost& host, pthread_t thread, int signal) {
   if (signal != 0 && !IsSignal(signal)) return EINVAL;
   ClientThread* const task = host.tasks().FindThread(thread);
   if (task == nullptr || task->finished) return ESRCH;
-  if (signal != 0) host.RaiseFor(*task, signal);
+  if (signal != 0) host.delivery().RaiseFor(*task, signal);
   return 0;
 }
 
@@ -23,8 +23,7 @@ int Suspend(VirtualHost& host, uint64_t blocked, const char* what) {
   ClientThread& me = host.tasks().current();
   const uint64_t before = me.blocked_signals;
   me.blocked_signals = blocked;
-  host.WaitUntil(
-      kForever, [] { return false; }, what, OnSignal::kInterrupt);
+  host.waits().Sleep(kForever, what, OnSignal::kInterrupt);
   me.blocked_signals = before;
   return -EINTR;
 }
@@ -38,7 +37,7 @@ int SetSignalAction(VirtualHost& host, int signal, const struct sigaction* actio
   if (action == nullptr) return 0;
   if (signal == SIGKILL || signal == SIGSTOP) return -EINVAL;
   host.signals().SetAction(signal, *action);
-  host.TellKernel(signal, *action);
+  if (host.program() != nullptr) host.program()->outside().TellKernel(signal, *action);
   return 0;
 }
 
@@ -68,10 +67,10 @@ int AwaitSignal(VirtualHost& host, const sigset_t* set, siginfo_t* info,
   if (!IsTimeout(timeout)) return -EINVAL;
   ClientThread& me = host.tasks().current();
   const uint64_t wanted = MaskOf(*set);
-  const Nanos timeout_ns = NanosOf(timeout);
-  const Nanos deadline_ns = timeout_ns < 0 ? kForever : host.Now() + timeout_ns;
+  const Nanos deadline_ns = host.time().After(NanosOf(timeout));
   const auto pending = [&] { return (host.signals().PendingFor(me) & wanted) != 0; };
-  const Woken woken = host.WaitUntil(deadline_ns, pending, "sigtimedwait", OnSignal::kInterrupt);
+  const Woken woken =
+      host.waits().Until(deadline_ns, pending, "sigtimedwait", OnSignal::kInterrupt);
   if (woken == Woken::kTimeout) return -EAGAIN;
   if (woken == Woken::kInterrupted) return -EINTR;
   const int signal = host.signals().TakeOf(me, wanted);
@@ -91,7 +90,8 @@ int GetIntervalTimer(VirtualHost& host, __itimer_which_t which, struct itimerval
   if (which < ITIMER_REAL || which > ITIMER_PROF) return -EINVAL;
   const auto time = [](Nanos ns) { return timeval{ns / kSecond, ns % kSecond / kMicrosecond}; };
   *value = {};
-  if (which == ITIMER_REAL) *value = {time(host.AlarmInterval()), time(host.AlarmLeft())};
+  if (which == ITIMER_REAL)
+    *value = {time(host.delivery().AlarmInterval()), time(host.delivery().AlarmLeft())};
   return 0;
 }
 
@@ -107,7 +107,8 @@ int SetIntervalTimer(VirtualHost& host, __itimer_which_t which, const struct iti
   struct itimerval before;
   if (const int error = GetIntervalTimer(host, which, &before); error != 0) return error;
   if (old != nullptr) *old = before;
-  if (which == ITIMER_REAL) host.SetAlarm(ToNanos(next.it_value), ToNanos(next.it_interval));
+  if (which == ITIMER_REAL)
+    host.delivery().SetAlarm(ToNanos(next.it_value), ToNanos(next.it_interval));
   return 0;
 }
 
@@ -187,7 +188,7 @@ int sigwait(const sigset_t* set, int* signal) {
   ClientThread& me = call.host.tasks().current();
   Signals& signals = call.host.signals();
   const uint64_t wanted = MaskOf(*set);
-  call.host.WaitUntil(
+  call.host.waits().Until(
       kForever, [&] { return (signals.PendingFor(me) & wanted) != 0; }, "sigwait");
   *signal = signals.TakeOf(me, wanted);
   call.Return(*signal, 0);
@@ -199,8 +200,8 @@ unsigned alarm(unsigned seconds) noexcept {
     return OnlyInWorld(LibcCall::alarm, 0, [&] { return Real().alarm(seconds); });
   }
   HostCall call(LibcCall::alarm);
-  const Nanos left_ns = call.host.AlarmLeft();
-  call.host.SetAlarm(seconds * kSecond, 0);
+  const Nanos left_ns = call.host.delivery().AlarmLeft();
+  call.host.delivery().SetAlarm(seconds * kSecond, 0);
   // The kernel rounds to the next second, but never to 0.
   const int64_t left = (left_ns + kSecond / 2) / kSecond;
   return static_cast<unsigned>(call.Return(seconds, left == 0 && left_ns > 0 ? 1 : left));

@@ -41,8 +41,10 @@ bool HasRights(const struct msghdr& message) {
   return first != nullptr && first->cmsg_level == SOL_SOCKET && first->cmsg_type == SCM_RIGHTS;
 }
 
-ssize_t SendOnHost(HostCall& call, int fd, std::string_view bytes, int flags) {
-  return SendBytes(call.host, fd, bytes.substr(0, call.Most(bytes.size())), flags);
+ssize_t SendOnHost(HostCall& call, int fd, std::string_view bytes, int flags,
+                   const void* address = nullptr, socklen_t size = 0) {
+  return SendBytes(call.host, fd, bytes.substr(0, call.Most(bytes.size())), flags,
+                   static_cast<const struct sockaddr*>(address), size);
 }
 
 }  // namespace
@@ -63,10 +65,6 @@ int socket(int domain, int type, int protocol) noexcept {
       LibcCall::socket, type,
       [&](HostCall& call) { return OpenSocket(call.host, domain, type, protocol); },
       [&](size_t) { return Real().socket(domain, type, protocol); });
-}
-
-int accept(int fd, struct sockaddr* address, socklen_t* size) {
-  return accept4(fd, address, size, 0);
 }
 
 // On Linux, close frees the descriptor even if it fails, except with EBADF (close(2)).
@@ -99,7 +97,7 @@ int close(int fd) {
   }
   HostCall call(LibcCall::close);
   const int failed = call.struck.error;
-  const int result = failed == EBADF ? -EBADF : CloseDescriptor(call.host, fd);
+  const int result = failed == EBADF ? -EBADF : call.host.descriptors().Close(fd);
   return call.Return(fd, failed != 0 ? -failed : result);
 }
 
@@ -116,10 +114,9 @@ ssize_t sendto(int fd, const void* bytes, size_t size, int flags, const struct s
                socklen_t length) {
   return OnDescriptor(
       LibcCall::sendto, fd,
-      [&](HostCall& call) -> ssize_t {
-        const std::string_view all = {static_cast<const char*>(bytes), size};
-        if (address == nullptr) return SendOnHost(call, fd, all, flags);
-        return SendTo(call.host, fd, all.substr(0, call.Most(size)), flags, address, length);
+      [&](HostCall& call) {
+        return SendOnHost(call, fd, {static_cast<const char*>(bytes), size}, flags, address,
+                          length);
       },
       [&](size_t most) {
         return Real().sendto(fd, bytes, std::min(size, most), flags, address, length);
@@ -130,16 +127,14 @@ ssize_t sendmsg(int fd, const struct msghdr* message, int flags) {
   // Only the kernel can send descriptors to another process.
   if (InProgram() && HasRights(*message)) {
     PlainCall call;
-    GiveToKernel(call.host);
+    call.host.program()->files().GiveToKernel();
     call.Leave(0);
   }
   return OnDescriptor(
       LibcCall::sendmsg, fd,
       [&](HostCall& call) {
         const auto bytes = Gather(call.host, message->msg_iov, message->msg_iovlen);
-        if (message->msg_name == nullptr) return SendOnHost(call, fd, bytes, flags);
-        return SendTo(call.host, fd, bytes.substr(0, call.Most(bytes.size())), flags,
-                      static_cast<const struct sockaddr*>(message->msg_name), message->msg_namelen);
+        return SendOnHost(call, fd, bytes, flags, message->msg_name, message->msg_namelen);
       },
       [&](size_t most) -> ssize_t {
         if (most == kNoLimit) return Real().sendmsg(fd, message, flags);

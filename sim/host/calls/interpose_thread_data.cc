@@ -22,9 +22,9 @@ int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
   if (!InClient()) return Real().pthread_key_create(out, destructor);
   SetClient(Caller::kNone);
   VirtualHost& host = *CurrentHost();
-  host.keys().push_back({true, destructor});
-  for (const auto& task : host.tasks().all()) task->values.resize(host.keys().size());
-  *out = kFirstKey + static_cast<pthread_key_t>(host.keys().size() - 1);
+  host.tasks().keys().push_back({true, destructor});
+  for (const auto& task : host.tasks().all()) task->values.resize(host.tasks().keys().size());
+  *out = kFirstKey + static_cast<pthread_key_t>(host.tasks().keys().size() - 1);
   SetClient(Caller::kVirtual);
   return 0;
 }
@@ -32,8 +32,9 @@ int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
 int pthread_key_delete(pthread_key_t key) noexcept {
   if (key < kFirstKey) return Real().pthread_key_delete(key);
   VirtualHost& host = *CurrentHost();
-  if (key - kFirstKey >= host.keys().size() || !host.keys()[key - kFirstKey].used) return EINVAL;
-  host.keys()[key - kFirstKey] = {};
+  if (key - kFirstKey >= host.tasks().keys().size() || !host.tasks().keys()[key - kFirstKey].used)
+    return EINVAL;
+  host.tasks().keys()[key - kFirstKey] = {};
   for (const auto& task : host.tasks().all()) task->values[key - kFirstKey] = nullptr;
   return 0;
 }

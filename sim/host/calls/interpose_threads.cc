@@ -1,7 +1,7 @@
 // Threads of client code, and their locks, conditions and barriers: see interposed.inc.
 //
 // Locks are the C library's own objects, but only calls that never wait reach the C library. A task
-// that would have to wait is parked (VirtualHost::Park) until another task releases the lock.
+// that would have to wait is parked (Waits::Park) until another task releases the lock.
 // Beside a real service threads are real.
 #include <pthread.h>
 #include <sched.h>
@@ -31,7 +31,7 @@ int Lock(VirtualHost& host, const Object* object, Nanos deadline_ns, LibcCall id
     const int error = take();
     if (error != EBUSY) return error;
     const char* const what = LibcCallName(id).data();
-    if (host.Park(object, deadline_ns, what, IsShared(object)) == Woken::kTimeout) {
+    if (host.waits().Park(object, deadline_ns, what, IsShared(object)) == Woken::kTimeout) {
       return ETIMEDOUT;
     }
   }
@@ -69,7 +69,7 @@ int LockMutex(VirtualHost& host, pthread_mutex_t* mutex, clockid_t clock,
 
 int UnlockMutex(VirtualHost& host, pthread_mutex_t* mutex) {
   const int error = Real().pthread_mutex_unlock(mutex);
-  if (error == 0) host.Unpark(mutex, true);
+  if (error == 0) host.waits().Unpark(mutex, true);
   return error;
 }
 
@@ -82,7 +82,7 @@ int WaitForCondition(VirtualHost& host, pthread_cond_t* condition, pthread_mutex
   const int error = UnlockMutex(host, mutex);
   if (error != 0) return error;
   const Woken woken =
-      host.Park(condition, deadline_ns, LibcCallName(id).data(), IsShared(condition));
+      host.waits().Park(condition, deadline_ns, LibcCallName(id).data(), IsShared(condition));
   // A cancelled thread holds the mutex again in its cleanup handlers.
   host.tasks().current().cancellation.at_point = false;
   const int locked = LockMutex(host, mutex);
@@ -109,12 +109,12 @@ int WaitForCondition(VirtualHost& host, pthread_cond_t* condition, pthread_mutex
 }
 
 int SignalCondition(VirtualHost& host, pthread_cond_t* condition) {
-  host.Unpark(condition, false);
+  host.waits().Unpark(condition, false);
   return IsShared(condition) ? Real().pthread_cond_signal(condition) : 0;
 }
 
 int BroadcastCondition(VirtualHost& host, pthread_cond_t* condition) {
-  host.Unpark(condition, true);
+  host.waits().Unpark(condition, true);
   return IsShared(condition) ? Real().pthread_cond_broadcast(condition) : 0;
 }
 
@@ -125,7 +125,7 @@ int LockToRead(VirtualHost& host, pthread_rwlock_t* lock, clockid_t clock,
   if (!IsWaitClock(clock) || !HasNanos(until)) return EINVAL;
   if (IsOwn(lock)) return EDEADLK;
   return Lock(host, lock, DeadlineOf(host, clock, until), LibcCall::pthread_rwlock_rdlock,
-              [lock] { return pthread_rwlock_tryrdlock(lock); });
+              [lock] { return Real().pthread_rwlock_tryrdlock(lock); });
 }
 int LockToRead(VirtualHost& host, pthread_rwlock_t* lock) {
   return LockToRead(host, lock, CLOCK_REALTIME, nullptr);
@@ -136,7 +136,7 @@ int LockToWrite(VirtualHost& host, pthread_rwlock_t* lock, clockid_t clock,
   if (!IsWaitClock(clock) || !HasNanos(until)) return EINVAL;
   if (IsOwn(lock)) return EDEADLK;
   return Lock(host, lock, DeadlineOf(host, clock, until), LibcCall::pthread_rwlock_wrlock,
-              [lock] { return pthread_rwlock_trywrlock(lock); });
+              [lock] { return Real().pthread_rwlock_trywrlock(lock); });
 }
 int LockToWrite(VirtualHost& host, pthread_rwlock_t* lock) {
   return LockToWrite(host, lock, CLOCK_REALTIME, nullptr);
@@ -144,7 +144,7 @@ int LockToWrite(VirtualHost& host, pthread_rwlock_t* lock) {
 
 int UnlockReadWrite(VirtualHost& host, pthread_rwlock_t* lock) {
   const int error = Real().pthread_rwlock_unlock(lock);
-  if (error == 0) host.Unpark(lock, true);
+  if (error == 0) host.waits().Unpark(lock, true);
   return error;
 }
 
@@ -152,12 +152,12 @@ int LockSpin(VirtualHost& host, pthread_spinlock_t* lock) {
   // By value: the pointer is to something volatile.
   const void* const object = const_cast<const int*>(lock);
   return Lock(host, object, kForever, LibcCall::pthread_spin_lock,
-              [lock] { return pthread_spin_trylock(lock); });
+              [lock] { return Real().pthread_spin_trylock(lock); });
 }
 
 int UnlockSpin(VirtualHost& host, pthread_spinlock_t* lock) {
   const int error = Real().pthread_spin_unlock(lock);
-  host.Unpark(const_cast<const int*>(lock), true);
+  host.waits().Unpark(const_cast<const int*>(lock), true);
   return error;
 }
 
@@ -169,11 +169,11 @@ int WaitAtBarrier(VirtualHost& host, pthread_barrier_t* barrier) {
   };
   auto& state = *reinterpret_cast<AsLaidOut*>(barrier);
   if (++state.in < state.count) {
-    host.Park(barrier, kForever, "pthread_barrier_wait");
+    host.waits().Park(barrier, kForever, "pthread_barrier_wait");
     return 0;
   }
   state.in = 0;
-  host.Unpark(barrier, true);
+  host.waits().Unpark(barrier, true);
   return PTHREAD_BARRIER_SERIAL_THREAD;
 }
 
@@ -189,15 +189,15 @@ int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)()) {
         run();
       } catch (...) {
         *once = PTHREAD_ONCE_INIT;
-        host.Unpark(once, true);
+        host.waits().Unpark(once, true);
         throw;
       }
       *once = kDone;
-      host.Unpark(once, true);
+      host.waits().Unpark(once, true);
       return 0;
     }
     SetClient(Caller::kNone);
-    host.Park(once, kForever, "pthread_once");
+    host.waits().Park(once, kForever, "pthread_once");
     SetClient(Caller::kVirtual);
   }
   return 0;
@@ -215,16 +215,13 @@ void RunThread(void* (*start)(void*), void* argument) {
   CurrentHost()->tasks().current().result = result;
 }
 
-}  // namespace
-
-namespace {
-
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
                  void* (*start)(void*), void* argument) {
   const auto body = [start, argument] { RunThread(start, argument); };
   int error = EAGAIN;
-  ClientThread* const task = host.program() == nullptr ? host.StartThread(body)
-                                                       : host.StartThread(attributes, body, error);
+  // The attributes of a library's thread, such as its stack, are the C library's defaults.
+  ClientThread* const task =
+      host.StartThread(host.program() == nullptr ? nullptr : attributes, body, error);
   if (task == nullptr) return error;
   if (attributes != nullptr) {
     int detached = PTHREAD_CREATE_JOINABLE;
@@ -236,7 +233,7 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
     }
   }
   *out = task->thread;
-  if (TraceWriter* line = host.Line("task")) line->Int(task->number).End();
+  if (TraceWriter* line = host.lines().Line("task")) line->Int(task->number).End();
   return 0;
 }
 
@@ -250,7 +247,7 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, clockid_t clo
   if (task == &host.tasks().current()) return EDEADLK;
   if (!IsWaitClock(clock) || !HasNanos(until)) return EINVAL;
   const auto over = [task] { return task->finished || task->left; };
-  const Woken woken = host.WaitUntil(DeadlineOf(host, clock, until), over, "pthread_join");
+  const Woken woken = host.waits().Until(DeadlineOf(host, clock, until), over, "pthread_join");
   if (woken == Woken::kTimeout) return ETIMEDOUT;
   if (woken == Woken::kInterrupted) return EINTR;  // and then cancelled
   task->joined = true;
@@ -279,7 +276,7 @@ int CancelThread(VirtualHost& host, pthread_t thread) {
 
 void TestCancel(VirtualHost& host) {
   const Cancellation& mine = host.tasks().current().cancellation;
-  if (mine.asked && !mine.disabled) host.CancelCurrent();
+  if (mine.asked && !mine.disabled) host.tasks().CancelCurrent();
 }
 
 int SetCancelState(VirtualHost& host, int state, int* old) {
@@ -305,11 +302,11 @@ int SetCancelType(VirtualHost& host, int type, int* old) {
 int YieldTurn(VirtualHost& host) {
   if (host.program() != nullptr) {
     PlainCall call;
-    host.Yield();
+    host.waits().Yield();
     return call.Leave(0);
   }
   SetClient(Caller::kNone);
-  host.Yield();
+  host.waits().Yield();
   SetClient(Caller::kVirtual);
   return 0;
 }
@@ -387,10 +384,6 @@ int pthread_tryjoin_np(pthread_t thread, void** result) noexcept {
   return error;
 }
 
-int pthread_timedjoin_np(pthread_t thread, void** result, const struct timespec* until) {
-  return pthread_clockjoin_np(thread, result, CLOCK_REALTIME, until);
-}
-
 // The process goes on after its first task has ended, until its last task ends.
 void pthread_exit(void* result) {
   if (InClient()) {
@@ -399,7 +392,7 @@ void pthread_exit(void* result) {
     // A program's first thread leaves its frames like any other thread: see preload.cc.
     if (me.number == 0 && host.program() == nullptr) {
       SetClient(Caller::kNone);
-      host.WaitUntil(
+      host.waits().Until(
           kForever, [&host] { return !host.tasks().several(); }, "pthread_exit");
       SetClient(Caller::kVirtual);
       exit(0);
@@ -426,13 +419,6 @@ int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                             [&] { return Real().pthread_cond_timedwait(condition, mutex, until); });
   }
   return pthread_cond_clockwait(condition, mutex, ClockOf(condition), until);
-}
-
-int pthread_rwlock_timedrdlock(pthread_rwlock_t* lock, const struct timespec* until) noexcept {
-  return pthread_rwlock_clockrdlock(lock, CLOCK_REALTIME, until);
-}
-int pthread_rwlock_timedwrlock(pthread_rwlock_t* lock, const struct timespec* until) noexcept {
-  return pthread_rwlock_clockwrlock(lock, CLOCK_REALTIME, until);
 }
 
 }  // extern "C"

@@ -36,8 +36,8 @@ bool IsProcessor(clockid_t clock) {
 }
 
 Nanos ClockNow(VirtualHost& host, clockid_t clock) {
-  if (IsProcessor(clock)) return host.WorkedNs();
-  return IsRealtime(clock) ? host.clock().RealtimeNow() : host.Now() + kMonotonicStart;
+  if (IsProcessor(clock)) return host.time().Worked();
+  return IsRealtime(clock) ? host.time().RealtimeNow() : host.Now() + kMonotonicStart;
 }
 
 // `left_ns` gets the rest of the sleep if a signal's handler ended it. A sleep is never resumed
@@ -57,8 +57,8 @@ auto SleepClient(LibcCall id, Duration duration, Nanos& left_ns, RealCall real)
     return static_cast<Result>(call.Return(duration_ns, -call.struck.error));
   }
   const Nanos until_ns = call.host.Now() + duration_ns;
-  const Woken woken = call.host.WaitUntil(
-      until_ns, [] { return false; }, LibcCallName(id).data(), OnSignal::kInterrupt);
+  const Woken woken =
+      call.host.waits().Sleep(until_ns, LibcCallName(id).data(), OnSignal::kInterrupt);
   if (woken == Woken::kTimeout) return static_cast<Result>(call.Return(duration_ns, 0));
   left_ns = std::max<Nanos>(0, until_ns - call.host.Now());
   return static_cast<Result>(call.Return(duration_ns, -EINTR));
@@ -207,7 +207,7 @@ clock_t times(struct tms* out) noexcept {
   constexpr Nanos kTick = kSecond / 100;  // sysconf(_SC_CLK_TCK)
   struct timespec now = {};
   if (clock_gettime(CLOCK_MONOTONIC, &now) != 0) return -1;
-  if (out != nullptr) *out = {CurrentHost()->WorkedNs() / kTick, 0, 0, 0};
+  if (out != nullptr) *out = {CurrentHost()->time().Worked() / kTick, 0, 0, 0};
   return (now.tv_sec * kSecond + now.tv_nsec) / kTick;
 }
 

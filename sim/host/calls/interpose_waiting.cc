@@ -7,9 +7,7 @@
 #include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/interpose.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/calls/socket_calls.h"
 #include "sim/host/files/epoll.h"
-#include "sim/host/outside/real_descriptors.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -37,16 +35,16 @@ void TracePoll(TraceWriter* line, std::span<const struct pollfd> fds, Nanos time
 int PollClient(LibcCall id, struct pollfd* fds, nfds_t count, Nanos timeout_ns,
                const sigset_t* mask) {
   HostCall call(id);
-  const Nanos deadline_ns = timeout_ns < 0 ? kForever : call.host.Now() + timeout_ns;
+  const Nanos deadline_ns = call.host.time().After(timeout_ns);
   int ready = -call.struck.error;
   if (call.struck.ready) {
     ready = Pretend(fds, count, call.struck.revents);
   } else if (ready == 0) {
-    ready = call.host.WithMask(mask, [&] {
+    ready = call.host.waits().WithMask(mask, [&] {
       return PollDescriptors(call.host, {fds, count}, deadline_ns);
     });
   }
-  TracePoll(call.host.Line(LibcCallName(id)), {fds, count}, timeout_ns, ready);
+  TracePoll(call.host.lines().Line(LibcCallName(id)), {fds, count}, timeout_ns, ready);
   return call.Leave(ready);
 }
 
@@ -87,10 +85,10 @@ int SelectClient(LibcCall id, int count, fd_set* read, fd_set* write, fd_set* ex
     if (!in && !out) continue;
     entries[n++] = {fd, static_cast<short>((in ? POLLIN : 0) | (out ? POLLOUT : 0)), 0};
   }
-  const Nanos deadline_ns = timeout_ns < 0 ? kForever : call.host.Now() + timeout_ns;
+  const Nanos deadline_ns = call.host.time().After(timeout_ns);
   const auto wait = [&] { return PollDescriptors(call.host, {entries, n}, deadline_ns); };
-  const int polled =
-      call.struck.ready ? Pretend(entries, n, call.struck.revents) : call.host.WithMask(mask, wait);
+  const int polled = call.struck.ready ? Pretend(entries, n, call.struck.revents)
+                                       : call.host.waits().WithMask(mask, wait);
   if (polled < 0) return call.Return(count, polled);
   if (except != nullptr) FD_ZERO(except);
   int ready = 0;
@@ -110,7 +108,7 @@ int SelectClient(LibcCall id, int count, fd_set* read, fd_set* write, fd_set* ex
 // Returns null if the descriptor is no epoll.
 Epoll* FindEpoll(VirtualHost& host, int fd) {
   const Descriptor* const d = host.descriptors().Find(fd);
-  return d == nullptr ? nullptr : dynamic_cast<Epoll*>(d->object.get());
+  return d == nullptr ? nullptr : d->As<Epoll>();
 }
 
 int WaitInEpoll(HostCall& call, int fd, struct epoll_event* events, int most, Nanos timeout_ns,
@@ -123,13 +121,15 @@ int WaitInEpoll(HostCall& call, int fd, struct epoll_event* events, int most, Na
   if (call.struck.ready) {
     return epoll->Pretend(events, most, static_cast<uint16_t>(call.struck.revents));
   }
-  const Nanos deadline_ns = timeout_ns < 0 ? kForever : host.Now() + timeout_ns;
+  const Nanos deadline_ns = host.time().After(timeout_ns);
   const ClientThread& me = host.tasks().current();
   ++d->references;  // keeps it alive during this call, even if another task closes it
   const auto ready = [&] { return epoll->Ready(me); };
-  const RealWatch watch(host.outside(), *epoll);
-  const Woken woken = host.WithMask(
-      mask, [&] { return host.WaitUntil(deadline_ns, ready, "epoll_wait", OnSignal::kInterrupt); });
+  const struct pollfd entry = {fd, POLLIN, 0};
+  const Woken woken = host.waits().WithMask(mask, [&] {
+    return host.waits().Until(deadline_ns, ready, "epoll_wait", OnSignal::kInterrupt,
+                              {.fds = {&entry, 1}});
+  });
   const int count = woken == Woken::kInterrupted ? -EINTR
                     : woken == Woken::kTimeout   ? 0
                                                  : epoll->Take(me, events, most);
@@ -151,7 +151,7 @@ int EpollClient(LibcCall id, int fd, struct epoll_event* events, int most, Nanos
   HostCall call(id);
   const int failed = call.struck.error;
   const int count = failed != 0 ? -failed : WaitInEpoll(call, fd, events, most, timeout_ns, mask);
-  TraceEpoll(call.host.Line(LibcCallName(id)), fd, events, timeout_ns, count);
+  TraceEpoll(call.host.lines().Line(LibcCallName(id)), fd, events, timeout_ns, count);
   return call.Leave(count);
 }
 
@@ -182,10 +182,21 @@ Nanos FromMilliseconds(int timeout_ms) { return timeout_ms < 0 ? -1 : timeout_ms
 
 }  // namespace
 
+bool AwaitRealDescriptor(int fd, short events) {
+  if (CurrentHost()->program() == nullptr) return true;
+  struct pollfd entry = {fd, events, 0};
+  const auto ready = [&entry] { return Real().poll(&entry, 1, 0) != 0; };
+  if (ready() || (Real().fcntl(fd, F_GETFL) & O_NONBLOCK) != 0) return true;
+
+  PlainCall call(true);
+  const Woken woken =
+      call.host.waits().Until(kForever, ready, "read", OnSignal::kRestart, {.fds = {&entry, 1}});
+  return call.Leave(woken == Woken::kInterrupted ? -EINTR : 0) == 0;
+}
+
 int OpenEpoll(VirtualHost& host, int flags) {
   if ((flags & ~EPOLL_CLOEXEC) != 0) return -EINVAL;
-  return OpenObject(host.descriptors(), std::make_unique<Epoll>(host.descriptors(), host.tasks()),
-                    flags);
+  return host.descriptors().Open(std::make_unique<Epoll>(host.descriptors(), host.tasks()), flags);
 }
 int OpenSizedEpoll(VirtualHost& host, int size) { return size <= 0 ? -EINVAL : OpenEpoll(host, 0); }
 

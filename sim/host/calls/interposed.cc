@@ -11,10 +11,12 @@
 //                         [&](HostCall& call) { return ShutdownSocket(call.host, fd, how); },
 //                         [&](size_t) { return Real().shutdown(fd, how); });
 //   }
+#include <algorithm>
 #include <cstddef>
 #include <tuple>
 #include <type_traits>
 
+#include "sim/host/calls/c11_threads.h"
 #include "sim/host/calls/interpose.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/calls/same_types.h"
@@ -115,6 +117,9 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
   CMAPSIM_DEFINE(name, parameters) {         \
     if (!InClient()) Real().name parameters; \
   }
+#define CMAPSIM_Calls(name, parameters, expression) \
+  CMAPSIM_DEFINE(name, parameters) { return expression; }
+
 #define CMAPSIM_ByHand(name)
 #define CMAPSIM_Composed(name)
 // Defines `name` as a jump to `other`, which works for any parameters.

@@ -62,10 +62,13 @@ struct RealCalls {
 #define CMAPSIM_REAL_AsClient CMAPSIM_REAL
 #define CMAPSIM_REAL_Ignored CMAPSIM_REAL
 #define CMAPSIM_REAL_ByHand CMAPSIM_REAL
+#define CMAPSIM_REAL_Calls(name)
 #define CMAPSIM_REAL_Composed(name)
 #define CMAPSIM_REAL_SameAs(name)
 #include "sim/host/calls/interposed.inc"
 #undef INTERPOSED
+  // Only programs have this one interposed.
+  decltype(&::syscall) syscall = NextFunction{"syscall"};
   // The table has these as composed, because a header warns of their use or does not declare them.
   int (*gettimeofday)(struct timeval*, void*) = NextFunction{"gettimeofday"};
   int (*readdir_r)(DIR*, struct dirent*, struct dirent**) = NextFunction{"readdir_r"};

@@ -8,10 +8,9 @@
 #include <string>
 
 #include "sim/host/calls/descriptor_calls.h"
-#include "sim/host/calls/file_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
-#include "sim/host/service/virtual_service.h"
+#include "sim/host/service/client_ends.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -42,12 +41,11 @@ int NumberIn(std::string_view path) {
 int OpenByNumber(VirtualHost& host, int fd, int flags) {
   const Descriptor* const d = host.descriptors().Find(fd);
   if (d == nullptr) return -ENOENT;
-  if (d->kind == Descriptor::Kind::kFile) {
-    return OpenFile(host.descriptors(), host.service(), host.tasks().current(), d->file, flags);
+  if (const ServiceFile* const file = d->As<ServiceFile>()) {
+    return host.folders().OpenServiceFile(file->file(), flags);
   }
-  const bool is_path = d->kind == Descriptor::Kind::kObject && d->object->AsPath() != nullptr;
-  const bool is_pipe = d->kind == Descriptor::Kind::kObject && d->object->IsPipe();
-  if (!is_path && !is_pipe) return -ENXIO;
+  const bool is_pipe = d->object->IsPipe();
+  if (d->As<PathFile>() == nullptr && !is_pipe) return -ENXIO;
   if (is_pipe && d->object->AccessMode() != (flags & O_ACCMODE)) return -EACCES;
   return DuplicateDescriptor(host, fd, 0, (flags & O_CLOEXEC) != 0);
 }

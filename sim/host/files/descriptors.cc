@@ -74,19 +74,8 @@ void StreamBuffer::Clear() {
   accounted_ = 0;
 }
 
-void Descriptor::Reset(Kind new_kind) {
-  kind = new_kind;
-  nonblocking = connected = peer_closed = reset = shut = pass_credentials = false;
-  connection = file = -1;
-  references = 0;
-  wake_in = wake_out = 0;
-  object.reset();
-  incoming.Clear();
-  name.clear();
-  channel = 0;
-  datagrams.clear();
-  send_buffer = receive_buffer = 212992;
-  receive_timeout_ns = send_timeout_ns = 0;
+void VirtualFile::Wake(int conditions) {
+  if (descriptors_ != nullptr) descriptors_->Wake(*self_, conditions);
 }
 
 Descriptors::Descriptors() : slots_(kReserved) {}
@@ -156,9 +145,24 @@ void Descriptors::CloseRealRange(unsigned first, unsigned last, bool only_on_exe
   if (first <= last) Real().close_range(first, last, flags);
 }
 
+void Descriptors::CloseRange(unsigned first, unsigned last, bool only_on_exec) {
+  const auto end = static_cast<unsigned>(this->end());
+  if (first < kFirst) CloseRealRange(first, std::min<unsigned>(last, kFirst - 1), only_on_exec);
+  for (unsigned i = std::max<unsigned>(first, kFirst); i <= last && i < end; ++i) {
+    const int fd = static_cast<int>(i);
+    if (!IsVirtual(fd)) {
+      CloseRealRange(i, i, only_on_exec);
+      if (!only_on_exec) TakeFromKernel(fd);
+    } else if (Find(fd) != nullptr) {
+      only_on_exec ? SetCloseOnExec(fd, true) : void(Close(fd));
+    }
+  }
+  if (last >= end) CloseRealRange(std::max(first, end), last, only_on_exec);
+}
+
 int Descriptors::FreeSlot(int least) {
   const auto count = static_cast<int>(slots_.size());
-  for (int i = std::max(least, 0); i < count; ++i) {
+  for (int i = std::max(least, lowest_free_); i < count; ++i) {
     const Slot& slot = slots_[static_cast<size_t>(i)];
     if (slot.file < 0 && !slot.real) return i;
   }
@@ -190,31 +194,25 @@ void Descriptors::Fill(int slot, int file, bool close_on_exec) {
 }
 
 // Uses the file whose index equals the slot, unless dup has left that file in use.
-int Descriptors::Open(Descriptor::Kind kind) {
+int Descriptors::Open(std::unique_ptr<VirtualFile> object, int flags) {
   const int slot = FreeSlot(0);
-  if (slot < 0) return -1;
+  if (slot < 0) return -EMFILE;
+  lowest_free_ = slot;
   int file = slot;
-  for (int i = 0; FileAt(file).kind != Descriptor::Kind::kClosed; ++i) {
-    if (i == static_cast<int>(slots_.size())) return -1;
+  for (int i = 0; FileAt(file).object != nullptr; ++i) {
+    if (i == static_cast<int>(slots_.size())) return -EMFILE;
     file = i;
   }
-  FileAt(file).Reset(kind);
-  Fill(slot, file, false);
-  return kFirst + slot;
-}
-
-int Descriptors::Open(std::unique_ptr<VirtualFile> object) {
-  const int fd = Open(Descriptor::Kind::kObject);
-  if (fd < 0) return -1;
-  Descriptor& d = *Find(fd);
-  d.object = std::move(object);
+  Descriptor& d = FileAt(file);
+  d = {.number = d.number, .object = std::move(object), .nonblocking = (flags & O_NONBLOCK) != 0};
+  Fill(slot, file, (flags & O_CLOEXEC) != 0);
   d.object->Attach(*this, d);
-  return fd;
+  return kFirst + slot;
 }
 
 int Descriptors::Duplicate(int fd, int least, bool close_on_exec) {
   const int slot = FreeSlot(least - kFirst);
-  if (slot < 0) return -1;
+  if (slot < 0) return -EMFILE;
   DuplicateAt(fd, kFirst + slot, close_on_exec);
   return kFirst + slot;
 }
@@ -223,21 +221,23 @@ void Descriptors::DuplicateAt(int fd, int at, bool close_on_exec) {
   Fill(at - kFirst, slots_[static_cast<size_t>(fd - kFirst)].file, close_on_exec);
 }
 
-bool Descriptors::Close(int fd) {
+int Descriptors::Close(int fd) {
   Descriptor* const d = Find(fd);
-  if (d == nullptr) return false;
+  if (d == nullptr) return -EBADF;
   Slot& slot = slots_[static_cast<size_t>(fd - kFirst)];
   slot.file = -1;
   slot.close_on_exec = false;
   --open_count_;
-  return Release(*d);
+  lowest_free_ = std::min(lowest_free_, fd - kFirst);
+  Release(*d);
+  return 0;
 }
 
-bool Descriptors::Release(Descriptor& d) {
-  if (--d.references > 0) return false;
+void Descriptors::Release(Descriptor& d) {
+  if (--d.references > 0) return;
+  d.object->OnClose();
   for (FileWatcher* const watcher : watchers_) watcher->FileEnds(d);
-  d.Reset(Descriptor::Kind::kClosed);
-  return true;
+  d.object = nullptr;
 }
 
 void Descriptors::GiveToKernel(int fd) {
@@ -248,6 +248,7 @@ void Descriptors::GiveToKernel(int fd) {
 
 void Descriptors::TakeFromKernel(int fd) {
   slots_[static_cast<size_t>(fd - kFirst)].real = false;
+  lowest_free_ = std::min(lowest_free_, fd - kFirst);
   const int null_fd = Real().open("/dev/null", O_RDWR | O_CLOEXEC);
   if (null_fd < 0) return;
   Real().dup3(null_fd, fd, O_CLOEXEC);
@@ -262,10 +263,9 @@ void Descriptors::CloseAll() {
     if (slot.real) TakeFromKernel(kFirst + i);
     slot = {};
   }
-  for (Descriptor& d : files_) {
-    if (d.kind != Descriptor::Kind::kClosed) d.Reset(Descriptor::Kind::kClosed);
-  }
-  highest_ = 0;
+  const size_t used = std::min(static_cast<size_t>(highest_), files_.size());
+  for (size_t i = 0; i < used; ++i) files_[i].object = nullptr;
+  lowest_free_ = highest_ = 0;
   open_count_ = 0;
   wakes_ = 0;
 }

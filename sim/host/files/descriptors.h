@@ -1,13 +1,13 @@
 // Virtual descriptors: sockets and files that exist only on the virtual host.
 //
 //   Descriptors descriptors;
-//   const int fd = descriptors.Open(Descriptor::Kind::kStream);
+//   const int fd = descriptors.Open(std::make_unique<Epoll>(...));
 //   const int other = descriptors.Duplicate(fd, 0, false);  // dup(2): two numbers, one open file
 //   Descriptor* d = descriptors.Find(other);                    // the same file as fd
 //   descriptors.Close(fd);                       // the file stays open under the other number
 //
 // A Descriptor is what the kernel calls an open file description. dup gives it a second number, and
-// it ends when its last number is closed. The service identifies it by its member `number`, which
+// it ends when its last number is closed. Its member `number` identifies it, and
 // equals the descriptor's number unless dup was used.
 //
 // At the start, kReserved real descriptors from kFirst on are reserved for them, below FD_SETSIZE.
@@ -20,12 +20,14 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
-#include <list>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <type_traits>
+#include <typeinfo>
 #include <vector>
 
+#include "sim/host/files/path_file.h"
 #include "sim/host/files/virtual_file.h"
 
 namespace cmapsim::inline host {
@@ -65,37 +67,47 @@ class StreamBuffer {
   size_t accounted_ = 0;
 };
 
-struct Descriptor {
-  enum class Kind : uint8_t { kClosed, kStream, kDatagram, kFile, kObject };
+// What setsockopt(2) has set. It stays if a socket turns out to be of another kind.
+struct SocketOptions {
+  bool pass_credentials = false;
+  int send_buffer = 212992;
+  int receive_buffer = 212992;
+  int64_t receive_timeout_ns = -1;  // SO_RCVTIMEO; -1: none
+  int64_t send_timeout_ns = -1;
+};
 
-  int number = 0;  // identifies the open file: see above
-  Kind kind = Kind::kClosed;
+struct Descriptor {
+  int number = 0;                                 // identifies the open file: see above
+  std::unique_ptr<VirtualFile> object = nullptr;  // null: it is closed
   bool nonblocking = false;
   int references = 0;     // its numbers, and the calls that wait for it
   uint64_t wake_in = 0;   // when data last came: see Descriptors::Wake
   uint64_t wake_out = 0;  // when room to write last came
-  // The service's connection that the stream or datagram socket leads to.
-  int connection = -1;
-  // Sockets.
-  bool connected = false;
-  bool peer_closed = false;  // no more data will come
-  bool reset = false;        // the peer closed its end with unread data
-  bool shut = false;         // by this end
-  bool pass_credentials = false;
-  StreamBuffer incoming;  // stream
-  std::string name;       // datagram: the abstract name that it is bound to
-  int channel = 0;        // datagram: 0 request/response, 1 event
-  std::list<std::string> datagrams;
-  int send_buffer = 212992;
-  int receive_buffer = 212992;
-  int64_t receive_timeout_ns = 0;  // SO_RCVTIMEO; 0: none
-  int64_t send_timeout_ns = 0;
-  // Files.
-  int file = -1;
-  // Everything else: see virtual_file.h.
-  std::unique_ptr<VirtualFile> object;
+  SocketOptions options = {};
 
-  void Reset(Kind new_kind);
+  // Null if the file is of another class. Files never leave the module that made them, so each
+  // class has one type_info.
+  template <typename File>
+  [[nodiscard]] File* As() const {
+    static_assert(std::is_final_v<File>);
+    VirtualFile& file = *object;
+    return &typeid(file) == &typeid(File) ? static_cast<File*>(&file) : nullptr;
+  }
+  // Null if it is no socket.
+  [[nodiscard]] VirtualSocket* socket() const {
+    return object->IsSocket() ? static_cast<VirtualSocket*>(object.get()) : nullptr;
+  }
+  // Whether it was opened with O_PATH.
+  [[nodiscard]] bool IsOnlyPath() const {
+    const PathFile* const path = As<PathFile>();
+    return path != nullptr && path->only_path();
+  }
+  // What it is ready for if task `asker` asks, as bits of poll(2).
+  [[nodiscard]] short Readiness(const ClientThread& asker) const {
+    const short ready = object->Readiness(asker);
+    return static_cast<short>(ready | ((ready & POLLIN) != 0 ? POLLRDNORM : 0) |
+                              ((ready & POLLOUT) != 0 ? POLLWRNORM : 0));
+  }
 };
 
 class Descriptors {
@@ -107,29 +119,29 @@ class Descriptors {
   Descriptors();
   // Reserves the slots, once in a process.
   static void Reserve();
-  // The lowest free number, or -1 (EMFILE).
-  [[nodiscard]] int Open(Descriptor::Kind kind);
-  [[nodiscard]] int Open(std::unique_ptr<VirtualFile> object);
-  // Another number for the same file, the lowest free one that is not below `least`; -1 (EMFILE).
+  // Returns the lowest free number, or -EMFILE. `flags`: O_NONBLOCK and O_CLOEXEC. The flags of all
+  // calls that make descriptors have the same values.
+  [[nodiscard]] int Open(std::unique_ptr<VirtualFile> object, int flags = 0);
+  // Another number for the same file, the lowest free one that is not below `least`; or -EMFILE.
   [[nodiscard]] int Duplicate(int fd, int least, bool close_on_exec);
   // Gives the file the number `at`, which must be free.
   void DuplicateAt(int fd, int at, bool close_on_exec);
-  // Returns whether this was the last number of the file, which is then gone.
-  bool Close(int fd);
-  // Ends the hold of a call that waited for the file. Returns whether it was the last one.
-  bool Release(Descriptor& d);
+  // Returns 0 or -EBADF. The file ends when its last number is closed.
+  int Close(int fd);
+  // Ends the hold of a call that waited for the file.
+  void Release(Descriptor& d);
+
   // Null where the number is not an open virtual descriptor.
   [[nodiscard]] Descriptor* Find(int fd) {
     if (!InRange(fd)) return nullptr;
     const int file = slots_[static_cast<size_t>(fd - kFirst)].file;
     return file < 0 ? nullptr : &files_[static_cast<size_t>(file)];
   }
-  // These two use the number that identifies the open file.
-  [[nodiscard]] static int NumberOf(const Descriptor& d) { return d.number; }
+  // Takes the number that identifies the open file.
   [[nodiscard]] Descriptor* FindNumber(int number) {
     const auto file = static_cast<size_t>(number - kFirst);
     if (!InRange(number) || file >= files_.size()) return nullptr;
-    return files_[file].kind == Descriptor::Kind::kClosed ? nullptr : &files_[file];
+    return files_[file].object == nullptr ? nullptr : &files_[file];
   }
   [[nodiscard]] bool InRange(int fd) const { return fd >= kFirst && fd < end(); }
   // One past the highest number that a virtual descriptor can have now.
@@ -153,9 +165,7 @@ class Descriptors {
   // Whether any reserved number was ever given to the kernel.
   [[nodiscard]] static bool HasGiven() { return has_given_; }
   // Closes client code's descriptors in this range, or marks them close-on-exec (close_range(2)).
-  // Calls `close` for each virtual one.
-  template <typename CloseVirtual>
-  void CloseRange(unsigned first, unsigned last, bool only_on_exec, CloseVirtual close);
+  void CloseRange(unsigned first, unsigned last, bool only_on_exec);
   // From now on the number belongs to the kernel, or again to the virtual host.
   void GiveToKernel(int fd);
   void TakeFromKernel(int fd);
@@ -197,26 +207,11 @@ class Descriptors {
 
   std::deque<Descriptor> files_;
   std::vector<Slot> slots_;
-  int highest_ = 0;  // one past the highest that was given out in this run
+  int lowest_free_ = 0;  // no slot below it is free
+  int highest_ = 0;      // one past the highest that was given out in this run
   int open_count_ = 0;
   uint64_t wakes_ = 0;
   std::vector<FileWatcher*> watchers_;
 };
-
-template <typename CloseVirtual>
-void Descriptors::CloseRange(unsigned first, unsigned last, bool only_on_exec, CloseVirtual close) {
-  const auto end = static_cast<unsigned>(this->end());
-  if (first < kFirst) CloseRealRange(first, std::min<unsigned>(last, kFirst - 1), only_on_exec);
-  for (unsigned i = std::max<unsigned>(first, kFirst); i <= last && i < end; ++i) {
-    const int fd = static_cast<int>(i);
-    if (!IsVirtual(fd)) {
-      CloseRealRange(i, i, only_on_exec);
-      if (!only_on_exec) TakeFromKernel(fd);
-    } else if (Find(fd) != nullptr) {
-      only_on_exec ? SetCloseOnExec(fd, true) : close(fd);
-    }
-  }
-  if (last >= end) CloseRealRange(std::max(first, end), last, only_on_exec);
-}
 
 }  // namespace cmapsim::host

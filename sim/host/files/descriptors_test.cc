@@ -48,15 +48,17 @@ TEST(StreamBufferTest, LentBytesAreReadLikePushedOnes) {
   }
 }
 
+std::unique_ptr<VirtualFile> AFile() { return std::make_unique<PathFile>("/dev/shm", true, 0); }
+
 TEST(DescriptorsTest, TheLowestFreeNumberIsGivenOut) {
   Descriptors descriptors;
-  const int a = descriptors.Open(Descriptor::Kind::kStream);
-  const int b = descriptors.Open(Descriptor::Kind::kFile);
+  const int a = descriptors.Open(AFile());
+  const int b = descriptors.Open(AFile());
   EXPECT_EQ(a, Descriptors::kFirst);
   EXPECT_EQ(b, Descriptors::kFirst + 1);
   descriptors.Close(a);
   EXPECT_EQ(descriptors.Find(a), nullptr);
-  EXPECT_EQ(descriptors.Open(Descriptor::Kind::kDatagram), a);
+  EXPECT_EQ(descriptors.Open(AFile()), a);
   EXPECT_EQ(descriptors.open_count(), 2);
 }
 
@@ -71,9 +73,9 @@ TEST(DescriptorsTest, RunOut) {
   Descriptors descriptors;
   descriptors.Reserve();
   for (int i = 0; i < Descriptors::kReserved + kMore; ++i) {
-    EXPECT_EQ(descriptors.Open(Descriptor::Kind::kFile), Descriptors::kFirst + i);
+    EXPECT_EQ(descriptors.Open(AFile()), Descriptors::kFirst + i);
   }
-  EXPECT_EQ(descriptors.Open(Descriptor::Kind::kFile), -1);
+  EXPECT_EQ(descriptors.Open(AFile()), -EMFILE);
   EXPECT_EQ(setrlimit(RLIMIT_NOFILE, &before), 0);
 }
 

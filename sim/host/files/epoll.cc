@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/calls/socket_calls.h"
 #include "sim/host/files/descriptors.h"
 #include "sim/host/files/path_file.h"
-#include "sim/host/machine/tasks.h"
+#include "sim/host/service/client_ends.h"
+#include "sim/host/tasks/tasks.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -56,9 +56,9 @@ Epoll::Item* Epoll::Find(int fd, const Descriptor* file) {
 
 bool Epoll::Reaches(const Epoll& other, int depth) const {
   if (this == &other || depth >= kDepthMax) return true;
-  return std::any_of(items_.begin(), items_.end(), [&](const auto& item) {
+  return std::any_of(items_.begin(), items_.end(), [&](const std::unique_ptr<Item>& item) {
     if (item->file == nullptr) return false;
-    const auto* const inner = dynamic_cast<const Epoll*>(item->file->object.get());
+    const auto* const inner = item->file->As<Epoll>();
     return inner != nullptr && inner->Reaches(other, depth + 1);
   });
 }
@@ -68,14 +68,13 @@ int Epoll::Control(int operation, int fd, const struct epoll_event* event) {
   if (!client_.IsVirtual(fd)) return ControlReal(operation, fd, event);
   Descriptor* const file = client_.Find(fd);
   if (file == nullptr) return -EBADF;
-  const PathFile* const path = file->object == nullptr ? nullptr : file->object->AsPath();
-  if (path != nullptr) return path->only_path() ? -EBADF : -EPERM;
-  if (file->kind == Descriptor::Kind::kFile) return -EPERM;
+  if (file->IsOnlyPath()) return -EBADF;
+  if (file->As<PathFile>() != nullptr || file->As<ServiceFile>() != nullptr) return -EPERM;
   if (file->object.get() == this) return -EINVAL;
   const ClientThread& me = tasks_.current();
   Collect(me);  // files that are already ready are queued before this one
   Item* item = Find(fd, file);
-  const auto* const inner = dynamic_cast<const Epoll*>(file->object.get());
+  const auto* const inner = file->As<Epoll>();
   const bool exclusive = event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0;
   switch (operation) {
     case EPOLL_CTL_ADD: {
@@ -156,7 +155,7 @@ void Epoll::AppendReal(std::vector<struct pollfd>& watched, std::vector<int>& be
   for (const auto& item : items_) {
     if (item->file == nullptr) {
       behind.push_back(item->fd);
-    } else if (const auto* const inner = dynamic_cast<const Epoll*>(item->file->object.get())) {
+    } else if (const auto* const inner = item->file->As<Epoll>()) {
       inner->AppendReal(watched, behind);
     }
   }
@@ -175,7 +174,7 @@ void Epoll::FileEnds(const Descriptor& d) {
 
 uint32_t Epoll::ReadyEvents(const Item& item, const ClientThread& asker) const {
   if (item.disabled) return 0;
-  const auto ready = static_cast<uint32_t>(static_cast<uint16_t>(ReadinessOf(*item.file, asker)));
+  const auto ready = static_cast<uint32_t>(static_cast<uint16_t>(item.file->Readiness(asker)));
   return ready & ((item.events & kConditions) | kAlways);
 }
 

@@ -27,7 +27,7 @@ namespace cmapsim::inline host {
 class Descriptors;
 class Tasks;
 
-class Epoll : public VirtualFile, public FileWatcher {
+class Epoll final : public VirtualFile, public FileWatcher {
  public:
   Epoll(Descriptors& descriptors, Tasks& tasks);
   ~Epoll() override;
@@ -41,7 +41,7 @@ class Epoll : public VirtualFile, public FileWatcher {
   [[nodiscard]] bool Ready(const ClientThread& asker);
   // Call this when watched files have become the kernel's, under the same numbers.
   void FollowToKernel();
-  // Appends what the kernel watches, for outside.h: its own epoll, and the descriptors in it.
+  // Appends what the kernel watches, for ProgramOutside: its own epoll, and the descriptors in it.
   void AppendReal(std::vector<struct pollfd>& watched, std::vector<int>& behind) const;
 
   short Readiness(const ClientThread& asker) override;

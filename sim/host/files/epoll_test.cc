@@ -12,9 +12,9 @@
 #include <string>
 #include <utility>
 
-#include "sim/host/files/event_files.h"
-#include "sim/host/files/pair_files.h"
 #include "sim/host/machine/test_host.h"
+#include "sim/program/files/event_files.h"
+#include "sim/program/files/pair_files.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -250,7 +250,9 @@ TEST_F(EpollTest, MistakesAreErrors) {
 }
 
 TEST_F(EpollTest, AFileCannotBeWatched) {
-  EXPECT_EQ(Add(host_->descriptors().Open(Descriptor::Kind::kFile), EPOLLIN), -EPERM);
+  EXPECT_EQ(
+      Add(host_->descriptors().Open(std::make_unique<PathFile>("/dev/shm", true, 0)), EPOLLIN),
+      -EPERM);
 }
 
 TEST_F(EpollTest, ADeletedFileIsNotReported) {

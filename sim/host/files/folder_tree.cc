@@ -13,13 +13,11 @@
 #include <memory>
 #include <utility>
 
-#include "sim/host/calls/descriptor_calls.h"
-#include "sim/host/calls/file_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/folder_streams.h"
 #include "sim/host/files/path_file.h"
-#include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/virtual_service.h"
+#include "sim/host/tasks/tasks.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -69,9 +67,9 @@ int FolderTree::Place::Error(const VirtualPath& path) const {
   return kind == Kind::kBelowFile || (path.as_folder && IsFile()) ? -ENOTDIR : 0;
 }
 
-FolderTree::FolderTree(const Clock& clock, Descriptors& descriptors, Tasks& tasks,
+FolderTree::FolderTree(const Timeline& time, Descriptors& descriptors, Tasks& tasks,
                        VirtualService& service)
-    : clock_(clock),
+    : time_(time),
       descriptors_(descriptors),
       tasks_(tasks),
       service_(service),
@@ -110,8 +108,8 @@ FolderTree::Place FolderTree::Find(std::string_view path) const {
 // Opening ---------------------------------------------------------------------------------------
 
 int FolderTree::OpenAs(const VirtualPath& path, bool is_folder, int flags) {
-  return OpenObject(descriptors_, std::make_unique<PathFile>(path.view(), is_folder, flags),
-                    (flags & O_PATH) != 0 ? flags & O_CLOEXEC : flags);
+  return descriptors_.Open(std::make_unique<PathFile>(path.view(), is_folder, flags),
+                           (flags & O_PATH) != 0 ? flags & O_CLOEXEC : flags);
 }
 
 int FolderTree::Open(const VirtualPath& path, int flags, mode_t mode, bool& real) {
@@ -132,7 +130,12 @@ int FolderTree::Open(const VirtualPath& path, int flags, mode_t mode, bool& real
   if (only_path) return OpenAs(path, false, flags);
   if (place.kind == Kind::kOwnFile) return OpenOwn(place, flags, real);
   if ((flags & O_TRUNC) != 0) service_.TruncateFile(place.index, 0);
-  return OpenFile(descriptors_, service_, tasks_.current(), place.index, flags);
+  return OpenServiceFile(place.index, flags);
+}
+
+int FolderTree::OpenServiceFile(int file, int flags) {
+  auto made = std::make_unique<ServiceFile>(service_, file, tasks_.current().number);
+  return descriptors_.Open(std::move(made), flags & O_CLOEXEC);
 }
 
 int FolderTree::OpenOwn(const Place& place, int flags, bool& real) {
@@ -148,7 +151,7 @@ int FolderTree::OpenOwn(const Place& place, int flags, bool& real) {
 int FolderTree::MakeFile(const VirtualPath& path, int flags, mode_t mode, bool& real) {
   const int memfd = MakeMemory();
   if (memfd < 0) return -errno;
-  own_.push_back({std::string(path.view()), memfd, Masked(mode), clock_.Now(), made_++});
+  own_.push_back({std::string(path.view()), memfd, Masked(mode), time_.Now(), made_++});
   Real().fchmod(memfd, own_.back().mode | S_IRUSR | S_IWUSR);
   const int fd = OpenOwn({Kind::kOwnFile, static_cast<int>(own_.size()) - 1}, flags, real);
   if (fd >= 0) Real().fchmod(memfd, own_.back().mode);
@@ -189,7 +192,7 @@ void FolderTree::Describe(const Place& place, struct stat* out) const {
   out->st_nlink = place.IsFolder() ? 2 : 1;
   if (place.IsFile()) out->st_size = size;
   out->st_blocks = (size + 511) / 512;
-  const Nanos time_ns = clock_.RealtimeStart() + made_at_ns;
+  const Nanos time_ns = time_.RealtimeStart() + made_at_ns;
   const struct timespec time = {time_ns / kSecond, time_ns % kSecond};
   out->st_atim = out->st_mtim = out->st_ctim = time;
 }
@@ -309,7 +312,7 @@ int FolderTree::MakeFolder(const VirtualPath& path, mode_t mode) {
   const Place place = Find(path.view());
   if (place.IsFolder() || place.IsFile()) return -EEXIST;
   if (place.kind != Kind::kAbsent) return place.Error(path);
-  own_.push_back({std::string(path.view()), -1, Masked(mode), clock_.Now(), made_++});
+  own_.push_back({std::string(path.view()), -1, Masked(mode), time_.Now(), made_++});
   return 0;
 }
 

@@ -25,11 +25,11 @@
 
 namespace cmapsim::inline host {
 
-struct Clock;
 class Descriptors;
 class FolderStreams;
 class PathFile;
 class Tasks;
+class Timeline;
 class VirtualService;
 
 class FolderTree {
@@ -62,7 +62,7 @@ class FolderTree {
     ino_t number;
   };
 
-  FolderTree(const Clock& clock, Descriptors& descriptors, Tasks& tasks, VirtualService& service);
+  FolderTree(const Timeline& time, Descriptors& descriptors, Tasks& tasks, VirtualService& service);
   ~FolderTree();
   FolderTree(const FolderTree&) = delete;
   FolderTree& operator=(const FolderTree&) = delete;
@@ -73,6 +73,8 @@ class FolderTree {
   [[nodiscard]] Place Find(std::string_view path) const;
   // Sets `real` if the descriptor is real.
   int Open(const VirtualPath& path, int flags, mode_t mode, bool& real);
+  // One of the service's files, by its number in VirtualService::FindFile.
+  int OpenServiceFile(int file, int flags);
   int Stat(const VirtualPath& path, struct stat* out) const;
   int Stat(const PathFile& file, struct stat* out) const;
   void StatServiceFile(int file, struct stat* out) const {
@@ -114,7 +116,7 @@ class FolderTree {
   int MakeFile(const VirtualPath& path, int flags, mode_t mode, bool& real);
   void Remove(int own);
 
-  const Clock& clock_;
+  const Timeline& time_;
   Descriptors& descriptors_;
   Tasks& tasks_;
   VirtualService& service_;

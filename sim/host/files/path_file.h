@@ -15,7 +15,7 @@
 
 namespace cmapsim::inline host {
 
-class PathFile : public VirtualFile {
+class PathFile final : public VirtualFile {
  public:
   PathFile(std::string_view path, bool is_folder, int flags)
       : path_(path), is_folder_(is_folder), flags_(flags) {}
@@ -32,7 +32,6 @@ class PathFile : public VirtualFile {
                        : (flags_ & (O_DIRECTORY | O_NOFOLLOW)) | kLargeFile;
   }
 
-  [[nodiscard]] const PathFile* AsPath() const override { return this; }
   short Readiness(const ClientThread&) override {
     return only_path() ? POLLNVAL : POLLIN | POLLOUT | POLLRDNORM | POLLWRNORM;
   }

@@ -9,7 +9,7 @@
 
 #include "sim/host/files/descriptors.h"
 #include "sim/host/files/path_file.h"
-#include "sim/host/machine/virtual_host.h"
+#include "sim/host/tasks/signals.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -21,7 +21,7 @@ int AddFolder(Descriptors* descriptors, int folder, VirtualPath& path, bool& is_
   if (descriptors != nullptr && descriptors->IsVirtual(folder)) {
     const Descriptor* const d = descriptors->Find(folder);
     if (d == nullptr) return EBADF;
-    const PathFile* const file = d->object == nullptr ? nullptr : d->object->AsPath();
+    const PathFile* const file = d->As<PathFile>();
     if (file == nullptr || !file->is_folder()) return ENOTDIR;
     is_virtual = true;
     return path.Append(file->path()) ? 0 : ENAMETOOLONG;

@@ -9,7 +9,7 @@
 
 #include "sim/core/time.h"
 
-// How often a program has written something by stdio (stdio/program_output.cc).
+// How often a program has written something by stdio (sim/program/calls/program_output.cc).
 extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
 
 namespace cmapsim::inline host {
@@ -44,11 +44,6 @@ inline thread_local constinit Caller t_client __attribute__((tls_model("initial-
 // The number of blocks that a program has allocated and not freed. For a plan's client, the arena
 // counts. Only the thread that has the turn changes it.
 inline int64_t g_program_blocks = 0;
-
-// Called before a program opens a file of the real machine to write. `replaces`: the old content
-// will be lost. Null: no function is called.
-using WriteNote = void (*)(int folder, const char* path, bool replaces);
-inline WriteNote g_write_note = nullptr;
 
 // The state that counts the calls of a client beside a real service (caller.h).
 struct RealClient {

@@ -6,8 +6,8 @@
 #include <cerrno>
 
 #include "sim/cmap/store.h"
+#include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/calls/socket_calls.h"
 #include "sim/host/files/folder_tree.h"
 #include "sim/host/machine/forked_children.h"
 #include "sim/host/memory/stack_memory.h"
@@ -17,16 +17,20 @@
 
 namespace cmapsim::inline host {
 
-VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared)
+VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, Program* program)
     : trace_(trace),
-      call_starts_(LibcCallNames().begin(), LibcCallNames().end()),
       shared_(shared),
+      program_(program),
       injector_(trace),
-      outside_(descriptors_, shared),
-      service_(std::make_unique<VirtualService>(*this)),
-      folders_(std::make_unique<FolderTree>(clock_, descriptors_, tasks_, *service_)) {
+      time_(*this, *shared, program),
+      lines_(trace, time_),
+      delivery_(*this, time_, tasks_, signals_, program),
+      waits_(*this, time_, tasks_, delivery_, lines_, program),
+      service_(std::make_unique<VirtualService>(
+          time_, lines_, injector_, program,
+          [this](std::string_view folder) { return folders_->HasOwnIn(folder); })),
+      folders_(std::make_unique<FolderTree>(time_, descriptors_, tasks_, *service_)) {
   descriptors_.Reserve();
-  tasks_.OnFinish([this](ClientThread& me) -> ClientThread& { return FinishTask(me); });
   g_current_host = this;
 }
 
@@ -36,65 +40,43 @@ void VirtualHost::EnterClient() {
   // A library that gets a broken reply, or another task's reply, may output old bytes of its stack.
   // They must not be bytes that the harness left there.
   if (!plan_->faults.empty() || !plan_->tasks.empty()) ForgetNearStack();
-  if (!to_protect_.empty()) {
-    for (RingBlock* block : to_protect_) block->Protect();
-    to_protect_.clear();
-  }
-  Progress();
-  last_event_ns_ = clock_.now_ns;
+  service_->rings().ProtectUnmapped();
+  time_.Progress();
+  time_.Expect(Now());
   SetClient(Caller::kVirtual);
 }
 
 void VirtualHost::LeaveClient() {
   EndForkedChild();
   SetClient(Caller::kNone);
-  last_event_ns_ = clock_.now_ns;
+  time_.Expect(Now());
 }
 
 void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level) {
   plan_ = &plan;
-  level_ = level;
-  clock_.now_ns = last_event_ns_ = 0;
-  calls_ = idle_calls_ = still_calls_ = 0;
-  horizon_ns_ = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon;
-  reading_ns_ = plan.clock_reading_ns.value_or(0);
-  worked_ns_ = owed_ns_ = 0;
-  calls_of_turn_ = untraced_calls_ = 0;
-  outputs_ = cmapsim_outputs;
-  scheduler_.Clear();
+  calls_ = 0;
+  shared_->calls.store(0, std::memory_order_relaxed);
   other_steps_.clear();
   client_random_ = Random(plan.seed);
-  clock_.realtime_start_ns = kRealtimeStart;
-  injector_.Begin(plan);
-  tasks_.Begin();
-  turns_.Begin(plan);
-  signals_.Begin();
-  keys_.clear();
-  parked_ = nullptr;
-  outside_.Begin(program_ != nullptr);
-  posix_timers_.clear();
-  if (program_ != nullptr) file_times_.Begin(kRealtimeStart);
-  alarm_ = 0;
-  timers_.Begin();
-  alarm_ns_ = alarm_interval_ns_ = 0;
   next_task_ = 1;
   for (const Task& task : plan.tasks) next_task_ = std::max(next_task_, task.task + 1);
-  shared_->calls.store(0, std::memory_order_relaxed);
-  shared_->now_ns.store(0, std::memory_order_relaxed);
-  trace_.Reset();
-  service_->Begin(keys);
-}
 
-void VirtualHost::ChangePlan() {
-  injector_.ReplaceFaults();
-  horizon_ns_ = plan_->horizon_ns > 0 ? plan_->horizon_ns : kDefaultHorizon;
+  trace_.Reset();
+  lines_.SetWanted(level == TraceLevel::kHost);
+  injector_.Begin(plan);
+  time_.Begin(plan);
+  tasks_.Begin();
+  signals_.Begin();
+  delivery_.Begin();
+  waits_.Begin(plan);
+  service_->Begin(plan, keys);
 }
 
 void VirtualHost::EndRun() {
   tasks_.EndOthers();
-  to_protect_.clear();
   SetClient(Caller::kNone);
-  ReleaseClientMappings();
+  for (const Mapping& mapping : client_mappings_) Real().munmap(mapping.begin, mapping.size);
+  client_mappings_.clear();
   descriptors_.CloseAll();
   folders_->Begin();
   service_->EndRun();
@@ -107,7 +89,7 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
     client();
     // Carries out what the client's last calls caused. For example, the service learns of a closed
     // connection even if no call follows.
-    HappenDue();
+    time_.HappenDue();
     WriteEnding(EndingKind::kFinished, {});
   }
   EndRun();
@@ -125,121 +107,79 @@ void VirtualHost::End(EndingKind kind, std::string_view detail) {
 void VirtualHost::WriteEnding(EndingKind kind, std::string_view detail) {
   ending_ = kind;
   WriteRunSummary(*this);
-  trace_.BeginLast(clock_.now_ns, '=').Word(EndingName(kind));
+  trace_.BeginLast(Now(), '=').Word(EndingName(kind));
   if (!detail.empty()) trace_.Word(detail);
   trace_.EndLast();
 }
 
 void VirtualHost::ListCall(LibcCall call) {
-  if (TraceWriter* const line = Line("nth")) {
+  if (TraceWriter* const line = lines_.Line("nth")) {
     line->Field(LibcCallName(call), injector_.count(call) + 1).End();
   }
 }
 
 void VirtualHost::OnCall() {
   shared_->calls.store(++calls_, std::memory_order_relaxed);
+  auto& [idle_calls, still_calls] = time_.calls();
   if (program_ != nullptr) {
     if (trace_.full()) End(EndingKind::kLimit, "trace");
-  } else if (++idle_calls_ > kIdleCallsMax || ++still_calls_ > kStillCallsMax || trace_.full()) {
+  } else if (++idle_calls > kIdleCallsMax || ++still_calls > kStillCallsMax || trace_.full()) {
     // Only calls without end take a short plan so far. A long one may have so much work.
     constexpr size_t kStepsOfLongPlan = 500;
-    if (idle_calls_ > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
+    if (idle_calls > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
       End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
     }
     if (trace_.full()) End(EndingKind::kLimit, "trace");
-    if (still_calls_ > 50 * kStillCallsMax) End(EndingKind::kLimit, "calls");
+    if (still_calls > 50 * kStillCallsMax) End(EndingKind::kLimit, "calls");
   }
   if (service_->has_queued()) service_->FlushQueues();
-  if (scheduler_.NextTime().value_or(kForever) <= clock_.now_ns) HappenDue();
-  // A task that never waits must also notice real processes and descriptors, give them time, and
-  // let other tasks run.
-  constexpr uint64_t kIdleCallsOfALook = 1000;
-  constexpr Nanos kTimeForReal = 50 * kMillisecond;
-  if (!outside_.Concerns() || idle_calls_ % kIdleCallsOfALook != kIdleCallsOfALook / 2) return;
-  const bool patient = idle_calls_ > 10 * kIdleCallsOfALook;
-  if (AwaitOutside(clock_.now_ns + (patient ? kTimeForReal : 0))) Yield();
+  time_.HappenDue();
+  if (program_ != nullptr) program_->outside().Glance();
 }
 
-// Whether the event also happens while the service is stopped, because another process causes it.
-bool VirtualHost::PassesService(const Scheduler::Entry& entry) const {
-  if (ClientTimers::Has(entry)) return true;
-  if (entry.kind != static_cast<uint32_t>(Due::kOtherStep)) return false;
-  const Op op = other_steps_[static_cast<size_t>(entry.a)]->op;
-  return IsOfOthers(op) && EffectOf(op) != OpEffect::kOfCluster;
-}
-
-void VirtualHost::HappenDue() {
-  while (const auto entry = scheduler_.PopDue(clock_.now_ns)) {
-    if (!PassesService(*entry) && service_->KeepWhileStopped(*entry)) continue;
-    if (ClientTimers::Has(*entry)) {
-      timers_.NoteRung();
-      Happen(*entry);
-    } else {
-      Happen(*entry);
-      last_event_ns_ = std::max(last_event_ns_, clock_.now_ns);
-    }
-    Progress();
-  }
-}
-
-void VirtualHost::Happen(const Scheduler::Entry& entry) {
-  const int connection = static_cast<int>(entry.a);
-  switch (static_cast<Due>(entry.kind)) {
-    case Due::kServiceReadable:
-      return service_->Readable(connection);
-    case Due::kAccept:
-      return service_->Accept(connection);
-    case Due::kDelayed:
-      return service_->SendDelayed(connection);
-    case Due::kServiceStart:
-      return service_->Start();
-    case Due::kServiceContinue:
-      return service_->ContinueProcess(entry.a);
-    case Due::kStats:
-      return service_->UpdateStats(entry.a);
-    case Due::kSyncEnd:
-      return service_->EndSync();
+bool VirtualHost::Happen(const Scheduler::Entry& event) {
+  const auto which = static_cast<int>(event.a);
+  switch (static_cast<Due>(event.kind)) {
     case Due::kAlarm:
-      return RingAlarm();
+      delivery_.RingAlarm();
+      return true;
     case Due::kTimer:
-      return RingTimer(static_cast<int>(entry.a));
+      program_->files().RingTimer(which);
+      return true;
     case Due::kPosixTimer:
-      return RingPosixTimer(static_cast<int>(entry.a));
-    case Due::kOtherStep:
-      return CarryOut(*other_steps_[static_cast<size_t>(entry.a)]);
+      program_->timers().Ring(which);
+      return true;
+    case Due::kOtherStep: {
+      // What another process causes also happens while the service is stopped.
+      const Step& step = *other_steps_[static_cast<size_t>(which)];
+      const bool passes = IsOfOthers(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
+      if (!passes && service_->KeepWhileStopped(event)) return false;
+      CarryOut(step);
+      return true;
+    }
+    default:
+      return service_->Happen(event);
   }
 }
 
 void VirtualHost::OtherStep(const Step& step) {
   const auto index = static_cast<int64_t>(other_steps_.size());
   other_steps_.push_back(&step);
-  scheduler_.At(clock_.now_ns + step.after_ns.value_or(0), static_cast<uint32_t>(Due::kOtherStep),
-                index);
-  HappenDue();
+  time_.At(Now() + step.after_ns.value_or(0), Due::kOtherStep, index);
+  time_.HappenDue();
 }
 
 void VirtualHost::CarryOut(const Step& step) {
   // The work for steps of others is no hang of the client. Unlike timers, they come to an end.
   if (program_ == nullptr) shared_->calls.fetch_add(1, std::memory_order_relaxed);
-  if (step.op == Op::kInput) {
-    if (program_ != nullptr) program_->Input(step.value->bytes);
-    trace_.Begin(clock_.now_ns, '@').Int(step.id).Word(OpName(step.op)).Word("CS_OK").End();
-    return;
-  }
-  if (step.op == Op::kSignal) {
-    trace_.Begin(clock_.now_ns, '@').Int(step.id).Word(OpName(step.op)).Word("CS_OK").End();
-    return Raise(step.signal);
-  }
-  if (step.op != Op::kService) {
-    const cmap::CsError result = service_->CarryOut(step);
-    trace_.Begin(clock_.now_ns, '@')
-        .Int(step.id)
-        .Word(OpName(step.op))
-        .Word(CsErrorName(static_cast<int64_t>(result)))
-        .End();
-    return;
-  }
-  trace_.Begin(clock_.now_ns, '@').Int(step.id).Word(OpName(step.op)).Word("CS_OK").End();
+  const bool of_map = step.op != Op::kInput && step.op != Op::kSignal && step.op != Op::kService;
+  const cmap::CsError result = of_map ? service_->CarryOut(step) : cmap::CsError::kOk;
+  TraceWriter& line = trace_.Begin(Now(), '@').Int(step.id).Word(OpName(step.op));
+  line.Word(CsErrorName(static_cast<int64_t>(result))).End();
+
+  if (step.op == Op::kInput && program_ != nullptr) program_->Input(step.value->bytes);
+  if (step.op == Op::kSignal) delivery_.Raise(step.signal);
+  if (step.op != Op::kService) return;
   switch (step.action) {
     case ServiceAction::kKill:
       return service_->Kill();
@@ -253,32 +193,43 @@ void VirtualHost::CarryOut(const Step& step) {
 }
 
 void VirtualHost::Sleep(Nanos duration_ns) {
-  const Nanos until_ns = clock_.now_ns + duration_ns;
-  last_event_ns_ = until_ns;  // the plan asks for it: no stall
-  WaitUntil(
-      until_ns, [] { return false; }, "sleep");
+  time_.Expect(Now() + duration_ns);
+  waits_.Sleep(Now() + duration_ns, "sleep");
 }
 
 int VirtualHost::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
-  last_event_ns_ = clock_.now_ns + (timeout_ns < 0 ? 0 : timeout_ns);
-  return PollDescriptors(*this, {fds, static_cast<size_t>(count)},
-                         timeout_ns < 0 ? kForever : clock_.now_ns + timeout_ns);
+  time_.Expect(Now() + std::max<Nanos>(timeout_ns, 0));
+  return PollDescriptors(*this, {fds, static_cast<size_t>(count)}, time_.After(timeout_ns));
 }
 
-void VirtualHost::ReleaseClientMappings() {
-  for (const Mapping& mapping : client_mappings_) Real().munmap(mapping.begin, mapping.size);
-  client_mappings_.clear();
+bool VirtualHost::StartTask(int32_t number, std::function<void()> body) {
+  return tasks_.Find(number) == nullptr && tasks_.Create(number, std::move(body)) != nullptr;
+}
+
+bool VirtualHost::JoinTask(int32_t number) {
+  ClientThread* const task = tasks_.Find(number);
+  if (task == nullptr) return false;
+  waits_.Until(
+      kForever, [task] { return task->finished; }, "join");
+  return true;
+}
+
+void VirtualHost::EndFirstTask() {
+  SetClient(Caller::kNone);
+  tasks_.RunDestructors();
+  tasks_.current().left = true;
+  waits_.Until(
+      kForever, [this] { return !tasks_.several(); }, "pthread_exit");
+  SetClient(Caller::kVirtual);
 }
 
 void VirtualHost::Take(LibcCall call, Struck& struck) {
-  struck = injector_.Take(call, clock_.now_ns);
-  clock_.realtime_start_ns += struck.jump_ns;
-  if (struck.signal != 0) RaiseHere(struck.signal);
-  if (struck.delay_ns > 0) {
-    last_event_ns_ = clock_.now_ns + struck.delay_ns;  // the plan asks for it: no stall
-    WaitUntil(
-        clock_.now_ns + struck.delay_ns, [] { return false; }, "delay");
-  }
+  struck = injector_.Take(call, Now());
+  time_.JumpRealtime(struck.jump_ns);
+  if (struck.signal != 0) delivery_.RaiseHere(struck.signal);
+  if (struck.delay_ns <= 0) return;
+  time_.Expect(Now() + struck.delay_ns);
+  waits_.Sleep(Now() + struck.delay_ns, "delay");
 }
 
 }  // namespace cmapsim::host

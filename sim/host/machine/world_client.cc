@@ -15,6 +15,8 @@
 #include "sim/world/record.h"
 #include "sim/world/world.h"
 
+uint64_t cmapsim_outputs = 0;
+
 namespace cmapsim::inline host {
 namespace {
 

@@ -55,11 +55,12 @@ void* Arena::AllocateLargeZeroed(size_t size) {
   return block;
 }
 
+// The blocks are in the order of their addresses.
 const Arena::ZeroedBlock* Arena::FindZeroed(const void* block) const {
-  for (size_t i = zeroed_count_; i > 0; --i) {
-    if (zeroed_blocks_[i - 1].begin == block) return &zeroed_blocks_[i - 1];
-  }
-  return nullptr;
+  const ZeroedBlock* const end = zeroed_blocks_.data() + zeroed_count_;
+  const ZeroedBlock* const at = std::partition_point(
+      zeroed_blocks_.data(), end, [block](const ZeroedBlock& one) { return one.begin < block; });
+  return at != end && at->begin == block ? at : nullptr;
 }
 
 bool Arena::OnWrite(const void* address) {

@@ -24,18 +24,18 @@ void AddKind(TraceWriter& line, size_t kind, int64_t count) {
 
 void WriteCounts(VirtualHost& host) {
   const Injector& injector = host.injector();
-  TraceWriter& counts = *host.Line("counts");
+  TraceWriter& counts = *host.lines().Line("counts");
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     AddCall(counts, i, injector.count(static_cast<LibcCall>(i)));
   }
   counts.End();
   if (host.plan().faults.empty()) return;
-  TraceWriter& reached = *host.Line("reached");
+  TraceWriter& reached = *host.lines().Line("reached");
   for (size_t i = 0; i < kFaultKindCount; ++i) {
     AddKind(reached, i, injector.reached(static_cast<FaultKind>(i)));
   }
   reached.End();
-  TraceWriter& struck = *host.Line("struck-at");
+  TraceWriter& struck = *host.lines().Line("struck-at");
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     AddCall(struck, i, injector.count_at_strike(static_cast<LibcCall>(i)));
   }
@@ -60,7 +60,7 @@ void WriteLeft(VirtualHost& host) {
     connections += c.stage != VirtualConnection::Stage::kGone && host.service().alive() ? 1 : 0;
   }
   const Arena* arena = TargetArena();
-  TraceWriter& line = *host.Line("left");
+  TraceWriter& line = *host.lines().Line("left");
   line.Field("fds", host.descriptors().open_count())
       .Field("maps", maps)
       .Field("files", files)
@@ -75,7 +75,7 @@ void WriteLeft(VirtualHost& host) {
 }  // namespace
 
 void WriteRunSummary(VirtualHost& host) {
-  if (host.Line("counts") == nullptr) return;
+  if (host.lines().Line("counts") == nullptr) return;
   WriteCounts(host);
   WriteLeft(host);
 }

@@ -7,10 +7,9 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <utility>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/files/descriptors.h"
-#include "sim/host/service/ring_spare.h"
 #include "sim/wire/ring.h"
 
 namespace cmapsim::inline host {
@@ -21,17 +20,6 @@ namespace {
 constexpr size_t kBlocksKept = 16;
 constexpr size_t kSmallBlocksKept = 1024;
 constexpr size_t kSmall = size_t{64} << 10;
-constexpr int64_t kPageSize = 4096;
-
-// See ring_spare.h.
-struct Spare {
-  std::unique_ptr<RingBlock> free;
-  RingBlock* block = nullptr;
-  int memory = -1;  // the block's memfd
-};
-Spare g_spare;
-int g_last_memory = -1;  // memfd of the newest block, if it is kept open
-bool g_keeps_memory = false;
 
 [[noreturn]] void Fail(const char* what) {
   std::perror(what);
@@ -40,7 +28,7 @@ bool g_keeps_memory = false;
 
 }  // namespace
 
-RingBlock::RingBlock(size_t data_size) : data_size_(data_size) {
+RingBlock::RingBlock(size_t data_size, int* kept) : data_size_(data_size) {
   const int memory = memfd_create("cmapsim-rings", MFD_CLOEXEC);
   const size_t bytes = kRingCount * (kRingHeaderMapping + data_size_);
   if (memory < 0 || ftruncate(memory, static_cast<off_t>(bytes)) != 0) {
@@ -48,8 +36,8 @@ RingBlock::RingBlock(size_t data_size) : data_size_(data_size) {
   }
   MapView(client, memory);
   MapView(server, memory);
-  if (g_keeps_memory) {
-    g_last_memory = memory;
+  if (kept != nullptr) {
+    *kept = memory;
   } else {
     Real().close(memory);
   }
@@ -114,64 +102,46 @@ void RingBlock::Clean() {
 }
 
 RingBlock* RingPool::Acquire(size_t data_size) {
-  const auto fits = [data_size](const auto& block) { return block->data_size() == data_size; };
-  const auto at = std::find_if(free_.begin(), free_.end(), fits);
-  if (at != free_.end()) {
-    used_.push_back(std::move(*at));
-    free_.erase(at);
-  } else if (g_spare.free != nullptr && g_spare.free->data_size() == data_size) {
-    used_.push_back(std::move(g_spare.free));
+  const auto fits = [data_size](const RingBlock* block) { return block->data_size() == data_size; };
+  const auto at = std::find_if(free_.rbegin(), free_.rend(), fits);
+  if (at != free_.rend()) {
+    used_.push_back(*at);
+    free_.erase(std::next(at).base());
   } else {
-    used_.push_back(std::make_unique<RingBlock>(data_size));
+    const bool spare_fits = g_spare_rings != nullptr && fits(g_spare_rings);
+    used_.push_back(spare_fits ? std::exchange(g_spare_rings, nullptr) : new RingBlock(data_size));
+    blocks_[used_.back()->client.end()].reset(used_.back());
   }
   used_.back()->Unprotect();
-  return used_.back().get();
+  return used_.back();
 }
 
-void RingPool::Keep(std::unique_ptr<RingBlock> block) {
+RingBlock* RingPool::Find(const char* address) const {
+  const auto at = blocks_.upper_bound(address);
+  if (at == blocks_.end()) return nullptr;
+  RingBlock* const block = at->second.get();
+  return address >= block->client.header(0) && block->connection >= 0 ? block : nullptr;
+}
+
+void RingPool::Keep(RingBlock* block) {
+  block->connection = -1;
   block->Clean();
-  const size_t kept = block->held() <= kSmall ? kSmallBlocksKept : kBlocksKept;
-  if (free_.size() < kept) free_.push_back(std::move(block));
-}
-
-void KeepSpareRings() {
-  constexpr uint32_t kUsual = 1 << 20;  // ring size of libcmap's connections
-  g_keeps_memory = true;
-  g_spare.free = std::make_unique<RingBlock>(wire::RingDataSize(kUsual));
-  g_keeps_memory = false;
-  g_spare.block = g_spare.free.get();
-  g_spare.memory = Descriptors::Hide(g_last_memory);
-}
-
-// Clears only pages that were ever written through any mapping. The kernel finds them (SEEK_DATA).
-void EmptySpareRings() {
-  if (g_spare.block == nullptr) return;
-  const RingBlock::View& client = g_spare.block->client;
-  if (mprotect(client.header(0), client.size(), PROT_READ | PROT_WRITE) != 0) return;  // unmapped
-  const size_t size = g_spare.block->data_size();
-  const off_t headers = static_cast<off_t>(kRingCount * kRingHeaderMapping);
-  for (off_t at = 0; (at = Real().lseek(g_spare.memory, at, SEEK_DATA)) >= 0;) {
-    const off_t end = Real().lseek(g_spare.memory, at, SEEK_HOLE);
-    for (; at < end; at += kPageSize) {
-      char* const page = at < headers ? client.header(0) + at
-                                      : client.data(static_cast<int>((at - headers) / size)) +
-                                            (at - headers) % size;
-      std::memset(page, 0, kPageSize);
-    }
+  if (free_.size() < (block->held() <= kSmall ? kSmallBlocksKept : kBlocksKept)) {
+    free_.push_back(block);
+  } else {
+    blocks_.erase(block->client.end());
   }
 }
 
 void RingPool::Release(RingBlock* block) {
-  const auto at = std::find_if(used_.begin(), used_.end(),
-                               [block](const auto& used) { return used.get() == block; });
-  if (at == used_.end()) return;
-  Keep(std::move(*at));
-  used_.erase(at);
+  std::erase(unmapped_, block);
+  if (std::erase(used_, block) > 0) Keep(block);
 }
 
+// The next run gets the blocks in the same order.
 void RingPool::ReleaseAll() {
-  for (auto& block : used_) Keep(std::move(block));
-  used_.clear();
+  unmapped_.clear();
+  for (; !used_.empty(); used_.pop_back()) Keep(used_.back());
 }
 
 }  // namespace cmapsim::host

@@ -20,6 +20,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -39,6 +40,7 @@ class RingBlock {
     [[nodiscard]] char* data(int ring) const {
       return base_ + kRingCount * kRingHeaderMapping + static_cast<size_t>(ring) * 2 * data_size_;
     }
+    [[nodiscard]] char* end() const { return base_ + size(); }
     [[nodiscard]] size_t size() const { return kRingCount * (kRingHeaderMapping + 2 * data_size_); }
 
    private:
@@ -47,13 +49,15 @@ class RingBlock {
     size_t data_size_ = 0;
   };
 
-  explicit RingBlock(size_t data_size);
+  // If `kept` is not null, it gets the memfd, which then stays open.
+  explicit RingBlock(size_t data_size, int* kept = nullptr);
   ~RingBlock();
   RingBlock(const RingBlock&) = delete;
   RingBlock& operator=(const RingBlock&) = delete;
 
   View client;
   View server;
+  int connection = -1;  // that has it; -1: none
   [[nodiscard]] size_t data_size() const { return data_size_; }
   void Protect();  // the client's headers become inaccessible
   void Unprotect();
@@ -78,17 +82,33 @@ class RingBlock {
   bool taken_ = false;
 };
 
+// The next block that a pool makes, if it has the right size (sim/program/snapshot/ring_spare.h).
+inline RingBlock* g_spare_rings = nullptr;
+
 class RingPool {
  public:
   [[nodiscard]] RingBlock* Acquire(size_t data_size);
+  // Call this when neither side uses the block any more.
   void Release(RingBlock* block);
   void ReleaseAll();
+  // The connection's block that has this address in the client's view, or null.
+  [[nodiscard]] RingBlock* Find(const char* address) const;
+
+  // The client has unmapped all of the block. It is not protected at once, because that costs two
+  // system calls and most runs end here. Call ProtectUnmapped before the client runs again.
+  void NoteUnmapped(RingBlock* block) { unmapped_.push_back(block); }
+  void ProtectUnmapped() {
+    for (RingBlock* const block : unmapped_) block->Protect();
+    unmapped_.clear();
+  }
 
  private:
-  void Keep(std::unique_ptr<RingBlock> block);
+  void Keep(RingBlock* block);
 
-  std::vector<std::unique_ptr<RingBlock>> free_;
-  std::vector<std::unique_ptr<RingBlock>> used_;
+  std::map<const char*, std::unique_ptr<RingBlock>> blocks_;  // by the end of the client's view
+  std::vector<RingBlock*> free_;                              // the last one is given out first
+  std::vector<RingBlock*> used_;
+  std::vector<RingBlock*> unmapped_;
 };
 
 }  // namespace cmapsim::host

@@ -55,8 +55,9 @@ class TestClient {
   static constexpr uint32_t kMaxMessage = 1 << 20;  // as libcmap
 
   explicit TestClient(VirtualHost& host) : host_(host) {
-    stream_ = host.descriptors().Open(Descriptor::Kind::kStream);
-    connection_ = service().Connect(stream_);
+    stream_ = Open<ServiceStream>(stream_fd_);
+    if (stream_->Connect() != 0) return;
+    while (c().stream != stream_) ++connection_;
   }
 
   // Asks for a connection, and joins it if the service accepts. Returns the error in the answer.
@@ -83,7 +84,7 @@ class TestClient {
   }
   // Returns 0 or an errno of writev.
   int Send(const std::string& message) {
-    if (!c().shm) return service().OnDatagram(connection_, message);
+    if (!c().shm) return service().OnDatagram(connection_, message, SocketOptions().send_buffer);
     wire::Ring ring = Ring(kRequestRing);
     if (!ring.Write({message})) return EAGAIN;
     ring.Post();
@@ -109,19 +110,12 @@ class TestClient {
     if (event.size() < wire::kNotificationHead) return event.empty() ? "" : "short";
     return std::to_string(wire::Load<int32_t>(event.data(), 296)) + " " + (event.c_str() + 40);
   }
-  std::string ReadStream() {
-    std::string bytes(1 << 20, '\0');
-    bytes.resize(stream().incoming.Pull(bytes.data(), bytes.size(), false));
-    return bytes;
-  }
-  void Close() {
-    service().OnClientClosed(connection_);
-    host_.descriptors().Close(stream_);
-  }
+  std::string ReadStream() { return Take(*stream_); }
+  void Close() { host_.descriptors().Close(stream_fd_); }
 
   [[nodiscard]] int connection() const { return connection_; }
   [[nodiscard]] VirtualConnection& c() { return service().connection(connection_); }
-  [[nodiscard]] Descriptor& stream() { return *host_.descriptors().Find(stream_); }
+  [[nodiscard]] ServiceStream& stream() { return *stream_; }
   [[nodiscard]] const std::string& answer() const { return answer_; }
   [[nodiscard]] wire::Ring Ring(RingIndex ring) {
     return {c().block->client.header(ring), c().block->client.data(ring), c().block->data_size()};
@@ -129,34 +123,39 @@ class TestClient {
 
  private:
   VirtualService& service() { return host_.service(); }
-  int Bound(const char* name) {
-    const int fd = host_.descriptors().Open(Descriptor::Kind::kDatagram);
-    service().NoteBound(c().base + name, fd);
-    return fd;
+  template <typename Socket>
+  Socket* Open(int& fd) {
+    fd = host_.descriptors().Open(std::make_unique<Socket>(service()));
+    return host_.descriptors().Find(fd)->As<Socket>();
   }
-  std::string Next(RingIndex index, int fd) {
-    std::string bytes;
-    if (c().shm) {
-      wire::Ring ring = Ring(index);
-      const auto chunk = ring.Peek();
-      if (!chunk) return {};
-      bytes = *chunk;
-      ring.Take();
-      ring.Reclaim();
-      return bytes;
-    }
-    std::list<std::string>& datagrams = host_.descriptors().Find(fd)->datagrams;
-    if (datagrams.empty()) return {};
-    bytes = datagrams.front();
-    datagrams.pop_front();
+  ServiceDatagrams* Bound(const char* name) {
+    int fd = -1;
+    auto* const socket = Open<ServiceDatagrams>(fd);
+    socket->Bind(c().base + name);
+    return socket;
+  }
+  std::string Take(VirtualFile& socket) {
+    std::string bytes(static_cast<size_t>(socket.BytesToRead()), '\0');
+    if (!bytes.empty()) socket.Read(host_.tasks().current(), bytes.data(), bytes.size(), 0);
+    return bytes;
+  }
+  std::string Next(RingIndex index, ServiceDatagrams* socket) {
+    if (!c().shm) return Take(*socket);
+    wire::Ring ring = Ring(index);
+    const auto chunk = ring.Peek();
+    if (!chunk) return {};
+    std::string bytes(*chunk);
+    ring.Take();
+    ring.Reclaim();
     return bytes;
   }
 
   VirtualHost& host_;
-  int stream_ = -1;
-  int connection_ = -1;
-  int response_ = -1;
-  int event_ = -1;
+  int stream_fd_ = -1;
+  int connection_ = 0;
+  ServiceStream* stream_ = nullptr;
+  ServiceDatagrams* response_ = nullptr;
+  ServiceDatagrams* event_ = nullptr;
   std::string answer_;
 };
 

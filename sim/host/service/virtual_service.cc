@@ -10,7 +10,6 @@
 #include "sim/cmap/cluster/cluster.h"
 #include "sim/cmap/peer_step.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/virtual_host.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline host {
@@ -21,10 +20,16 @@ constexpr cmap::ConnectionId kPeerConnection = -1;  // the first peer; others ar
 
 }  // namespace
 
-VirtualService::VirtualService(VirtualHost& host)
-    : host_(host),
+VirtualService::VirtualService(Timeline& time, HostLines& lines, Injector& injector,
+                               Program* program, HasOwnIn has_own_in)
+    : time_(time),
+      lines_(lines),
+      program_(program),
+      has_own_in_(std::move(has_own_in)),
       service_(cmap::FreshCorosyncKeys()),
-      strike_([&host](FaultKind kind, int64_t nth) { return host.Strike(kind, nth); }),
+      strike_([this, &injector](FaultKind kind, int64_t nth) {
+        return plan_->faults.empty() ? nullptr : injector.Strike(kind, nth, time_.Now());
+      }),
       refusal_(wire::kSetupResponseSize, '\0') {
   service_.SetNotify([this](cmap::ConnectionId to, const cmap::Notification& n) {
     if (to >= 0) Notify(to, n);
@@ -42,7 +47,8 @@ VirtualService::~VirtualService() {
   Real().munmap(control_pages_, kServiceConnections * kControlPage);
 }
 
-void VirtualService::Begin(const cmap::KeyTable& keys) {
+void VirtualService::Begin(const Plan& plan, const cmap::KeyTable& keys) {
+  plan_ = &plan;
   keys_ = &keys;
   pid_ = kFirstPid;
   alive_ = true;
@@ -58,26 +64,17 @@ void VirtualService::Begin(const cmap::KeyTable& keys) {
 // The map already has its first keys. This adds the statistics and the first peer.
 void VirtualService::BeginProcess() {
   sync_until_ns_ = 0;
-  begun_ns_ = host_.Now();
-  cmap::SetFirstStatistics(service_, host_.plan());
-  service_.Connect(kPeerConnection, host_.plan().transport, cmap::kVirtualPeer);
+  begun_ns_ = time_.Now();
+  cmap::SetFirstStatistics(service_, *plan_);
+  service_.Connect(kPeerConnection, plan_->transport, cmap::kVirtualPeer);
 }
 
 void VirtualService::EndRun() {
   endpoint_.ForgetAll();
   connection_count_ = 0;
   refused_connections_ = 0;
-  host_.rings().ReleaseAll();
-}
-
-std::vector<FirstKey> VirtualService::Keys() const {
-  std::vector<FirstKey> keys;
-  service_.ForEachKey(kIcmap, [&keys](std::string_view key, const cmap::ValueView& value) {
-    std::string bytes(value.bytes);
-    if (value.type == ValueType::kString && !bytes.empty()) bytes.pop_back();  // its NUL
-    keys.push_back({std::string(key), {value.type, std::move(bytes)}});
-  });
-  return keys;
+  any_closed_ = false;
+  rings_.ReleaseAll();
 }
 
 void VirtualService::Kill() {
@@ -89,11 +86,7 @@ void VirtualService::Kill() {
     VirtualConnection& c = connection(i);
     if (c.stage == VirtualConnection::Stage::kGone) continue;
     c.stage = VirtualConnection::Stage::kGone;
-    if (Descriptor* d = host_.descriptors().FindNumber(c.client_fd)) {
-      d->peer_closed = true;
-      host_.descriptors().Wake(*d, POLLIN | POLLOUT);
-      d->reset = c.wakeups > 0 || !c.received.empty();
-    }
+    if (c.stream != nullptr) c.stream->End(c.wakeups > 0 || !c.received.empty());
     c.unsent_wakeups = 0;
   }
   endpoint_.ForgetAll();
@@ -109,7 +102,7 @@ void VirtualService::Continue() {
   if (!stopped_) return;
   stopped_ = false;
   for (const Scheduler::Entry& entry : kept_) {
-    host_.scheduler().At(host_.Now(), entry.kind, entry.a, entry.b);
+    time_.At(time_.Now(), static_cast<Due>(entry.kind), entry.a);
   }
   kept_.clear();
   TellState();
@@ -123,73 +116,46 @@ void VirtualService::Start() {
   service_.Restart(*keys_);
   cmap::StartAfter(service_, reloads_);
   BeginProcess();
-  if (link_) link_->TellAll();
-  TellState();
+  TellState(true);
 }
 
-// Real children ---------------------------------------------------------------------------------
-
-void VirtualService::LinkTo(wire::MapLinkMemory* memory) {
-  link_.emplace(memory, wire::MapLink::Side::kProgram, service_);
-  host_.outside().ShareService(this);
+void VirtualService::TellState(bool is_new) {
+  if (program_ != nullptr) program_->service().OnState(is_new);
 }
 
-bool VirtualService::HasNews() const { return link_ && alive_ && !stopped_ && link_->HasNews(); }
+bool VirtualService::Happen(const Scheduler::Entry& event) {
+  const auto due = static_cast<Due>(event.kind);
+  // The service does not do these itself, so they happen even if it is stopped.
+  const bool passes = due == Due::kServiceContinue || due == Due::kServiceStart;
+  if (!passes && KeepWhileStopped(event)) return false;
 
-pid_t VirtualService::leader() const { return link_ ? link_->leader() : 0; }
-
-void VirtualService::TellState() {
-  if (!link_) return;
-  link_->TellState(stopped_ ? wire::ServiceState::kStopped
-                   : alive_ ? wire::ServiceState::kRuns
-                            : wire::ServiceState::kDead);
-}
-
-bool VirtualService::TakeChangeOfChildren() {
-  wire::MapChange change;
-  if (!HasNews() || !link_->TakeChange(&change)) return false;
-  if (change.strike) {
-    const auto& [fault, nth] = *change.strike;
-    host_.trace()
-        .Begin(host_.Now(), '*')
-        .Int(fault)
-        .Word(FaultName(host_.plan().faults[static_cast<size_t>(fault)]))
-        .Field("nth", nth)
-        .Field("by", "child")
-        .End();
-    return true;
-  }
-  if (TraceWriter* const line = host_.Line("child")) {
-    std::string text;
-    AppendTraceKey(change.key, text);
-    line->Field(change.value ? "set" : "delete", text);
-    text.clear();
-    if (change.value) {
-      AppendTraceValue(change.value->type, change.value->bytes, text);
-      line->Field("value", text);
-    }
-    line->End();
-  }
+  const auto which = static_cast<int>(event.a);  // a connection or a pid
+  if (due == Due::kServiceReadable) Readable(which);
+  if (due == Due::kAccept) Accept(which);
+  if (due == Due::kDelayed && alive_) endpoint_.Wake(which);
+  if (due == Due::kServiceStart) Start();
+  if (due == Due::kServiceContinue && which == pid_) Continue();
+  if (due == Due::kStats && alive_ && which == pid_) UpdateStats();
+  if (due == Due::kSyncEnd) EndSync();
   return true;
 }
 
 // Statistics that count with time would keep a plan's run from ending. So they stand still, unless
 // the client is a program or the plan has a clock reading.
 void VirtualService::LetTimePass() {
-  if (host_.program() != nullptr || host_.plan().clock_reading_ns.value_or(0) > 0) {
-    service_.SetUptime(host_.Now() - begun_ns_);
+  if (program_ != nullptr || plan_->clock_reading_ns.value_or(0) > 0) {
+    service_.SetUptime(time_.Now() - begun_ns_);
   }
 }
 
 void VirtualService::ScheduleStats() {
   if (!alive_ || stats_scheduled_ || !service_.StatsUpdateDue()) return;
   stats_scheduled_ = true;
-  const Nanos next_ns = (host_.Now() / cmap::kStatsPeriod + 1) * cmap::kStatsPeriod;
-  host_.scheduler().At(next_ns, static_cast<uint32_t>(Due::kStats), pid_);
+  const Nanos next_ns = (time_.Now() / cmap::kStatsPeriod + 1) * cmap::kStatsPeriod;
+  time_.At(next_ns, Due::kStats, pid_);
 }
 
-void VirtualService::UpdateStats(int64_t pid) {
-  if (!alive_ || pid != pid_) return;
+void VirtualService::UpdateStats() {
   stats_scheduled_ = false;
   LetTimePass();
   service_.UpdateStats();
@@ -197,9 +163,6 @@ void VirtualService::UpdateStats(int64_t pid) {
 }
 
 bool VirtualService::KeepWhileStopped(const Scheduler::Entry& entry) {
-  // The service does not do these itself, so they happen even if it is stopped.
-  const auto due = static_cast<Due>(entry.kind);
-  if (due == Due::kServiceContinue || due == Due::kServiceStart) return false;
   if (stopped_) kept_.push_back(entry);
   return stopped_;
 }
@@ -212,12 +175,12 @@ void VirtualConnection::SetFlowControl(int32_t flow) {
   }
 }
 
-bool VirtualService::IsSynchronising() const { return sync_until_ns_ > host_.Now(); }
+bool VirtualService::IsSynchronising() const { return sync_until_ns_ > time_.Now(); }
 
 void VirtualService::Sync(Nanos duration_ns) {
-  sync_until_ns_ = std::max(sync_until_ns_, host_.Now() + duration_ns);
+  sync_until_ns_ = std::max(sync_until_ns_, time_.Now() + duration_ns);
   SetFlowControl(wire::kReadsNoRequests);
-  host_.scheduler().At(sync_until_ns_, static_cast<uint32_t>(Due::kSyncEnd), pid_);
+  time_.At(sync_until_ns_, Due::kSyncEnd, pid_);
 }
 
 void VirtualService::SetFlowControl(int32_t flow) {

@@ -8,9 +8,8 @@
 // disconnects a client that writes nonsense. Faults of the service in the plan change what it does
 // (sim/server/endpoint.h).
 //
-//   VirtualService service(host);
-//   service.Begin(keys);
-//   const int connection = service.Connect(fd);   // the client has called connect(2)
+//   service.Begin(plan, keys);
+//   const int connection = service.Connect(stream);   // the client has called connect(2)
 //   service.OnStreamBytes(connection, bytes);     // carried out with other pending events
 #pragma once
 
@@ -18,6 +17,7 @@
 #include <array>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -27,21 +27,22 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/cmap/service.h"
 #include "sim/core/scheduler.h"
-#include "sim/host/outside/outside.h"
+#include "sim/host/machine/host_lines.h"
+#include "sim/host/machine/injector.h"
+#include "sim/host/machine/program.h"
+#include "sim/host/machine/timeline.h"
+#include "sim/host/service/client_ends.h"
 #include "sim/host/service/ring_pool.h"
-#include "sim/host/sockets/sent_datagrams.h"
+#include "sim/host/service/sent_datagrams.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/server/endpoint.h"
 #include "sim/wire/inbox.h"
-#include "sim/wire/map_link.h"
 #include "sim/wire/message_faults.h"
 #include "sim/wire/messages.h"
 #include "sim/wire/ring.h"
 
 namespace cmapsim::inline host {
-
-class VirtualHost;
 
 // The kind of a virtual file: a ring's header or data, or the socket transport's control file.
 enum class FileKind : int { kHeader = 0, kData = 3, kControl = 6 };  // + ring
@@ -57,9 +58,9 @@ struct VirtualConnection {
   enum class Stage : uint8_t { kAuthenticating, kEstablished, kGone };
 
   Stage stage = Stage::kAuthenticating;
-  int client_fd = -1;    // the client's end of the stream; -1 once it closed it
-  std::string received;  // stream bytes before the connection is established
-  size_t wakeups = 0;    // stream bytes after that: each tells of a request
+  ServiceStream* stream = nullptr;  // the client's end; null once it closed it
+  std::string received;             // stream bytes before the connection is established
+  size_t wakeups = 0;               // stream bytes after that: each tells of a request
   bool shm = true;
   uint32_t max_message = 0;
   // The connection's names, and the answer to its set-up. Most runs need the same ones, so they are
@@ -83,9 +84,9 @@ struct VirtualConnection {
   int opener = 0;          // the task that opened a file last
   RingBlock* block = nullptr;
   std::array<wire::Ring, kRingCount> rings;
-  int32_t* control = nullptr;  // socket: three times {sent, flow control}
-  int response_fd = -1;        // socket: the client's bound sockets
-  int event_fd = -1;
+  int32_t* control = nullptr;           // socket: three times {sent, flow control}
+  ServiceDatagrams* replies = nullptr;  // socket: the client's bound sockets
+  ServiceDatagrams* events = nullptr;
   std::deque<std::string> requests;  // socket: not yet read
   wire::Inbox inbox;                 // socket: where they are read
   SentDatagrams sent_requests, sent_replies, sent_events;
@@ -106,19 +107,25 @@ struct VirtualConnection {
   void SetFlowControl(int32_t flow);
 
   [[nodiscard]] std::string_view Folder() const {
-    return std::string_view(base).substr(0, base.rfind('/'));
+    constexpr std::string_view kLast = "/qb";
+    return {base.data(), base.empty() ? 0 : base.size() - kLast.size()};
   }
-  [[nodiscard]] bool Has(unsigned bits, FileKind kind, int ring) const {
-    return (bits >> (static_cast<int>(kind) + ring) & 1) != 0;
+  // The part of a socket's name behind `base`. Empty if it is none of this connection's.
+  [[nodiscard]] std::string_view SocketOf(std::string_view name) const {
+    return !shm && name.starts_with(base) ? name.substr(base.size()) : std::string_view();
   }
 };
 
-class VirtualService : public SharedService, private server::Endpoint::Below {
+class VirtualService : private server::Endpoint::Below {
  public:
-  explicit VirtualService(VirtualHost& host);
+  // Whether client code has made a file or folder in this folder.
+  using HasOwnIn = std::function<bool(std::string_view folder)>;
+
+  VirtualService(Timeline& time, HostLines& lines, Injector& injector, Program* program,
+                 HasOwnIn has_own_in);
   ~VirtualService() override;
 
-  void Begin(const cmap::KeyTable& keys);
+  void Begin(const Plan& plan, const cmap::KeyTable& keys);
   void EndRun();
 
   [[nodiscard]] bool alive() const { return alive_; }
@@ -128,18 +135,21 @@ class VirtualService : public SharedService, private server::Endpoint::Below {
   void Stop();
   void Continue();
   void Start();
-  // For the fault process.pause: does nothing if that process is gone.
-  void ContinueProcess(int64_t pid) {
-    if (pid == pid_) Continue();
-  }
 
   // The client's calls cause these. Connections are indexes, from 0 in the order of connecting.
-  [[nodiscard]] int Connect(int client_fd);  // or -ECONNREFUSED
+  [[nodiscard]] int Connect(ServiceStream* stream);  // or -ECONNREFUSED
   void OnStreamBytes(int connection, std::string_view bytes);
   void OnClientClosed(int connection);
-  // 0 or an errno of writev.
-  [[nodiscard]] int OnDatagram(int connection, std::string_view bytes);
-  void NoteBound(const std::string& name, int fd);
+  // Returns 0 or an errno of writev. `buffer` is the sender's SO_SNDBUF.
+  [[nodiscard]] int OnDatagram(int connection, std::string_view bytes, size_t buffer);
+  // Whether OnDatagram would return EAGAIN.
+  [[nodiscard]] bool IsFull(int connection, size_t buffer);
+  // The client has moved bytes, or has learnt that there are no more.
+  void NoteProgress() { time_.Progress(); }
+  // The connection whose folder this path or name begins with, or -1.
+  [[nodiscard]] int FindConnection(std::string_view path) const;
+  // Where a connection holds the client's socket of this name. Null: it sends nothing there.
+  [[nodiscard]] ServiceDatagrams** FindBound(std::string_view name);
   // The connection behind a remote datagram name, or -1.
   [[nodiscard]] int FindRemote(std::string_view name, int& channel) const;
   // A file's index (connection * 8 + kind + ring), or -1.
@@ -159,44 +169,34 @@ class VirtualService : public SharedService, private server::Endpoint::Below {
     return *connections_[static_cast<size_t>(index)];
   }
   [[nodiscard]] int connection_count() const { return connection_count_; }
-  // Connections that the client has not closed.
-  [[nodiscard]] uint32_t CountOpenConnections() const;
+  // The connection whose control file is mapped at this address, or -1.
+  [[nodiscard]] int FindControl(const void* address) const;
+  [[nodiscard]] RingPool& rings() { return rings_; }
   // Connections that were refused because there were already kServiceConnections.
   [[nodiscard]] uint32_t refused_connections() const { return refused_connections_; }
-  // The keys that the ordinary map has now.
-  [[nodiscard]] std::vector<FirstKey> Keys() const;
   [[nodiscard]] size_t FileSize(int file) const;
 
-  // The host calls these when something is due. A stopped service keeps it for later.
-  void Readable(int connection);
-  void Accept(int connection);
-  void SendDelayed(int connection);
+  // Carries out an event of the service. Returns false if it is stopped, and keeps it for later.
+  bool Happen(const Scheduler::Entry& event);
   // Sends queued events where there is room now.
   void FlushQueues();
   [[nodiscard]] bool has_queued() const { return full_; }
   [[nodiscard]] const server::Endpoint& endpoint() const { return endpoint_; }
-  // Updates the statistics, if `pid` is still the service's process.
-  void UpdateStats(int64_t pid);
   // If the service is stopped, keeps the entry until Continue and returns true.
   bool KeepWhileStopped(const Scheduler::Entry& entry);
 
-  // For reports at the end of a run.
-  [[nodiscard]] const cmap::Service& map() const { return service_; }
-
-  // The program's real children find a service that shares this map (map_link.h).
-  void LinkTo(wire::MapLinkMemory* memory);
-  [[nodiscard]] bool HasNews() const override;
-  [[nodiscard]] bool HasClients() const override { return connection_count_ > 0; }
-  [[nodiscard]] pid_t leader() const override;
-  // Carries out the next change by these children. Returns false if there is none.
-  bool TakeChangeOfChildren();
+  [[nodiscard]] cmap::Service& map() { return service_; }
 
   // Carries out a step of a peer, of the service itself or of its cluster, at once.
   cmap::CsError CarryOut(const Step& step);
+
+ private:
+  void Readable(int connection);
+  void Accept(int connection);
+  void UpdateStats();
   // Reads requests again if the synchronisation with other members is over.
   void EndSync();
 
- private:
   void BeginProcess();
   void Sync(Nanos duration_ns);
   [[nodiscard]] bool IsSynchronising() const;
@@ -238,11 +238,15 @@ class VirtualService : public SharedService, private server::Endpoint::Below {
   void LetTimePass();
   // Schedules the next update of the statistics, if it would change something.
   void ScheduleStats();
-  void TellState();
+  void TellState(bool is_new = false);
 
-  VirtualHost& host_;
+  Timeline& time_;
+  HostLines& lines_;
+  Program* const program_;
+  const HasOwnIn has_own_in_;
+  const Plan* plan_ = nullptr;
+  RingPool rings_;
   cmap::Service service_;
-  std::optional<wire::MapLink> link_;
   bool alive_ = true;
   bool stopped_ = false;
   int pid_ = 0;
@@ -254,6 +258,7 @@ class VirtualService : public SharedService, private server::Endpoint::Below {
   std::vector<std::unique_ptr<VirtualConnection>>
       connections_;  // the first connection_count_ are in use
   int connection_count_ = 0;
+  bool any_closed_ = false;  // by its client, in this run
   uint32_t refused_connections_ = 0;
   wire::StrikeFn strike_;
   server::Endpoint::Counts counts_;

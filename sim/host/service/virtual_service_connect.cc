@@ -3,13 +3,12 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <charconv>
 #include <cstdio>
 #include <cstring>
 
-#include "sim/host/files/folder_tree.h"
-#include "sim/host/machine/virtual_host.h"
-#include "sim/host/service/unread_events.h"
 #include "sim/host/service/virtual_service.h"
+#include "sim/host/tasks/signals.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -18,8 +17,9 @@ unsigned Bit(FileKind kind, int ring) { return 1U << (static_cast<int>(kind) + r
 
 // Whether neither side still has a part of the connection.
 bool IsForgotten(const VirtualConnection& c) {
-  return c.stage == VirtualConnection::Stage::kGone && c.client_fd < 0 && !c.accepts_later &&
-         c.files == 0 && !c.folder && c.open == 0 && c.mapped == 0 && c.damaged == 0;
+  return c.stage == VirtualConnection::Stage::kGone && c.stream == nullptr &&
+         c.replies == nullptr && c.events == nullptr && !c.accepts_later && c.files == 0 &&
+         !c.folder && c.open == 0 && c.mapped == 0 && c.damaged == 0;
 }
 
 constexpr std::string_view kRingNames[] = {"request", "response", "event"};
@@ -27,11 +27,11 @@ constexpr std::string_view kRingNames[] = {"request", "response", "event"};
 }  // namespace
 
 int VirtualService::FreeConnection() {
-  if (connection_count_ >= kNumberedConnections) {
+  if (connection_count_ >= kNumberedConnections && any_closed_) {
     for (int i = 0; i < connection_count_; ++i) {
       VirtualConnection& c = connection(i);
       if (!IsForgotten(c)) continue;
-      if (c.block != nullptr) host_.GiveBack(c.block);
+      if (c.block != nullptr) rings_.Release(c.block);
       return i;
     }
   }
@@ -42,17 +42,7 @@ int VirtualService::FreeConnection() {
   return connection_count_++;
 }
 
-uint32_t VirtualService::CountOpenConnections() const {
-  uint32_t open = 0;
-  for (int i = 0; i < connection_count_; ++i) {
-    const VirtualConnection& c = *connections_[static_cast<size_t>(i)];
-    const bool there = c.stage == VirtualConnection::Stage::kEstablished && c.client_fd >= 0;
-    open += there ? 1 : 0;
-  }
-  return open;
-}
-
-int VirtualService::Connect(int client_fd) {
+int VirtualService::Connect(ServiceStream* stream) {
   if (!alive_) return -ECONNREFUSED;
   const int index = FreeConnection();
   if (index < 0) {
@@ -61,7 +51,7 @@ int VirtualService::Connect(int client_fd) {
   }
   VirtualConnection& c = connection(index);
   c.stage = VirtualConnection::Stage::kAuthenticating;
-  c.client_fd = client_fd;
+  c.stream = stream;
   c.received.clear();
   c.requests.clear();
   c.wakeups = c.unsent_wakeups = 0;
@@ -70,14 +60,14 @@ int VirtualService::Connect(int client_fd) {
   c.damaged = 0;
   c.block = nullptr;
   c.control = nullptr;
-  c.response_fd = c.event_fd = -1;
+  c.replies = c.events = nullptr;
   c.accepts_later = false;
   c.answered = false;
   return index;
 }
 
 void VirtualService::ScheduleReadable(int index) {
-  host_.scheduler().At(host_.Now(), static_cast<uint32_t>(Due::kServiceReadable), index);
+  time_.At(time_.Now(), Due::kServiceReadable, index);
 }
 
 void VirtualService::OnStreamBytes(int index, std::string_view bytes) {
@@ -91,8 +81,9 @@ void VirtualService::OnStreamBytes(int index, std::string_view bytes) {
 }
 
 void VirtualService::OnClientClosed(int index) {
-  TellUnreadEvents(connection(index));
-  connection(index).client_fd = -1;
+  if (program_ != nullptr) program_->service().OnClose(connection(index));
+  connection(index).stream = nullptr;
+  any_closed_ = true;
   ScheduleReadable(index);
 }
 
@@ -107,12 +98,12 @@ void VirtualService::Readable(int index) {
       return Disconnect(index);
     if (const auto delay_ns = endpoint_.Accept(index)) {
       c.accepts_later = true;
-      host_.scheduler().At(host_.Now() + *delay_ns, static_cast<uint32_t>(Due::kAccept), index);
+      time_.At(time_.Now() + *delay_ns, Due::kAccept, index);
     } else {
       Accept(index);
     }
   }
-  if (c.client_fd < 0) Disconnect(index);
+  if (c.stream == nullptr) Disconnect(index);
   ScheduleStats();
 }
 
@@ -120,7 +111,7 @@ void VirtualService::Accept(int index) {
   VirtualConnection& c = connection(index);
   c.accepts_later = false;
   if (!alive_ || c.stage != VirtualConnection::Stage::kAuthenticating) return;
-  if (host_.descriptors().FindNumber(c.client_fd) == nullptr) return Disconnect(index);
+  if (c.stream == nullptr) return Disconnect(index);
   const wire::SetupRequest request = wire::ReadSetupRequest(c.received.data());
   c.received.clear();
   if (const int error = endpoint_.Refusal(index)) return Refuse(c, error);
@@ -131,21 +122,20 @@ void VirtualService::Accept(int index) {
 
 void VirtualService::Establish(VirtualConnection& c, int index) {
   constexpr uint32_t kMaxMessage = 64U << 20;  // what the virtual host has memory for
-  c.shm = host_.plan().transport == Transport::kShm;
+  c.shm = plan_->transport == Transport::kShm;
   Name(c, index);
   if (c.max_message > kMaxMessage) return Refuse(c, ENOMEM);
   if (c.shm) {
     SetUpShm(c);
+    c.block->connection = index;
   } else {
     SetUpSocket(c, index);
   }
   if (IsSynchronising()) c.SetFlowControl(wire::kReadsNoRequests);
   c.folder = true;
   c.stage = VirtualConnection::Stage::kEstablished;
-  service_.Connect(index, host_.plan().transport);
-  Descriptor& d = *host_.descriptors().FindNumber(c.client_fd);
-  d.incoming.Lend(c.response);
-  host_.descriptors().Wake(d, POLLIN);
+  service_.Connect(index, plan_->transport);
+  c.stream->Lend(c.response);
 }
 
 void VirtualService::Name(VirtualConnection& c, int index) const {
@@ -180,15 +170,13 @@ void VirtualService::Name(VirtualConnection& c, int index) const {
 void VirtualService::Refuse(VirtualConnection& c, int error) {
   wire::WriteSetupResponse({.error = -error, .request = {}, .response = {}, .event = {}},
                            refusal_.data());
-  Descriptor& d = *host_.descriptors().FindNumber(c.client_fd);
-  d.incoming.Push(refusal_.data(), refusal_.size());
-  d.peer_closed = true;
-  host_.descriptors().Wake(d, POLLIN | POLLOUT);
+  c.stream->Give(refusal_);
+  c.stream->End(false);
   c.stage = VirtualConnection::Stage::kGone;
 }
 
 void VirtualService::SetUpShm(VirtualConnection& c) {
-  c.block = host_.rings().Acquire(wire::RingDataSize(c.max_message));
+  c.block = rings_.Acquire(wire::RingDataSize(c.max_message));
   for (int ring = 0; ring < kRingCount; ++ring) {
     const auto i = static_cast<size_t>(ring);
     c.rings[i] =
@@ -208,46 +196,68 @@ void VirtualService::SetUpSocket(VirtualConnection& c, int index) {
   c.files = Bit(FileKind::kControl, 0);
 }
 
-void VirtualService::NoteBound(const std::string& name, int fd) {
-  for (int i = 0; i < connection_count_; ++i) {
-    VirtualConnection& c = connection(i);
-    if (name.compare(0, c.base.size(), c.base) != 0 || c.shm) continue;
-    if (name.size() == c.base.size() + 14 && name.ends_with("-cmap-response")) c.response_fd = fd;
-    if (name.size() == c.base.size() + 11 && name.ends_with("-cmap-event")) c.event_fd = fd;
-  }
+// The folder's name ends with the connection's number: see Name.
+int VirtualService::FindConnection(std::string_view path) const {
+  const auto has = [&](int index) {
+    if (index < 0 || index >= connection_count_) return false;
+    const std::string_view folder = connections_[static_cast<size_t>(index)]->Folder();
+    return !folder.empty() && path.starts_with(folder) &&
+           (path.size() == folder.size() || path[folder.size()] == '/');
+  };
+  int index = connection_count_ - 1;  // most paths are of the newest
+  if (has(index)) return index;
+
+  constexpr std::string_view kBegin = "/dev/shm/qb-";
+  constexpr size_t kDigits = 6;
+  if (!path.starts_with(kBegin)) return -1;
+  const std::string_view folder = path.substr(0, path.find('/', kBegin.size()));
+  std::from_chars(folder.end() - kDigits, folder.end(), index);
+  return has(index) ? index : -1;
+}
+
+ServiceDatagrams** VirtualService::FindBound(std::string_view name) {
+  const int index = FindConnection(name);
+  if (index < 0) return nullptr;
+  VirtualConnection& c = connection(index);
+  const std::string_view socket = c.SocketOf(name);
+  return socket == "-cmap-response" ? &c.replies : socket == "-cmap-event" ? &c.events : nullptr;
 }
 
 int VirtualService::FindRemote(std::string_view name, int& channel) const {
-  for (int i = 0; i < connection_count_; ++i) {
-    const VirtualConnection& c = *connections_[static_cast<size_t>(i)];
-    if (c.shm || c.stage != VirtualConnection::Stage::kEstablished || !name.starts_with(c.base))
-      continue;
-    const std::string_view rest = name.substr(c.base.size());
-    if (rest != "-cmap-request" && rest != "-cmap-event-tx") continue;
-    channel = rest == "-cmap-event-tx" ? 1 : 0;
-    return i;
-  }
-  return -1;
+  const int index = FindConnection(name);
+  if (index < 0) return -1;
+  const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
+  if (c.stage != VirtualConnection::Stage::kEstablished) return -1;
+  channel = c.SocketOf(name) == "-cmap-event-tx" ? 1 : 0;
+  return channel == 1 || c.SocketOf(name) == "-cmap-request" ? index : -1;
 }
 
 int VirtualService::FindFile(std::string_view path) const {
-  for (int i = 0; i < connection_count_; ++i) {
-    const VirtualConnection& c = *connections_[static_cast<size_t>(i)];
-    for (int kind = 0; kind < kFileKinds; ++kind) {
-      if ((c.files >> kind & 1) != 0 && c.paths[static_cast<size_t>(kind)] == path) {
-        return i * 8 + kind;
-      }
+  const int index = FindConnection(path);
+  if (index < 0) return -1;
+  const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
+  for (int kind = 0; kind < kFileKinds; ++kind) {
+    if ((c.files >> kind & 1) != 0 && c.paths[static_cast<size_t>(kind)] == path) {
+      return index * 8 + kind;
     }
   }
   return -1;
 }
 
 int VirtualService::FindFolder(std::string_view path) const {
-  for (int i = 0; i < connection_count_; ++i) {
-    const VirtualConnection& c = *connections_[static_cast<size_t>(i)];
-    if (c.folder && c.Folder() == path) return i;
-  }
-  return -1;
+  const int index = FindConnection(path);
+  if (index < 0) return -1;
+  const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
+  return c.folder && c.Folder() == path ? index : -1;
+}
+
+int VirtualService::FindControl(const void* address) const {
+  const size_t index =
+      (reinterpret_cast<uintptr_t>(address) - reinterpret_cast<uintptr_t>(control_pages_)) /
+      kControlPage;
+  const bool is_it =
+      index < static_cast<size_t>(connection_count_) && connections_[index]->control == address;
+  return is_it ? static_cast<int>(index) : -1;
 }
 
 size_t VirtualService::FileSize(int file) const {
@@ -304,14 +314,10 @@ void VirtualService::Disconnect(int index) {
   c.files = 0;
   // libqb ignores the error if the folder is not empty. So files that client code put there keep
   // the folder.
-  c.folder = c.folder && host_.folders().HasOwnIn(c.Folder());
+  c.folder = c.folder && has_own_in_(c.Folder());
   c.unsent_wakeups = 0;
   endpoint_.Forget(index);
-  if (Descriptor* d = host_.descriptors().FindNumber(c.client_fd)) {
-    d->peer_closed = true;
-    d->reset = c.wakeups > 0;
-    host_.descriptors().Wake(*d, POLLIN | POLLOUT);
-  }
+  if (c.stream != nullptr) c.stream->End(c.wakeups > 0);
 }
 
 }  // namespace cmapsim::host

@@ -5,26 +5,21 @@
 #include <string>
 #include <utility>
 
-#include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/virtual_service.h"
 #include "sim/wire/message_faults.h"
 #include "sim/wire/messages.h"
 
 namespace cmapsim::inline host {
 
-Nanos VirtualService::Now() { return host_.Now(); }
+Nanos VirtualService::Now() { return time_.Now(); }
 
 std::optional<uint64_t> VirtualService::SeedOfFaults() {
-  const Plan& plan = host_.plan();
+  const Plan& plan = *plan_;
   return plan.faults.empty() ? std::nullopt : std::optional(plan.seed);
 }
 
 void VirtualService::WakeAt(server::Endpoint::ClientId index, Nanos due_ns) {
-  host_.scheduler().At(due_ns, static_cast<uint32_t>(Due::kDelayed), index);
-}
-
-void VirtualService::SendDelayed(int index) {
-  if (alive_) endpoint_.Wake(index);
+  time_.At(due_ns, Due::kDelayed, index);
 }
 
 void VirtualService::SendReply(server::Endpoint::ClientId index, std::string_view bytes) {
@@ -32,13 +27,12 @@ void VirtualService::SendReply(server::Endpoint::ClientId index, std::string_vie
   if (c.stage != VirtualConnection::Stage::kEstablished) return;
   if (c.shm) {
     if (WriteChunk(c, kResponseRing, {bytes})) c.rings[kResponseRing].Post();
-  } else if (Descriptor* d = host_.descriptors().FindNumber(c.response_fd)) {
+  } else if (c.replies != nullptr) {
     c.answered = true;
-    const size_t waiting = d->datagrams.size();
+    const size_t waiting = c.replies->waiting();
     if (bytes.size() > c.LargestReply() || !c.sent_replies.HasRoom(c.SendBuffer(), waiting)) return;
     c.sent_replies.Add(bytes.size());
-    d->datagrams.emplace_back(bytes);
-    host_.descriptors().Wake(*d, POLLIN);
+    c.replies->Give() = bytes;
     ++c.control[2];
   }
 }
@@ -74,27 +68,23 @@ bool VirtualService::SendEvent(server::Endpoint::ClientId index, server::Parts p
 }
 
 bool VirtualService::SendDatagram(VirtualConnection& c, server::Parts parts, size_t size) {
-  Descriptor* d = host_.descriptors().FindNumber(c.event_fd);
-  if (d == nullptr || !c.sent_events.HasRoom(c.SendBuffer(), d->datagrams.size())) return false;
+  if (c.events == nullptr || !c.sent_events.HasRoom(c.SendBuffer(), c.events->waiting()))
+    return false;
   if (size > c.LargestReply()) return true;  // EMSGSIZE: corosync logs it, and it is lost
   c.sent_events.Add(size);
-  std::string& datagram = d->datagrams.emplace_back();
+  std::string& datagram = c.events->Give();
   for (const std::string_view part : parts) datagram += part;
-  host_.descriptors().Wake(*d, POLLIN);
   ++c.control[4];
   return true;
 }
 
 void VirtualService::SendWakeups(VirtualConnection& c) {
-  Descriptor* d = host_.descriptors().FindNumber(c.client_fd);
-  if (d == nullptr || !d->incoming.CanSend()) {
+  if (c.stream == nullptr || !c.stream->HasRoom()) {
     full_ = true;
     return;
   }
   // Like libqb, sends all outstanding bytes in one message.
-  const std::string bytes(c.unsent_wakeups, '\0');
-  d->incoming.Push(bytes.data(), bytes.size());
-  host_.descriptors().Wake(*d, POLLIN);
+  c.stream->Give(std::string(c.unsent_wakeups, '\0'));
   c.unsent_wakeups = 0;
 }
 

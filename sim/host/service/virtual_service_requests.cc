@@ -5,7 +5,6 @@
 #include <string>
 #include <utility>
 
-#include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/virtual_service.h"
 #include "sim/trace/trace.h"
 #include "sim/wire/answer.h"
@@ -32,14 +31,18 @@ void Describe(const wire::Request& r, int64_t nth, TraceWriter& line) {
 
 }  // namespace
 
-int VirtualService::OnDatagram(int index, std::string_view bytes) {
+bool VirtualService::IsFull(int index, size_t buffer) {
+  VirtualConnection& c = connection(index);
+  if (c.stage != VirtualConnection::Stage::kEstablished) return false;
+  // The service connects its socket to the client's when it sends the first reply.
+  if (!c.answered && c.requests.size() >= kUnconnectedQueue) return true;
+  return !c.sent_requests.HasRoom(buffer, c.requests.size());
+}
+
+int VirtualService::OnDatagram(int index, std::string_view bytes, size_t buffer) {
   VirtualConnection& c = connection(index);
   if (c.stage != VirtualConnection::Stage::kEstablished) return ECONNREFUSED;
-  // The service connects its socket to the client's when it sends the first reply.
-  if (!c.answered && c.requests.size() >= kUnconnectedQueue) return EAGAIN;
-  const Descriptor* const sender = host_.descriptors().FindNumber(c.response_fd);
-  const size_t buffer = sender != nullptr ? static_cast<size_t>(sender->send_buffer) : SIZE_MAX;
-  if (!c.sent_requests.HasRoom(buffer, c.requests.size())) return EAGAIN;
+  if (IsFull(index, buffer)) return EAGAIN;
   c.sent_requests.Add(bytes.size());
   c.requests.emplace_back(bytes);
   ScheduleReadable(index);
@@ -58,7 +61,7 @@ bool VirtualService::Raise(int signal, std::optional<Nanos> undone_after_ns) {
   kills ? Kill() : Stop();
   if (undone_after_ns) {
     const Due due = kills ? Due::kServiceStart : Due::kServiceContinue;
-    host_.scheduler().At(host_.Now() + *undone_after_ns, static_cast<uint32_t>(due), pid_);
+    time_.At(time_.Now() + *undone_after_ns, due, pid_);
   }
   return false;
 }
@@ -104,14 +107,13 @@ void VirtualService::ReadRequests(int index) {
 }
 
 void VirtualService::Handle(int index, std::string_view message) {
-  while (TakeChangeOfChildren()) {
-  }
+  if (program_ != nullptr) program_->service().BeforeRequest();
   const wire::Request r = wire::ParseRequest(message);
   if (r.id == wire::kDisconnect) return Disconnect(index);
-  if (TraceWriter* line = host_.Line("service")) {
+  if (TraceWriter* line = lines_.Line("service")) {
     line->Field("connection", index).Field("request", wire::OperationName(r.id));
     // A plan's trace shows the step that made the request. A program's trace may not show the call.
-    if (host_.program() != nullptr) Describe(r, endpoint_.request(), *line);
+    if (program_ != nullptr) Describe(r, endpoint_.request(), *line);
     line->End();
   }
   endpoint_.CarryOut(index, r.id, [&] {

@@ -58,7 +58,7 @@ TEST_P(VirtualServiceTest, AClientThatSendsNonsenseIsDisconnected) {
     client.SendSetup(7);
     host_->Sleep(0);
     EXPECT_EQ(client.ReadStream(), "");
-    EXPECT_TRUE(client.stream().peer_closed);
+    EXPECT_TRUE(client.stream().ended());
     EXPECT_EQ(client.c().stage, Stage::kGone);
   });
 }
@@ -71,7 +71,7 @@ TEST_P(VirtualServiceTest, AFaultRefusesOnlyThatConnection) {
     TestClient third(*host_);
     EXPECT_EQ(first.SetUp(), 0);
     EXPECT_EQ(second.SetUp(), -EACCES);
-    EXPECT_TRUE(second.stream().peer_closed);
+    EXPECT_TRUE(second.stream().ended());
     EXPECT_EQ(third.SetUp(), 0);
   });
 }
@@ -91,9 +91,9 @@ TEST_P(VirtualServiceTest, AFaultAcceptsLater) {
 TEST_P(VirtualServiceTest, ConnectionsAreCounted) {
   Run([&] {
     for (size_t i = 0; i < kServiceConnections; ++i) {
-      EXPECT_EQ(service().Connect(-1), static_cast<int>(i));
+      EXPECT_EQ(service().Connect(nullptr), static_cast<int>(i));
     }
-    EXPECT_EQ(service().Connect(-1), -ECONNREFUSED);
+    EXPECT_EQ(service().Connect(nullptr), -ECONNREFUSED);
     EXPECT_EQ(service().connection_count(), static_cast<int>(kServiceConnections));
   });
   Run([&] { EXPECT_EQ(service().connection_count(), 0); });
@@ -185,7 +185,7 @@ TEST_P(VirtualServiceTest, ARequestWithAWrongSizeIsReadAsLibqbReadsIt) {
       wire::Store<int32_t>(get.data(), 8, c.size);
       const int expected = GetParam() == Transport::kShm ? c.shm : c.socket;
       EXPECT_EQ(client.Call(get), expected) << c.size;
-      EXPECT_EQ(client.stream().peer_closed, expected == kGone) << c.size;
+      EXPECT_EQ(client.stream().ended(), expected == kGone) << c.size;
     });
   }
 }
@@ -209,7 +209,7 @@ TEST_P(VirtualServiceTest, ARequestToDisconnectEndsTheConnection) {
     TestClient client(*host_);
     ASSERT_EQ(client.SetUp(), 0);
     EXPECT_EQ(client.Call(Message(static_cast<wire::Operation>(-3), 24, "")), 0);
-    EXPECT_TRUE(client.stream().peer_closed);
+    EXPECT_TRUE(client.stream().ended());
   });
 }
 
@@ -272,8 +272,8 @@ TEST_P(VirtualServiceTest, AFaultClosesTheConnectionOfThatRequest) {
     ASSERT_EQ(one.SetUp() + two.SetUp(), 0);
     EXPECT_EQ(one.Call(SetMessage("test.a", "x")), kOk);
     EXPECT_EQ(one.Call(SetMessage("test.b", "x")), 0);
-    EXPECT_TRUE(one.stream().peer_closed);
-    EXPECT_FALSE(two.stream().peer_closed);
+    EXPECT_TRUE(one.stream().ended());
+    EXPECT_FALSE(two.stream().ended());
     EXPECT_EQ(two.Call(GetMessage("test.a", 8)), kOk);
     EXPECT_EQ(two.Call(GetMessage("test.b", 8)), kNotExist) << "it was not carried out";
   });
@@ -293,14 +293,14 @@ TEST_P(VirtualServiceTest, AKillEndsAllConnections) {
     EXPECT_FALSE(service().alive());
     for (TestClient* client : {&waits, &idle, &connects}) {
       EXPECT_EQ(client->c().stage, Stage::kGone);
-      EXPECT_TRUE(client->stream().peer_closed);
+      EXPECT_TRUE(client->stream().ended());
     }
-    EXPECT_FALSE(idle.stream().reset);
-    EXPECT_TRUE(connects.stream().reset) << "what it had sent was not read";
+    EXPECT_EQ(idle.stream().TakeError(), 0);
+    EXPECT_EQ(connects.stream().TakeError(), ECONNRESET) << "what it had sent was not read";
     host_->Sleep(kSecond);
     EXPECT_EQ(waits.Reply(), "");
     EXPECT_EQ(connects.ReadStream(), "");
-    EXPECT_EQ(service().Connect(-1), -ECONNREFUSED);
+    EXPECT_EQ(service().Connect(nullptr), -ECONNREFUSED);
     Step step;
     step.op = Op::kDelete;
     step.key = "test.a";
@@ -401,9 +401,9 @@ TEST_P(VirtualServiceTest, TheEndOfAPauseContinuesOnlyThatProcess) {
     service().Kill();
     service().Start();
     service().Stop();
-    service().ContinueProcess(old);
+    service().Happen({.kind = static_cast<uint32_t>(Due::kServiceContinue), .a = old});
     EXPECT_TRUE(service().stopped());
-    service().ContinueProcess(service().pid());
+    service().Happen({.kind = static_cast<uint32_t>(Due::kServiceContinue), .a = service().pid()});
     EXPECT_FALSE(service().stopped());
   });
 }
@@ -484,7 +484,7 @@ TEST_P(ServiceOverSockets, ADatagramTooShortForAHeadEndsTheConnection) {
     TestClient client(*host_);
     ASSERT_EQ(client.SetUp(), 0);
     EXPECT_EQ(client.Call(GetMessage("test.a", 4).substr(0, 15)), 0);
-    EXPECT_TRUE(client.stream().peer_closed);
+    EXPECT_TRUE(client.stream().ended());
   });
 }
 
@@ -495,7 +495,7 @@ TEST_P(ServiceOverSharedMemory, AnEmptyChunkHoldsUpAllBehindIt) {
     EXPECT_EQ(client.Call(GetMessage("test.a", 4).substr(0, 4)), kNotExist);
     EXPECT_EQ(client.Call(""), 0);
     EXPECT_EQ(client.Call(GetMessage("test.a", 4)), 0);
-    EXPECT_FALSE(client.stream().peer_closed);
+    EXPECT_FALSE(client.stream().ended());
   });
 }
 

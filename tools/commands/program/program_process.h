@@ -79,7 +79,7 @@ struct ProgramRun {
 
 // How the program is started, with the trace and the plan in these files.
 [[nodiscard]] IsolatedStart StartOf(const ProgramOptions& options, int trace_fd, int plan_fd);
-// Adds words to CMAPSIM_RUN, for the virtual host in the program (sim/host/process/preload.cc).
+// Adds words to CMAPSIM_RUN, for the virtual host in the program (sim/program/preload.cc).
 void AddRunWords(IsolatedStart& start, const std::string& words);
 
 // Returns the path of a program. A name without a slash is searched in PATH and the sbin folders.

@@ -1,5 +1,5 @@
 // Runs one program many times. The program starts once, and forks for each run
-// (sim/host/process/run_server.h).
+// (sim/program/snapshot/run_server.h).
 //
 //   auto isolation = Isolation::Enter();                   // while the command has one thread
 //   ServedProgram program(options, std::move(*isolation));
@@ -25,7 +25,7 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
-#include "sim/host/process/run_server.h"
+#include "sim/program/snapshot/run_server.h"
 #include "tools/commands/isolation/isolation.h"
 #include "tools/commands/program/program_process.h"
 #include "tools/commands/search/written_files.h"

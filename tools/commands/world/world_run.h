@@ -55,7 +55,7 @@ struct WorldStart {
 struct WorldRun {
   ProgramRun run;
   std::string log;    // a line for each system call
-  std::string notes;  // as in sim/host/process/run_notes.h, without keys and trackers
+  std::string notes;  // as in sim/program/run_notes.h, without keys and trackers
   int crash = 0;      // the signal by which a process of the program has crashed first
   Obstacle obstacle = {};
 };

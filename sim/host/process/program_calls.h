@@ -1,9 +1,0 @@
-// Functions of libcmap that were found after the program's start.
-#pragma once
-
-namespace cmapsim::inline host {
-
-// From now on this library's own function `name` calls `function`.
-void RememberFunction(const char* name, void* function);
-
-}  // namespace cmapsim::host

@@ -1,0 +1,81 @@
+#include "sim/host/tasks/task_thread.h"
+
+#include <cxxabi.h>
+
+#include <cerrno>
+#include <csignal>
+
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/memory/target_memory.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+constexpr size_t kSignalStackSize = 65536;
+
+}  // namespace
+
+void AwaitPost(sem_t& semaphore) {
+  while (Real().sem_wait(&semaphore) != 0 && errno == EINTR) {
+  }
+}
+
+TaskThread::TaskThread(int number)
+    : stack_(number), signal_stack_(std::make_unique<char[]>(kSignalStackSize)) {
+  Real().sem_init(&turn_, 0, 0);
+  Real().sem_init(&ended_, 0, 0);
+}
+
+TaskThread::~TaskThread() {
+  if (lives_) {
+    body_ = nullptr;
+    Real().sem_post(&turn_);
+    Real().pthread_join(id_, nullptr);
+  }
+  Real().sem_destroy(&turn_);
+  Real().sem_destroy(&ended_);
+}
+
+bool TaskThread::Start() {
+  NoteNearStack();
+  lives_ = stack_.Start(id_, Main, this) == 0;
+  if (lives_) AwaitPost(ended_);  // memory that it allocates at its start is the harness's
+  return lives_;
+}
+
+void TaskThread::AwaitEnd() {
+  AwaitPost(ended_);
+  if (!lives_) Real().pthread_join(id_, nullptr);
+}
+
+void* TaskThread::Main(void* thread) {
+  static_cast<TaskThread*>(thread)->Serve();
+  return nullptr;
+}
+
+void TaskThread::Serve() {
+  stack_t alternative = {};
+  alternative.ss_sp = signal_stack_.get();
+  alternative.ss_size = kSignalStackSize;
+  sigaltstack(&alternative, nullptr);
+  const TargetLocals locals;
+  stack_.Watch();
+  Real().sem_post(&ended_);
+  for (;;) {
+    AwaitPost(turn_);
+    if (!body_) return;
+    locals.Restore();
+    errno = 0;
+    stack_.ForgetBelow();
+    try {
+      body_();
+    } catch (abi::__forced_unwind&) {  // pthread_exit
+      lives_ = false;
+      Real().sem_post(&ended_);
+      throw;
+    }
+    Real().sem_post(&ended_);
+  }
+}
+
+}  // namespace cmapsim::host

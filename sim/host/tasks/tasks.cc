@@ -1,0 +1,220 @@
+#include "sim/host/tasks/tasks.h"
+
+#include <cxxabi.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdint>
+
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/caller.h"
+#include "sim/host/memory/target_memory.h"
+
+namespace cmapsim::inline host {
+Tasks::Tasks() {
+  tasks_.push_back(std::make_unique<ClientThread>());
+  Real().sem_init(&first().own_turn, 0, 0);
+  current_ = &first();
+}
+
+Tasks::~Tasks() { Real().sem_destroy(&first().own_turn); }
+
+void Tasks::Begin() {
+  ClientThread& me = first();
+  me.thread = pthread_self();
+  me.waiting = nullptr;
+  me.finished = me.leave = me.left = false;
+  me.blocked_signals = me.pending_signals = 0;
+  me.cancellation = {};
+  me.values.clear();
+  me.destructors.clear();
+  current_ = &me;
+  alive_ = 1;
+  keys_.clear();
+}
+
+std::unique_ptr<ClientThread> Tasks::MakeThread(int number, std::function<void()> body) {
+  auto task = std::make_unique<ClientThread>();
+  task->number = number;
+  task->tasks = this;
+  task->body = std::move(body);
+  task->blocked_signals = current_->blocked_signals;
+  task->values.resize(current_->values.size());
+  Real().sem_init(&task->own_turn, 0, 0);
+  return task;
+}
+
+ClientThread* Tasks::Add(std::unique_ptr<ClientThread> task) {
+  ++alive_;
+  const int number = task->number;
+  const auto after = std::find_if(tasks_.begin(), tasks_.end(),
+                                  [number](const auto& other) { return other->number > number; });
+  return tasks_.insert(after, std::move(task))->get();
+}
+
+ClientThread* Tasks::Create(int number, std::function<void()> body) {
+  ReleaseJoined();
+  std::unique_ptr<TaskThread>& kept = kept_[number];
+  if (kept == nullptr || !kept->lives()) {
+    kept = nullptr;  // the old one must free its place first
+    kept = std::make_unique<TaskThread>(number);
+    if (!kept->Start()) return nullptr;
+  }
+  auto task = MakeThread(number, std::move(body));
+  task->kept = kept.get();
+  task->turn = &kept->turn();
+  task->thread = kept->id();
+  kept->Prepare([this, &me = *task] { RunBody(me); });
+  return Add(std::move(task));
+}
+
+// Release joins every thread, so the C library must not know that a thread is detached.
+ClientThread* Tasks::CreateWith(const pthread_attr_t* attributes, int number,
+                                std::function<void()> body, int& error) {
+  ReleaseJoined();
+  auto task = MakeThread(number, std::move(body));
+  pthread_attr_t ours;
+  if (attributes != nullptr) {
+    ours = *attributes;  // a shallow copy: the caller still owns what it points to
+    pthread_attr_setdetachstate(&ours, PTHREAD_CREATE_JOINABLE);
+  }
+  error = Real().pthread_create(&task->thread, attributes == nullptr ? nullptr : &ours, ThreadMain,
+                                task.get());
+  return error == 0 ? Add(std::move(task)) : nullptr;
+}
+
+void* Tasks::ThreadMain(void* argument) {
+  auto& me = *static_cast<ClientThread*>(argument);
+  AwaitPost(*me.turn);
+  TouchTargetLocals();
+  me.tasks->RunBody(me);
+  return nullptr;
+}
+
+void Tasks::RunBody(ClientThread& me) {
+  if (me.leave || setjmp(me.base) != 0) return;
+  try {
+    me.body();
+  } catch (abi::__forced_unwind&) {  // pthread_exit
+    Finish(me);
+    throw;
+  }
+  Finish(me);
+}
+
+void Tasks::Finish(ClientThread& me) {
+  ClientThread& next = choose_(me);
+  current_ = &next;
+  me.ended = true;
+  Real().sem_post(next.turn);
+}
+
+void Tasks::NoteFinished(ClientThread& task) {
+  task.finished = true;
+  --alive_;
+}
+
+// Destroys thread_local objects in the reverse order of their construction, then the values of
+// keys, in rounds (pthread_key_create(3)). The destructors are client code.
+void Tasks::RunDestructors() {
+  ClientThread& me = *current_;
+  const auto run = [](void (*destructor)(void*), void* object) {
+    SetClient(Caller::kVirtual);
+    destructor(object);
+    SetClient(Caller::kNone);
+  };
+  while (!me.destructors.empty()) {
+    const LocalDestructor last = me.destructors.back();
+    me.destructors.pop_back();
+    run(last.run, last.object);
+  }
+  constexpr int kRounds = 4;  // PTHREAD_DESTRUCTOR_ITERATIONS
+  for (int round = 0; round < kRounds; ++round) {
+    bool any = false;
+    for (size_t key = 0; key < me.values.size(); ++key) {
+      void* const value = me.values[key];
+      me.values[key] = nullptr;
+      if (value == nullptr || keys_[key].destructor == nullptr) continue;
+      any = true;
+      run(keys_[key].destructor, value);
+    }
+    if (!any) break;
+  }
+}
+
+void Tasks::CancelCurrent() {
+  ClientThread& me = *current_;
+  me.cancellation.disabled = true;
+  me.cancellation.woken = false;
+  me.result = PTHREAD_CANCELED;
+  SetClient(Caller::kVirtual);
+  Real().pthread_exit(PTHREAD_CANCELED);
+  __builtin_unreachable();
+}
+
+void Tasks::SwitchTo(ClientThread& next) {
+  ClientThread& me = *current_;
+  if (&next == &me) return;
+  current_ = &next;
+  Real().sem_post(next.turn);
+  AwaitPost(*me.turn);
+  if (me.leave) longjmp(me.base, 1);
+}
+
+void Tasks::Leave() {
+  if (current_ == &first()) longjmp(first().base, 1);
+  first().leave = true;
+  SwitchTo(first());
+  __builtin_unreachable();
+}
+
+// Wakes one task after the other. Each leaves its frames and ends before the next one is woken.
+void Tasks::EndOthers() {
+  current_ = &first();
+  while (tasks_.size() > 1) {
+    ClientThread& task = *tasks_.back();
+    // A finished task may wait too, if the run ended while it looked for the next task
+    // (FinishTask).
+    if (!task.ended) {
+      task.leave = true;
+      Real().sem_post(task.turn);
+    }
+    Release(task);
+    tasks_.pop_back();
+  }
+  alive_ = 1;
+}
+
+void Tasks::Release(ClientThread& task) {
+  if (task.kept != nullptr) {
+    task.kept->AwaitEnd();
+  } else {
+    Real().pthread_join(task.thread, nullptr);
+  }
+  Real().sem_destroy(&task.own_turn);
+}
+
+void Tasks::ReleaseJoined() {
+  std::erase_if(tasks_, [this](const auto& task) {
+    if (task->number == 0 || !task->finished || !(task->joined || task->detached)) return false;
+    if (task.get() == current_) return false;
+    Release(*task);
+    return true;
+  });
+}
+
+ClientThread* Tasks::Find(int number) {
+  for (const auto& task : tasks_) {
+    if (task->number == number) return task.get();
+  }
+  return nullptr;
+}
+
+ClientThread* Tasks::FindThread(pthread_t thread) {
+  for (const auto& task : tasks_) {
+    if (pthread_equal(task->thread, thread) != 0 && !task->joined) return task.get();
+  }
+  return nullptr;
+}
+
+}  // namespace cmapsim::host

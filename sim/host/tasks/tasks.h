@@ -1,0 +1,184 @@
+// Tasks: threads of client code, of which one runs at a time.
+//
+//   Tasks tasks;
+//   tasks.Begin();                                  // whoever calls it is task 0
+//   Task& other = *tasks.Create(1, [] { ... });     // waits for its first turn
+//   tasks.SwitchTo(other);                          // returns when this task has the turn again
+//   tasks.EndOthers();  // by task 0: the others end, and run no code of theirs
+//
+// Each is a real thread with a stack of its own, so that errno, thread_local and stacks are what
+// client code expects. The threads of a plan's tasks are kept for the next run (task_thread.h). A
+// thread runs only while it has the turn, so the kernel's scheduler does not decide the order of
+// events. waits.h decides which task is next. When a run ends, each task leaves its
+// frames by longjmp.
+#pragma once
+
+#include <poll.h>
+#include <pthread.h>
+#include <semaphore.h>
+
+#include <csetjmp>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/core/time.h"
+#include "sim/host/tasks/task_thread.h"
+
+namespace cmapsim::inline host {
+
+// How a wait ended.
+enum class Woken : uint8_t {
+  kReady,        // the condition holds
+  kTimeout,      // the deadline came first
+  kInterrupted,  // a signal's handler ran (signal(7))
+};
+
+// What a signal's handler does to a call that waits.
+enum class OnSignal : uint8_t {
+  kResume,     // the waiting goes on
+  kRestart,    // it goes on where the handler was set with SA_RESTART
+  kInterrupt,  // it ends
+};
+
+// What can end a wait from outside of the virtual host. Only a program waits for it.
+struct RealEnds {
+  std::span<const struct pollfd> fds = {};  // real descriptors among them, and those in epolls
+  bool unseen = false;  // real processes can, and no descriptor shows it: look now and then
+};
+
+// What a task waits for. Lives on the stack of the task.
+struct Waiting {
+  const char* what;
+  Nanos deadline_ns;
+  bool (*holds)(void* condition);
+  void* condition;
+  OnSignal on_signal;
+  bool planned;  // the plan asked for this deadline, so the wait is no stall
+  bool alone;    // there was no other task when it began
+  RealEnds real;
+};
+
+// A destructor of a thread_local object.
+struct LocalDestructor {
+  void (*run)(void*);
+  void* object;
+};
+
+// What pthread_cancel(3) must know about a thread.
+struct Cancellation {
+  bool asked = false;
+  bool disabled = false;
+  bool asynchronous = false;
+  bool at_point = false;  // in a call that is a cancellation point
+  bool woken = false;     // the cancellation has ended the wait of such a call
+
+  [[nodiscard]] bool Acts() const { return asked && !disabled && at_point; }
+};
+
+struct ClientThread {
+  int number = 0;
+  std::function<void()> body;
+  const Waiting* waiting = nullptr;  // null: it can go on
+  bool finished = false;
+  bool left = false;  // a program's first thread after pthread_exit: it waits for the others' end
+  bool joined = false;
+  bool detached = false;
+  void* result = nullptr;  // of a program's thread
+
+  // Signals, bit n-1 for signal n.
+  uint64_t blocked_signals = 0;
+  uint64_t pending_signals = 0;
+  // Client code's errno while an interposed call is under way. A handler may change it.
+  int client_errno = 0;
+
+  Cancellation cancellation;
+
+  // The parts of a message that it writes or reads, in one piece (descriptor_calls.h).
+  std::string gathered;
+
+  // Thread-specific data.
+  std::vector<void*> values;  // by key
+  std::vector<LocalDestructor> destructors;
+
+  pthread_t thread{};
+  std::jmp_buf
+      base;  // where longjmp leads at the run's end: set by task 0's owner, and at a thread's begin
+
+ private:
+  friend class Tasks;
+  class Tasks* tasks = nullptr;
+  sem_t own_turn;
+  sem_t* turn = &own_turn;
+  bool leave = false;
+  bool ended = false;          // it has given its turn away for good
+  TaskThread* kept = nullptr;  // null: a thread of its own
+};
+
+class Tasks {
+ public:
+  Tasks();
+  ~Tasks();
+  Tasks(const Tasks&) = delete;
+  Tasks& operator=(const Tasks&) = delete;
+
+  // Sets what a thread does when its body is done, before it gives its turn away for good. `choose`
+  // returns the next task. It is called by the thread that has the turn.
+  void OnFinish(std::function<ClientThread&(ClientThread&)> choose) { choose_ = std::move(choose); }
+
+  void Begin();
+  // A task of a plan, number 1 to kMaxTask. Null if the machine cannot start another thread.
+  ClientThread* Create(int number, std::function<void()> body);
+  // A program's thread with these attributes; null stands for the C library's defaults. `error`
+  // gets the result of pthread_create(3).
+  ClientThread* CreateWith(const pthread_attr_t* attributes, int number, std::function<void()> body,
+                           int& error);
+  void SwitchTo(ClientThread& next);
+  // Leaves the run from any task. Task 0 goes to its base.
+  [[noreturn]] void Leave();
+  void EndOthers();
+
+  [[nodiscard]] ClientThread& current() { return *current_; }
+  [[nodiscard]] ClientThread& first() { return *tasks_.front(); }
+  // Whether there is an unfinished task besides the current one.
+  [[nodiscard]] bool several() const { return alive_ > 1; }
+  [[nodiscard]] ClientThread* Find(int number);
+  [[nodiscard]] ClientThread* FindThread(pthread_t thread);
+  // By number.
+  [[nodiscard]] const std::vector<std::unique_ptr<ClientThread>>& all() const { return tasks_; }
+  void NoteFinished(ClientThread& task);
+
+  struct Key {  // of pthread_key_create(3)
+    bool used;
+    void (*destructor)(void*);
+  };
+  [[nodiscard]] std::vector<Key>& keys() { return keys_; }
+  // Call this at the end of the current task.
+  void RunDestructors();
+  // Ends the current task as pthread_cancel(3) does: the task leaves its frames and runs its
+  // cleanup handlers. Do not call this from a function that must not throw.
+  [[noreturn]] void CancelCurrent();
+
+ private:
+  static void* ThreadMain(void* argument);
+  void RunBody(ClientThread& me);
+  [[nodiscard]] std::unique_ptr<ClientThread> MakeThread(int number, std::function<void()> body);
+  ClientThread* Add(std::unique_ptr<ClientThread> task);
+  void Finish(ClientThread& me);
+  void Release(ClientThread& task);
+  void ReleaseJoined();
+
+  std::vector<std::unique_ptr<ClientThread>> tasks_;
+  std::map<int, std::unique_ptr<TaskThread>> kept_;  // by the task's number
+  ClientThread* current_ = nullptr;
+  int alive_ = 1;
+  std::vector<Key> keys_;
+  std::function<ClientThread&(ClientThread&)> choose_;
+};
+
+}  // namespace cmapsim::host

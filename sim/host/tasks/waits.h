@@ -1,0 +1,118 @@
+// Every wait of client code, and which task runs next.
+//
+//   waits.Until(deadline_ns, [&] { return !queue.empty(); }, "read");
+//   waits.Park(mutex, kForever, "pthread_mutex_lock");       // until another task calls Unpark
+//
+// Nothing sleeps. A task that waits gives its turn to the first task that can run. If there is
+// none, virtual time moves to the next event or deadline. If there is none of those either, the run
+// ends as a deadlock.
+#pragma once
+
+#include <csignal>
+#include <cstdint>
+
+#include "sim/host/machine/host_lines.h"
+#include "sim/host/machine/program.h"
+#include "sim/host/machine/timeline.h"
+#include "sim/host/machine/turns.h"
+#include "sim/host/tasks/signal_delivery.h"
+#include "sim/host/tasks/tasks.h"
+
+namespace cmapsim::inline host {
+
+class Waits {
+ public:
+  Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines,
+        Program* program);
+
+  void Begin(const Plan& plan) {
+    turns_.Begin(plan);
+    parked_ = nullptr;
+  }
+
+  // Waits until `ready()` is true, `deadline_ns` has come, or a signal ends the wait. Ends the run
+  // if none of these can happen. `what` names the wait in that ending.
+  template <typename Ready>
+  Woken Until(Nanos deadline_ns, Ready ready, const char* what,
+              OnSignal on_signal = OnSignal::kResume, const RealEnds& real = {}) {
+    const bool alone = !tasks_.several();
+    if (alone) {  // most waits end here
+      time_.HappenDue();
+      if (ready()) return Woken::kReady;
+    }
+    const auto holds = [](void* condition) -> bool { return (*static_cast<Ready*>(condition))(); };
+    return Wait(
+        {what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone, real});
+  }
+  Woken Sleep(Nanos deadline_ns, const char* what, OnSignal on_signal = OnSignal::kResume) {
+    return Until(
+        deadline_ns, [] { return false; }, what, on_signal);
+  }
+  // What a handler with SA_RESTART does to a program's wait that has a timeout: see signal(7).
+  [[nodiscard]] OnSignal OnSignalOf(Nanos deadline_ns) const {
+    const bool timed = program_ != nullptr && deadline_ns != kForever;
+    return timed ? OnSignal::kInterrupt : OnSignal::kRestart;
+  }
+  // Blocks `mask` during a wait, in place of the task's own mask (ppoll(2) and similar calls). Null
+  // keeps the task's own.
+  template <typename Wait>
+  auto WithMask(const sigset_t* mask, Wait wait) -> decltype(wait()) {
+    if (mask == nullptr) return wait();
+    ClientThread& me = tasks_.current();
+    const uint64_t before = me.blocked_signals;
+    me.blocked_signals = MaskOf(*mask);
+    const auto result = wait();
+    me.blocked_signals = before;
+    return result;
+  }
+
+  // Waits until another task unparks this object. Locks and conditions are built on this. `shared`:
+  // real processes use the object too, and do not call Unpark. Then the wait may end spuriously.
+  Woken Park(const void* object, Nanos deadline_ns, const char* what, bool shared = false,
+             OnSignal on_signal = OnSignal::kResume);
+  // Returns whether a task waited for the object.
+  bool Unpark(const void* object, bool all);
+
+  // Gives another task a turn.
+  void Yield();
+  // Call this before the interposed call of this number, if there are several tasks. If the plan's
+  // schedule changes the turn here, the next task makes the call of this number.
+  void TakeTurns(int64_t call);
+
+  // The next instant at which a task's wait ends or an event happens. What is due already needs no
+  // time, and does not count.
+  [[nodiscard]] Nanos NextInstant() const;
+  // The running task works until `to_ns`, or until the next such instant: no task oversleeps
+  // because another one works.
+  void Work(Nanos to_ns);
+
+ private:
+  struct Parked {  // on the stack of the parked task
+    const void* object;
+    bool woken;
+    Parked* next;
+  };
+
+  Woken Wait(const Waiting& waiting);
+  [[nodiscard]] bool IsInterrupted(const ClientThread& task) const {
+    return signals_.IsDue(task) || task.cancellation.Acts();
+  }
+  [[nodiscard]] bool CanRun(const ClientThread& task) const;
+  [[nodiscard]] Nanos NextDeadline() const;
+  [[nodiscard]] ClientThread& NextTask();
+  bool LetTimePass();
+  void EndInVain(EndingKind kind, Nanos until_ns);
+  void SwitchTo(ClientThread& next, int64_t at);
+  ClientThread& Finish(ClientThread& me);
+
+  HostRun& run_;
+  Timeline& time_;
+  Tasks& tasks_;
+  SignalDelivery& signals_;
+  HostLines& lines_;
+  Program* const program_;
+  Turns turns_;
+  Parked* parked_ = nullptr;
+};
+
+}  // namespace cmapsim::host

@@ -1,0 +1,86 @@
+#include "sim/process/facts/call_stack.h"
+
+#include <dlfcn.h>
+#include <link.h>
+#include <unwind.h>
+
+#include <charconv>
+#include <cstdint>
+#include <cstring>
+#include <string_view>
+
+namespace cmapsim::inline process {
+namespace {
+
+constexpr int kFramesMax = 48;
+
+struct Writer {
+  char* at;
+  char* const end;
+  const void* const own;  // where this library is loaded
+  int frames = 0;
+
+  void Text(std::string_view text) {
+    if (static_cast<size_t>(end - at) < text.size()) return;
+    std::memcpy(at, text.data(), text.size());
+    at += text.size();
+  }
+};
+
+std::string_view FileOf(const char* path) {
+  const std::string_view whole = path == nullptr ? "?" : path;
+  return whole.substr(whole.rfind('/') + 1);
+}
+
+void WriteFrame(Writer& out, uintptr_t address) {
+  Dl_info info = {};
+  void* extra = nullptr;
+  // The call stands before its return address, which may already be in the next function.
+  const auto* const place = reinterpret_cast<const void*>(address - 1);
+  if (dladdr1(place, &info, &extra, RTLD_DL_SYMENT) == 0 || info.dli_fbase == out.own) return;
+  const std::string_view file = FileOf(info.dli_fname);
+  const auto* const symbol = static_cast<const ElfW(Sym)*>(extra);
+  const auto begin = reinterpret_cast<uintptr_t>(info.dli_saddr);
+  char offset[24];
+  std::string_view where;
+  // dladdr gives the nearest symbol before the place, whether or not the place is in it.
+  if (info.dli_sname != nullptr && symbol != nullptr && address - 1 - begin < symbol->st_size) {
+    where = info.dli_sname;
+    offset[0] = ':';
+  } else {
+    const uintptr_t from = address - reinterpret_cast<uintptr_t>(info.dli_fbase);
+    offset[0] = '+';
+    offset[1] = '0';
+    offset[2] = 'x';
+    const auto last = std::to_chars(offset + 3, offset + sizeof offset, from, 16).ptr;
+    where = {offset + 1, static_cast<size_t>(last - offset - 1)};
+  }
+  if (static_cast<size_t>(out.end - out.at) < file.size() + where.size() + 2) return;
+  if (out.frames++ > 0) out.Text(" ");
+  out.Text(file);
+  out.Text({offset, 1});
+  out.Text(where);
+}
+
+_Unwind_Reason_Code Visit(_Unwind_Context* context, void* data) {
+  Writer& out = *static_cast<Writer*>(data);
+  if (out.frames >= kFramesMax) return _URC_END_OF_STACK;
+  if (const uintptr_t address = _Unwind_GetIP(context)) WriteFrame(out, address);
+  return _URC_NO_REASON;
+}
+
+}  // namespace
+
+void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) {
+  constexpr size_t kMost = 1024;
+  char line[kMost + 16];
+  char* const frames = line + word.copy(line, 15);
+  Dl_info own = {};
+  dladdr(reinterpret_cast<const void*>(&NoteCallStack), &own);
+  Writer out = {.at = frames, .end = frames + kMost, .own = own.dli_fbase};
+  _Unwind_Backtrace(&Visit, &out);
+  *out.at++ = '\n';
+  write({line, out.at});
+}
+
+}  // namespace cmapsim::process

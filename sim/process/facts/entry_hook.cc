@@ -1,0 +1,69 @@
+#include "sim/process/facts/entry_hook.h"
+
+#include <dlfcn.h>
+#include <sys/ucontext.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdint>
+#include <string_view>
+
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/caller.h"
+#include "sim/host/machine/world_client.h"
+#include "sim/process/facts/own_file.h"
+
+namespace cmapsim::inline process {
+namespace {
+
+constexpr std::string_view kBreakpoint = "\xcc";  // int3
+
+struct Place {
+  char* at;
+  char instruction;
+};
+
+std::vector<Place> g_places;
+void (*g_hook)() = nullptr;
+struct sigaction g_action_before = {};
+
+void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
+  const Unnoticed unnoticed;
+  const Caller caller = t_client;
+  const int error = errno;
+  SetClient(Caller::kNone);
+  auto& next = static_cast<ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP];
+  const auto is_here = [&](const Place& place) {
+    return reinterpret_cast<intptr_t>(place.at) + 1 == next;
+  };
+  const bool ours = std::any_of(g_places.begin(), g_places.end(), is_here);
+  for (const Place& place : g_places) WriteCode(place.at, {&place.instruction, 1});
+  g_places.clear();
+  Real().sigaction(SIGTRAP, &g_action_before, nullptr);
+  --next;  // runs the instruction again: the original one, or the program's own breakpoint
+  if (ours) g_hook();
+  errno = error;
+  SetClient(caller);
+}
+
+}  // namespace
+
+bool HookEntry(const std::vector<std::string>& functions, void (*hook)()) {
+  for (const std::string& name : functions) {
+    auto* at = static_cast<char*>(dlsym(RTLD_DEFAULT, name.c_str()));
+    if (at == nullptr) at = OwnFile().Function(name).data();
+    if (at != nullptr) g_places.push_back({at, *at});
+  }
+  if (g_places.empty()) return false;
+  g_hook = hook;
+  struct sigaction action = {};
+  action.sa_sigaction = &OnTrap;
+  // The handler runs on the stack of signals, so that the client's own stack does not change.
+  action.sa_flags = SA_SIGINFO | SA_ONSTACK;
+  Real().sigaction(SIGTRAP, &action, &g_action_before);
+  for (const Place& place : g_places) WriteCode(place.at, kBreakpoint);
+  return true;
+}
+
+}  // namespace cmapsim::process

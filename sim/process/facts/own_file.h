@@ -1,0 +1,40 @@
+// Finds in the program's own file (/proc/self/exe) what the dynamic linker does not know.
+//
+//   const OwnFile file;
+//   const std::span<char> code = file.Function("BeginWork");          // where it is loaded
+//   const std::span<char> counters = file.Section("__sancov_cntrs");  // empty: it has none
+#pragma once
+
+#include <elf.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+namespace cmapsim::inline process {
+
+class OwnFile {
+ public:
+  OwnFile();
+  ~OwnFile();
+  OwnFile(const OwnFile&) = delete;
+  OwnFile& operator=(const OwnFile&) = delete;
+
+  // Also finds functions that are not exported, unless the program is stripped.
+  [[nodiscard]] std::span<char> Function(std::string_view name) const;
+  [[nodiscard]] std::span<char> Section(std::string_view name) const;
+
+ private:
+  [[nodiscard]] std::span<const Elf64_Shdr> Sections() const;
+  [[nodiscard]] std::span<char> Loaded(uint64_t address, uint64_t size) const;
+
+  const char* file_ = nullptr;  // null: it cannot be read
+  size_t size_ = 0;
+  uint64_t base_ = 0;  // where it is loaded
+};
+
+// Changes code, although its pages are write-protected.
+void WriteCode(char* at, std::string_view bytes);
+
+}  // namespace cmapsim::process

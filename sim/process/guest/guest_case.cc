@@ -1,0 +1,209 @@
+#include "sim/process/guest/guest_case.h"
+
+#include <poll.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdio>
+#include <memory>
+#include <utility>
+
+#include "sim/client/worker_protocol.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/world_client.h"
+#include "sim/process/guest/guest_client.h"
+#include "sim/process/world_program.h"
+#include "sim/world/guest/guest_world.h"
+
+namespace cmapsim::inline process {
+namespace {
+
+// As on the virtual host. But a world counts a call of the C library, and its system call too.
+constexpr uint64_t kIdleCalls = 100'000;
+// Only calls without end take a short plan so far. A long one may have so much work.
+constexpr uint64_t kStillCalls = 400'000;
+constexpr size_t kStepsOfLongPlan = 500;
+constexpr uint64_t kMostPrinted = uint64_t{64} << 20;
+
+ErrorOr<std::unique_ptr<GuestWorld>> BeginWorld(const CaseWorker& worker, const Plan& plan,
+                                                TraceLevel level) {
+  Plan of_service = plan;  // the client orders the steps of others when it comes to them
+  of_service.steps.clear();
+  of_service.tasks.clear();
+  return GuestWorld::Begin(of_service,
+                           {.folder = worker.folder,
+                            .preload = worker.preload,
+                            .is_plan_client = true,
+                            .traces = level == TraceLevel::kHost,
+                            .call_ns = plan.clock_reading_ns.value_or(0),
+                            .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon,
+                            .call_limit = plan.steps.size() < kStepsOfLongPlan ? kStillCalls : 0,
+                            .idle_limit = kIdleCalls,
+                            .output_limit = kMostPrinted,
+                            .processor_limit_ns = 2 * kSecond});
+}
+
+// The ending always has room.
+void GiveTrace(std::string_view trace, char* mapping) {
+  const size_t ending = trace.rfind('\n', trace.size() - 2) + 1;
+  const std::string_view last = trace.substr(ending);
+  const size_t room = kTraceTextCapacity - last.size();
+  size_t size = ending <= room ? ending : trace.rfind('\n', room - 1) + 1;
+  trace.copy(mapping + kTraceTextOffset, size);
+  size += last.copy(mapping + kTraceTextOffset + size, last.size());
+  reinterpret_cast<SharedState*>(mapping)->trace_size.store(size, std::memory_order_release);
+}
+
+// While it exists, this thread waits for the plan: others may run, and so may handlers of signals.
+class Waiting {
+ public:
+  // `call` names it in the ending, if it waits in vain.
+  explicit Waiting(LibcCall call) : me_(RunningThread()) {
+    me_.keeps_turn = false;
+    me_.libc_call = static_cast<int>(call) + 1;
+  }
+  ~Waiting() {
+    SetClient(Caller::kNone);  // a handler ends as client code
+    me_.keeps_turn = true;
+    me_.libc_call = 0;
+  }
+  Waiting(const Waiting&) = delete;
+  Waiting& operator=(const Waiting&) = delete;
+
+ private:
+  Thread& me_;
+};
+
+}  // namespace
+
+bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
+  auto& shared = *reinterpret_cast<SharedState*>(worker.mapping);
+  auto world = BeginWorld(worker, plan, level);
+  const pid_t guest = world ? fork() : -1;
+  if (guest == 0) {
+    close(kWorkerControlFd);
+    rlimit descriptors = {};  // a plan may have a thousand connections
+    getrlimit(RLIMIT_NOFILE, &descriptors);
+    descriptors.rlim_cur = descriptors.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &descriptors);
+    world->release()->Join();
+    return true;
+  }
+  if (world && guest < 0) world = SystemError("no process for a case");
+  // The world watches for hangs. The command takes calls for a sign of life.
+  const auto end = world ? (*world)->Await(guest, [&] { ++shared.calls; }) : Error(world.error());
+  if (end) {
+    GiveTrace(end->trace, worker.mapping);
+    shared.calls = (*world)->shared().calls.load();
+  }
+  // The command finds out whether somebody else has done that (killed_worker.h).
+  if (end && end->ending == "crash SIGKILL") raise(SIGKILL);
+  static_cast<void>(worker.command.Send(end ? "D" : "E" + end.error()));
+  return false;
+}
+
+GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
+  TheWorld().program_start = TheWorld().now;
+  CountCalls();
+  LeaveClient();
+}
+
+void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
+  ClientTask task(api, *this, g_world_client->trace);
+  const int64_t blocks = g_program_blocks;
+  task.Run(plan_);
+  if (TheWorld().traces) NoteLeft(counts_blocks ? g_program_blocks - blocks : 0);
+  End("finished");
+}
+
+void GuestCase::End(std::string_view ending) {
+  SetClient(Caller::kNone);
+  NoteEnding(ending);
+  std::fflush(stderr);
+  Real()._exit(0);
+  __builtin_unreachable();
+}
+
+// Each line of the client asks for the time first.
+Nanos GuestCase::Now() {
+  g_world_client->trace.Follow();
+  if (g_world_client->trace.full()) AskStarter(kTraceIsFull);
+  return TheWorld().now - TheWorld().program_start;
+}
+
+void GuestCase::EnterClient() {
+  ExpectWait(0);
+  Thread& me = RunningThread();
+  me.work.idle = 0;
+  me.keeps_turn = false;
+  SetClient(Caller::kReal);
+}
+
+void GuestCase::LeaveClient() {
+  SetClient(Caller::kNone);
+  if (!IsFirstProcess()) Real()._exit(0);  // a copy that client code has forked
+  ExpectWait(0);
+  RunningThread().keeps_turn = true;  // while it writes lines
+}
+
+void GuestCase::OtherStep(const Step& step) {
+  const Waiting waiting(LibcCall::recv);
+  RunningThread().work.idle = 0;
+  ExpectWait(step.after_ns.value_or(0) + (step.op == Op::kSync ? step.duration_ns : 0));
+  static_cast<void>(Order(step));  // the service writes the result into the trace
+}
+
+void GuestCase::Sleep(Nanos duration_ns) {
+  const Waiting waiting(LibcCall::nanosleep);
+  SleepInWorld(duration_ns);
+}
+
+int GuestCase::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
+  const Waiting waiting(LibcCall::poll);
+  ExpectWait(std::max<Nanos>(timeout_ns, 0));
+  const timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
+  return Real().ppoll(fds, static_cast<nfds_t>(count), timeout_ns < 0 ? nullptr : &timeout,
+                      nullptr);
+}
+
+bool GuestCase::StartTask(int32_t number, std::function<void()> body) {
+  const auto [at, is_new] = tasks_.try_emplace(number);
+  if (!is_new) return false;
+  Task& task = at->second;
+  task.body = [this, &task, steps = std::move(body)] {
+    LeaveClient();
+    steps();
+    task.ended = true;
+    Real().pthread_cond_broadcast(&task_ended_);
+  };
+  const auto run = [](void* given) -> void* {
+    static_cast<Task*>(given)->body();
+    return nullptr;
+  };
+  // Threads that client code starts get numbers above those of the plan.
+  int32_t last = g_world_client->last_task;
+  for (const auto& each : plan_.tasks) last = std::max(last, each.task);
+  g_world_client->last_task = number - 1;
+  const int error = StartInWorld(&task.thread, nullptr, run, &task);
+  g_world_client->last_task = last;
+  LeaveClient();
+  if (error != 0) End("limit processes");
+  return true;
+}
+
+bool GuestCase::JoinTask(int32_t number) {
+  const auto found = tasks_.find(number);
+  if (found == tasks_.end()) return false;
+  // Only one thread runs, so the flag needs no lock. Several tasks may wait for it.
+  const Waiting waiting(LibcCall::pthread_join);
+  Real().pthread_mutex_lock(&mutex_);
+  while (!found->second.ended) Real().pthread_cond_wait(&task_ended_, &mutex_);
+  Real().pthread_mutex_unlock(&mutex_);
+  return true;
+}
+
+int32_t GuestCase::RunningTask() { return RunningThread().task; }
+
+}  // namespace cmapsim::process

@@ -1,0 +1,54 @@
+#include "sim/process/guest/guest_client.h"
+
+#include <algorithm>
+#include <string>
+
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/world_client.h"
+#include "sim/world/guest/guest_world.h"
+#include "sim/world/world.h"
+
+namespace cmapsim::inline process {
+
+void SleepInWorld(Nanos duration_ns) {
+  World& world = TheWorld();
+  const Nanos until_ns = world.now + std::clamp<Nanos>(duration_ns, 0, kNever - 1 - world.now);
+  ExpectWait(until_ns - world.now);
+  // A wait without a system call of its own would not let others do what is due.
+  do {
+    const Nanos left_ns = until_ns - world.now;
+    const timespec left = {left_ns / kSecond, left_ns % kSecond};
+    Real().nanosleep(&left, nullptr);
+  } while (world.now < until_ns);
+}
+
+int64_t OccurredInWorld(const Fault& fault) {
+  const ProgramState& state = TheWorld().of_program;
+  const auto* const end = state.named.begin() + state.programs;
+  const auto* const named = std::find_if(
+      state.named.begin(), end, [&](const NamedProgram& one) { return one.name == fault.process; });
+  const bool of_first = fault.process[0] == '\0';
+  if (!of_first && named == end) return 0;
+  Injector counter(g_world_client->trace);
+  counter.SetCounts(of_first ? state.counts : named->counts);
+  return counter.Occurred(fault);
+}
+
+void NoteLeft(int64_t heap_blocks) {
+  World& world = TheWorld();
+  const ServiceLeft left = LeftInService();
+  std::string fields = "fds=" + std::to_string(world.of_program.open_fds);
+  const auto add = [&fields](const char* name, int64_t count) {
+    fields.append(" ").append(name).append("=").append(std::to_string(count));
+  };
+  add("maps", std::ssize(g_world_client->mappings));
+  add("files", left.files);
+  add("heap_blocks", heap_blocks);
+  add("connections", left.connections);
+  // Both are rare, so traces leave out a 0.
+  if (left.empty_folders > 0) add("empty_folders", left.empty_folders);
+  if (left.damaged > 0) add("damaged", left.damaged);
+  fields.copy(world.guest.left.data(), world.guest.left.size() - 1);
+}
+
+}  // namespace cmapsim::process

@@ -1,0 +1,24 @@
+// What the harness does in the guest of a world (sim/world/guest/guest.h), whose calls are counted
+// (world_program.h).
+//
+//   SleepInWorld(kHour);
+//   NoteLeft(blocks);           // at the end
+#pragma once
+
+#include <cstdint>
+
+#include "sim/core/time.h"
+#include "sim/plan/fault.h"
+
+namespace cmapsim::inline process {
+
+// Sleeps for the whole time, whatever signals come. That is no stall.
+void SleepInWorld(Nanos duration_ns);
+
+// How often it has happened so far what the `nth` of this fault of the host counts.
+[[nodiscard]] int64_t OccurredInWorld(const Fault& fault);
+
+// Notes what the guest has left open, for the trace's line `left`.
+void NoteLeft(int64_t heap_blocks);
+
+}  // namespace cmapsim::process

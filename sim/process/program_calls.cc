@@ -1,0 +1,316 @@
+// Writes a program's calls of libcmap to its trace. The lines have the form of a plan's steps
+// (sim/client/client_task.cc), and their numbers follow those of the plan's steps.
+//
+//   0 > 5 set handle=h1 key=test.a value=uint8:1
+//   0 < 5 CS_OK
+//
+// The definitions below come before libcmap's in the dynamic linker's order, and call libcmap's.
+// Without the host level they do nothing else. A call that libcmap makes of its own functions is
+// part of the outer one. Calls through pointers from dlsym(3), as Python makes them, come here too
+// (program_symbols.cc).
+#include "sim/process/program_calls.h"
+
+#include <corosync/cmap.h>
+#include <dlfcn.h>
+
+#include <cstring>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "sim/core/value.h"
+#include "sim/host/calls/same_types.h"
+#include "sim/host/machine/caller.h"
+#include "sim/host/machine/virtual_host.h"
+#include "sim/host/machine/world_client.h"
+#include "sim/plan/plan.h"
+#include "sim/trace/trace.h"
+#include "sim/world/world.h"
+
+namespace cmapsim::inline process {
+namespace {
+
+thread_local bool t_in_library = false;
+
+// The numbers of the next call, and of the last one.
+int64_t g_next_call = -1;
+int64_t g_call = -1;
+
+// Names by first appearance: h1, h2. All processes of a world count together.
+class Names {
+ public:
+  explicit Names(int64_t ProgramState::*last) : last_(last) {}
+  int64_t Of(uint64_t raw) {
+    const auto [at, fresh] = seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1);
+    if (fresh && g_world_client != nullptr) at->second = ++(TheWorld().of_program.*last_);
+    return at->second;
+  }
+
+ private:
+  int64_t ProgramState::*last_;
+  std::map<uint64_t, int64_t> seen_;
+};
+Names g_handles(&ProgramState::handles);
+Names g_trackers(&ProgramState::trackers);
+Names g_iterators(&ProgramState::iterators);
+
+std::string KeyText(const char* key) {
+  if (key == nullptr) return std::string(kTraceNull);
+  std::string text;
+  AppendTraceKey(key, text);
+  return text;
+}
+
+std::string ValueText(const void* data, size_t size, cmap_value_types_t type) {
+  if (data == nullptr) return std::string(kTraceNull);
+  std::string text;
+  AppendTraceValue(static_cast<ValueType>(type), {static_cast<const char*>(data), size}, text);
+  return text;
+}
+
+std::string StringText(const char* value) {
+  return ValueText(value, value == nullptr ? 0 : std::strlen(value), CMAP_VALUETYPE_STRING);
+}
+
+std::string NotifiedText(const cmap_notify_value& value) {
+  const bool unset = static_cast<uint32_t>(value.type) == 0 && value.len == 0;
+  return unset ? "unset" : ValueText(value.data, value.len, value.type);
+}
+
+// Whether this thread's calls are in a trace, on the virtual host or in a world.
+bool IsTraced() {
+  if (InWorld()) return g_world_client->traces && RunningThread().of_program;
+  return InClient() && CurrentHost() != nullptr && CurrentHost()->lines().wanted();
+}
+
+// The numbers of calls. The steps of the plan come before.
+int64_t& CallNumber() {
+  if (InWorld()) return TheWorld().of_program.next_call;
+  if (g_next_call < 0) g_next_call = static_cast<int64_t>(CurrentHost()->plan().steps.size());
+  return g_next_call;
+}
+
+// One line of a call. It is written as the harness, so that interposed calls pass through.
+class CallLine {
+ public:
+  CallLine(char mark, int64_t call) : caller_(t_client), line_(Begin(mark).Int(call)) {
+    // The system calls below must not pass the turn: others write to the same trace.
+    if (InWorld()) RunningThread().keeps_turn = true;
+    SetClient(Caller::kNone);
+  }
+  ~CallLine() {
+    line_.End();
+    SetClient(caller_);
+    if (InWorld()) RunningThread().keeps_turn = false;
+  }
+  CallLine(const CallLine&) = delete;
+  CallLine& operator=(const CallLine&) = delete;
+
+  [[nodiscard]] TraceWriter& text() { return line_; }
+
+ private:
+  static TraceWriter& Begin(char mark) {
+    if (InWorld()) return WorldLine(mark).By(WorldTask());
+    VirtualHost& host = *CurrentHost();
+    return host.trace().Begin(host.Now(), mark).By(host.RunningTask());
+  }
+
+  Caller caller_;
+  TraceWriter& line_;
+};
+
+// In a world nobody else knows at the end which connections the program has closed, and whether it
+// has looked for events.
+template <typename Real>
+cs_error_t CountConnections(std::string_view name, Real real) {
+  if (name == "track_add") TheWorld().of_program.tracks = true;
+  if (name == "dispatch") TheWorld().of_program.dispatches = true;
+  const bool opens = name.starts_with("initialize");
+  if ((!opens && name != "finalize") || !IsFirstProcess()) return real();
+  const bool before = std::exchange(t_in_library, true);  // one of them calls the other
+  const cs_error_t result = real();
+  t_in_library = before;
+  if (result == CS_OK) g_world_client->shared.connections_left += opens ? 1 : -1;
+  return result;
+}
+
+// `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
+template <typename Real, typename Inputs, typename Outputs>
+cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outputs) {
+  if (t_in_library) return real();
+  if (InWorld() && g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
+    std::exchange(g_world_client->before_connecting, nullptr)();
+  }
+  if (!IsTraced()) return InWorld() ? CountConnections(name, real) : real();
+  const int64_t call = g_call = CallNumber()++;
+  {
+    CallLine line('>', call);
+    inputs(line.text().Word(name));
+  }
+  t_in_library = true;
+  const cs_error_t result = InWorld() ? CountConnections(name, real) : real();
+  t_in_library = false;
+  CallLine line('<', call);
+  line.text().Word(CsErrorName(result));
+  if (result == CS_OK) outputs(line.text());
+  return result;
+}
+
+// The functions that dlsym found for the program.
+std::map<std::string, void*, std::less<>>& Remembered() {
+  static auto* const functions = new std::map<std::string, void*, std::less<>>;
+  return *functions;
+}
+
+// Looks for a function in the module that has `address`, and in those that it was linked with.
+void* FindBeside(const void* address, const char* name) {
+  Dl_info module = {};
+  if (dladdr(address, &module) == 0) return nullptr;
+  void* const handle = dlopen(module.dli_fname, RTLD_LAZY | RTLD_NOLOAD);
+  void* const found = handle == nullptr ? nullptr : dlsym(handle, name);
+  // If dlsym returned this library's own function, it has remembered libcmap's.
+  const auto at = Remembered().find(name);
+  return at == Remembered().end() ? found : at->second;
+}
+
+// Finds libcmap's own function. If libcmap was loaded with RTLD_LOCAL, it can only be found through
+// a function of libcmap that the program has looked up, or through the module of the caller. The
+// first one comes first: where libcmap ends one function by a jump to another, the caller seems to
+// be this library.
+void* Find(const char* name, void* caller) {
+  if (void* const next = dlsym(RTLD_NEXT, name)) return next;
+  if (const auto at = Remembered().find(name); at != Remembered().end()) return at->second;
+  if (!Remembered().empty()) return FindBeside(Remembered().begin()->second, name);
+  return FindBeside(caller, name);
+}
+
+// The program's arguments of cmap_track_add. Never freed, because a notification may still be in
+// flight when the tracker is deleted.
+struct Tracked {
+  cmap_notify_fn_t notify;
+  void* user_data;
+  int64_t call;
+};
+
+std::string_view EventName(int32_t event) {
+  return event == CMAP_TRACK_ADD ? "ADD" : event == CMAP_TRACK_DELETE ? "DELETE" : "MODIFY";
+}
+
+void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
+              cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
+  const auto* const tracked = static_cast<const Tracked*>(user_data);
+  CallLine('!', tracked->call)
+      .text()
+      .Named("handle", "h", g_handles.Of(handle))
+      .Named("track", "k", g_trackers.Of(track))
+      .Field("event", EventName(event))
+      .Field("key", KeyText(key))
+      .Field("new", NotifiedText(new_value))
+      .Field("old", NotifiedText(old_value));
+  t_in_library = false;
+  tracked->notify(handle, track, event, key, new_value, old_value, tracked->user_data);
+  t_in_library = true;
+  const CallLine end('~', tracked->call);
+}
+
+// These write the outputs of cmap_get and cmap_iter_next that the program has asked for.
+void AddGotten(TraceWriter& line, const void* value, const size_t* size,
+               const cmap_value_types_t* type) {
+  if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
+  if (value == nullptr || size == nullptr || type == nullptr) return;
+  line.Field("value", ValueText(value, *size, *type));
+}
+void AddNext(TraceWriter& line, const char* key, const size_t* size) {
+  line.Field("key", KeyText(key));
+  if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
+}
+
+}  // namespace
+
+void RememberFunction(const char* name, void* function) {
+  Remembered().try_emplace(name, function);
+}
+
+}  // namespace cmapsim::process
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's names follow
+
+// NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
+#define REAL(name)                                                                   \
+  static const auto real =                                                           \
+      reinterpret_cast<decltype(&::name)>(Find(#name, __builtin_return_address(0))); \
+  if (real == nullptr) return CS_ERR_LIBRARY
+
+// TRACED(cmap_..., its parameters, what the line of the call has, and that of a return with CS_OK)
+#define TRACED(name, parameters, inputs, outputs)              \
+  CMAPSIM_DEFINE(cmap_##name, parameters) {                    \
+    REAL(cmap_##name);                                         \
+    return Traced(                                             \
+        #name, [&] { return real parameters; },                \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },   \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; }); \
+  }
+#define HANDLE line.Named("handle", "h", g_handles.Of(handle))
+#define HANDLE_AND_KEY HANDLE.Field("key", KeyText(key))
+#define NEW_HANDLE line.Named("handle", "h", g_handles.Of(*handle))
+
+TRACED(initialize, (handle), , NEW_HANDLE)
+TRACED(initialize_map, (handle, map), line.Field("map", int64_t{map}), NEW_HANDLE)
+TRACED(finalize, (handle), HANDLE, )
+TRACED(fd_get, (handle, fd), HANDLE, line.Field("fd", int64_t{*fd}))
+// A context is an address, and so is not traced.
+TRACED(context_get, (handle, context), HANDLE, )
+TRACED(context_set, (handle, context), HANDLE, )
+TRACED(dispatch, (handle, mode), HANDLE.Field("mode", DispatchModeName(mode)), )
+
+TRACED(delete, (handle, key), HANDLE_AND_KEY, )
+TRACED(inc, (handle, key), HANDLE_AND_KEY, )
+TRACED(dec, (handle, key), HANDLE_AND_KEY, )
+TRACED(set, (handle, key, value, size, type),
+       HANDLE_AND_KEY.Field("value", ValueText(value, size, type)), )
+TRACED(get, (handle, key, value, size, type), HANDLE_AND_KEY, AddGotten(line, value, size, type))
+TRACED(set_string, (handle, key, value), HANDLE_AND_KEY.Field("value", StringText(value)), )
+TRACED(get_string, (handle, key, value), HANDLE_AND_KEY, line.Field("value", StringText(*value)))
+#define NUMBER(name, type)                                                       \
+  TRACED(set_##name, (handle, key, value),                                       \
+         HANDLE_AND_KEY.Field("value", ValueText(&value, sizeof value, type)), ) \
+  TRACED(get_##name, (handle, key, value), HANDLE_AND_KEY,                       \
+         line.Field("value", ValueText(value, sizeof *value, type)))
+NUMBER(int8, CMAP_VALUETYPE_INT8)
+NUMBER(uint8, CMAP_VALUETYPE_UINT8)
+NUMBER(int16, CMAP_VALUETYPE_INT16)
+NUMBER(uint16, CMAP_VALUETYPE_UINT16)
+NUMBER(int32, CMAP_VALUETYPE_INT32)
+NUMBER(uint32, CMAP_VALUETYPE_UINT32)
+NUMBER(int64, CMAP_VALUETYPE_INT64)
+NUMBER(uint64, CMAP_VALUETYPE_UINT64)
+NUMBER(float, CMAP_VALUETYPE_FLOAT)
+NUMBER(double, CMAP_VALUETYPE_DOUBLE)
+
+TRACED(iter_init, (handle, key, iterator), HANDLE_AND_KEY,
+       line.Named("iter", "i", g_iterators.Of(*iterator)))
+TRACED(iter_next, (handle, iterator, key, size, type),
+       HANDLE.Named("iter", "i", g_iterators.Of(iterator)), AddNext(line, key, size))
+TRACED(iter_finalize, (handle, iterator), HANDLE.Named("iter", "i", g_iterators.Of(iterator)), )
+TRACED(track_delete, (handle, track), HANDLE.Named("track", "k", g_trackers.Of(track)), )
+// NOLINTEND(bugprone-macro-parentheses)
+
+extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_type,
+                                     cmap_notify_fn_t notify, void* user_data,
+                                     cmap_track_handle_t* track) {
+  REAL(cmap_track_add);
+  Tracked* tracked = nullptr;
+  const auto call = [&] {
+    return tracked == nullptr ? real(handle, key, track_type, notify, user_data, track)
+                              : real(handle, key, track_type, &OnNotify, tracked, track);
+  };
+  return Traced(
+      "track_add", call,
+      [&](TraceWriter& line) {
+        HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
+        if (notify == nullptr) return;
+        tracked = new Tracked{notify, user_data, g_call};
+      },
+      [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
+}

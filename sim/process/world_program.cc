@@ -1,0 +1,166 @@
+#include "sim/process/world_program.h"
+
+#include <sys/auxv.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <functional>
+#include <numeric>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "sim/client/worker_protocol.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/world_client.h"
+#include "sim/process/facts/call_stack.h"
+#include "sim/process/facts/crash_record.h"
+#include "sim/process/facts/edges.h"
+#include "sim/process/facts/entry_hook.h"
+#include "sim/process/program_end.h"
+#include "sim/world/record.h"
+#include "sim/world/world.h"
+
+namespace cmapsim::inline process {
+namespace {
+
+void Note(std::string_view text) { TheWorld().of_program.Note(text); }
+
+void NoteStack(std::string_view word) {
+  if (TheWorld().of_program.takes_notes) NoteCallStack(word, &Note);
+}
+
+void NoteStrikesOfService() {
+  for (int& left = TheWorld().of_program.unnoted_strikes; left > 0; --left) NoteStack("struck ");
+}
+
+void OnStrike() {
+  NoteStrikesOfService();
+  if (TheWorld().of_program.NoteStrike()) NoteStack("struck ");
+}
+
+void NoteEnd() {
+  if (!IsFirstProcess()) return;
+  ProgramState& state = TheWorld().of_program;
+  state.blocks = g_program_blocks;
+  WriteEdges(&Note);
+}
+
+// The world ends (sim/world/closing.h), or the process crashes.
+void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
+  SetClient(Caller::kNone);
+  World& world = TheWorld();
+  if (signal == kCloseSignal) {
+    if (g_world_client->program.is_client) NoteStrikesOfService();
+    if (world.turn == world.detail) NoteStack("ended ");
+    NoteEnd();
+    std::fflush(nullptr);
+    AskStarter(kSaidLastWords);
+  }
+  if (world.of_program.crash == 0) {
+    world.of_program.crash = signal;
+    NoteStack("crashed ");
+  }
+  NoteEnd();
+  if (IsFirstProcess()) RecordFrames(g_world_client->shared, context);
+  Real().raise(signal);
+}
+
+// The last entry serves all programs for which there is no room.
+NamedProgram& OwnProgram() {
+  std::string_view path = reinterpret_cast<const char*>(getauxval(AT_EXECFN));
+  ProgramName name = {};
+  const size_t size = path.substr(path.rfind('/') + 1).copy(name.data(), name.size() - 1);
+  std::replace_if(name.begin(), name.begin() + size, std::not_fn(&FitsProgramName), '_');
+  ProgramState& state = TheWorld().of_program;
+  for (size_t i = 0; i < state.programs; ++i) {
+    if (state.named[i].name == name) return state.named[i];
+  }
+  if (state.programs < state.named.size()) state.named[state.programs++].name = name;
+  return state.named[state.programs - 1];
+}
+
+// The plan of a run that begins here has other faults.
+void ReachFunction() {
+  if (!IsFirstProcess()) return;
+  const Unnoticed unnoticed;
+  const uint64_t plans = TheWorld().plans;
+  AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
+  if (plans == TheWorld().plans) return;
+  const Caller caller = t_client;
+  const int error = errno;
+  SetClient(Caller::kNone);
+  g_world_client->plan.faults = FaultsOf(TheWorld()).faults;
+  g_world_client->faults_size = TheWorld().faults_size;
+  g_world_client->of_first.ReplaceFaults();
+  g_world_client->of_program.ReplaceFaults();
+  SetClient(caller);
+  errno = error;
+}
+
+void HookFunction() {
+  SnapshotState& snapshot = TheWorld().snapshot;
+  if (snapshot.function[0] == '\0' || HookEntry({snapshot.function.data()}, &ReachFunction)) return;
+  snapshot.obstacle = Obstacle::kNoFunction;
+}
+
+}  // namespace
+
+bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
+
+void CountCalls() {
+  World& world = TheWorld();
+  // env only starts the program.
+  if (IsFirstProcess() && !world.guest.exists() &&
+      program_invocation_short_name != std::string_view("env")) {
+    if (world.of_program.takes_notes) FindEdges();
+    HookFunction();
+    AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kMain));
+    AskStarter(kOpenGate);
+  }
+  char* const begin = reinterpret_cast<char*>(kWorldAddress);
+  auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
+  // Never destroyed: exit handlers and destructors are counted, too.
+  WorldClient& client = *new WorldClient{
+      .shared = *shared,
+      .trace = TraceWriter(shared, begin + kTraceAt + kTraceTextOffset, kTraceTextCapacity),
+      .program = OwnProgram(),
+      .traces = world.traces,
+      .lists_calls = world.lists_calls,
+      .plan = FaultsOf(world),
+      .faults_size = world.faults_size};
+  g_world_client = &client;
+  client.note_strikes = &NoteStrikesOfService;
+  // Each process draws other numbers for faults with a chance.
+  if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
+  ++client.program.processes;
+  client.of_first.Begin(client.plan);
+  client.of_program.Begin(client.plan, client.program.name);
+  for (Injector* const injector : {&client.of_first, &client.of_program}) {
+    injector->OnStrike(&OnStrike);
+  }
+  if (IsFirstProcess()) {
+    client.program.has_first = true;
+    const CallCounts& counts = world.of_program.counts;
+    client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
+    world.of_program.open_fds = shared->connections_left = 0;
+    shared->phase = ProgramPhase::kRuns;
+    ScheduleTurns(client.plan);
+    if (world.snapshot.place == SnapshotPlace::kFunction && world.snapshot.function[0] == '\0') {
+      client.before_connecting = &ReachFunction;
+    }
+  }
+  AtTrueEnd([](int /*status*/) {
+    if (g_world_client == nullptr) return;  // a guest that has left its world
+    NoteEnd();
+    if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
+  });
+  Thread& me = RunningThread();
+  me.last_words = reinterpret_cast<uint64_t>(&SayLastWords);
+  me.work = {};  // the dynamic linker takes no time
+  SetClient(Caller::kReal);
+}
+
+}  // namespace cmapsim::process

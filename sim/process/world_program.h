@@ -1,0 +1,14 @@
+// The calls of a program in a world (sim/world/world.h), for plans with faults of its host, and for
+// traces: counts them, lets faults strike, and notes them. Then they are real.
+//
+//   if (IsCountedInWorld()) CountCalls();   // before its main
+#pragma once
+
+namespace cmapsim::inline process {
+
+[[nodiscard]] bool IsCountedInWorld();
+
+// From now on this thread runs the program.
+void CountCalls();
+
+}  // namespace cmapsim::process
