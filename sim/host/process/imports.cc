@@ -1,13 +1,12 @@
 #include "sim/host/process/imports.h"
 
-#include <elf.h>
+#include <gelf.h>
 
 #include <algorithm>
 #include <cstdint>
-#include <cstring>
 #include <fstream>
 #include <map>
-#include <optional>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -105,103 +104,47 @@ bool Has(const std::string_view (&names)[n], std::string_view name) {
   return false;
 }
 
-// Reads parts of a file that may be truncated or malformed.
-class File {
- public:
-  explicit File(std::string_view bytes) : bytes_(bytes) {}
+// A section, and the strings that it refers to. libelf finds no entry in one that is not there.
+struct ElfTable {
+  Elf* elf = nullptr;
+  Elf_Data* entries = nullptr;
+  size_t names = 0;
 
-  template <typename T>
-  [[nodiscard]] std::optional<T> At(uint64_t offset) const {
-    if (offset > bytes_.size() || bytes_.size() - offset < sizeof(T)) return std::nullopt;
-    T value;
-    std::memcpy(&value, bytes_.data() + offset, sizeof value);
-    return value;
+  [[nodiscard]] std::string Name(size_t at) const {
+    const char* const name = elf_strptr(elf, names, at);
+    return name == nullptr ? "" : name;
   }
-  // Nothing if the part is not inside the file.
-  [[nodiscard]] std::optional<std::string_view> Part(uint64_t offset, uint64_t size) const {
-    if (offset > bytes_.size() || bytes_.size() - offset < size) return std::nullopt;
-    return bytes_.substr(offset, size);
-  }
-
- private:
-  std::string_view bytes_;
 };
 
-// A section and the strings that it refers to.
-struct Table {
-  std::string_view bytes;
-  std::string_view names;
-};
-
-std::string NameAt(std::string_view names, uint64_t at) {
-  if (at >= names.size()) return {};
-  names = names.substr(at);
-  return std::string(names.substr(0, names.find('\0')));
+ElfTable TableOf(Elf* elf, uint32_t type) {
+  for (Elf_Scn* section = nullptr; (section = elf_nextscn(elf, section)) != nullptr;) {
+    GElf_Shdr head;
+    if (gelf_getshdr(section, &head) == nullptr || head.sh_type != type) continue;
+    return {elf, elf_getdata(section, nullptr), head.sh_link};
+  }
+  return {};
 }
 
-// The sections that the dynamic linker reads. Only the symbols must be there.
-struct Sections {
-  Table symbols;
-  Table dynamic;
-  Table definitions;  // of symbol versions
-  std::string_view version_numbers;
-};
-
-tl::expected<Sections, std::string> FindSections(const File& file) {
-  const auto head = file.At<Elf64_Ehdr>(0);
-  if (!head || std::memcmp(head->e_ident, ELFMAG, SELFMAG) != 0) {
-    return tl::unexpected(std::string("it is no ELF file"));
-  }
-  if (head->e_ident[EI_CLASS] != ELFCLASS64 || head->e_machine != EM_X86_64) {
-    return tl::unexpected(std::string("it is not for x86-64"));
-  }
-  const auto section = [&](uint64_t index) -> std::optional<Elf64_Shdr> {
-    if (index >= head->e_shnum) return std::nullopt;
-    return file.At<Elf64_Shdr>(head->e_shoff + index * sizeof(Elf64_Shdr));
-  };
-  Sections found;
-  bool has_symbols = false;
-  for (uint64_t i = 0; i < head->e_shnum; ++i) {
-    const auto one = section(i);
-    if (!one) return tl::unexpected(std::string("its section headers are cut off"));
-    Table* const table = one->sh_type == SHT_DYNSYM       ? &found.symbols
-                         : one->sh_type == SHT_DYNAMIC    ? &found.dynamic
-                         : one->sh_type == SHT_GNU_verdef ? &found.definitions
-                                                          : nullptr;
-    if (table == nullptr && one->sh_type != SHT_GNU_versym) continue;
-    const auto names = section(one->sh_link);
-    if (!names) return tl::unexpected(std::string("its symbols have no names"));
-    const auto bytes = file.Part(one->sh_offset, one->sh_size);
-    const auto name_bytes = file.Part(names->sh_offset, names->sh_size);
-    if (!bytes || !name_bytes) return tl::unexpected(std::string("its symbols are cut off"));
-    has_symbols = has_symbols || one->sh_type == SHT_DYNSYM;
-    (table == nullptr ? found.version_numbers : table->bytes) = *bytes;
-    if (table != nullptr) table->names = *name_bytes;
-  }
-  if (!has_symbols) return tl::unexpected(std::string("it has no table of dynamic symbols"));
-  return found;
-}
-
-std::string SonameIn(const Table& dynamic) {
-  const File entries(dynamic.bytes);
-  for (uint64_t at = 0; const auto entry = entries.At<Elf64_Dyn>(at); at += sizeof(Elf64_Dyn)) {
-    if (entry->d_tag == DT_SONAME) return NameAt(dynamic.names, entry->d_un.d_val);
+std::string SonameIn(const ElfTable& dynamic) {
+  GElf_Dyn entry;
+  for (int i = 0; gelf_getdyn(dynamic.entries, i, &entry) != nullptr; ++i) {
+    if (entry.d_tag == DT_SONAME) return dynamic.Name(entry.d_un.d_val);
   }
   return {};
 }
 
 // The symbol versions by number, without the entry for the file's own name.
-std::map<uint16_t, std::string> VersionsIn(const Table& definitions) {
+std::map<uint16_t, std::string> VersionsIn(const ElfTable& definitions) {
   std::map<uint16_t, std::string> versions;
-  const File file(definitions.bytes);
-  uint64_t at = 0;
-  while (const auto one = file.At<Elf64_Verdef>(at)) {
-    const auto name = file.At<Elf64_Verdaux>(at + one->vd_aux);
-    if (name && (one->vd_flags & VER_FLG_BASE) == 0) {
-      versions[one->vd_ndx] = NameAt(definitions.names, name->vda_name);
+  GElf_Verdef one;
+  GElf_Verdaux name;
+  const auto fits = [](int64_t at) { return static_cast<int>(std::min<int64_t>(at, INT32_MAX)); };
+  for (int64_t at = 0; gelf_getverdef(definitions.entries, fits(at), &one); at += one.vd_next) {
+    if ((one.vd_flags & VER_FLG_BASE) == 0 &&
+        gelf_getverdaux(definitions.entries, fits(at + one.vd_aux), &name) != nullptr) {
+      versions[one.vd_ndx] = definitions.Name(name.vda_name);
     }
-    if (one->vd_next == 0) break;
-    at += one->vd_next;
+    if (one.vd_next == 0) break;
   }
   return versions;
 }
@@ -209,26 +152,39 @@ std::map<uint16_t, std::string> VersionsIn(const Table& definitions) {
 }  // namespace
 
 tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view bytes) {
-  const auto sections = FindSections(File(bytes));
-  if (!sections) return tl::unexpected(sections.error());
+  const auto wrong = [](const char* why) { return tl::unexpected(std::string(why)); };
+  std::string image(bytes);  // libelf may write to it
+  elf_version(EV_CURRENT);
+  const std::unique_ptr<Elf, int (*)(Elf*)> elf(elf_memory(image.data(), image.size()), &elf_end);
+  GElf_Ehdr head;
+  size_t sections = 0;
+  if (gelf_getehdr(elf.get(), &head) == nullptr) return wrong("it is no ELF file");
+  if (head.e_ident[EI_CLASS] != ELFCLASS64 || head.e_machine != EM_X86_64) {
+    return wrong("it is not for x86-64");
+  }
+  if (elf_getshdrnum(elf.get(), &sections) != 0 || sections < head.e_shnum) {
+    return wrong("its section headers are cut off");
+  }
+  const ElfTable symbols = TableOf(elf.get(), SHT_DYNSYM);
+  if (symbols.elf == nullptr) return wrong("it has no table of dynamic symbols");
+  if (symbols.entries == nullptr) return wrong("its symbols are cut off");
+  if (elf_strptr(elf.get(), symbols.names, 0) == nullptr) return wrong("its symbols have no names");
+
   DynamicSymbols out;
-  out.soname = SonameIn(sections->dynamic);
-  const std::map<uint16_t, std::string> versions = VersionsIn(sections->definitions);
+  out.soname = SonameIn(TableOf(elf.get(), SHT_DYNAMIC));
+  std::map<uint16_t, std::string> versions = VersionsIn(TableOf(elf.get(), SHT_GNU_verdef));
   for (const auto& [number, name] : versions) out.versions.push_back(name);
-  const File symbols(sections->symbols.bytes);
-  const File numbers(sections->version_numbers);
-  for (uint64_t i = 1; const auto symbol = symbols.At<Elf64_Sym>(i * sizeof(Elf64_Sym)); ++i) {
-    std::string name = symbol->st_name == 0 ? "" : NameAt(sections->symbols.names, symbol->st_name);
+  const ElfTable numbers = TableOf(elf.get(), SHT_GNU_versym);
+  GElf_Sym symbol;
+  for (int i = 1; gelf_getsym(symbols.entries, i, &symbol) != nullptr; ++i) {
+    std::string name = symbols.Name(symbol.st_name);
     if (name.empty()) continue;
-    if (symbol->st_shndx == SHN_UNDEF) {
-      out.imports.push_back(std::move(name));
-      continue;
-    }
-    out.exports.push_back(std::move(name));
+    (symbol.st_shndx == SHN_UNDEF ? out.imports : out.exports).push_back(std::move(name));
+    if (symbol.st_shndx == SHN_UNDEF) continue;
+    GElf_Versym number = 0;
+    gelf_getversym(numbers.entries, i, &number);
     // The highest bit hides a version from the linker.
-    const uint16_t number = numbers.At<uint16_t>(i * sizeof(uint16_t)).value_or(0) & 0x7fff;
-    const auto version = versions.find(number);
-    out.versions_of_exports.push_back(version == versions.end() ? "" : version->second);
+    out.versions_of_exports.push_back(versions[number & 0x7fff]);
   }
   return out;
 }
