@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/plan/yaml/plan_yaml.h"
+#include "tools/commands/program/test_rows.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/search/snapshot_program.h"
 
@@ -28,34 +29,8 @@ ServedProgram Serve(const std::string& program, const std::vector<std::string>& 
   return {OptionsOf(program, arguments), std::move(*isolation), bounds};
 }
 
-struct Row {
-  std::string name;
-  std::string program;
-  std::vector<std::string> arguments;
-  std::string plan;
-};
-
-const std::vector<Row>& Rows() {
-  static const auto* const rows = new std::vector<Row>{
-      {"lists", "/usr/sbin/corosync-cmapctl", {}, ""},
-      {"fails",
-       "/usr/sbin/corosync-cmapctl",
-       {"-g", "totem.version"},
-       "faults: [{fault: host.malloc.errno, errno: ENOMEM, nth: 9}]\n"},
-      {"tracks",
-       "/usr/sbin/corosync-cmapctl",
-       {"-t", "a."},
-       "transport: socket\nsteps: [{op: set, by: peer, after: 1h, key: a.b, value: uint8:1}, "
-       "{op: service, action: kill, after: 2h}]\n"},
-      {"watches",
-       "fixtures/programs/wrong/watcher_right",
-       {},
-       "steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"}};
-  return *rows;
-}
-
 TEST(ServedProgram, ForkedRunsHaveTheTraceOfThoseFromTheStart) {
-  for (const Row& row : Rows()) {
+  for (const ProgramRow& row : ProgramRows()) {
     SCOPED_TRACE(row.name);
     const auto plan = ParsePlan("cmapsim: 1\nhorizon: 3h\nclock: {reading: 1ns}\n" + row.plan, "");
     ASSERT_TRUE(plan) << plan.error();
@@ -101,47 +76,24 @@ TEST(ServedProgram, RunsInOneProcessDoNotSeeEachOther) {
   }
 }
 
-struct SnapshotRow {
-  std::string name;
-  std::string program;
-  std::vector<std::string> arguments;
-  std::string snapshot;
-  int64_t before = 0;  // at least this many faults strike before the snapshot
-};
-
-// Each fault strikes at its first points, and some of these come before the snapshot.
 TEST(SnapshotProgram, RunsFromTheMiddleHaveTheTraceOfThoseFromMain) {
-  const std::vector<SnapshotRow> rows = {
-      {"gets", "/usr/sbin/corosync-cmapctl", {"-g", "totem.version"}, "first-cmap-call"},
-      {"watches", "fixtures/programs/wrong/watcher_right", {}, "first-cmap-call"},
-      {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
-  const std::vector<std::string> faults = {
-      "fault: host.malloc.errno, errno: ENOMEM", "fault: host.clock.jump, jump: 1h",
-      "fault: host.poll.delay, delay: 5s", "fault: service.reply.error, error: CS_ERR_TRY_AGAIN"};
-  for (const SnapshotRow& row : rows) {
+  for (const SnapshotRow& row : SnapshotRows()) {
     SCOPED_TRACE(row.name);
     const ProgramOptions options = OptionsOf(row.program, row.arguments);
     auto forked = ServePrograms(options, 1, {}, row.snapshot);
     auto from_main = ServePrograms(options, 1, {}, "main");
     ASSERT_TRUE(forked && from_main);
-    for (int nth = 1; nth <= 8; ++nth) {
-      for (const std::string& fault : faults) {
-        SCOPED_TRACE(fault + " nth " + std::to_string(nth));
-        const auto plan = ParsePlan(
-            "cmapsim: 1\nhorizon: 3h\nclock: {reading: 1ns}\n"
-            "steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"
-            "faults: [{" +
-                fault + ", nth: " + std::to_string(nth) + "}]\n",
-            "");
-        ASSERT_TRUE(plan) << plan.error();
-        const auto expected = from_main->front()->Run(*plan);
-        const auto run = forked->front()->Run(*plan);
-        ASSERT_TRUE(expected && run);
-        EXPECT_EQ(run->trace, expected->trace);
-        EXPECT_EQ(run->output, expected->output);
-        EXPECT_EQ(run->errors, expected->errors);
-        EXPECT_EQ(run->keys, expected->keys);
-      }
+    for (const std::string& faults : EarlyFaults()) {
+      SCOPED_TRACE(faults);
+      const auto plan = ParsePlan("cmapsim: 1\nhorizon: 3h\nclock: {reading: 1ns}\n" + faults, "");
+      ASSERT_TRUE(plan) << plan.error();
+      const auto expected = from_main->front()->Run(*plan);
+      const auto run = forked->front()->Run(*plan);
+      ASSERT_TRUE(expected && run);
+      EXPECT_EQ(run->trace, expected->trace);
+      EXPECT_EQ(run->output, expected->output);
+      EXPECT_EQ(run->errors, expected->errors);
+      EXPECT_EQ(run->keys, expected->keys);
     }
     const SnapshotProgram::Where& where = forked->front()->where();
     EXPECT_EQ(where.obstacle, "");
@@ -173,14 +125,8 @@ TEST(SnapshotProgram, RunsFromMainIfNoSnapshotIsPossible) {
   }
 }
 
-// Scripts that could harm the process that runs them, each with its expected ending.
 TEST(ServedProgram, SurvivesHarmfulPrograms) {
-  const std::vector<std::pair<std::string, std::string>> rows = {
-      {"while :; do :; done", "hang"},
-      {"sleep 100 & sleep 100 & exit 3", "exit 3"},
-      {"while :; do echo 0123456789012345678901234567890123456789; done", "limit output"},
-      {"kill -SEGV $$", "crash SIGSEGV"}};
-  for (const auto& [script, ending] : rows) {
+  for (const auto& [script, ending] : HarmfulScripts()) {
     SCOPED_TRACE(script);
     ServedProgram shell =
         Serve("/bin/sh", {"-c", script}, {.cpu_seconds = 1, .output_bytes = 1 << 16});

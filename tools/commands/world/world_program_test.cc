@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/plan/yaml/plan_yaml.h"
+#include "tools/commands/program/test_rows.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -47,38 +48,14 @@ ProgramOutcome ExpectAsAfresh(WorldProgram& program, const Plan& plan, int times
   return fresh.value_or(ProgramOutcome());
 }
 
-struct Row {
-  std::string name;
-  std::string program;
-  std::vector<std::string> arguments;
-  std::string plan;
-};
-
-const std::vector<Row>& Rows() {
-  static const auto* const rows = new std::vector<Row>{
-      {"lists", "/usr/sbin/corosync-cmapctl", {}, ""},
-      {"fails",
-       "/usr/sbin/corosync-cmapctl",
-       {"-g", "totem.version"},
-       "faults: [{fault: host.malloc.errno, errno: ENOMEM, nth: 9}]\n"},
-      {"tracks",
-       "/usr/sbin/corosync-cmapctl",
-       {"-t", "a."},
-       "transport: socket\nsteps: [{op: set, by: peer, after: 1h, key: a.b, value: uint8:1}, "
-       "{op: service, action: kill, after: 2h}]\n"},
-      {"watches",
-       "fixtures/programs/wrong/watcher_right",
-       {},
-       "steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"},
+TEST(WorldProgram, RunsFromMainAreAsInANewWorld) {
+  std::vector<ProgramRow> rows = ProgramRows();
+  rows.push_back(
       {"reads",
        "/bin/sh",
        {"-c", "read a; cd /run; echo $a >>f; cat f; corosync-cmapctl -s a.b u8 $a; sleep 9 &"},
-       "steps: [{op: input, value: 'string:\"7\"'}]\n"}};
-  return *rows;
-}
-
-TEST(WorldProgram, RunsFromMainAreAsInANewWorld) {
-  for (const Row& row : Rows()) {
+       "steps: [{op: input, value: 'string:\"7\"'}]\n"});
+  for (const ProgramRow& row : rows) {
     SCOPED_TRACE(row.name);
     const auto program = Make(row.program, row.arguments);
     ExpectAsAfresh(*program, PlanOf(row.plan), 3);
@@ -116,33 +93,13 @@ TEST(WorldProgram, AProgramThatCannotGoBackStartsAnew) {
   EXPECT_EQ(program->RunsFrom(kService), 3);
 }
 
-struct SnapshotRow {
-  std::string name;
-  std::string program;
-  std::vector<std::string> arguments;
-  std::string snapshot;
-  int64_t before = 0;  // at least this many faults strike before the snapshot
-};
-
-// Each fault strikes at its first points, and some of these come before the snapshot.
 TEST(WorldProgram, RunsFromTheMiddleAreAsInANewWorld) {
-  const std::vector<SnapshotRow> rows = {
-      {"gets", "/usr/sbin/corosync-cmapctl", {"-g", "totem.version"}, "first-cmap-call"},
-      {"watches", "fixtures/programs/wrong/watcher_right", {}, "first-cmap-call"},
-      {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
-  const std::vector<std::string> faults = {
-      "fault: host.malloc.errno, errno: ENOMEM", "fault: host.clock.jump, jump: 1h",
-      "fault: host.poll.delay, delay: 5s", "fault: service.reply.error, error: CS_ERR_TRY_AGAIN"};
-  for (const SnapshotRow& row : rows) {
+  for (const SnapshotRow& row : SnapshotRows()) {
     SCOPED_TRACE(row.name);
     const auto program = Make(row.program, row.arguments, row.snapshot);
-    for (int nth = 1; nth <= 8; ++nth) {
-      for (const std::string& fault : faults) {
-        SCOPED_TRACE(fault + " nth " + std::to_string(nth));
-        ExpectAsAfresh(*program, PlanOf("steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"
-                                        "faults: [{" +
-                                        fault + ", nth: " + std::to_string(nth) + "}]\n"));
-      }
+    for (const std::string& faults : EarlyFaults()) {
+      SCOPED_TRACE(faults);
+      ExpectAsAfresh(*program, PlanOf(faults));
     }
     EXPECT_EQ(program->WhySlow(), "");
     EXPECT_GT(program->RunsFrom(kFunction), 16);
@@ -168,14 +125,9 @@ TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
   }
 }
 
-// Scripts that could harm the process that runs them, each with its expected ending.
 TEST(WorldProgram, SurvivesHarmfulPrograms) {
-  const std::vector<std::pair<std::string, std::string>> rows = {
-      {"while :; do :; done", "hang"},
-      {"sleep 100 & sleep 100 & exit 3", "exit 3"},
-      {"while :; do echo 0123456789012345678901234567890123456789; done", "limit output"},
-      {"kill -KILL $$", "crash SIGKILL"},
-      {"kill -SEGV $$", "crash SIGSEGV"}};
+  auto rows = HarmfulScripts();
+  rows.emplace_back("kill -KILL $$", "crash SIGKILL");
   for (const auto& [script, ending] : rows) {
     SCOPED_TRACE(script);
     const auto shell =
