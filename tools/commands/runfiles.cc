@@ -122,16 +122,4 @@ std::optional<std::string> FindCorosync() {
   return FindInPath("corosync", ":/usr/sbin:/usr/local/sbin");
 }
 
-std::string CorosyncVersion(const std::string& corosync, const std::string& library_folder) {
-  std::vector<std::string> environment;
-  if (!library_folder.empty()) environment.push_back("LD_LIBRARY_PATH=" + library_folder);
-  // Corosync Cluster Engine, version '3.1.7'
-  const std::string text = OutputOf({corosync, "-v"}, environment).value_or("");
-  const size_t begin = text.find("version '");
-  if (begin == std::string::npos) return {};
-  const size_t first = begin + std::string_view("version '").size();
-  const size_t end = text.find('\'', first);
-  return end == std::string::npos ? std::string() : text.substr(first, end - first);
-}
-
 }  // namespace cmapsim::tools

@@ -43,8 +43,4 @@ inline constexpr std::string_view kWorldFirstProcess = "sim/world/first_process"
 // Searches PATH and also /usr/sbin, which is usually only in an administrator's PATH.
 [[nodiscard]] std::optional<std::string> FindCorosync();
 
-// The version that `corosync -v` prints, such as "3.1.7". Empty if it prints none.
-[[nodiscard]] std::string CorosyncVersion(const std::string& corosync,
-                                          const std::string& library_folder);
-
 }  // namespace cmapsim::tools

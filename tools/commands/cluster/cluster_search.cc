@@ -15,6 +15,7 @@
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/targets/daemon/daemon.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/duration_problem.h"
@@ -184,7 +185,7 @@ class Searcher {
   void Describe() {
     const RealCorosync& first = builds_.first;
     results_.daemon = first.daemon();
-    results_.version = CorosyncVersion(first.daemon(), first.libraries());
+    results_.version = CorosyncVersion(first.daemon(), first.libraries()).value_or("");
     results_.sha256 = builds_.sha256;
     results_.cmapsim = kVersion;
     results_.seed = search_.seed;

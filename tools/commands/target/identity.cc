@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/targets/daemon/daemon.h"
 #include "sim/core/process/process.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/target/library.h"
@@ -123,8 +124,7 @@ Identity IdentityOf(const TestSetup& setup, bool live, std::string command) {
       file.version = setup.service.version;
     }
     if (file.role != "corosync") continue;
-    const std::string said = CorosyncVersion(file.path, setup.corosync_library_dir);
-    if (!said.empty()) file.version = said;
+    file.version = CorosyncVersion(file.path, setup.corosync_library_dir).value_or(file.version);
   }
   return identity;
 }

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/targets/daemon/daemon.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/driver/driver_target.h"
 #include "conformance/targets/live/live_target.h"
@@ -221,7 +222,8 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
     if (!options.served) OptionsOfDaemon() = DaemonWords(bench);
     // A library without a package is assumed to be from the daemon's build.
     if (options.versioned && bench.library.version.empty()) {
-      bench.library.version = CorosyncVersion(bench.corosync, bench.corosync_library_dir);
+      bench.library.version =
+          CorosyncVersion(bench.corosync, bench.corosync_library_dir).value_or("");
     }
   } else {
     bench.corosync = FindCorosync().value_or("");
