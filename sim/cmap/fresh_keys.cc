@@ -6,10 +6,27 @@
 #include "sim/plan/fresh_corosync.h"
 
 namespace cmapsim::cmap {
+namespace {
 
-const KeyTable& FreshCorosyncKeys() {
-  static const KeyTable table(FreshFirstKeys(), FreshReadOnlyPrefixes(), FreshReadOnlyKeys());
-  return table;
+KeyTable FreshWith(std::vector<FirstKey> added, CorosyncRelease release) {
+  std::vector<FirstKey> all = FreshFirstKeys(release);
+  std::move(added.begin(), added.end(), std::back_inserter(all));
+  return KeyTable(all, FreshReadOnlyPrefixes(), FreshReadOnlyKeys(release), release);
+}
+
+}  // namespace
+
+const KeyTable& FreshCorosyncKeys(CorosyncRelease release) {
+  static const KeyTable usual = FreshWith({}, kUsualRelease);
+  if (release == kUsualRelease) return usual;  // most processes need no other
+  static const std::vector<KeyTable> all = [] {
+    std::vector<KeyTable> tables;
+    for (size_t i = 0; i < ReleaseTable().size(); ++i) {
+      tables.push_back(FreshWith({}, static_cast<CorosyncRelease>(i)));
+    }
+    return tables;
+  }();
+  return all[static_cast<size_t>(release)];
 }
 
 KeyTable FirstKeysOf(const Plan& plan) {
@@ -19,12 +36,11 @@ KeyTable FirstKeysOf(const Plan& plan) {
                  [](const FirstKey& key) { return key.map == kIcmap; });
   };
   if (plan.keys) take(*plan.keys);
-  if (!keys.empty() || (plan.keys && plan.keys->empty())) return KeyTable(std::move(keys), {});
+  if (!keys.empty() || (plan.keys && plan.keys->empty()))
+    return KeyTable(std::move(keys), {}, {}, plan.corosync);
   take(plan.added_keys);
-  if (keys.empty()) return FreshCorosyncKeys();
-  std::vector<FirstKey> all = FreshFirstKeys();
-  std::move(keys.begin(), keys.end(), std::back_inserter(all));
-  return KeyTable(std::move(all), FreshReadOnlyPrefixes(), FreshReadOnlyKeys());
+  if (keys.empty()) return FreshCorosyncKeys(plan.corosync);
+  return FreshWith(std::move(keys), plan.corosync);
 }
 
 }  // namespace cmapsim::cmap

@@ -43,9 +43,7 @@ class OrdinaryMap final : public Map {
 
 struct Service::Impl {
   Impl(Service& service, const KeyTable& first_keys)
-      : icmap(service, first_keys, connections), stats(connections) {
-    configuration.Begin(first_keys);
-  }
+      : icmap(service, first_keys, connections), stats(connections) {}
 
   Map& MapOf(int32_t map) { return map == kStatsMap ? static_cast<Map&>(stats) : icmap; }
 
@@ -65,6 +63,7 @@ struct Service::Impl {
     return connection;
   }
 
+  const ReleaseRow* release = nullptr;
   Connections connections;
   OrdinaryMap icmap;
   StatsMap stats;
@@ -72,7 +71,9 @@ struct Service::Impl {
   CheckSequence checks;
 };
 
-Service::Service(const KeyTable& first_keys) : impl_(std::make_unique<Impl>(*this, first_keys)) {}
+Service::Service(const KeyTable& first_keys) : impl_(std::make_unique<Impl>(*this, first_keys)) {
+  Restart(first_keys);
+}
 
 Service::~Service() = default;
 
@@ -86,10 +87,11 @@ void Service::Reset(const KeyTable& first_keys) {
 }
 
 void Service::Restart(const KeyTable& first_keys) {
+  impl_->release = &first_keys.release();
   impl_->icmap.Reset(first_keys);
   impl_->icmap.own_trackers.Clear();
   impl_->configuration.Begin(first_keys);
-  impl_->stats.Restart();
+  impl_->stats.Restart(release());
   impl_->connections.Clear();
 }
 
@@ -239,6 +241,8 @@ void Service::CountMessage(std::string_view key) {
   change.old_value = {};
   impl_->icmap.Announce(change);
 }
+
+const ReleaseRow& Service::release() const { return *impl_->release; }
 
 Configuration& Service::configuration() { return impl_->configuration; }
 

@@ -8,10 +8,11 @@
 //   // Notifies connection 1 before it returns:
 //   CsError e = service.Set(1, "test.a", ValueType::kUInt8, bytes);
 //
-// The service behaves like the ordinary map ("icmap") of corosync 3.1.7: as its manual pages say
-// and, where they say nothing, as the daemon was observed to behave. The .cc names each such
-// observation. Errors are the numbers of cs_error_t. Not thread-safe. Reset() goes back to the
-// first keys and keeps the memory, so that a service can be reused.
+// The service behaves like corosync: as its manual pages say and, where they say nothing, as the
+// daemon was observed to behave. The .cc names each such observation. They are of 3.1.7, and hold for
+// later versions unless release() says otherwise. Errors are the numbers of cs_error_t. Not
+// thread-safe. Reset() goes back to the first keys and keeps the memory, so that a service can be
+// reused.
 #pragma once
 
 #include <cstdint>
@@ -92,6 +93,8 @@ class Service {
   // The value of a key in the ordinary map, valid until the next change.
   [[nodiscard]] std::optional<ValueView> Peek(std::string_view key) const;
 
+  // The version that the first keys belong to.
+  [[nodiscard]] const ReleaseRow& release() const;
   // The file that a reload reads again (cluster/cluster.h).
   [[nodiscard]] Configuration& configuration();
 

@@ -47,8 +47,9 @@ bool KeyBefore(std::string_view a, std::string_view b) {
 }
 
 KeyTable::KeyTable(std::vector<FirstKey> keys, std::vector<std::string> read_only_prefixes,
-                   std::vector<std::string> read_only_keys) {
+                   std::vector<std::string> read_only_keys, CorosyncRelease release) {
   Content content;
+  content.release = release;
   content.entries = MakeEntries(std::move(keys));
   content.read_only_prefixes = std::move(read_only_prefixes);
   content.read_only_keys = std::move(read_only_keys);

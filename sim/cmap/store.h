@@ -37,7 +37,9 @@ class KeyTable {
   // Sorts the keys in the map's order of iteration. Of two entries with one key, the later one
   // wins. `read_only_keys` need not exist.
   KeyTable(std::vector<FirstKey> keys, std::vector<std::string> read_only_prefixes,
-           std::vector<std::string> read_only_keys = {});
+           std::vector<std::string> read_only_keys = {}, CorosyncRelease release = kUsualRelease);
+  // The corosync that begins with these keys.
+  [[nodiscard]] const ReleaseRow& release() const { return RowOf(content_->release); }
   [[nodiscard]] const std::vector<Entry>& entries() const { return content_->entries; }
   // Keys that do not exist can be read-only too.
   [[nodiscard]] bool IsReadOnly(std::string_view key) const { return content_->IsReadOnly(key); }
@@ -47,6 +49,7 @@ class KeyTable {
   struct Content {
     [[nodiscard]] bool IsReadOnly(std::string_view key) const;
 
+    CorosyncRelease release = kUsualRelease;
     std::vector<Entry> entries;
     std::vector<std::string> read_only_prefixes;
     std::vector<std::string> read_only_keys;  // sorted
@@ -55,9 +58,9 @@ class KeyTable {
   std::shared_ptr<const Content> content_;
 };
 
-// The first keys of a fresh single-node corosync 3.1.7 (recorded; see sim/plan/fresh_corosync.h),
-// with its read-only keys.
-[[nodiscard]] const KeyTable& FreshCorosyncKeys();
+// The first keys of a fresh single-node corosync (recorded; see sim/plan/fresh_corosync.h), with its
+// read-only keys.
+[[nodiscard]] const KeyTable& FreshCorosyncKeys(CorosyncRelease release = kUsualRelease);
 
 // The first keys that a plan gives to the ordinary map. If the plan gives none, those of a fresh
 // corosync.

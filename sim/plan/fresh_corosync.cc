@@ -31,19 +31,27 @@ std::vector<std::string> NamesOf(RowKind kind) {
 
 }  // namespace
 
-std::vector<FirstKey> FreshFirstKeys() {
+std::vector<FirstKey> FreshFirstKeys(CorosyncRelease release) {
   std::vector<FirstKey> keys;
-  for (const RecordedRow& row : kRecording) {
-    if (row.kind != RowKind::kFirstKey) continue;
-    std::optional<Value> value = ParseValue(row.value);
+  const auto add = [&keys](std::string_view key, std::string_view text) {
+    std::optional<Value> value = ParseValue(text);
     if (!value) std::abort();  // the recording is damaged
-    keys.push_back({row.key, std::move(*value), false});
+    keys.push_back({std::string(key), std::move(*value), false});
+  };
+  for (const RecordedRow& row : kRecording) {
+    if (row.kind == RowKind::kFirstKey) add(row.key, row.value);
   }
+  for (const auto& [key, value] : RowOf(release).new_keys) add(key, value);
   return keys;
 }
 
 std::vector<std::string> FreshReadOnlyPrefixes() { return NamesOf(RowKind::kReadOnlyPrefix); }
 
-std::vector<std::string> FreshReadOnlyKeys() { return NamesOf(RowKind::kReadOnlyKey); }
+std::vector<std::string> FreshReadOnlyKeys(CorosyncRelease release) {
+  std::vector<std::string> keys = NamesOf(RowKind::kReadOnlyKey);
+  std::erase(keys, RowOf(kUsualRelease).fixed_key);
+  keys.emplace_back(RowOf(release).fixed_key);
+  return keys;
+}
 
 }  // namespace cmapsim::plan

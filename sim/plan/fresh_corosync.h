@@ -1,11 +1,11 @@
-// The keys of a fresh single-node corosync 3.1.7, as data: a plan without `keys` begins with them.
+// The keys of a fresh single-node corosync, as data: a plan without `keys` begins with them.
 //
-//   for (const FirstKey& key : FreshFirstKeys()) Use(key.key, key.value);
+//   for (const FirstKey& key : FreshFirstKeys(plan.corosync)) Use(key.key, key.value);
 //   for (const std::string& prefix : FreshReadOnlyPrefixes()) ...
 //
-// fresh_corosync_3_1_7.inc is a recording of a daemon (fixtures/first_keys). The simulated service
-// builds its map from it. The judge of sweeps takes from it which values a run may show. The two
-// share no other code.
+// fresh_corosync_3_1_7.inc is a recording of a daemon (fixtures/first_keys); corosync/releases.h has
+// what later versions change. The simulated service builds its map from them. The judge of sweeps
+// takes from them which values a run may show. The two share no other code.
 #pragma once
 
 #include <string>
@@ -15,12 +15,12 @@
 
 namespace cmapsim::inline plan {
 
-// The keys keep the order of the recording. Strings have no NUL at their end, as in plans. The two
-// functions below say which keys are read-only.
-[[nodiscard]] std::vector<FirstKey> FreshFirstKeys();
+// Strings have no NUL at their end, as in plans. The two functions below say which keys are
+// read-only.
+[[nodiscard]] std::vector<FirstKey> FreshFirstKeys(CorosyncRelease release);
 
 // Read-only keys and prefixes. Some of these keys do not exist at first.
 [[nodiscard]] std::vector<std::string> FreshReadOnlyPrefixes();
-[[nodiscard]] std::vector<std::string> FreshReadOnlyKeys();
+[[nodiscard]] std::vector<std::string> FreshReadOnlyKeys(CorosyncRelease release);
 
 }  // namespace cmapsim::plan

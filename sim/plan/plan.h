@@ -46,6 +46,7 @@
 
 #include "sim/core/time.h"
 #include "sim/core/value.h"
+#include "sim/plan/corosync/releases.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
 
@@ -204,8 +205,10 @@ struct Schedule {
 struct Plan {
   uint64_t seed = 0;
   Transport transport = Transport::kShm;
-  // The first keys. Nothing = those of a fresh single-node corosync 3.1.7. Statistics in this list
-  // are added to the fresh statistics.
+  // What the simulated service is like. A real daemon stays what it is.
+  CorosyncRelease corosync = kUsualRelease;
+  // The first keys. Nothing = those of a fresh single-node corosync. Statistics in this list are
+  // added to the fresh statistics.
   std::optional<std::vector<FirstKey>> keys;
   // Keys that are added to the fresh first keys, or replace some of them. Only without `keys`.
   std::vector<FirstKey> added_keys;

@@ -67,10 +67,10 @@ auto MembersOf(Is<Schedule> auto& schedule) {
   return std::tie(one_in, switches);
 }
 auto MembersOf(Is<Plan> auto& plan) {
-  auto& [seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
+  auto& [seed, transport, corosync, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
          clock_reading_ns] = plan;
   return std::tie(seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-                  clock_reading_ns);
+                  clock_reading_ns, corosync);
 }
 
 // Calls `use(bit, member, default)` for each member.
@@ -128,6 +128,9 @@ bool IsKnown(Op op) { return static_cast<size_t>(op) < kOperations.size(); }
 bool IsKnown(Actor by) { return by <= Actor::kService; }
 bool IsKnown(ServiceAction action) { return action <= ServiceAction::kStart; }
 bool IsKnown(Transport transport) { return transport <= Transport::kSocket; }
+bool IsKnown(CorosyncRelease release) {
+  return static_cast<size_t>(release) < ReleaseTable().size();
+}
 bool IsKnown(FaultKind kind) { return static_cast<size_t>(kind) < kFaultKindCount; }
 bool IsKnown(LibcCall call) { return call <= LibcCall::kCount; }
 bool IsKnown(ValueType) { return true; }  // clients may pass any number

@@ -203,6 +203,7 @@ Gen<Plan> GenPlan() {
     Plan plan;
     plan.seed = *gen::arbitrary<uint64_t>();
     plan.transport = static_cast<Transport>(*gen::inRange(0, 2));
+    plan.corosync = static_cast<CorosyncRelease>(*gen::inRange<size_t>(0, ReleaseTable().size()));
     plan.horizon_ns = *gen::inRange<Nanos>(1, 1000) * *gen::element<Nanos>(1, kSecond, kHour);
     if (*gen::arbitrary<bool>()) {
       plan.clock_reading_ns = *gen::inRange<Nanos>(0, kMaxClockReading + 1);

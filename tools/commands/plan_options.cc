@@ -3,8 +3,10 @@
 #include <utility>
 
 #include "conformance/cluster/plan_text.h"
+#include "conformance/targets/daemon/daemon.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/read_file.h"
+#include "tools/commands/runfiles.h"
 #include "tools/commands/world/real_corosync.h"
 
 namespace cmapsim::inline tools {
@@ -29,6 +31,12 @@ ErrorOr<void> CheckPlan(const Plan& plan, const std::string& file) {
   return {};
 }
 
+ErrorOr<std::string> VersionOfInstalled() {
+  const auto daemon = FindCorosync();
+  if (!daemon) return Error("no corosync is installed");
+  return CorosyncVersion(*daemon);
+}
+
 }  // namespace
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options) {
@@ -47,7 +55,7 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
 ErrorOr<Plan> ReadPlan(const std::string& path) {
   const auto text = ReadFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
-  auto plan = ParsePlan(*text, path);
+  auto plan = ParsePlan(*text, path, VersionOfInstalled);
   if (plan || !IsClusterPlan(*text)) return plan;
   return Error(path + ": is a cluster's plan; expected `cmapsim cluster`, or --cluster");
 }
@@ -84,6 +92,11 @@ OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, co
       options.service.empty() ? "--corosync: " : "--service=" + options.service + ": ";
   if (IsOnlySimulated(plan)) {
     return Error(option + options.plan + std::string(kOnlySimulated));
+  }
+  if (options.service == "served" && plan.corosync != kUsualRelease) {
+    return Error(option + options.plan + " names corosync " +
+                 std::string(RowOf(plan.corosync).version) + ", and this service is always " +
+                 std::string(RowOf(kUsualRelease).version) + "; expected --service=sim");
   }
   if (!bench.no_live.empty()) return Error(option + bench.no_live);
   return bench.OpenLive(plan.transport);

@@ -333,7 +333,7 @@ class RunJudging {
 
 RunJudge::RunJudge(const Plan& plan, const RunRecord& baseline)
     : baseline_(baseline), steps_(plan) {
-  for (const FirstKey& key : plan.keys ? *plan.keys : FreshFirstKeys()) {
+  for (const FirstKey& key : plan.keys ? *plan.keys : FreshFirstKeys(plan.corosync)) {
     AddValue(key.key, key.value.type, key.value.bytes, values_, sizes_);
   }
   for (const FirstKey& key : plan.added_keys) {

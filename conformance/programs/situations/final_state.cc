@@ -91,7 +91,7 @@ bool MakeFirst(const Step& step, Plan& plan) {
   std::erase_if(keys, is_it);
   if (step.op == Op::kSet) keys.push_back({*step.key, *step.value, false, step.map});
   if (step.op == Op::kSet || plan.keys) return true;
-  const std::vector<FirstKey> fresh = FreshFirstKeys();
+  const std::vector<FirstKey> fresh = FreshFirstKeys(plan.corosync);
   return std::ranges::none_of(fresh, is_it);
 }
 

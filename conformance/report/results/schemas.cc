@@ -279,6 +279,12 @@ Json FirstKeys() {
                         {"key", "value"}));
 }
 
+Json ReleaseSchema() {
+  std::vector<std::string_view> words = {"installed"};
+  for (const ReleaseRow& row : ReleaseTable()) words.push_back(row.version);
+  return AnyOf({Words(words), {{"type", "string"}, {"pattern", "^(v[0-9.]+|v?[0-9.]+[-+].*)$"}}});
+}
+
 // An id, alone or with its parameter: "handle.finalized(cmap_set)".
 Json SituationSchema() {
   Json alone = Json::array();
@@ -303,6 +309,7 @@ std::string PlanSchema() {
         Described(Ref("handle"), "What the host's random numbers start from; 0 by default.")},
        {"transport",
         Described({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
+       {"corosync", Described(ReleaseSchema(), "The version that the simulated service is like.")},
        {"horizon", Described(Ref("duration"), "When a run that only waits ends as a stall.")},
        {"clock", Described(Object({{"reading", Ref("duration")}}, {"reading"}),
                            "How far each reading of a clock moves virtual time.")},

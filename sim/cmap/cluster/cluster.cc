@@ -4,12 +4,12 @@
 #include <cstdlib>
 #include <iterator>
 #include <set>
-#include <span>
 #include <utility>
 
 #include "sim/cmap/configuration/configuration.h"
 #include "sim/cmap/configuration/totem_settings.h"
 #include "sim/cmap/rules.h"
+#include "sim/core/text.h"
 #include "sim/core/value.h"
 
 namespace cmapsim::cmap {
@@ -17,25 +17,27 @@ namespace {
 
 constexpr std::string_view kLocalNode = "nodelist.local_node_pos";
 constexpr std::string_view kLinks = "totem.interface.";
+constexpr std::string_view kTokenTimeout = "runtime.config.totem.token";
+constexpr uint32_t kFirstPort = 5405;  // of link 0
 
 // The sections from which a reload deletes what corosync.conf lacks, in this order.
 constexpr std::string_view kSections[] = {"logging.", "totem.",         "nodelist.",
                                           "quorum.",  "uidgid.config.", "nozzle."};
 
-// A reload does not change these keys: they need a restart.
+// A reload does not change these keys: they need a restart. ReleaseRow has one more.
 constexpr std::string_view kFixed[] = {"quorum.provider",    "system.allow_knet_handle_fallback",
                                        "system.priority",    "system.move_to_root_cgroup",
                                        "system.qb_ipc_type", "system.sched_rr",
                                        "system.state_dir",   "totem.cluster_name",
                                        "totem.ip_version",   "totem.netmtu",
-                                       "totem.rrp_mode",     "totem.threads",
-                                       "totem.transport",    "totem.version"};
+                                       "totem.threads",      "totem.transport",
+                                       "totem.version"};
 
 void SetNumber(Service& service, std::string_view key, ValueType type, int64_t number) {
   service.SetByService(kIcmap, key, type, Value::Integer(type, number).bytes);
 }
 
-// Carries out what the daemon does to its map at a reload (cfg.c, 3.1.7).
+// Carries out what the daemon does to its map at a reload (cfg.c).
 class Reloading {
  public:
   explicit Reloading(Service& service) : service_(service), file_(service.configuration()) {}
@@ -44,14 +46,23 @@ class Reloading {
     for (const char* const way : {"tx", "rx"}) {
       service_.CountMessage(std::string("runtime.services.cfg.3.") + way);
     }
+    const ReleaseRow& release = service_.release();
+    if (release.reload_deletes_error)
+      service_.DeleteByService(kIcmap, "config.reload_error_message");
     SetNumber(service_, "config.totemconfig_reload_in_progress", ValueType::kUInt8, 1);
     SetNumber(service_, "config.reload_in_progress", ValueType::kUInt8, 1);
     for (const std::string_view section : kSections) DeleteIn(section);
-    // The ping times follow from the token timeout before the reload. So they are one reload late.
-    SetPingTimes();
+    // These follow from the token timeout before the reload. So they are one reload late.
+    if (!release.pings_follow_at_once) SetEach(PingTimes(service_.Peek(kTokenTimeout)));
     const auto settings = Settings();
     const bool accepted = AreAccepted(settings);
-    if (accepted) CopyFile(settings, kFixed);
+    if (accepted) {
+      Configuration::Keys keys = NewKeys(settings);
+      for (const std::string_view fixed : kFixed) DropIfChanged(fixed, keys);
+      DropIfChanged(release.fixed_key, keys);
+      if (release.pings_follow_at_once) AddPingTimes(keys);
+      SetEach(keys);
+    }
     const auto status = static_cast<int64_t>(accepted ? CsError::kOk : CsError::kInvalidParam);
     SetNumber(service_, "config.reload_status", ValueType::kInt32, status);
     SetNumber(service_, "config.totemconfig_reload_in_progress", ValueType::kUInt8, 0);
@@ -61,8 +72,8 @@ class Reloading {
   // What a daemon does that starts with this file.
   void Start() {
     for (const std::string_view section : kSections) DeleteIn(section);
-    CopyFile(Settings(), {});
-    SetPingTimes();
+    SetEach(NewKeys(Settings()));
+    SetEach(PingTimes(service_.Peek(kTokenTimeout)));
     const auto place = file_.LocalNode();
     for (const std::string& link : Links()) {
       const auto address =
@@ -70,6 +81,7 @@ class Reloading {
                 : std::nullopt;
       const std::string key = std::string(kLinks) + link + ".bindnetaddr";
       if (address) service_.SetByService(kIcmap, key, address->type, address->bytes);
+      SetPort(link);
     }
   }
 
@@ -103,9 +115,11 @@ class Reloading {
                          file_.CountNodes());
   }
 
-  void SetPingTimes() {
-    const auto token = service_.Peek("runtime.config.totem.token");
-    if (!token || !service_.Peek("runtime.config.totem.interface.0.knet_ping_timeout")) return;
+  // Empty if the first keys have no ping times.
+  [[nodiscard]] std::vector<TotemSetting> PingTimes(std::optional<ValueView> token) const {
+    std::vector<TotemSetting> times;
+    if (!token || !service_.Peek("runtime.config.totem.interface.0.knet_ping_timeout"))
+      return times;
     const uint32_t timeout = NumberOf(token->bytes);
     for (const std::string& link : Links()) {
       const std::string of_link = std::string(kLinks) + link + ".knet_";
@@ -116,31 +130,56 @@ class Reloading {
         return found != 0 ? found : otherwise;
       };
       const uint32_t pongs = number("pong_count", 2);
-      const auto set = [&](const char* name, uint32_t otherwise) {
-        SetNumber(service_, "runtime.config." + of_link + name, ValueType::kUInt32,
-                  number(name, otherwise));
+      const auto add = [&](const char* name, uint32_t otherwise) {
+        times.push_back({"runtime.config." + of_link + name,
+                         Value::Integer(ValueType::kUInt32, number(name, otherwise))});
       };
-      set("ping_timeout", timeout / pongs);
-      set("ping_interval", timeout / (2 * pongs));
+      add("ping_timeout", timeout / pongs);
+      add("ping_interval", timeout / (2 * pongs));
+    }
+    return times;
+  }
+
+  // Adds those that follow from the token timeout among the keys.
+  void AddPingTimes(Configuration::Keys& keys) const {
+    const auto token = keys.find(std::string(kTokenTimeout));
+    if (token == keys.end()) return;
+    for (const auto& [key, value] : PingTimes(ValueView{token->second.type, token->second.bytes})) {
+      keys.insert_or_assign(key, value);
     }
   }
 
-  void CopyFile(const std::vector<TotemSetting>& settings,
-                std::span<const std::string_view> fixed_keys) {
+  // A daemon stores the ports only at its start, and only if its first keys have one.
+  void SetPort(const std::string& link) {
+    if (!service_.Peek("runtime.config.totem.interface.0.mcastport")) return;
+    const std::string key = std::string(kLinks) + link + ".mcastport";
+    const auto given = file_.Find(key);
+    const uint32_t usual = kFirstPort + ParseNumber<uint16_t>(link).value_or(0);
+    SetNumber(service_, "runtime.config." + key, ValueType::kUInt16,
+              given && given->type == ValueType::kUInt16 ? NumberOf(given->bytes) : usual);
+  }
+
+  // The keys of the file, and those that the daemon derives from them.
+  [[nodiscard]] Configuration::Keys NewKeys(const std::vector<TotemSetting>& settings) const {
     Configuration::Keys keys = file_.keys();
-    for (const std::string_view fixed : fixed_keys) {
-      const auto at = keys.find(std::string(fixed));
-      if (at == keys.end()) continue;
-      const auto held = service_.Peek(fixed);
-      if (!held || OfMap(*held) != at->second) keys.erase(at);
-    }
     if (const auto place = file_.LocalNode()) {
       keys.insert_or_assign(std::string(kLocalNode), Value::Integer(ValueType::kUInt32, *place));
     }
     for (const TotemSetting& setting : settings) {
       if (service_.Peek(setting.key)) keys.insert_or_assign(setting.key, setting.value);
     }
-    for (const auto& [key, value] : keys) {
+    return keys;
+  }
+
+  void DropIfChanged(std::string_view key, Configuration::Keys& keys) const {
+    const auto at = keys.find(std::string(key));
+    if (at == keys.end()) return;
+    const auto held = service_.Peek(key);
+    if (!held || OfMap(*held) != at->second) keys.erase(at);
+  }
+
+  void SetEach(const auto& keys_and_values) {
+    for (const auto& [key, value] : keys_and_values) {
       service_.SetByService(kIcmap, key, value.type, value.bytes);
     }
   }

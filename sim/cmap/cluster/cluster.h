@@ -4,7 +4,7 @@
 //   Reload(service, {{"totem.token", Value::Integer(ValueType::kUInt32, 5000)}}, /*deleted=*/{});
 //   ChangeMember(service, /*node=*/2, /*joined=*/true, "10.0.0.2");
 //
-// Keys change in the order of corosync 3.1.7, so trackers are told in that order too (cluster_test
+// Keys change in the order of corosync, so trackers are told in that order too (cluster_test
 // compares with a recording).
 #pragma once
 

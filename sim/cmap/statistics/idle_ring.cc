@@ -1,7 +1,6 @@
 #include "sim/cmap/statistics/idle_ring.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "sim/cmap/types.h"
 
@@ -26,30 +25,32 @@ constexpr Counter kCounters[] = {
     {"stats.knet.node1.link0.tx_total_packets", 2},
     {"stats.srp.memb_merge_detect_rx", 1},
     {"stats.srp.memb_merge_detect_tx", 1},
-    {"stats.srp.orf_token_rx", 1},
+    {IdleRing::kTokens, 1},
 };
 
 constexpr std::string_view kMeanTime = "stats.srp.mtt_rx_token";
 constexpr std::string_view kSinceToken = "stats.srp.time_since_token_last_received";
 
-const Counter* FindCounter(std::string_view key) {
-  const auto* const found = std::find_if(std::begin(kCounters), std::end(kCounters),
-                                         [key](const Counter& c) { return c.key == key; });
-  return found == std::end(kCounters) ? nullptr : found;
-}
-
 uint64_t Rotations(Nanos uptime_ns) { return static_cast<uint64_t>(uptime_ns / kRotation); }
 
 }  // namespace
 
-bool IdleRing::Changes(std::string_view key) {
-  return key == kMeanTime || key == kSinceToken || FindCounter(key) != nullptr;
+uint64_t IdleRing::EachRotation(std::string_view key) const {
+  if (counts_sent_tokens_ && key == kSentTokens) key = kTokens;
+  for (const Counter& counter : kCounters) {
+    if (counter.key == key) return counter.each_rotation;
+  }
+  return 0;
+}
+
+bool IdleRing::Changes(std::string_view key) const {
+  return key == kMeanTime || key == kSinceToken || EachRotation(key) != 0;
 }
 
 std::optional<uint64_t> IdleRing::Counted(std::string_view key) const {
-  const Counter* const counter = turns() ? FindCounter(key) : nullptr;
-  if (counter == nullptr) return std::nullopt;
-  return counter->each_rotation * Rotations(uptime_ns_);
+  const uint64_t each = turns() ? EachRotation(key) : 0;
+  if (each == 0) return std::nullopt;
+  return each * Rotations(uptime_ns_);
 }
 
 std::optional<uint64_t> IdleRing::Measured(std::string_view key) const {

@@ -18,11 +18,16 @@ namespace cmapsim::cmap {
 
 class IdleRing {
  public:
+  static constexpr std::string_view kTokens = "stats.srp.orf_token_rx";
+  static constexpr std::string_view kSentTokens = "stats.srp.orf_token_tx";
+
+  explicit IdleRing(bool counts_sent_tokens = false) : counts_sent_tokens_(counts_sent_tokens) {}
+
   // Sets how long the daemon has run. With 0 the ring counts nothing.
   void SetUptime(Nanos uptime_ns) { uptime_ns_ = uptime_ns; }
   [[nodiscard]] bool turns() const { return uptime_ns_ > 0; }
   // Whether the statistic changes while the ring is idle.
-  [[nodiscard]] static bool Changes(std::string_view key);
+  [[nodiscard]] bool Changes(std::string_view key) const;
 
   // For a counter: how much the ring has added since the daemon started.
   [[nodiscard]] std::optional<uint64_t> Counted(std::string_view key) const;
@@ -33,6 +38,10 @@ class IdleRing {
   void ForgetTokens();
 
  private:
+  // What a rotation of the token adds to a counter. 0 for all other statistics.
+  [[nodiscard]] uint64_t EachRotation(std::string_view key) const;
+
+  bool counts_sent_tokens_;
   Nanos uptime_ns_ = 0;
   uint64_t first_tokens_ = 40;  // tokens during startup, which followed each other at once
   uint64_t forgotten_rotations_ = 0;

@@ -58,12 +58,15 @@ const KeyTable& FreshStatistics() {
 
 StatsMap::StatsMap(Connections& connections) : Map(FreshStatistics(), connections) {}
 
-void StatsMap::Restart() {
+void StatsMap::Restart(const ReleaseRow& release) {
   if (open_ || changed_) Reset(FreshStatistics());
   watches_.clear();
-  ring_ = {};
+  ring_ = IdleRing(release.counts_each_sent_token);
   open_ = changed_ = false;
   serial_ = active_ = closed_ = 0;
+  if (release.counts_each_sent_token) {  // the daemon has sent each token that it has received
+    Set(IdleRing::kSentTokens, ValueType::kUInt64, std::string(ValueOf(IdleRing::kTokens).bytes));
+  }
 }
 
 void StatsMap::Connected(Connection& connection, const ClientProcess& process) {
@@ -315,7 +318,7 @@ std::optional<uint64_t> StatsMap::Number(std::string_view key) {
 
 bool StatsMap::UpdateDue() {
   return std::any_of(watches_.begin(), watches_.end(), [this](const Watch& watch) {
-    const bool changes = ring_.turns() && IdleRing::Changes(watch.key);
+    const bool changes = ring_.turns() && ring_.Changes(watch.key);
     return changes || Number(watch.key).value_or(watch.last) != watch.last;
   });
 }

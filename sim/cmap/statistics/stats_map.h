@@ -1,4 +1,4 @@
-// The statistics map (CMAP_MAP_STATS) of corosync 3.1.7. The service makes its keys; clients can
+// The statistics map (CMAP_MAP_STATS) of corosync. The service makes its keys; clients can
 // read, iterate over and track them.
 //
 //   stats.Connected(connection, process);     // counts the connection; its keys are made at Open
@@ -28,7 +28,7 @@ class StatsMap final : public Map {
  public:
   explicit StatsMap(Connections& connections);
   // Restarts the map together with the service.
-  void Restart();
+  void Restart(const ReleaseRow& release);
   // Without an uptime the ring counts nothing.
   void SetUptime(Nanos uptime_ns) { ring_.SetUptime(uptime_ns); }
 

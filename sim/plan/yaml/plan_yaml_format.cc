@@ -148,6 +148,9 @@ std::string FormatPlan(const Plan& plan) {
   out += "\ntransport: ";
   out += TransportName(plan.transport);
   out += '\n';
+  if (plan.corosync != kUsualRelease) {
+    out.append("corosync: ").append(RowOf(plan.corosync).version) += '\n';
+  }
   if (plan.horizon_ns != 0) out += "horizon: " + FormatDuration(plan.horizon_ns) + '\n';
   if (plan.clock_reading_ns) {
     out += "clock: {reading: " + FormatDuration(*plan.clock_reading_ns) + "}\n";

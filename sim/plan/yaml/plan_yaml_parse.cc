@@ -21,7 +21,7 @@ constexpr size_t kMaxYamlDepth = 5 + 4 * (kMaxReactionDepth + 1) + 1;
 
 class PlanReader {
  public:
-  Plan Read(const YamlNode& root);
+  Plan Read(const YamlNode& root, InstalledVersion installed);
 
  private:
   Value ReadValue(const YamlNode& node);
@@ -330,10 +330,30 @@ void PlanReader::CheckTasks(const Plan& plan) const {
   }
 }
 
-Plan PlanReader::Read(const YamlNode& root) {
-  static constexpr std::string_view kNames[] = {"cmapsim",  "seed",   "transport", "horizon",
-                                                "keys",     "faults", "steps",     "tasks",
-                                                "schedule", "clock",  "added_keys"};
+CorosyncRelease ReadRelease(const YamlNode& node, InstalledVersion installed) {
+  std::vector<std::string_view> versions;
+  for (const ReleaseRow& row : ReleaseTable()) versions.push_back(row.version);
+  const std::string expected = "one of " + JoinWords(versions);
+  const std::string_view word = ReadScalar(node, "a version of corosync, " + expected);
+  if (const auto release = FindRelease(word)) return *release;
+  if (word != "installed") {
+    Fail(node, "corosync " + Quoted(word) + " is not simulated; expected " + expected +
+                   (installed != nullptr ? ", or installed" : ""));
+  }
+  if (installed == nullptr) {
+    Fail(node, "only commands of cmapsim look for the installed corosync; expected " + expected);
+  }
+  const auto found = installed();
+  if (!found) Fail(node, found.error() + "; expected " + expected);
+  if (const auto release = FindRelease(*found)) return *release;
+  Fail(node,
+       "the installed corosync " + Quoted(*found) + " is not simulated; expected " + expected);
+}
+
+Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
+  static constexpr std::string_view kNames[] = {"cmapsim",  "seed",   "transport",  "horizon",
+                                                "keys",     "faults", "steps",      "tasks",
+                                                "schedule", "clock",  "added_keys", "corosync"};
   const Fields fields(root, kNames, "a plan");
   const YamlNode& format = fields.Needed(0);
   if (ReadScalar(format, "1, the format of plans") != "1") {
@@ -345,6 +365,7 @@ Plan PlanReader::Read(const YamlNode& root) {
     const std::array names = {TransportName(Transport::kShm), TransportName(Transport::kSocket)};
     ReadMember(*node, form::Word("transport", names), plan.transport);
   }
+  if (const YamlNode* node = fields.Value(11)) plan.corosync = ReadRelease(*node, installed);
   if (const YamlNode* node = fields.Value(3)) {
     plan.horizon_ns = ReadDuration(*node);
     if (plan.horizon_ns == 0) FailExpected(*node, "a horizon of more than 0");
@@ -378,14 +399,15 @@ Plan PlanReader::Read(const YamlNode& root) {
 
 }  // namespace
 
-ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name) {
+ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
+                        InstalledVersion installed) {
   if (text.size() > kMaxPlanTextSize) {
     return Error(AtPlace(file_name, 1, 1, "the plan is longer than 8 MiB"));
   }
   try {
     const auto root = ReadYaml(text, file_name, kMaxYamlDepth);
     if (!root) return Error(root.error());
-    return PlanReader().Read(*root);
+    return PlanReader().Read(*root, installed);
   } catch (const Mistake& mistake) {
     return Error(AtCause(text, file_name, mistake.line, mistake.column, mistake.message));
   } catch (const std::exception& exception) {

@@ -1,0 +1,50 @@
+// The versions of corosync that the simulated service can be, and all in which they differ.
+//
+//   const auto release = FindRelease("3.1.9-2");           // nothing if it is not simulated
+//   if (RowOf(*release).counts_each_sent_token) ...
+//
+// A plan names one with `corosync`. No other code asks for a version: it reads a member of the row.
+// For a new version, add an enumerator and a row; docs/testing.md says how to ask its daemon.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+
+namespace cmapsim::inline plan {
+
+// k3_1_10_24 is commit 65235a81, the 24th after 3.1.10. That is how it calls itself.
+enum class CorosyncRelease : uint8_t { k3_1_7, k3_1_8, k3_1_9, k3_1_10, k3_1_10_24 };
+
+// That of a plan which names none, on every machine. The recordings are of this one.
+inline constexpr CorosyncRelease kUsualRelease = CorosyncRelease::k3_1_7;
+
+struct ReleaseRow {
+  struct Key {
+    std::string_view key;
+    std::string_view value;  // as plans write it
+  };
+
+  std::string_view version;
+  // First keys that 3.1.7 does not have.
+  std::span<const Key> new_keys = {};
+  // Clients cannot change this key, and a reload leaves it alone. All other such keys are the same
+  // in each version.
+  std::string_view fixed_key;
+  // A reload begins by deleting config.reload_error_message.
+  bool reload_deletes_error = false;
+  // stats.srp.orf_token_tx counts each token that is sent. Otherwise only the first one of a ring.
+  bool counts_each_sent_token = false;
+  // A reload takes knet's ping times from the new token timeout. Otherwise they are a reload late.
+  bool pings_follow_at_once = false;
+};
+
+// In the order of the enumerators.
+[[nodiscard]] std::span<const ReleaseRow> ReleaseTable();
+[[nodiscard]] const ReleaseRow& RowOf(CorosyncRelease release);
+
+// `version` may have "v" before it, and the suffix of a package or of git behind it.
+[[nodiscard]] std::optional<CorosyncRelease> FindRelease(std::string_view version);
+
+}  // namespace cmapsim::plan
