@@ -1,17 +1,19 @@
 // The connections of the service: what each holds, and what the statistics count of it.
 //
-//   Connection& connection = connections.Add();
+//   Connection& connection = connections.Add(id);
 //   connections.Tell(tracker, notification);    // to the tracker's connection
 //   connections.Remove(connection);             // keeps its memory for the next Add
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <cstdlib>
+#include <deque>
 #include <functional>
-#include <memory>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/cmap/handle_table.h"
@@ -31,6 +33,7 @@ struct Connection {
   HandleTable<TrackerId> trackers;
   std::string last_name;  // from the last request that carries a name; kept for sockets only
   bool leaving = false;   // it must not be told anything any more
+  Connection* next_in_bucket = nullptr;  // for Connections::Find
 
   // For the statistics.
   int pid = 0;          // of its client
@@ -48,18 +51,24 @@ class Connections {
   using NotifyFn = std::function<void(ConnectionId to, const Notification&)>;
 
   void SetNotify(NotifyFn fn) { notify_ = std::move(fn); }
-  void Clear() { used_ = 0; }
+  void Clear() {
+    for (const auto& connection : all()) buckets_[BucketOf(connection->id)] = nullptr;
+    used_ = 0;
+  }
 
   // The oldest first.
-  [[nodiscard]] std::span<const std::unique_ptr<Connection>> all() const {
-    return {all_.data(), used_};
+  [[nodiscard]] std::span<Connection* const> all() const { return {all_.data(), used_}; }
+  // The place in all() of the connection with this serial number, if there is one.
+  [[nodiscard]] size_t CountOlder(uint64_t serial) const {
+    const auto is_older = [serial](const Connection* each) { return each->serial < serial; };
+    return static_cast<size_t>(std::partition_point(all().begin(), all().end(), is_older) -
+                               all().begin());
   }
   // Null if there is no such connection.
   [[nodiscard]] Connection* Find(ConnectionId id) const {
-    for (const auto& connection : all()) {
-      if (connection->id == id) return connection.get();
-    }
-    return nullptr;
+    Connection* connection = buckets_[BucketOf(id)];
+    while (connection != nullptr && connection->id != id) connection = connection->next_in_bucket;
+    return connection;
   }
   [[nodiscard]] Connection& At(ConnectionId id) const {
     Connection* const connection = Find(id);
@@ -67,15 +76,20 @@ class Connections {
     return *connection;
   }
 
-  // The caller sets its members, which may be those of an earlier connection.
-  [[nodiscard]] Connection& Add() {
-    if (used_ == all_.size()) all_.push_back(std::make_unique<Connection>());
-    return *all_[used_++];
+  // Requires a new id. The caller sets the other members, which may be those of an earlier connection.
+  [[nodiscard]] Connection& Add(ConnectionId id) {
+    if (used_ == all_.size()) all_.push_back(&memory_.emplace_back());
+    Connection& connection = *all_[used_++];
+    connection.id = id;
+    connection.next_in_bucket = std::exchange(buckets_[BucketOf(id)], &connection);
+    return connection;
   }
   void Remove(const Connection& connection) {
+    Connection** link = &buckets_[BucketOf(connection.id)];
+    while (*link != &connection) link = &(*link)->next_in_bucket;
+    *link = connection.next_in_bucket;
+    const auto gone = all_.begin() + static_cast<std::ptrdiff_t>(CountOlder(connection.serial));
     const auto end = all_.begin() + static_cast<std::ptrdiff_t>(used_--);
-    const auto gone =
-        std::find_if(all_.begin(), end, [&](auto& c) { return c.get() == &connection; });
     std::rotate(gone, gone + 1, end);
   }
 
@@ -90,8 +104,15 @@ class Connections {
   }
 
  private:
+  // Callers count their ids up or down, so the low bits spread them. Unlike std::unordered_map, these
+  // buckets allocate nothing.
+  static constexpr size_t kBuckets = 1024;
+  static size_t BucketOf(ConnectionId id) { return static_cast<size_t>(id) % kBuckets; }
+
   NotifyFn notify_;
-  std::vector<std::unique_ptr<Connection>> all_;  // those in use first
+  std::array<Connection*, kBuckets> buckets_ = {};
+  std::deque<Connection> memory_;
+  std::vector<Connection*> all_;  // those in use first
   size_t used_ = 0;
 };
 

@@ -1,6 +1,5 @@
 #include <algorithm>
-#include <iterator>
-#include <utility>
+#include <vector>
 
 #include "sim/cmap/store.h"
 #include "sim/plan/fresh_corosync.h"
@@ -8,9 +7,13 @@
 namespace cmapsim::cmap {
 namespace {
 
-KeyTable FreshWith(std::vector<FirstKey> added, CorosyncRelease release) {
+bool HasOrdinary(const std::vector<FirstKey>& keys) {
+  return std::any_of(keys.begin(), keys.end(), [](const auto& key) { return key.map == kIcmap; });
+}
+
+KeyTable FreshWith(const std::vector<FirstKey>& added, CorosyncRelease release) {
   std::vector<FirstKey> all = FreshFirstKeys(release);
-  std::move(added.begin(), added.end(), std::back_inserter(all));
+  all.insert(all.end(), added.begin(), added.end());
   return KeyTable(all, FreshReadOnlyPrefixes(), FreshReadOnlyKeys(release), release);
 }
 
@@ -30,17 +33,11 @@ const KeyTable& FreshCorosyncKeys(CorosyncRelease release) {
 }
 
 KeyTable FirstKeysOf(const Plan& plan) {
-  std::vector<FirstKey> keys;
-  const auto take = [&keys](const std::vector<FirstKey>& from) {
-    std::copy_if(from.begin(), from.end(), std::back_inserter(keys),
-                 [](const FirstKey& key) { return key.map == kIcmap; });
-  };
-  if (plan.keys) take(*plan.keys);
-  if (!keys.empty() || (plan.keys && plan.keys->empty()))
-    return KeyTable(std::move(keys), {}, {}, plan.corosync);
-  take(plan.added_keys);
-  if (keys.empty()) return FreshCorosyncKeys(plan.corosync);
-  return FreshWith(std::move(keys), plan.corosync);
+  if (plan.keys && (plan.keys->empty() || HasOrdinary(*plan.keys))) {
+    return KeyTable(*plan.keys, {}, {}, plan.corosync);
+  }
+  if (!HasOrdinary(plan.added_keys)) return FreshCorosyncKeys(plan.corosync);
+  return FreshWith(plan.added_keys, plan.corosync);
 }
 
 }  // namespace cmapsim::cmap

@@ -10,8 +10,10 @@
 // from a fixed sequence.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 namespace cmapsim::cmap {
@@ -32,12 +34,20 @@ template <typename T>
 class HandleTable {
  public:
   // Removes all handles and keeps the memory.
-  void Clear() { slots_.clear(); }
+  void Clear() {
+    slots_.clear();
+    empty_.clear();
+  }
 
   [[nodiscard]] uint64_t Create(T value, CheckSequence& checks) {
-    size_t index = 0;
-    while (index < slots_.size() && slots_[index].state != State::kEmpty) ++index;
-    if (index == slots_.size()) slots_.emplace_back();
+    size_t index = slots_.size();
+    if (empty_.empty()) {
+      slots_.emplace_back();
+    } else {
+      std::pop_heap(empty_.begin(), empty_.end(), std::greater<>());
+      index = empty_.back();
+      empty_.pop_back();
+    }
     slots_[index] = Slot{State::kActive, 1, checks.Next(), value};
     return uint64_t{slots_[index].check} << 32 | index;
   }
@@ -54,6 +64,8 @@ class HandleTable {
     --slot.references;
     if (slot.references == 0) {
       slot = Slot{};
+      empty_.push_back(static_cast<uint32_t>(handle));
+      std::push_heap(empty_.begin(), empty_.end(), std::greater<>());
     } else {
       slot.state = State::kLeaked;
     }
@@ -98,6 +110,7 @@ class HandleTable {
   }
 
   std::vector<Slot> slots_;
+  std::vector<uint32_t> empty_;  // a heap of the empty slots, with the lowest on top
 };
 
 }  // namespace cmapsim::cmap

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <utility>
 
 namespace cmapsim::cmap {
 namespace {
@@ -28,11 +29,16 @@ void KeyTree::Reset(const Image& image) {
   releases_under_iterator_ = 0;
 }
 
-KeyTree::Image KeyTree::Copy() const {
+KeyTree::Image KeyTree::ToImage() && {
   assert(image_ == nullptr);
-  Image image{nodes_, tails_};
-  image.tails.resize(nodes_.size());
-  return image;
+  tails_.resize(nodes_.size());
+  return {std::move(nodes_), std::move(tails_)};
+}
+
+void KeyTree::Reserve(size_t keys) {
+  const size_t nodes = 2 * keys + 1;  // a key adds its own node, and splits at most one
+  nodes_.reserve(nodes);
+  tails_.reserve(nodes);
 }
 
 KeyNode& KeyTree::Edit(NodeId id) {

@@ -59,8 +59,10 @@ class KeyTree {
   // Starts over from `image`, which must not change until the next Reset. This is cheap if the
   // image is the same as before.
   void Reset(const Image& image);
-  // A copy from which other trees can start. Requires that this tree was never reset to an image.
-  [[nodiscard]] Image Copy() const;
+  // What other trees can start from. Requires that this tree was never reset to an image.
+  [[nodiscard]] Image ToImage() &&;
+  // Makes room for this many keys, so that growing copies nothing.
+  void Reserve(size_t keys);
 
   [[nodiscard]] const KeyNode& At(NodeId id) const { return nodes_[static_cast<size_t>(id)]; }
   [[nodiscard]] KeyNode& Edit(NodeId id);

@@ -73,7 +73,7 @@ rc::Gen<std::vector<std::pair<bool, std::string>>> Turns() {
 RC_GTEST_PROP(KeyTreeProperty, IsAsItWasAfterReset, ()) {
   KeyTree first;
   const Keys keys = Churn(first, *Turns());
-  const KeyTree::Image image = first.Copy();
+  const KeyTree::Image image = std::move(first).ToImage();
   KeyTree tree;
   tree.Reset(image);
   for (int round = 0; round < 3; ++round) {

@@ -96,8 +96,7 @@ void Service::Restart(const KeyTable& first_keys) {
 }
 
 void Service::Connect(ConnectionId id, Transport transport, const ClientProcess& process) {
-  Connection& connection = impl_->connections.Add();
-  connection.id = id;
+  Connection& connection = impl_->connections.Add(id);
   connection.transport = transport;
   connection.map = &impl_->icmap;
   connection.iterators.Clear();

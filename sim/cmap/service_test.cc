@@ -373,6 +373,24 @@ TEST_F(ServiceTest, ResetTakesOtherFirstKeysOfWhichTheLaterWins) {
   EXPECT_EQ(got_.bytes, "\2");
 }
 
+// libqb keeps a node for ever if a key once ended inside its tail. First keys are spared that.
+TEST(KeyTableTest, TheOrderOfFirstKeysLeavesNoMark) {
+  const Value one = Value::Integer(ValueType::kUInt8, 1);
+  Store store(KeyTable({{"abcdef", one}, {"abc", one}}, {}));
+  for (const char* const key : {"abcdef", "abc"}) store.Finish(store.Unreference(store.Find(key)));
+  EXPECT_EQ(store.tree().FindPrefix("a"), kNoNode);
+}
+
+TEST_F(ServiceTest, TellsConnectionsApartWhoseIdsShareTheirLowBits) {
+  for (const ConnectionId id : {1025, 2049, -1023}) service_.Connect(id);
+  service_.Disconnect(2049);
+  service_.Disconnect(1);
+  EXPECT_FALSE(service_.IsConnected(2049) || service_.IsConnected(1));
+  EXPECT_TRUE(service_.IsConnected(1025) && service_.IsConnected(-1023));
+  service_.Reset(FirstKeys());
+  EXPECT_FALSE(service_.IsConnected(1025));
+}
+
 TEST_F(ServiceTest, LeavesTheSharedFirstKeysAlone) {
   const Service other(FirstKeys());
   EXPECT_EQ(service_.AdjustByService(kIcmap, "fixed.number", 1), kOk);

@@ -9,33 +9,33 @@
 namespace cmapsim::cmap {
 namespace {
 
-std::vector<KeyTable::Entry> MakeEntries(std::vector<FirstKey> keys) {
-  std::vector<KeyTable::Entry> entries;
+// Fills `entries`, and returns the tree that indexes them. The tree orders the keys and finds
+// repeated ones. So nothing is sorted, and the time is linear.
+//
+// A daemon makes its first keys in its own order and has trackers on some of them. So its tree may
+// have other nodes without a value.
+KeyTree::Image MakeTree(const std::vector<FirstKey>& keys, std::vector<KeyTable::Entry>& entries) {
+  KeyTree tree;
+  tree.Reserve(keys.size());
   entries.reserve(keys.size());
-  std::stable_sort(keys.begin(), keys.end(),
-                   [](const FirstKey& a, const FirstKey& b) { return KeyBefore(a.key, b.key); });
-  for (FirstKey& key : keys) {
-    if (!entries.empty() && entries.back().key == key.key) entries.pop_back();
-    KeyTable::Entry& entry = entries.emplace_back();
-    entry.key = std::move(key.key);
+  for (const FirstKey& key : keys) {
+    if (key.map != kIcmap) continue;
+    // No request finds the value of the root.
+    const NodeId node = key.key.empty() ? kRootNode : tree.Insert(key.key);
+    if (tree.At(node).item == kNoItem) {
+      tree.Edit(node).item = static_cast<int32_t>(entries.size());
+      tree.Reference(node);
+      entries.emplace_back().key = key.key;
+    }
+    KeyTable::Entry& entry = entries[static_cast<size_t>(tree.At(node).item)];
     entry.type = key.value.type;
     AssignStored(key.value.type, key.value.bytes, entry.bytes);
     entry.read_only = key.read_only;
   }
-  return entries;
-}
-
-// A daemon makes its first keys in its own order and has trackers on some of them. So its tree may
-// have other nodes without a value.
-KeyTree::Image MakeTree(const std::vector<KeyTable::Entry>& entries) {
-  KeyTree tree;
-  for (size_t i = 0; i < entries.size(); ++i) {
-    if (entries[i].key.empty()) continue;
-    const NodeId node = tree.Insert(entries[i].key);
-    tree.Edit(node).item = static_cast<int32_t>(i);
-    tree.Reference(node);
-  }
-  return tree.Copy();
+  KeyTree::Image image = std::move(tree).ToImage();
+  // Only this mark depends on the order of insertion. Keys that come in order never get it.
+  for (KeyNode& node : image.nodes) node.never_released = false;
+  return image;
 }
 
 }  // namespace
@@ -46,19 +46,17 @@ bool KeyBefore(std::string_view a, std::string_view b) {
   });
 }
 
-KeyTable::KeyTable(std::vector<FirstKey> keys, std::vector<std::string> read_only_prefixes,
+KeyTable::KeyTable(const std::vector<FirstKey>& keys, std::vector<std::string> read_only_prefixes,
                    std::vector<std::string> read_only_keys, CorosyncRelease release) {
   Content content;
   content.release = release;
-  content.entries = MakeEntries(std::move(keys));
+  content.tree = MakeTree(keys, content.entries);
   content.read_only_prefixes = std::move(read_only_prefixes);
   content.read_only_keys = std::move(read_only_keys);
   for (const Entry& entry : content.entries) {
     if (entry.read_only) content.read_only_keys.push_back(entry.key);
   }
   std::sort(content.read_only_keys.begin(), content.read_only_keys.end());
-  for (Entry& entry : content.entries) entry.read_only = content.IsReadOnly(entry.key);
-  content.tree = MakeTree(content.entries);
   content_ = std::make_shared<const Content>(std::move(content));
 }
 

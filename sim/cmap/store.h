@@ -1,6 +1,6 @@
 // The keys and values of a map.
 //
-// A KeyTable is a sorted, immutable set of first keys, which all runs share. A Store is a KeyTable
+// A KeyTable is an immutable set of first keys, which all runs share. A Store is a KeyTable
 // with changes on top. So the cost of starting a run does not depend on the number of first keys.
 //
 //   Store store(FreshCorosyncKeys());
@@ -31,15 +31,16 @@ class KeyTable {
     std::string key;
     ValueType type;
     std::string bytes;  // as the map stores it
-    bool read_only;
+    bool read_only;     // as it was given; IsReadOnly knows of prefixes too
   };
 
-  // Sorts the keys in the map's order of iteration. Of two entries with one key, the later one
-  // wins. `read_only_keys` need not exist.
-  KeyTable(std::vector<FirstKey> keys, std::vector<std::string> read_only_prefixes,
+  // Of two keys with one name, the later one wins. Statistics are left out. `read_only_keys` need not
+  // exist.
+  KeyTable(const std::vector<FirstKey>& keys, std::vector<std::string> read_only_prefixes,
            std::vector<std::string> read_only_keys = {}, CorosyncRelease release = kUsualRelease);
   // The corosync that begins with these keys.
   [[nodiscard]] const ReleaseRow& release() const { return RowOf(content_->release); }
+  // In the order in which they were given.
   [[nodiscard]] const std::vector<Entry>& entries() const { return content_->entries; }
   // Keys that do not exist can be read-only too.
   [[nodiscard]] bool IsReadOnly(std::string_view key) const { return content_->IsReadOnly(key); }

@@ -1,6 +1,7 @@
 #include "sim/cmap/statistics/stats_map.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -49,7 +50,7 @@ const KeyTable& FreshStatistics() {
 #define STATISTIC(key, value) add(key, value);
 #include "sim/cmap/statistics/stats_corosync_3_1_7.inc"
 #undef STATISTIC
-    return KeyTable(std::move(keys), {});
+    return KeyTable(keys, {});
   }();
   return table;
 }
@@ -61,6 +62,7 @@ StatsMap::StatsMap(Connections& connections) : Map(FreshStatistics(), connection
 void StatsMap::Restart(const ReleaseRow& release) {
   if (open_ || changed_) Reset(FreshStatistics());
   watches_.clear();
+  watch_of_.clear();
   ring_ = IdleRing(release.counts_each_sent_token);
   open_ = changed_ = false;
   serial_ = active_ = closed_ = 0;
@@ -163,6 +165,17 @@ CsError StatsMap::MayChange(std::string_view key) const {
   return IsClear(key) ? CsError::kNotSupported : CsError::kAccess;
 }
 
+Connection* StatsMap::OwnerOf(std::string_view key) const {
+  constexpr std::string_view kBeforeSerial = ".0x";
+  const size_t before = key.find(kBeforeSerial);
+  if (before == key.npos) return nullptr;
+  uint64_t serial = 0;
+  std::from_chars(key.data() + before + kBeforeSerial.size(), key.data() + key.size(), serial, 16);
+  const auto all = connections_.all();
+  const size_t place = connections_.CountOlder(serial);
+  return place < all.size() && key.starts_with(all[place]->prefix) ? all[place] : nullptr;
+}
+
 bool StatsMap::Read(std::optional<ConnectionId> by, std::string_view key, ValueType& type) {
   const NodeId node = store.Find(key);
   if (node == kNoNode) return false;
@@ -184,21 +197,18 @@ bool StatsMap::Read(std::optional<ConnectionId> by, std::string_view key, ValueT
   if (key == "stats.ipcs.global.active") return number(active_);
   if (key == "stats.ipcs.global.closed") return number(closed_);
   if (!key.starts_with(kConnections)) return true;
-  for (const auto& each : connections_.all()) {
-    const Connection& connection = *each;
-    if (!key.starts_with(connection.prefix)) continue;
-    const std::string_view name = key.substr(connection.prefix.size());
-    if (name == "procname") {
-      value_.assign(connection.process);
-      value_ += '\0';
-    }
-    if (name == "requests") return number(connection.requests);
-    if (name == "dispatched") return number(connection.notifications);
-    if (name != "responses") return true;
-    const bool sent = connection.answering && by != connection.id;
-    return number(connection.responses + (sent ? 1 : 0));
+  const Connection* const owner = OwnerOf(key);
+  if (owner == nullptr) return false;  // an iterator still holds the key of a closed connection
+  const std::string_view name = key.substr(owner->prefix.size());
+  if (name == "procname") {
+    value_.assign(owner->process);
+    value_ += '\0';
   }
-  return false;  // an iterator still holds the key of a closed connection
+  if (name == "requests") return number(owner->requests);
+  if (name == "dispatched") return number(owner->notifications);
+  if (name != "responses") return true;
+  const bool sent = owner->answering && by != owner->id;
+  return number(owner->responses + (sent ? 1 : 0));
 }
 
 CsError StatsMap::Get(std::optional<ConnectionId> by, std::string_view key, uint64_t,
@@ -212,14 +222,12 @@ CsError StatsMap::Get(std::optional<ConnectionId> by, std::string_view key, uint
 uint64_t* StatsMap::Counter(std::string_view key) {
   if (key == "stats.ipcs.global.active") return &active_;
   if (key == "stats.ipcs.global.closed") return &closed_;
-  for (const auto& each : connections_.all()) {
-    Connection& connection = *each;
-    if (!key.starts_with(connection.prefix)) continue;
-    const std::string_view name = key.substr(connection.prefix.size());
-    if (name == "requests") return &connection.requests;
-    if (name == "responses") return &connection.responses;
-    if (name == "dispatched") return &connection.notifications;
-  }
+  Connection* const owner = OwnerOf(key);
+  if (owner == nullptr) return nullptr;
+  const std::string_view name = key.substr(owner->prefix.size());
+  if (name == "requests") return &owner->requests;
+  if (name == "responses") return &owner->responses;
+  if (name == "dispatched") return &owner->notifications;
   return nullptr;
 }
 
@@ -283,13 +291,14 @@ TrackerId StatsMap::Track(ConnectionId by, std::optional<std::string_view> key, 
   const bool nothing = (mask & (kTrackAdd | kTrackDelete)) == 0;
   const TrackerId id = Map::Track(by, nothing ? std::string_view() : key, mask, instance);
   if ((mask & kTrackPrefix) == 0 && key) {
-    watches_.insert(watches_.begin(), {id, std::string(*key), Number(*key).value_or(0)});
+    watches_.push_front({id, std::string(*key), Number(*key).value_or(0)});
+    watch_of_[id] = watches_.begin();
   }
   return id;
 }
 
 void StatsMap::Untrack(TrackerId id) {
-  std::erase_if(watches_, [id](const Watch& watch) { return watch.tracker == id; });
+  if (const auto watch = watch_of_.extract(id)) watches_.erase(watch.mapped());
   Map::Untrack(id);
 }
 

@@ -14,9 +14,11 @@
 #pragma once
 
 #include <cstdint>
+#include <list>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "sim/cmap/map.h"
@@ -78,6 +80,8 @@ class StatsMap final : public Map {
   [[nodiscard]] std::vector<std::string> KeysBelow(std::string_view prefix) const;
   // Reads the value of a key into `value_`. Returns false if the key has no value any more.
   bool Read(std::optional<ConnectionId> by, std::string_view key, ValueType& type);
+  // The connection that the key describes, or null.
+  [[nodiscard]] Connection* OwnerOf(std::string_view key) const;
   // The variable that counts this statistic, or null if it is not counted here.
   [[nodiscard]] uint64_t* Counter(std::string_view key);
   // The value as a number; nothing if the key is missing or holds no number.
@@ -85,8 +89,9 @@ class StatsMap final : public Map {
 
   IdleRing ring_;
   bool open_ = false;
-  bool changed_ = false;        // the store is no longer that of a fresh daemon
-  std::vector<Watch> watches_;  // the newest first
+  bool changed_ = false;      // the store is no longer that of a fresh daemon
+  std::list<Watch> watches_;  // the newest first
+  std::unordered_map<TrackerId, std::list<Watch>::iterator> watch_of_;
   uint64_t serial_ = 0;
   uint64_t active_ = 0;
   uint64_t closed_ = 0;
