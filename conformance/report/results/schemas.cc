@@ -3,8 +3,10 @@
 #include <limits>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <span>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -15,6 +17,7 @@
 #include "sim/plan/operations.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_fields.h"
+#include "sim/plan/yaml/plan_forms.h"
 
 namespace cmapsim::inline report {
 namespace {
@@ -76,84 +79,61 @@ Json Definitions() {
        Described({{"type", {"string", "number", "boolean"}}}, "A key's name. \\xNN is a byte.")},
       {"value", Described({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
                           "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
-      {"slot", Integer(0, kMaxSlot)},
       {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
 }
 
-Json SchemaOf(StepField field) {
-  switch (field) {
-    case StepField::kBy:
-      return Described({{"enum", {"client", "peer", "service"}}},
-                       "Who takes the step: client, peer (another client), or service.");
-    case StepField::kAfter:
-      return Described(Ref("duration"), "How long after it was reached the step is carried out.");
-    case StepField::kAction:
-      return Words(ServiceActionNames());
-    case StepField::kConnection:
-      return Described(Ref("slot"), "The slot of a connection; 0 by default.");
-    case StepField::kTracker:
-      return Described(Ref("slot"), "The slot of a tracker; 0 by default.");
-    case StepField::kIterator:
-      return Described(Ref("slot"), "The slot of an iterator; 0 by default.");
-    case StepField::kHandle:
-    case StepField::kTrackHandle:
-    case StepField::kIterHandle:
-      return Described(Ref("handle"), "A number in place of the slot's handle.");
-    case StepField::kMap:
-      return Described(AnyOf({{{"enum", {"ICMAP", "STATS"}}}, kNumber}), "The map, or a number.");
-    case StepField::kMode:
-      return Described(AnyOf({Words(DispatchModeNames()), kNumber}),
-                       "The type of the dispatch; ONE by default.");
-    case StepField::kKey:
-      return AnyOf({Ref("key"), kNull});
-    case StepField::kValue:
-      return AnyOf({Ref("value"), kNull});
-    case StepField::kBuffer:
-      return Described(AnyOf({Integer(0, kMaxBufferSize), kNull}), "How many bytes get offers.");
-    case StepField::kValueLen:
-      return Described(AnyOf({kNull, Ref("handle")}),
-                       "null passes NULL; for get a number is what *value_len holds before.");
-    case StepField::kType:
-    case StepField::kNotify:
-    case StepField::kOutput:
-      return Described(kNull, "null passes NULL.");
-    case StepField::kTrack:
-      return Described(AnyOf({ArrayOf({{"enum", {"add", "delete", "modify", "prefix"}}}), kNumber}),
-                       "What is tracked.");
-    case StepField::kContext:
-      return Ref("handle");
-    case StepField::kDuration:
-      return Ref("duration");
-    case StepField::kTimeout:
-      return Described(AnyOf({{{"const", "forever"}}, Ref("duration")}),
-                       "How long to wait at most, in whole milliseconds.");
-    case StepField::kTask:
-      return Integer(1, kMaxTask);
-    case StepField::kSignal:
-      return Words(SignalNames());
-    case StepField::kRestart:
-      return Described({{"type", "boolean"}}, "SA_RESTART.");
-    case StepField::kOnCallback:
-    case StepField::kOnSignal:
-      return Described(ArrayOf(Ref("reaction")), "What the callback or handler does.");
-    case StepField::kPeer:
-      return Described(Integer(0, kMaxPeer), "Which peer; 0, by default, is always connected.");
-    case StepField::kName:
-      return Described(kText, "What the process of the peer is called.");
-    case StepField::kNode:
-      return Integer(1, std::numeric_limits<uint32_t>::max());
-    case StepField::kStatus:
-      return {{"enum", {"joined", "left"}}};
-    case StepField::kAddress:
-      return Described(kText, "The address of the node.");
-    case StepField::kKeys:
-      return Described(
-          ArrayOf(Object({{"key", Ref("key")}, {"value", Ref("value")}}, {"key", "value"})),
-          "What is new or changed in corosync.conf.");
-    case StepField::kDeleted:
-      return Described(ArrayOf(Ref("key")), "Keys that corosync.conf no longer has.");
-  }
-  return {};
+// What each form of sim/plan/yaml/plan_forms.h takes.
+Json SchemaOf(const form::Truth&) { return {{"type", "boolean"}}; }
+Json SchemaOf(const form::Null&) { return kNull; }
+Json SchemaOf(const form::Joined&) { return {{"enum", {"joined", "left"}}}; }
+Json SchemaOf(const form::Duration&) { return Ref("duration"); }
+Json SchemaOf(const form::Timeout&) { return AnyOf({{{"const", "forever"}}, Ref("duration")}); }
+Json SchemaOf(const form::Jump&) { return {{"type", "string"}, {"pattern", "^-?" + kParts + "$"}}; }
+Json SchemaOf(const form::Key&) { return Ref("key"); }
+Json SchemaOf(const form::Name&) { return kText; }
+Json SchemaOf(const form::Errno&) { return Words(ErrnoNames()); }
+Json SchemaOf(const form::Revents&) {
+  return ArrayOf({{"enum", {"IN", "OUT", "ERR", "HUP", "NVAL"}}});
+}
+Json SchemaOf(const form::TrackMask&) {
+  return AnyOf({ArrayOf({{"enum", {"add", "delete", "modify", "prefix"}}}), kNumber});
+}
+Json SchemaOf(const form::ErrorCode&) {
+  return Described(AnyOf({{{"type", "string"}, {"pattern", "^CS_(OK|ERR_[A-Z_]+)$"}}, kNumber}),
+                   "The name of a CS_ERR_ code, or a number.");
+}
+Json SchemaOf(const form::Word& word) {
+  return word.or_number ? AnyOf({Words(word.words), kNumber}) : Words(word.words);
+}
+template <typename T>
+Json SchemaOf(const form::Number<T>& number) {
+  return {{"type", "integer"}, {"minimum", number.least}, {"maximum", number.greatest}};
+}
+template <typename Form>
+Json SchemaOf(const form::OrNull<Form>& either) {
+  return AnyOf({SchemaOf(static_cast<const Form&>(either)), kNull});
+}
+// The members whose form is form::Own.
+Json SchemaOf(const std::optional<Value>&) { return AnyOf({Ref("value"), kNull}); }
+Json SchemaOf(const std::vector<Reaction>&) { return ArrayOf(Ref("reaction")); }
+Json SchemaOf(const std::vector<std::string>&) { return ArrayOf(Ref("key")); }
+Json SchemaOf(const std::vector<FirstKey>&) {
+  return ArrayOf(Object({{"key", Ref("key")}, {"value", Ref("value")}}, {"key", "value"}));
+}
+
+// Whole is Step or Fault.
+template <typename Whole, typename Field>
+Json SchemaOfField(Field field) {
+  Json schema;
+  Whole whole;
+  VisitField(field, whole, [&schema]<typename Form>(const auto& member, const Form& its_form) {
+    if constexpr (std::is_same_v<Form, form::Own>) {
+      schema = SchemaOf(member);
+    } else {
+      schema = SchemaOf(its_form);
+    }
+  });
+  return schema;
 }
 
 std::vector<std::string_view> Names(StepFieldSet set) {
@@ -190,37 +170,18 @@ Json StepRules() {
 
 Json StepSchema() {
   Json properties = {{"op", Described(Words(OpNames()), "What is done.")}};
-  for (size_t i = 0; i < StepFieldNames().size(); ++i) {
-    properties[std::string(StepFieldNames()[i])] = SchemaOf(static_cast<StepField>(i));
-  }
+  const auto add = [&properties](StepField field, const char* name, std::string_view help) {
+    Json schema = SchemaOfField<Step>(field);
+    if (field == StepField::kValueLen) schema = AnyOf({kNull, schema});
+    properties[name] = help.empty() ? schema : Described(schema, help);
+  };
+#define CMAPSIM_FIELD(enumerator, name, member, form, written, help) \
+  add(StepField::enumerator, name, help);
+#include "sim/plan/step_fields.inc"
+#undef CMAPSIM_FIELD
   Json step = Object(std::move(properties), {"op"});
   step["allOf"] = StepRules();
   return step;
-}
-
-Json SchemaOf(FaultField field) {
-  switch (field) {
-    case FaultField::kErrno:
-      return Words(ErrnoNames());
-    case FaultField::kError:
-      return Described(AnyOf({{{"type", "string"}, {"pattern", "^CS_(OK|ERR_[A-Z_]+)$"}}, kNumber}),
-                       "The name of a CS_ERR_ code, or a number.");
-    case FaultField::kRevents:
-      return ArrayOf({{"enum", {"IN", "OUT", "ERR", "HUP", "NVAL"}}});
-    case FaultField::kSize:
-      return Integer(0, kMaxBufferSize);
-    case FaultField::kNumber:
-      return kNumber;
-    case FaultField::kSignal:
-      return Words(SignalNames());
-    case FaultField::kJump:
-      return {{"type", "string"}, {"pattern", "^-?" + kParts + "$"}};
-    case FaultField::kDelay:
-      return Ref("duration");
-    case FaultField::kCall:
-      return Words(LibcCallNames());
-  }
-  return {};
 }
 
 // Returns a pattern that matches `text` followed by `more`. "*" in `text` stands for the name of a
@@ -248,7 +209,8 @@ Json FaultSchema() {
       {"process", Described({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
                             "Counts the calls of all processes that run this program.")}};
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
-    properties[std::string(FaultFieldNames()[i])] = SchemaOf(static_cast<FaultField>(i));
+    properties[std::string(FaultFieldNames()[i])] =
+        SchemaOfField<Fault>(static_cast<FaultField>(i));
   }
   Json fault = Object(std::move(properties), {"fault"});
   for (const FaultRow& row : FaultTable()) {

@@ -154,8 +154,8 @@ struct OrNull : Form {
 template <typename S, typename Visit>
 void VisitField(StepField field, S& step, Visit visit) {
   switch (field) {
-#define CMAPSIM_FIELD(enumerator, name, member, form, written) \
-  case StepField::enumerator:                                  \
+#define CMAPSIM_FIELD(enumerator, name, member, form, written, help) \
+  case StepField::enumerator:                                        \
     return visit(member, form);
 #include "sim/plan/step_fields.inc"
 #undef CMAPSIM_FIELD

@@ -70,8 +70,8 @@ void AppendMember(form::Own, const std::vector<std::string>& keys, std::string& 
 
 bool IsWritten(StepField field, const Step& step) {
   switch (field) {
-#define CMAPSIM_FIELD(enumerator, name, member, form, written) \
-  case StepField::enumerator:                                  \
+#define CMAPSIM_FIELD(enumerator, name, member, form, written, help) \
+  case StepField::enumerator:                                        \
     return static_cast<bool>(written);
 #include "sim/plan/step_fields.inc"
 #undef CMAPSIM_FIELD
