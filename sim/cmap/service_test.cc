@@ -391,6 +391,13 @@ TEST_F(ServiceTest, TellsConnectionsApartWhoseIdsShareTheirLowBits) {
   EXPECT_FALSE(service_.IsConnected(1025));
 }
 
+// libcmap cannot send such a name. Only a name without any byte means all keys.
+TEST_F(ServiceTest, ATrackerWhoseNameBeginsWithNulHearsNothing) {
+  Track("\0test."s, kAll | kTrackPrefix);
+  EXPECT_EQ(SetNumber("test.a", 1), kOk);
+  EXPECT_EQ(told_, "");
+}
+
 TEST_F(ServiceTest, LeavesTheSharedFirstKeysAlone) {
   const Service other(FirstKeys());
   EXPECT_EQ(service_.AdjustByService(kIcmap, "fixed.number", 1), kOk);
