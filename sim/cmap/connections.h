@@ -76,7 +76,8 @@ class Connections {
     return *connection;
   }
 
-  // Requires a new id. The caller sets the other members, which may be those of an earlier connection.
+  // Requires a new id. The caller sets the other members, which may be those of an earlier
+  // connection.
   [[nodiscard]] Connection& Add(ConnectionId id) {
     if (used_ == all_.size()) all_.push_back(&memory_.emplace_back());
     Connection& connection = *all_[used_++];
@@ -104,8 +105,8 @@ class Connections {
   }
 
  private:
-  // Callers count their ids up or down, so the low bits spread them. Unlike std::unordered_map, these
-  // buckets allocate nothing.
+  // Callers count their ids up or down, so the low bits spread them. Unlike std::unordered_map,
+  // these buckets allocate nothing.
   static constexpr size_t kBuckets = 1024;
   static size_t BucketOf(ConnectionId id) { return static_cast<size_t>(id) % kBuckets; }
 

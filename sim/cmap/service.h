@@ -9,8 +9,8 @@
 //   CsError e = service.Set(1, "test.a", ValueType::kUInt8, bytes);
 //
 // The service behaves like corosync: as its manual pages say and, where they say nothing, as the
-// daemon was observed to behave. The .cc names each such observation. They are of 3.1.7, and hold for
-// later versions unless release() says otherwise. Errors are the numbers of cs_error_t. Not
+// daemon was observed to behave. The .cc names each such observation. They are of 3.1.7, and hold
+// for later versions unless release() says otherwise. Errors are the numbers of cs_error_t. Not
 // thread-safe. Reset() goes back to the first keys and keeps the memory, so that a service can be
 // reused.
 #pragma once

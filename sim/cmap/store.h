@@ -34,8 +34,8 @@ class KeyTable {
     bool read_only;     // as it was given; IsReadOnly knows of prefixes too
   };
 
-  // Of two keys with one name, the later one wins. Statistics are left out. `read_only_keys` need not
-  // exist.
+  // Of two keys with one name, the later one wins. Statistics are left out. `read_only_keys` need
+  // not exist.
   KeyTable(const std::vector<FirstKey>& keys, std::vector<std::string> read_only_prefixes,
            std::vector<std::string> read_only_keys = {}, CorosyncRelease release = kUsualRelease);
   // The corosync that begins with these keys.
@@ -59,8 +59,8 @@ class KeyTable {
   std::shared_ptr<const Content> content_;
 };
 
-// The first keys of a fresh single-node corosync (recorded; see sim/plan/fresh_corosync.h), with its
-// read-only keys.
+// The first keys of a fresh single-node corosync (recorded; see sim/plan/fresh_corosync.h), with
+// its read-only keys.
 [[nodiscard]] const KeyTable& FreshCorosyncKeys(CorosyncRelease release = kUsualRelease);
 
 // The first keys that a plan gives to the ordinary map. If the plan gives none, those of a fresh

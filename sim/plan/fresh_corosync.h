@@ -3,9 +3,9 @@
 //   for (const FirstKey& key : FreshFirstKeys(plan.corosync)) Use(key.key, key.value);
 //   for (const std::string& prefix : FreshReadOnlyPrefixes()) ...
 //
-// fresh_corosync_3_1_7.inc is a recording of a daemon (fixtures/first_keys); corosync/releases.h has
-// what later versions change. The simulated service builds its map from them. The judge of sweeps
-// takes from them which values a run may show. The two share no other code.
+// fresh_corosync_3_1_7.inc is a recording of a daemon (fixtures/first_keys); corosync/releases.h
+// has what later versions change. The simulated service builds its map from them. The judge of
+// sweeps takes from them which values a run may show. The two share no other code.
 #pragma once
 
 #include <string>
