@@ -43,11 +43,21 @@ void TakeTurns(int64_t call) {
   if (const auto turn = g_turns.Before(call)) GiveTurnToTask(turn->task, turn->draw);
 }
 
+// A key of the statistics, or a prefix that can cover one.
+bool CanNameStatistic(const Step* step) {
+  constexpr std::string_view kPrefix = "stats.";
+  if (!step->key) return step->op == Op::kIterInit || step->op == Op::kTrackAdd;
+  const std::string_view key = step->key->c_str();  // the library reads up to a NUL
+  return key.starts_with(kPrefix) || kPrefix.starts_with(key);
+}
+
 // Statistics count all that a daemon has done since it began.
 bool ReadsStatistics(const Plan& plan) {
-  return std::ranges::any_of(StepsById(plan), [](const Step* step) {
+  const std::vector<const Step*> steps = StepsById(plan);
+  const auto connects = [](const Step* step) {
     return step->op == Op::kInitializeMap && step->mode == kStatsMap;
-  });
+  };
+  return std::ranges::any_of(steps, connects) && std::ranges::any_of(steps, &CanNameStatistic);
 }
 
 }  // namespace
