@@ -64,7 +64,9 @@ void CloseOthers(int kept) {
   LaunchPrograms(control, options);
 }
 
-int WordsInMemory(const std::string& bytes) {
+int WordsInMemory(const std::vector<std::string>& words) {
+  std::string bytes;
+  for (const std::string& word : words) bytes.append(word.c_str(), std::strlen(word.c_str()) + 1);
   const int fd = memfd_create("cmapsim-start", MFD_CLOEXEC);
   if (fd >= 0 && write(fd, bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()))
     return fd;
@@ -117,7 +119,7 @@ ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
   if (start.descriptors.size() >= LauncherRequest::kMaxDescriptors) {
     return Error("too many descriptors for a program; expected at most 7");
   }
-  const int words_fd = WordsInMemory(EncodeWords(words));
+  const int words_fd = WordsInMemory(words);
   if (words_fd < 0) return Error("no memory for the program's arguments");
   std::vector<int> descriptors = {words_fd};
   for (size_t i = 0; i < start.descriptors.size(); ++i) {

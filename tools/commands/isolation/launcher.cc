@@ -21,6 +21,8 @@
 #include <utility>
 
 #include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
+#include "sim/core/text.h"
 #include "sim/sandbox/processes.h"
 #include "tools/commands/isolation/messages.h"
 #include "tools/commands/isolation/supervisor.h"
@@ -43,13 +45,11 @@ int MoveUp(int fd) {
   return fd;
 }
 
-std::vector<char*> Pointers(std::vector<std::string>& words, size_t begin, size_t count) {
-  std::vector<char*> pointers;
-  for (size_t i = begin; i < begin + count && i < words.size(); ++i) {
-    pointers.push_back(words[i].data());
-  }
-  pointers.push_back(nullptr);
-  return pointers;
+// Takes `count` words, each of which ends with a NUL.
+std::vector<std::string> TakeWords(std::string_view& bytes, size_t count) {
+  std::vector<std::string> words;
+  while (words.size() < count) words.emplace_back(TakeTo(bytes, std::string_view("\0", 1)));
+  return words;
 }
 
 // Signals of a terminal reach all processes in its foreground. They end the command, and the
@@ -182,19 +182,22 @@ class Launcher {
     for (int& fd : descriptors) fd = MoveUp(fd);
     if (descriptors.size() != request.count + 1) _exit(1);
     lseek(descriptors[0], 0, SEEK_SET);
-    std::vector<std::string> words = DecodeWords(ReadAll(descriptors[0]).value_or(""));
+    const std::string words = ReadAll(descriptors[0]).value_or("");
     close(descriptors[0]);
-    if (words.empty()) _exit(1);
     for (uint32_t i = 0; i < request.count; ++i) Lend(descriptors[i + 1], request.numbers[i]);
     execution_error_ = 0;
     forks_runs_ = request.forks_runs;
-    const std::vector<char*> arguments = Pointers(words, 1, request.arguments);
-    const std::vector<char*> variables = Pointers(words, 1 + request.arguments, request.variables);
+    std::string_view rest = words;
+    const std::vector<std::string> path = TakeWords(rest, 1);
+    const std::vector<std::string> arguments = TakeWords(rest, request.arguments);
+    const std::vector<std::string> variables = TakeWords(rest, request.variables);
     // The new process shares the launcher's descriptors until its exec. So the launcher has the
     // listener that the process makes. The process cannot send the listener in a message, because
     // the filter would hold up that call until somebody answers on the listener.
     program_ = Begin(options_.own_processes ? request.number : 0);
-    if (program_ == 0) Execute(words[0].c_str(), arguments.data(), variables.data());
+    if (program_ == 0) {
+      Execute(path[0].c_str(), Pointers(arguments).data(), Pointers(variables).data());
+    }
     if (program_ < 0) SayEnded(127 << 8, errno);
   }
 
@@ -327,25 +330,6 @@ class Launcher {
 };
 
 }  // namespace
-
-std::string EncodeWords(const std::vector<std::string>& words) {
-  std::string bytes;
-  for (const std::string& word : words) bytes += std::to_string(word.size()) + ":" + word;
-  return bytes;
-}
-
-std::vector<std::string> DecodeWords(const std::string& bytes) {
-  std::vector<std::string> words;
-  for (size_t at = 0; at < bytes.size();) {
-    const size_t colon = bytes.find(':', at);
-    if (colon == bytes.npos) return {};
-    const size_t size = std::strtoull(bytes.c_str() + at, nullptr, 10);
-    if (size > bytes.size() - colon - 1) return {};
-    words.push_back(bytes.substr(colon + 1, size));
-    at = colon + 1 + size;
-  }
-  return words;
-}
 
 void LaunchPrograms(int control, const LauncherOptions& options) {
   // `pkill cmapsim` must not end this process, because it ends what the others left.

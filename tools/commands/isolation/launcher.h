@@ -31,8 +31,8 @@ struct LauncherOptions {
   bool companion_first = false;
 };
 
-// A request from the command. kStart brings descriptors: first a file with the encoded words, then
-// `count` descriptors for the program.
+// A request from the command. kStart brings descriptors: first a file with the words, each with a NUL
+// at its end, then `count` descriptors for the program.
 struct LauncherRequest {
   static constexpr size_t kMaxDescriptors = 8;
   enum Kind : uint32_t { kStart, kKill };
@@ -59,10 +59,6 @@ struct LauncherReply {
   uint64_t processes;  // that it started on the real host
   uint64_t refused;
 };
-
-// Words as bytes, each with its size before it.
-[[nodiscard]] std::string EncodeWords(const std::vector<std::string>& words);
-[[nodiscard]] std::vector<std::string> DecodeWords(const std::string& bytes);
 
 [[noreturn]] void LaunchPrograms(int control, const LauncherOptions& options);
 
