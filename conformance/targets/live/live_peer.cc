@@ -9,7 +9,6 @@
 
 #include <array>
 #include <cerrno>
-#include <cstdlib>
 #include <cstring>
 
 #include "sim/plan/plan_codec.h"
@@ -19,12 +18,7 @@ namespace {
 
 [[noreturn]] void BecomePeer(int fd, const std::string& library_dir) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  unsetenv("LD_PRELOAD");
-  if (library_dir.empty()) {
-    unsetenv("LD_LIBRARY_PATH");
-  } else {
-    setenv("LD_LIBRARY_PATH", library_dir.c_str(), 1);
-  }
+  UseLibraries(library_dir);
   fcntl(fd, F_SETFD, 0);
   const std::string argument = std::string(kLivePeerArgument) + "=" + std::to_string(fd);
   execl("/proc/self/exe", "cmapsim_live_peer", argument.c_str(), nullptr);

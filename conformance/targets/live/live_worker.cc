@@ -269,8 +269,7 @@ ErrorOr<void> MakeLockFolder(const DaemonOptions& daemon) {
   if (folder.empty() || folder.ends_with("/var/run")) return {};
   const auto made = MakeOwnFolder(folder, daemon.folder);
   if (made) return {};
-  return Error("cannot give corosync a folder of its own for its lock file, " + folder + ": " +
-               made.error() + "; use a build whose --localstatedir is /var");
+  return Error(NoLockFolder(folder, made.error()));
 }
 
 // Stays outside of the world, and ends as the worker inside does.
