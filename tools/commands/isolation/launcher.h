@@ -31,8 +31,8 @@ struct LauncherOptions {
   bool companion_first = false;
 };
 
-// A request from the command. kStart brings descriptors: first a file with the words, each with a NUL
-// at its end, then `count` descriptors for the program.
+// A request from the command. kStart brings descriptors: first a file with the words, each with a
+// NUL at its end, then `count` descriptors for the program.
 struct LauncherRequest {
   static constexpr size_t kMaxDescriptors = 8;
   enum Kind : uint32_t { kStart, kKill };
