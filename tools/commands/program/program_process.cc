@@ -61,24 +61,6 @@ std::vector<std::string> LinesOf(std::string_view text) {
   return lines;
 }
 
-std::string EndingWords(const Watched& watched) {
-  if (watched.stopped != Stopped::kNo) return std::string(StoppedEnding(watched.stopped));
-  if (WIFSIGNALED(watched.end.status)) return "crash " + SignalName(WTERMSIG(watched.end.status));
-  return "exit " + std::to_string(WEXITSTATUS(watched.end.status));
-}
-
-// The trace gets its ending before stdio's buffers are written. That write can still exceed a
-// bound, or block if there is no reader. Then the trace's ending is wrong.
-bool IsOvertaken(const TraceEnding& ending, const Watched& watched) {
-  const bool died = watched.stopped != Stopped::kNo || WIFSIGNALED(watched.end.status);
-  return died && ending.kind == EndingKind::kExit;
-}
-
-ErrorOr<std::string> Checked(const std::string& path) {
-  if (auto fits = CheckProgramFile(path); !fits) return Error(path + " " + fits.error());
-  return path;
-}
-
 }  // namespace
 
 std::string FrameLines(const ProgramRun& run) {
@@ -105,6 +87,31 @@ std::string WhyNotExecuted(int error) {
            "machine";
   }
   return std::strerror(error);
+}
+
+ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end) {
+  if (end.lost) {
+    return Error("the keeper of the sandbox was killed, and " + program + " with it; run it again");
+  }
+  if (end.execution_error == 0) return {};
+  return Error("cannot start " + program + ": " + WhyNotExecuted(end.execution_error));
+}
+
+std::string EndingOfStatus(int status) {
+  if (WIFSIGNALED(status)) return "crash " + SignalName(WTERMSIG(status));
+  return "exit " + std::to_string(WEXITSTATUS(status));
+}
+
+std::string TakeTrace(const char* mapping, bool died, std::string& trace) {
+  const auto& shared = *reinterpret_cast<const SharedState*>(mapping);
+  const uint64_t size = shared.trace_size.load(std::memory_order_acquire);
+  trace.assign(mapping + kTraceTextOffset, std::min<uint64_t>(size, kTraceTextCapacity));
+  // The trace gets its ending before stdio's buffers are written. That write can still crash,
+  // exceed a bound, or block if there is no reader. Then the trace's ending is wrong.
+  const auto ending = EndingOf(trace);
+  if (ending && !(died && ending->kind == EndingKind::kExit)) return std::string(ending->words);
+  trace.resize(WithoutEnding(trace).size());
+  return {};
 }
 
 IsolatedStart StartOf(const ProgramOptions& options, int trace_fd, int plan_fd) {
@@ -137,7 +144,9 @@ ErrorOr<std::string> FindExecutable(const std::string& name) {
 
 ErrorOr<std::string> FindProgram(const std::string& name) {
   const auto path = FindExecutable(name);
-  return path ? Checked(*path) : path;
+  if (!path) return path;
+  if (auto fits = CheckProgramFile(*path); !fits) return Error(*path + " " + fits.error());
+  return path;
 }
 
 ErrorOr<ProgramRun> RunProgram(const Plan& plan, const ProgramOptions& options,
@@ -160,21 +169,8 @@ ErrorOr<ProgramRun> RunProgram(const Plan& plan, const ProgramOptions& options,
   const auto pid = isolation.Start(start);
   if (!pid) return Error(pid.error());
   SharedState& shared = *reinterpret_cast<SharedState*>(mapping);
-  const Watched watched = WatchProgram(*pid, isolation,
-                                       {.cpu_limit_ns = options.cpu_limit_ns,
-                                        .own_input = options.own_input,
-                                        .real_time = options.real_time,
-                                        .real_limit_ns = options.real_limit_ns,
-                                        .output_limit = options.output_limit},
-                                       shared);
-  if (watched.end.lost) {
-    return Error("the keeper of the sandbox was killed, and " + options.program +
-                 " with it; run it again");
-  }
-  if (watched.end.execution_error != 0) {
-    return Error("cannot start " + options.program + ": " +
-                 WhyNotExecuted(watched.end.execution_error));
-  }
+  const Watched watched = WatchProgram(*pid, isolation, options, shared);
+  if (auto ran = CheckStarted(options.program, watched.end); !ran) return Error(ran.error());
 
   ProgramRun run;
   run.told = watched.end.told;
@@ -187,26 +183,22 @@ ErrorOr<ProgramRun> RunProgram(const Plan& plan, const ProgramOptions& options,
   run.real_calls = LinesOf(
       {shared.told_calls, std::min<size_t>(shared.told_calls_size.load(), kToldCallsCapacity)});
   if (const auto dumped = DecodePlan(keys.Read())) run.keys = dumped->keys;
-  const uint64_t size = shared.trace_size.load(std::memory_order_acquire);
-  run.trace.assign(mapping + kTraceTextOffset, std::min<uint64_t>(size, kTraceTextCapacity));
-  if (const auto ending = EndingOf(run.trace); ending && !IsOvertaken(*ending, watched)) {
-    run.ending = ending->words;
-  } else {
-    run.trace.resize(WithoutEnding(run.trace).size());
-  }
+  const bool died = !watched.stopped.empty() || WIFSIGNALED(watched.end.status);
+  run.ending = TakeTrace(mapping, died, run.trace);
   const ProgramPhase phase = shared.phase.load();
   run.in_exit = phase == ProgramPhase::kExits || phase == ProgramPhase::kEndedInExit;
   if (!run.ending.empty()) return run;
   // A program that replaces itself at once (env) leaves no trace either, but it has read its plan.
   const bool came_up = lseek(plan_bytes.fd(), 0, SEEK_CUR) > 0;
-  if (!came_up && watched.stopped == Stopped::kNo && WIFEXITED(watched.end.status)) {
+  if (!came_up && !died) {
     std::string why = "the virtual host did not start in " + options.program + " (exit status " +
                       std::to_string(WEXITSTATUS(watched.end.status)) +
                       "); expected a dynamically linked program that is not set-user-ID";
     for (const std::string& sentence : watched.end.told) why += "; " + sentence;
     return Error(why);
   }
-  run.ending = EndingWords(watched);
+  run.ending =
+      watched.stopped.empty() ? EndingOfStatus(watched.end.status) : std::string(watched.stopped);
   if (options.level == TraceLevel::kHost) run.trace += FrameLines(run);
   run.trace += EndingLine(run.end_ns, run.ending);
   return run;

@@ -43,7 +43,7 @@ struct ProgramOptions {
   std::optional<uint64_t> call_limit;
   Nanos cpu_limit_ns = 0;     // of processor time without a call; 0: no bound
   Nanos real_limit_ns = 0;    // of real time; 0: no bound
-  uint64_t output_limit = 0;  // bytes written by it and its children; 0: no bound
+  uint64_t output_limit = 0;  // bytes that it and its children write to any file; 0: no bound
 };
 
 struct ProgramRun {
@@ -76,6 +76,15 @@ struct ProgramRun {
 [[nodiscard]] std::string FrameLines(const ProgramRun& run);
 // Explains why execve(2) failed for a file that exists and may be executed.
 [[nodiscard]] std::string WhyNotExecuted(int error);
+
+// An error if the program could not be started, or its sandbox was lost.
+[[nodiscard]] ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end);
+// "exit 3" or "crash SIGSEGV", for a status as from wait(2).
+[[nodiscard]] std::string EndingOfStatus(int status);
+// Copies the trace out of the memory that is shared with the program, and returns its ending. If it
+// has no true one, returns nothing and leaves its last line out. `died`: the process crashed, or
+// was stopped at a bound.
+[[nodiscard]] std::string TakeTrace(const char* mapping, bool died, std::string& trace);
 
 // How the program is started, with the trace and the plan in these files.
 [[nodiscard]] IsolatedStart StartOf(const ProgramOptions& options, int trace_fd, int plan_fd);

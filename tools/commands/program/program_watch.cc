@@ -20,6 +20,9 @@ namespace cmapsim::inline tools {
 namespace {
 
 constexpr int kSliceMs = 20;
+// Time asleep without an interposed call. Time in which the process waits for others does not
+// count. With real_time there is no such bound.
+constexpr int64_t kHangSleepMs = 10'000;
 
 int64_t CpuTimeMs(pid_t pid) { return ProcessCpuTime(pid) / kMillisecond; }
 
@@ -54,11 +57,11 @@ bool WaitsForOthers(pid_t pid, bool own_input) {
 // Watches a program that makes no interposed calls. It computes, hangs, or waits for others.
 class HangWatch {
  public:
-  HangWatch(pid_t pid, const WatchBounds& bounds, const SharedState& shared)
-      : pid_(pid), bounds_(bounds), shared_(shared) {}
+  HangWatch(pid_t pid, const ProgramOptions& options, const SharedState& shared)
+      : pid_(pid), options_(options), shared_(shared) {}
 
-  // Called after each slice. Returns kNo, kCpuTime, kHang or kStandsStill.
-  Stopped Look() {
+  // Called after each slice. Returns what Watched::stopped gets.
+  std::string_view Look() {
     const uint64_t calls = shared_.calls.load(std::memory_order_relaxed);
     // Calls that only concern the kernel are not counted, but time moves.
     const int64_t now_ns = shared_.now_ns.load(std::memory_order_relaxed);
@@ -67,32 +70,32 @@ class HangWatch {
       now_ns_ = now_ns;
       cpu_ms_ = CpuTimeMs(pid_);
       still_ms_ = 0;
-      return Stopped::kNo;
+      return "";
     }
     still_ms_ += kSliceMs;
     const int64_t worked_ms = CpuTimeMs(pid_) - cpu_ms_;
-    const bool bounded = bounds_.cpu_limit_ns > 0;
-    if (bounded && worked_ms * kMillisecond >= bounds_.cpu_limit_ns) return Stopped::kCpuTime;
-    if (still_ms_ < bounds_.hang_sleep_ms) return Stopped::kNo;
+    const bool bounded = options_.cpu_limit_ns > 0;
+    if (bounded && worked_ms * kMillisecond >= options_.cpu_limit_ns) return "limit cpu-time";
+    if (still_ms_ < kHangSleepMs) return "";
     if (worked_ms != worked_ms_) {  // it computes
       worked_ms_ = worked_ms;
       still_ms_ = 0;
-      return Stopped::kNo;
+      return "";
     }
     // A real process has sent it SIGSTOP.
-    if (StatOf(ProcOf(pid_)).state == 'T') return Stopped::kStandsStill;
-    if (bounds_.real_time) return Stopped::kNo;
+    if (StatOf(ProcOf(pid_)).state == 'T') return "hang SIGSTOP";
+    if (options_.real_time) return "";
     // The program does not hang if it waits for others.
     if (shared_.awaits_outside.load(std::memory_order_relaxed) ||
-        WaitsForOthers(pid_, bounds_.own_input)) {
+        WaitsForOthers(pid_, options_.own_input)) {
       still_ms_ = 0;
     }
-    return still_ms_ != 0 ? Stopped::kHang : Stopped::kNo;
+    return still_ms_ != 0 ? "hang" : "";
   }
 
  private:
   const pid_t pid_;
-  const WatchBounds& bounds_;
+  const ProgramOptions& options_;
   const SharedState& shared_;
   uint64_t calls_ = 0;
   int64_t now_ns_ = 0;
@@ -101,39 +104,20 @@ class HangWatch {
   int64_t still_ms_ = 0;
 };
 
-Stopped Bound(const WatchBounds& bounds, Nanos begin_ns, HangWatch& hang, Watched& watched) {
-  if (const Stopped stopped = hang.Look(); stopped != Stopped::kNo) return stopped;
-  if (bounds.real_limit_ns > 0 && RealNow() - begin_ns > bounds.real_limit_ns) {
-    return Stopped::kRealTime;
+std::string_view Bound(const ProgramOptions& options, Nanos begin_ns, HangWatch& hang,
+                       Watched& watched) {
+  if (const std::string_view stopped = hang.Look(); !stopped.empty()) return stopped;
+  if (options.real_limit_ns > 0 && RealNow() - begin_ns > options.real_limit_ns) {
+    return "limit real-time";
   }
   const Descendants all = CountDescendants(getpid());
-  if (all.count > kMostProcesses) return Stopped::kProcesses;
-  if (bounds.output_limit == 0) return Stopped::kNo;
+  if (all.count > kMostProcesses) return "limit processes";
+  if (options.output_limit == 0) return "";
   watched.output_unseen = watched.output_unseen || all.unseen;
-  return all.written > bounds.output_limit ? Stopped::kOutput : Stopped::kNo;
+  return all.written > options.output_limit ? "limit output" : "";
 }
 
 }  // namespace
-
-std::string_view StoppedEnding(Stopped stopped) {
-  switch (stopped) {
-    case Stopped::kNo:
-      return {};
-    case Stopped::kHang:
-      return "hang";
-    case Stopped::kStandsStill:
-      return "hang SIGSTOP";
-    case Stopped::kCpuTime:
-      return "limit cpu-time";
-    case Stopped::kRealTime:
-      return "limit real-time";
-    case Stopped::kOutput:
-      return "limit output";
-    case Stopped::kProcesses:
-      return "limit processes";
-  }
-  return {};
-}
 
 Descendants CountDescendants(pid_t process) {
   Descendants all;
@@ -155,14 +139,14 @@ Descendants CountDescendants(pid_t process) {
   return all;
 }
 
-Watched WatchProgram(pid_t pid, Isolation& isolation, const WatchBounds& bounds,
+Watched WatchProgram(pid_t pid, Isolation& isolation, const ProgramOptions& options,
                      const SharedState& shared) {
   Watched watched;
-  HangWatch hang(pid, bounds, shared);
+  HangWatch hang(pid, options, shared);
   const Nanos begin_ns = RealNow();
   while (!isolation.Ended(watched.end, kSliceMs)) {
-    watched.stopped = Bound(bounds, begin_ns, hang, watched);
-    if (watched.stopped == Stopped::kNo) continue;
+    watched.stopped = Bound(options, begin_ns, hang, watched);
+    if (watched.stopped.empty()) continue;
     isolation.Kill();
     (void)isolation.Ended(watched.end, -1);
     break;

@@ -30,11 +30,11 @@ constexpr int kOrdersFd = 14;
 constexpr int kServedSliceMs = 100;
 constexpr int64_t kSlicesOfSecond = 10;
 
+// The kernel watches these two bounds.
 std::string EndingWords(int status) {
-  if (!WIFSIGNALED(status)) return "exit " + std::to_string(WEXITSTATUS(status));
-  if (WTERMSIG(status) == SIGXCPU) return "hang";
-  if (WTERMSIG(status) == SIGXFSZ) return "limit output";
-  return "crash " + SignalName(WTERMSIG(status));
+  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU) return "hang";
+  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXFSZ) return "limit output";
+  return EndingOfStatus(status);
 }
 
 SharedState& StateIn(char* mapping) { return *reinterpret_cast<SharedState*>(mapping); }
@@ -70,13 +70,7 @@ std::vector<std::string> ServedProgram::Close() {
 }
 
 std::string ServedProgram::GoneWhy(const IsolatedEnd& end) const {
-  if (end.lost) {
-    return "the keeper of the sandbox was killed, and " + options_.program +
-           " with it; run it again";
-  }
-  if (end.execution_error != 0) {
-    return "cannot start " + options_.program + ": " + std::strerror(end.execution_error);
-  }
+  if (auto ran = CheckStarted(options_.program, end); !ran) return ran.error();
   return "the virtual host did not start in " + options_.program + " (" + EndingWords(end.status) +
          "); expected a dynamically linked program that is not set-user-ID";
 }
@@ -267,20 +261,12 @@ ErrorOr<ProgramOutcome> ServedProgram::Run(const Plan& plan) {
   if (!ended) return Error(ended.error());
 
   ProgramOutcome outcome;
-  const uint64_t size =
-      std::min<uint64_t>(state.trace_size.load(std::memory_order_acquire), kTraceTextCapacity);
-  if (size == 0 && !begin_.empty()) return outcome;
-  outcome.trace.assign(mapping_ + kTraceTextOffset, size);
+  if (state.trace_size == 0 && !begin_.empty()) return outcome;
   outcome.end_ns = state.now_ns;
-  // The trace gets its ending before stdio's buffers are written. A crash or a bound during that
-  // write is the real ending.
-  const auto in_trace = EndingOf(outcome.trace);
   const bool died = !ended->stopped.empty() || WIFSIGNALED(ended->status);
-  if (in_trace && !(died && in_trace->kind == EndingKind::kExit)) {
-    outcome.ending = in_trace->words;
-  } else {
+  outcome.ending = TakeTrace(mapping_, died, outcome.trace);
+  if (outcome.ending.empty()) {
     outcome.ending = ended->stopped.empty() ? EndingWords(ended->status) : ended->stopped;
-    outcome.trace.resize(WithoutEnding(outcome.trace).size());
     outcome.trace += EndingLine(outcome.end_ns, outcome.ending);
   }
   outcome.output = output_.Read();

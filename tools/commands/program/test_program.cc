@@ -7,13 +7,13 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
-#include <cstring>
 #include <map>
 
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/process/process.h"
 #include "sim/world/guest/guest_world.h"
 #include "tools/commands/program/program_kind.h"
+#include "tools/commands/program/program_process.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -83,13 +83,7 @@ ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
   if (const auto pid = isolation.Start(start); !pid) return Error(pid.error());
   IsolatedEnd end;
   static_cast<void>(isolation.Ended(end, -1));
-  if (end.lost) {
-    return Error("the keeper of the sandbox was killed, and " + tests.program +
-                 " with it; run it again");
-  }
-  if (end.execution_error != 0) {
-    return Error("cannot start " + tests.program + ": " + std::strerror(end.execution_error));
-  }
+  if (auto ran = CheckStarted(tests.program, end); !ran) return Error(ran.error());
   // Prints these only if a call was refused, because tests may start programs.
   for (const std::string& sentence : end.refused > 0 ? end.told : std::vector<std::string>()) {
     Inform("cmapsim: " + sentence);
