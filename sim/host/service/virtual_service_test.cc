@@ -395,6 +395,31 @@ TEST_P(VirtualServiceTest, FaultsKillPauseAndRestartItAtARequest) {
   });
 }
 
+TEST_P(VirtualServiceTest, AStreamThatIsShutForWritingTakesNoMore) {
+  Run([&] {
+    TestClient client(*host_);
+    EXPECT_EQ(client.SetUp(), 0);
+    EXPECT_EQ(client.stream().Shutdown(SHUT_WR), 0);
+    EXPECT_EQ(client.stream().Write("x"), -EPIPE);
+  });
+}
+
+TEST_P(VirtualServiceTest, APathNamesItsConnection) {
+  Run([&] {
+    TestClient clients[] = {TestClient(*host_), TestClient(*host_), TestClient(*host_)};
+    for (TestClient& client : clients) EXPECT_EQ(client.SetUp(), 0);
+    for (TestClient& client : clients) {
+      const std::string folder(client.c().Folder());
+      EXPECT_EQ(service().FindFolder(folder), client.connection());
+      EXPECT_EQ(service().FindConnection(folder + "/file"), client.connection());
+      EXPECT_EQ(service().FindConnection(folder + "0"), -1);
+    }
+    for (const char* const path : {"/dev/shm", "/dev/shm/qb-", "/dev/shm/qb-1-1-1-000001/qb"}) {
+      EXPECT_EQ(service().FindConnection(path), -1) << path;
+    }
+  });
+}
+
 TEST_P(VirtualServiceTest, TheEndOfAPauseContinuesOnlyThatProcess) {
   Run([&] {
     const int old = service().pid();
