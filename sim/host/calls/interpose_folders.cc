@@ -160,13 +160,6 @@ DIR* OpenNumbers() {
   return stream;
 }
 
-bool IsFolderOfVirtualHost(const char* path) {
-  if (!InClient()) return false;
-  ResolvedPath at;
-  ResolveForClient(AT_FDCWD, path, at);
-  return at.owner == PathOwner::kVirtualHost;
-}
-
 }  // namespace
 }  // namespace cmapsim::host
 
@@ -286,7 +279,7 @@ int dirfd(DIR* stream) noexcept {
 }
 
 int scandir(const char* path, struct dirent*** entries, Choose choose, Compare compare) {
-  if (!IsFolderOfVirtualHost(path)) return Real().scandir(path, entries, choose, compare);
+  if (!IsOnVirtualHost(path)) return Real().scandir(path, entries, choose, compare);
   return ScanFolder(path, entries, choose, compare);
 }
 

@@ -21,19 +21,6 @@
 namespace cmapsim::inline host {
 namespace {
 
-// The trace does not show the number of a real descriptor, because it depends on the machine.
-int ReturnOpened(HostCall& call, const char* path, int result, bool real) {
-  if (TraceWriter* line = call.host.lines().Line(LibcCallName(call.id))) {
-    line->Word(path);
-    if (real) {
-      line->Word("result=real").End();
-    } else {
-      line->Field("result", result).End();
-    }
-  }
-  return call.Leave(result);
-}
-
 // Opens a file of the real machine.
 int OpenReal(int folder, const char* path, int flags, mode_t mode) {
   if (InProgram()) return CurrentHost()->program()->files().OpenReal(folder, path, flags, mode);
@@ -63,7 +50,11 @@ int OpenAt(int folder, const char* path, int flags, mode_t mode) {
   bool real = false;
   int result = call.struck.error != 0 ? -call.struck.error : at.error != 0 ? -at.error : 0;
   if (result == 0) result = call.host.folders().Open(at.path, flags, mode, real);
-  return ReturnOpened(call, at.path.text, result, real);
+  if (!real) return ReturnPath(call, at.path.text, result);
+  // The trace does not show the number of a real descriptor, because it depends on the machine.
+  if (TraceWriter* line = call.host.lines().Line("open"))
+    line->Word(at.path.text).Word("result=real").End();
+  return call.Leave(result);
 }
 
 bool IsEmpty(const char* path) { return path != nullptr && path[0] == '\0'; }
@@ -143,14 +134,6 @@ int MakeNamed(char* path, int suffix, Make make) {
   return -1;
 }
 
-// Whether the caller is client code on the virtual host and the path is virtual.
-bool IsOnVirtualHost(const char* path) {
-  if (!InClient()) return false;
-  ResolvedPath at;
-  ResolveForClient(AT_FDCWD, path, at);
-  return at.owner == PathOwner::kVirtualHost;
-}
-
 }  // namespace
 
 int ShowTimes(int result, struct stat* status) {
@@ -160,6 +143,13 @@ int ShowTimes(int result, struct stat* status) {
 
 void ResolveForClient(int folder, const char* path, ResolvedPath& at) {
   Resolve(InClient() ? &CurrentHost()->descriptors() : nullptr, folder, path, at);
+}
+
+bool IsOnVirtualHost(const char* path) {
+  if (!InClient()) return false;
+  ResolvedPath at;
+  ResolveForClient(AT_FDCWD, path, at);
+  return at.owner == PathOwner::kVirtualHost;
 }
 
 int ReturnPath(HostCall& call, const char* path, int result) {

@@ -21,6 +21,9 @@ namespace cmapsim::inline host {
 // Resolves a path for client code, on the virtual host or beside a real service.
 void ResolveForClient(int folder, const char* path, ResolvedPath& at);
 
+// Whether the caller is client code on the virtual host and the path is virtual.
+[[nodiscard]] bool IsOnVirtualHost(const char* path);
+
 // Converts the times of a real file to the program's virtual clock. `result` is the result of the
 // call that filled `status`.
 int ShowTimes(int result, struct stat* status);

@@ -88,10 +88,9 @@ int GetPendingSignals(VirtualHost& host, sigset_t* set) {
 
 int GetIntervalTimer(VirtualHost& host, __itimer_which_t which, struct itimerval* value) {
   if (which < ITIMER_REAL || which > ITIMER_PROF) return -EINVAL;
-  const auto time = [](Nanos ns) { return timeval{ns / kSecond, ns % kSecond / kMicrosecond}; };
   *value = {};
   if (which == ITIMER_REAL)
-    *value = {time(host.delivery().AlarmInterval()), time(host.delivery().AlarmLeft())};
+    *value = {ToTimeval(host.delivery().AlarmInterval()), ToTimeval(host.delivery().AlarmLeft())};
   return 0;
 }
 

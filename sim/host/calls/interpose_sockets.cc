@@ -10,18 +10,14 @@
 namespace cmapsim::inline host {
 namespace {
 
-// Joins the parts of a message for a real call. For the virtual host see Gather
+// The first `most` bytes of a message, for a real call. For the virtual host see Gather
 // (descriptor_calls.h).
-std::string Joined(const struct iovec* parts, size_t count) {
+std::string Joined(const struct iovec* parts, size_t count, size_t most) {
   std::string bytes;
-  for (size_t i = 0; i < count; ++i)
+  for (size_t i = 0; i < count; ++i) {
     bytes.append(static_cast<const char*>(parts[i].iov_base), parts[i].iov_len);
-  return bytes;
-}
-
-// The first `most` bytes of a message.
-std::string Cut(std::string bytes, size_t most) {
-  if (bytes.size() > most) bytes.resize(most);
+  }
+  bytes.resize(std::min(bytes.size(), most));
   return bytes;
 }
 
@@ -138,7 +134,7 @@ ssize_t sendmsg(int fd, const struct msghdr* message, int flags) {
       },
       [&](size_t most) -> ssize_t {
         if (most == kNoLimit) return Real().sendmsg(fd, message, flags);
-        const std::string bytes = Cut(Joined(message->msg_iov, message->msg_iovlen), most);
+        const std::string bytes = Joined(message->msg_iov, message->msg_iovlen, most);
         return Real().send(fd, bytes.data(), bytes.size(), flags);
       });
 }
@@ -162,7 +158,7 @@ ssize_t writev(int fd, const struct iovec* parts, int count) {
       [&](size_t most) -> ssize_t {
         if (t_client == Caller::kReal) NoteRealRequest();
         if (most == kNoLimit) return Real().writev(fd, parts, count);
-        const std::string bytes = Cut(Joined(parts, static_cast<size_t>(count)), most);
+        const std::string bytes = Joined(parts, static_cast<size_t>(count), most);
         return Real().write(fd, bytes.data(), bytes.size());
       });
 }

@@ -15,10 +15,6 @@
 namespace cmapsim::inline host {
 namespace {
 
-struct timespec ToTimespec(Nanos ns) {
-  return {ns / kSecond, ns % kSecond};
-}
-
 bool IsRealtime(clockid_t clock) {
   return clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI || IsRealtimeTimer(clock);
 }
@@ -157,14 +153,14 @@ int gettimeofday(struct timeval* out, void* zone) noexcept {
       [&](HostCall& call) {
         call.host.PassReading();
         const Nanos now_ns = ClockNow(call.host, CLOCK_REALTIME);
-        *out = {now_ns / kSecond, now_ns % kSecond / kMicrosecond};
+        *out = ToTimeval(now_ns);
         return 0;
       },
       [&](size_t) {
         const int result = Real().gettimeofday(out, zone);
         if (t_client == Caller::kReal && result == 0) {
           const Nanos now_ns = Jumped(out->tv_sec * kSecond + out->tv_usec * kMicrosecond);
-          *out = {now_ns / kSecond, now_ns % kSecond / kMicrosecond};
+          *out = ToTimeval(now_ns);
         }
         return result;
       });

@@ -254,7 +254,7 @@ int select(int count, fd_set* read, fd_set* write, fd_set* except, struct timeva
   const Nanos end_ns = CurrentHost()->Now() + timeout_ns;
   const int ready = SelectClient(LibcCall::select, count, read, write, except, timeout_ns, nullptr);
   const Nanos left_ns = std::max<Nanos>(end_ns - CurrentHost()->Now(), 0);
-  *timeout = {left_ns / kSecond, left_ns % kSecond / kMicrosecond};
+  *timeout = ToTimeval(left_ns);
   return ready;
 }
 

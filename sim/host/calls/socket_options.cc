@@ -1,7 +1,6 @@
 // What client code can ask about a socket: its options, its name and its peer's name. The answers
 // are the kernel's (socket(7), unix(7)). For the connection to the service they are those observed
 // beside a real corosync 3.1.7.
-#include <sys/time.h>
 #include <sys/un.h>
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 #include <string_view>
 
 #include "sim/host/calls/socket_calls.h"
+#include "sim/host/machine/timer_settings.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim::inline host {
@@ -31,11 +31,6 @@ void GiveName(std::string_view name, struct sockaddr* address, socklen_t* size) 
   const auto needed = static_cast<socklen_t>(kPathAt + name.size() + (is_file ? 1 : 0));
   std::memcpy(address, &un, std::min<size_t>({*size, needed, sizeof un}));
   *size = needed;
-}
-
-struct timeval ToTimeval(Nanos ns) {
-  if (ns < 0) return {};
-  return {ns / kSecond, ns % kSecond / kMicrosecond};
 }
 
 // Copies as many bytes of the answer as there is room for.
@@ -96,9 +91,9 @@ int GetSocketOption(VirtualHost& host, int fd, int level, int option, void* valu
     case SO_PEERCRED:
       return Give(socket.Peer(), value, size);
     case SO_RCVTIMEO:
-      return Give(ToTimeval(d->options.receive_timeout_ns), value, size);
+      return Give(ToTimeval(std::max<Nanos>(d->options.receive_timeout_ns, 0)), value, size);
     case SO_SNDTIMEO:
-      return Give(ToTimeval(d->options.send_timeout_ns), value, size);
+      return Give(ToTimeval(std::max<Nanos>(d->options.send_timeout_ns, 0)), value, size);
     case SO_LINGER:
       return Give(linger{0, 0}, value, size);
     case SO_RCVLOWAT:

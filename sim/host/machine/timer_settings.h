@@ -1,6 +1,8 @@
 // Converts and checks the times that client code passes, as Linux and the C library check them.
 #pragma once
 
+#include <sys/time.h>
+
 #include <cstdint>
 #include <ctime>
 
@@ -46,8 +48,13 @@ namespace cmapsim::inline host {
                               : t.tv_sec * kSecond + t.tv_nsec;
 }
 
+[[nodiscard]] inline timespec ToTimespec(Nanos ns) { return {ns / kSecond, ns % kSecond}; }
+[[nodiscard]] inline timeval ToTimeval(Nanos ns) {
+  return {ns / kSecond, ns % kSecond / kMicrosecond};
+}
+
 [[nodiscard]] inline struct itimerspec ToSetting(Nanos interval_ns, Nanos left_ns) {
-  return {{interval_ns / kSecond, interval_ns % kSecond}, {left_ns / kSecond, left_ns % kSecond}};
+  return {ToTimespec(interval_ns), ToTimespec(left_ns)};
 }
 
 }  // namespace cmapsim::host

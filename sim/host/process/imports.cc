@@ -10,6 +10,8 @@
 #include <set>
 #include <utility>
 
+#include "sim/core/text.h"
+
 namespace cmapsim::inline host {
 namespace {
 
@@ -80,29 +82,6 @@ constexpr std::string_view kHarmless[] = {
     "dlsym dlerror dladdr dl_iterate_phdr",
 };
 // NOLINTEND(bugprone-suspicious-missing-comma)
-
-const std::set<std::string_view>& HarmlessNames() {
-  static const std::set<std::string_view> names = [] {
-    std::set<std::string_view> all;
-    for (std::string_view words : kHarmless) {
-      while (!words.empty()) {
-        const size_t end = std::min(words.find(' '), words.size());
-        if (end > 0) all.insert(words.substr(0, end));
-        words.remove_prefix(std::min(end + 1, words.size()));
-      }
-    }
-    return all;
-  }();
-  return names;
-}
-
-template <size_t n>
-bool Has(const std::string_view (&names)[n], std::string_view name) {
-  for (const std::string_view one : names) {
-    if (one == name) return true;
-  }
-  return false;
-}
 
 // A section, and the strings that it refers to. libelf finds no entry in one that is not there.
 struct ElfTable {
@@ -205,9 +184,17 @@ tl::expected<DynamicSymbols, std::string> ReadDynamicSymbols(const std::string& 
 }
 
 ImportClass ClassifyImport(std::string_view symbol) {
-  if (Has(kInterposed, symbol)) return ImportClass::kInterposed;
-  if (Has(kPassing, symbol)) return ImportClass::kPasses;
-  return HarmlessNames().contains(symbol) ? ImportClass::kHarmless : ImportClass::kUnknown;
+  static const auto classes = [] {
+    std::map<std::string_view, ImportClass> all;
+    for (const std::string_view name : kInterposed) all.emplace(name, ImportClass::kInterposed);
+    for (const std::string_view name : kPassing) all.emplace(name, ImportClass::kPasses);
+    for (std::string_view names : kHarmless) {
+      while (!names.empty()) all.emplace(TakeTo(names, " "), ImportClass::kHarmless);
+    }
+    return all;
+  }();
+  const auto at = classes.find(symbol);
+  return at == classes.end() ? ImportClass::kUnknown : at->second;
 }
 
 tl::expected<std::vector<Missing>, std::string> MissingCalls(

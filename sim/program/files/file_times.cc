@@ -8,10 +8,6 @@
 namespace cmapsim::inline program {
 namespace {
 
-struct timespec ToTimespec(Nanos ns) {
-  return {ns / kSecond, ns % kSecond};
-}
-
 std::array<struct timespec*, 3> TimesOf(struct stat& status) {
   return {&status.st_atim, &status.st_mtim, &status.st_ctim};
 }

@@ -14,6 +14,7 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/descriptors.h"
+#include "sim/host/service/sent_datagrams.h"
 #include "sim/host/tasks/signals.h"
 
 namespace cmapsim::inline program {
@@ -32,8 +33,6 @@ struct RealEnds {
     return std::exchange(fd[end], -1);
   }
 };
-
-size_t RoundUp(size_t size) { return (size + kPage - 1) / kPage * kPage; }
 
 // Pipes ----------------------------------------------------------------------------------------
 
@@ -165,21 +164,7 @@ class PipeWriter : public VirtualFile {
 // Pairs of sockets -----------------------------------------------------------------------------
 
 constexpr size_t kSendBuffer = 212992;
-constexpr size_t kMessage = 256;                      // the kernel's overhead of each message,
-constexpr size_t kShared = 320;                       // and of its linear block
-constexpr size_t kMostPaged = 17 * kPage;             // how much of a message can be in pages
-constexpr size_t kStreamBlock = 3776;                 // the part of a stream's message in it
-constexpr size_t kDatagramBlock = 16064;              // and of a datagram
 constexpr size_t kStreamPart = kStreamBlock + 32768;  // a longer write is split
-
-// How much a message takes of its sender's buffer.
-size_t CostOf(size_t size, size_t block) {
-  size_t paged = 0;
-  if (size > block) paged = std::min({size, RoundUp(size - block), kMostPaged});
-  size_t in_block = 512;
-  while (in_block < size - paged + kShared) in_block *= 2;
-  return kMessage + in_block + RoundUp(paged);
-}
 
 struct Message {
   std::string bytes;
@@ -305,7 +290,7 @@ class PairEnd : public VirtualSocket {
   [[nodiscard]] bool connected() const { return type() != SOCK_DGRAM; }
 
   void Push(std::string_view bytes, size_t block) {
-    const size_t cost = CostOf(bytes.size(), block);
+    const size_t cost = MessageCost(bytes.size(), block);
     peer_.incoming.push_back({std::string(bytes), cost});
     peer_.bytes += bytes.size();
     peer_.cost += cost;

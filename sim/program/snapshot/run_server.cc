@@ -28,14 +28,19 @@ void Say(int control, const RunServerReply& reply) {
   if (Real().write(control, &reply, sizeof reply) != sizeof reply) Real()._exit(0);
 }
 
-// Receives a request. Ends the process if the command is gone.
-RunServerRequest Hear(int control) {
-  RunServerRequest request = {};
+// Returns false if the command is gone.
+bool Receive(int control, RunServerRequest& request) {
   ssize_t size = 0;
   do {
     size = Real().read(control, &request, sizeof request);
   } while (size < 0 && errno == EINTR);
-  if (size != sizeof request) Real()._exit(0);
+  return size == sizeof request;
+}
+
+// Ends the process if the command is gone.
+RunServerRequest Hear(int control) {
+  RunServerRequest request = {};
+  if (!Receive(control, request)) Real()._exit(0);
   return request;
 }
 
@@ -103,12 +108,9 @@ int EndRest() {
 bool AwaitRun() {
   const int error = errno;
   RunServerRequest request = {};
-  ssize_t size = 0;
-  do {
-    size = Real().read(g_control, &request, sizeof request);
-  } while (size < 0 && errno == EINTR);
+  const bool received = Receive(g_control, request);
   errno = error;
-  if (size != sizeof request) return false;
+  if (!received) return false;
   g_turn->run = request.run;
   g_turn->is_over = false;
   return true;
