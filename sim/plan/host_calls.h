@@ -7,8 +7,8 @@
 //   ErrnoName(EINTR) == "EINTR"
 //
 // A call has the name of its manual page. Variants of one function (recv and __recv_chk, stat and
-// __xstat64) count as one call: sim/host/calls/calls.h says which symbol counts as which. The rows
-// are in host_calls.inc. Source of the errnos: Linux manual pages, sections 2 and 3.
+// __xstat64) count as one call: sim/host/calls/interposed.inc says which symbol counts as which.
+// The rows are in host_calls.inc. Source of the errnos: Linux manual pages, sections 2 and 3.
 #pragma once
 
 #include <cstdint>

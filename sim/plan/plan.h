@@ -1,6 +1,6 @@
 // A plan: everything that a run depends on, as one value.
 //
-// A plan is a text (YAML) that a person can read, mail, edit and keep in a repository; plan_yaml.h
+// A plan is a text (YAML) that a person can read, mail, edit and keep in a repository; yaml/
 // reads and writes it. Running it gives a trace; the same plan with the same target gives the same
 // trace, byte for byte.
 //
@@ -220,7 +220,7 @@ struct Plan {
   // given: kDefaultHorizon holds.
   Nanos horizon_ns = 0;
   // How far each reading of a clock moves virtual time, from 0 to kMaxClockReading. Nothing = not
-  // given: then it is 0 for plans with steps of the client, and 1 ns for programs.
+  // given: then it is 0 for plans with steps of the client, and 1 µs for programs.
   std::optional<Nanos> clock_reading_ns;
 
   bool operator==(const Plan&) const;

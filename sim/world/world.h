@@ -12,8 +12,9 @@
 // - All processes map one piece of memory, the World below.
 // - A call that would wait gives the turn away (turn.h).
 //
-// The code of the starter runs inside the handler of a signal, without a C library. Everything in
-// this folder belongs to it, apart from first_process.cc, which is the first program of each world.
+// The code of the starter runs inside the handler of a signal, without a C library. Most of this
+// floor belongs to it. first_process.cc, service/ and cluster/ are the first program of each world,
+// and making/ is for those who make one.
 #pragma once
 
 #include <array>
