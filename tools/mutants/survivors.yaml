@@ -13,6 +13,8 @@ equivalent:
   ring.constants.constant.31836119: A buffer for a path has a byte more.
   # The program never reaches the change, or overwrites its effect.
   dispatch.NextOfTracker.constant.e1f57a08: The size is written before it is read.
+  stats_map.Set.constant.a887d852: The number is written before it is read.
+  stats_map.OwnerOf.constant.4fee30fc: The number stays only for a key without one, which begins with no connection's prefix.
   descriptor.Unmap.deletion.aef6ef19: Only the destructor unmaps.
   setup.ReceiveAll.constant.2126e974: The end of the stream was handled above.
   ring_transport.WaitForEvent.constant.7c9c422a: Whoever waits was told before that no event and no byte is left.
@@ -38,14 +40,13 @@ equivalent:
   cmap.cmap_context_get.deletion.63a04a77: A place for the context that is NULL crashes libcmap 3.1.7, too.
   # Mutants of the service that only cost memory or time.
   stats_map.Connected.deletion.4c210056: The names of a connection's keys are made anew, and are the same.
-  stats_map.Connected.constant.ea0445ef: A buffer is one byte larger.
-  fresh_keys.FirstKeysOf.deletion.3662b2d5: The fresh keys are put together anew, and are the same.
+  key_tree.Reserve.constant.0f3fc7e0: There is room for one more node.
   key_tree.Edit.deletion.0449adf1: A node is put back more than once.
   key_tree.Release.operator.fb0cfc34: The place of one node is not used again.
   tracker.Remove.deletion.8ccec6ff: The places of trackers are not used again.
   # No request of a client reaches the change, or the service does not send its effect.
   key_tree.Release.deletion.a3e06edd: Only tests ask for this count.
-  service.ForEachKey.deletion.a229d56e: Only `run` and `sweep` ask for the map at the end of a run.
+  map.Track.deletion.a3360cb2: No library sends a name that begins with NUL; service_test does.
   # corosync would already have used freed memory, and may then do anything.
   iterator.LeaveNode.deletion.22b49a9c: A node that had to go stays behind when the iterator leaves it.
   key_tree.Stand.condition.960482b8: A node goes under the iterator that stands on it.
@@ -61,4 +62,4 @@ open:
   socket_transport.NextEvent.constant.d36e0459: The control file says that fewer events wait than do.
   socket_transport.Receive.condition.308b9869: A signal ends the wait for a reply.
   socket_transport.~SocketTransport.deletion.370d3ca9: An empty folder stays in /dev/shm.
-  store.MakeEntries.deletion.728a1d81: First keys that a plan adds may stand beside the fresh ones of the same name.
+  stats_map.UpdateDue.operator.700fd21a: A wait for a statistic that never changes ends as a stall, not as a deadlock; only stats_map_test tells.

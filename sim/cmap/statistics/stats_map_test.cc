@@ -178,6 +178,13 @@ TEST_F(StatsMapTest, AnIdleRingCountsWhileTheServiceRuns) {
   EXPECT_EQ(Told(), "1/7 2 " + counter + " uint64:10 uint64:10\n");
 }
 
+// Otherwise a client that waits for ever would end as a stall, and not as a deadlock.
+TEST_F(StatsMapTest, NoUpdateIsDueForAStatisticThatTheRingLeavesAlone) {
+  service_.SetUptime(3 * kSecond);
+  Track("stats.srp.mcast_tx", kTrackModify, 7);
+  EXPECT_FALSE(service_.StatsUpdateDue());
+}
+
 // Observed of a daemon: clearing the links' numbers clears totem's numbers too.
 TEST_F(StatsMapTest, ClearsWhatADaemonClears) {
   const std::string counter = "stats.srp.memb_merge_detect_tx";
