@@ -209,7 +209,7 @@ int statx(int folder, const char* path, int flags, unsigned mask, struct statx* 
     ResolveForClient(folder, path, at);
     const bool of_descriptor = IsEmpty(path) && CurrentHost()->descriptors().IsVirtual(folder);
     if (at.owner != PathOwner::kRealHost || of_descriptor) {
-      struct stat status;
+      struct stat status = {};
       const int result = StatAt(folder, path, &status, flags);
       if (result == 0) ToStatx(status, out);
       return result;
