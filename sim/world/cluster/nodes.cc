@@ -13,7 +13,6 @@
 #include <utility>
 
 #include "sim/core/value.h"
-#include "sim/world/cluster/corosync_library.h"
 #include "sim/world/cluster/recorder.h"
 #include "sim/world/service/corosync_client.h"
 #include "sim/world/service/corosync_service.h"
