@@ -260,11 +260,15 @@ SignalsRun TakeSignals(const Call& call) {
       EndBy(signal);
     }
   }
-  if (run.ran && call.blocked != MaskIn(*call.context) && pending != MaskOf(kCancelSignal)) {
+  if (run.ran && call.has_own_mask && pending != MaskOf(kCancelSignal)) {
     const SignalMask mask = call.blocked & ~kOwnSignals;
     Kernel(SYS_rt_sigsuspend, &mask, kMaskSize);
   }
   return run;
+}
+
+bool HasSignalsToRun(const Call& call) {
+  return Me().closes || call.restarts || Pending(call.blocked) != 0;
 }
 
 void EndOrStopBySignal(const Call& call) {

@@ -42,6 +42,8 @@ struct SignalsRun {
 // process here.
 [[nodiscard]] SignalsRun TakeSignals(const Call& call);
 
+// Whether a signal acts when the program goes on after this call.
+[[nodiscard]] bool HasSignalsToRun(const Call& call);
 // Before the program goes on: the kernel will run the handlers, but must not end the process,
 // because then nobody would pass the turn.
 void EndOrStopBySignal(const Call& call);

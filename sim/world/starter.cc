@@ -19,6 +19,7 @@
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/processes.h"
+#include "sim/world/calls/shortcuts.h"
 #include "sim/world/clock.h"
 #include "sim/world/guest/visit.h"
 #include "sim/world/kernel.h"
@@ -144,20 +145,19 @@ extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
 void OnCall(int signal, siginfo_t* information, void* given) {
   if (information->si_code <= 0) return OnFault(signal, information, given);  // it was sent
   auto& context = *static_cast<ucontext_t*>(given);
-  greg_t* const registers = context.uc_mcontext.gregs;
   // The kernel's 32-bit entry has other numbers.
   if (information->si_arch != AUDIT_ARCH_X86_64) {
     EndWorld(WorldEnd::kUnknownCall, -information->si_syscall);
   }
-  Call call = {
-      .number = information->si_syscall, .arguments = {}, .blocked = 0, .context = &context};
-  constexpr std::array<int, 6> kArguments = {REG_RDI, REG_RSI, REG_RDX, REG_R10, REG_R8, REG_R9};
-  for (size_t i = 0; i < kArguments.size(); ++i) {
-    call.arguments[i] = static_cast<uint64_t>(registers[kArguments[i]]);
-  }
+  Call call = CallOf(information->si_syscall, context.uc_mcontext.gregs);
+  call.context = &context;
   std::memcpy(&call.blocked, &context.uc_sigmask, sizeof call.blocked);
-  Own().program_stack = static_cast<uint64_t>(registers[REG_RSP]);
-  registers[REG_RAX] = CarryOut(call);
+  long result = 0;
+  if (!TakeUnfinished(call, result)) {
+    CountPlace(call);
+    result = CarryOut(call);
+  }
+  Finish(call, result);
 }
 
 void MapWorld() {
@@ -213,7 +213,7 @@ int IndexOf(int pid) {
 }
 
 void CatchAll() {
-  static_cast<void>(UseHandlerStack());
+  Own().shortcut_stack = reinterpret_cast<uint64_t>(UseHandlerStack().ss_sp);
   const KernelAction on_call = {reinterpret_cast<void*>(&OnCall),
                                 SA_SIGINFO | SA_ONSTACK | 0x04000000,
                                 reinterpret_cast<void*>(&CmapsimReturnFromSignal), ~SignalMask{0}};
@@ -277,6 +277,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
                                              .auxiliary = reinterpret_cast<uint64_t*>(end + 1),
                                              .counted = counted});
 
+  MapShortcuts();
   CatchAll();
   CmapsimEnter(program.entry, program.stack);
 }

@@ -7,6 +7,8 @@
 // would wait. Virtual time moves only when nobody has to look.
 #pragma once
 
+#include <ucontext.h>
+
 #include <cstdint>
 
 #include "sim/world/world.h"
@@ -16,14 +18,16 @@ namespace cmapsim::inline world {
 // What the starter knows of a thread of its own process. The register GS leads to it.
 struct OwnThread {
   OwnThread* self;
-  int index;               // in World::threads
-  int empty_looks;         // polls without a timeout that found nothing, in a row
-  bool restarts;           // the call that a signal has ended begins again after the handler
-  bool blocks_calls;       // the program believes that it has blocked kCallSignal
-  bool reaches_far;        // its call is one on a connection, whose other end may be on any node
-  uint64_t signals_seen;   // World::signals when no signal was pending
-  uint64_t program_stack;  // where it was at the last call
-  void* handler_stack;     // the program's own, as it set it
+  uint64_t shortcut_stack;  // its end (calls/shortcuts.h); 0: it is in use
+  const greg_t* registers;  // of the program, in its last call
+  int index;                // in World::threads
+  int empty_looks;          // polls without a timeout that found nothing, in a row
+  bool restarts;            // the call that a signal has ended begins again after the handler
+  bool blocks_calls;        // the program believes that it has blocked kCallSignal
+  bool reaches_far;         // its call is one on a connection, whose other end may be on any node
+  uint64_t signals_seen;    // World::signals when no signal was pending
+  uint64_t program_stack;   // where it was at the last call
+  void* handler_stack;      // the program's own, as it set it
   int handler_stack_flags;
   uint64_t handler_stack_size;
   uint64_t left_stack;  // where it is while the thread sleeps

@@ -80,6 +80,13 @@ long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
 
 }  // namespace
 
+Call CallOf(long number, const greg_t* registers) {
+  Own().registers = registers;
+  Own().program_stack = static_cast<uint64_t>(registers[REG_RSP]);
+  const auto at = [registers](int name) { return static_cast<uint64_t>(registers[name]); };
+  return {number, {at(REG_RDI), at(REG_RSI), at(REG_RDX), at(REG_R10), at(REG_R8), at(REG_R9)}};
+}
+
 long Call::Pass() const {
   return Kernel(number, arguments[0], arguments[1], arguments[2], arguments[3], arguments[4],
                 arguments[5]);
@@ -157,19 +164,22 @@ long CarryOut(Call& call) {
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
   }
   NoteCall(call.number, given, result);
-  const bool restarts = std::exchange(Own().restarts, false) && result == -EINTR;
+  call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
   // Another thread would take the signal that has ended the call.
   if (is_work) CountSystemCall(result == -EINTR);
   Record(call.number, given, result);
-  if (std::exchange(Me().closes, false)) {
-    SayLastWords(kCloseSignal, *call.context);
-    return result;
-  }
+  return result;
+}
+
+void Finish(const Call& call, long result) {
+  greg_t* const registers = call.context->uc_mcontext.gregs;
+  registers[REG_RAX] = result;
+  std::memcpy(&call.context->uc_sigmask, &call.blocked, sizeof call.blocked);
+  if (std::exchange(Me().closes, false)) return void(SayLastWords(kCloseSignal, *call.context));
   EndOrStopBySignal(call);
-  if (!restarts) return result;
-  constexpr greg_t kInstructionSize = 2;
-  call.context->uc_mcontext.gregs[REG_RIP] -= kInstructionSize;
-  return call.number;
+  if (!call.restarts) return;
+  registers[REG_RAX] = call.number;
+  registers[REG_RIP] -= kCallSize;
 }
 
 }  // namespace cmapsim::world

@@ -14,8 +14,10 @@ namespace cmapsim::inline world {
 struct Call {
   long number;
   uint64_t arguments[6];
-  SignalMask blocked;  // by the program
-  ucontext_t* context;
+  SignalMask blocked = 0;         // by the program
+  bool has_own_mask = false;      // `blocked` holds only while the call waits
+  bool restarts = false;          // it begins again after the handlers of signals
+  ucontext_t* context = nullptr;  // null in a shortcut (shortcuts.h)
 
   [[nodiscard]] int Int(int i) const { return static_cast<int>(arguments[i]); }
   template <typename T>
@@ -28,8 +30,15 @@ struct Call {
 
 using CallFunction = long (*)(Call& call);
 
-// Carries out a call of the program, and records it. Returns what the program gets.
+// Of the instruction `syscall`, in bytes.
+inline constexpr greg_t kCallSize = 2;
+
+// The call of this thread, which has left these registers.
+[[nodiscard]] Call CallOf(long number, const greg_t* registers);
+// Carries out a call of the program, and records it. Returns its result.
 [[nodiscard]] long CarryOut(Call& call);
+// After that: gives the result and the mask to the call's context, and lets signals act.
+void Finish(const Call& call, long result);
 
 // Waits. Returns true if the call must end with EINTR, because a handler of a signal is to run.
 // `restarts`: without a deadline the call then begins again, after handlers with SA_RESTART.

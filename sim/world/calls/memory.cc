@@ -14,7 +14,7 @@ namespace {
 constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 
 // Ranges that sanitizers take for a program's own, below what the kernel uses.
-uint64_t next_mapping = 0x7e9000000000;
+uint64_t next_mapping = kFirstMapping;
 constexpr uint64_t kHeap = 0x555700000000;
 uint64_t heap = kHeap;  // its end, as the program set it; 0: the kernel has it
 

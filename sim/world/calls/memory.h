@@ -5,7 +5,9 @@
 
 namespace cmapsim::inline world {
 
-// Addresses that nothing else gets.
+inline constexpr uint64_t kFirstMapping = 0x7e9000000000;
+
+// Addresses that nothing else gets, from there on.
 [[nodiscard]] uint64_t TakeAddresses(uint64_t size);
 // For a process that has a heap of the kernel's already.
 void LeaveHeapToKernel();

@@ -60,6 +60,7 @@ long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look) {
 Call WithMask(const Call& call, const SignalMask* mask) {
   Call masked = call;
   if (mask != nullptr) masked.blocked = *mask;
+  masked.has_own_mask = masked.blocked != call.blocked;
   return masked;
 }
 
@@ -223,8 +224,9 @@ long Suspend(Call& call) {
 long AwaitSignal(Call& call) {
   if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   const Nanos deadline = After(call.Pointer<timespec>(2));
-  Call masked = call;
-  masked.blocked |= *call.Pointer<SignalMask>(0);  // they are for this call, not for handlers
+  // They are for this call, not for handlers.
+  const SignalMask blocked = call.blocked | *call.Pointer<SignalMask>(0);
+  const Call masked = WithMask(call, &blocked);
   const timespec at_once = {};
   for (;;) {
     const long result =

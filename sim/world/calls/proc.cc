@@ -115,7 +115,7 @@ long OpenWords(std::string_view text) {
 // "7f00-7f01 rw-s 00000000 00:18 1234    /dev/shm/x": without the world's own memory, and without
 // the inodes of files that are in memory.
 void CopyMapping(std::string_view line, Contents& to) {
-  if (line.starts_with("7e80") || line.starts_with("7e81")) return;  // turn.h, processes.h
+  if (line.starts_with("7e8")) return;  // from kStarterAddress to kFirstMapping
   constexpr int kInode = 4;
   size_t at = 0;
   for (int i = 0; i < kInode; ++i) at = std::min(line.find(' ', at), line.size() - 1) + 1;

@@ -36,6 +36,7 @@ constexpr int kDispatch = 59;
 constexpr int kDispatchOn = 1;
 
 constexpr uint64_t kHandlerStack = uint64_t{1} << 20;
+constexpr uint64_t kShortcutStack = 192 << 10;  // below that
 std::array<uint64_t, kMostThreads> handler_stacks;
 
 constexpr uint64_t kNamespaces = CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC |
@@ -56,16 +57,18 @@ extern "C" long CmapsimClone(uint64_t flags, Beginning* beginning, uint64_t pare
 uint64_t HandlerStackOf(int index) {
   uint64_t& stack = handler_stacks[static_cast<size_t>(index)];
   if (stack != 0) return stack;
-  stack = TakeAddresses(kHandlerStack);
-  const long mapped = Kernel(SYS_mmap, stack, kHandlerStack, PROT_READ | PROT_WRITE,
+  constexpr uint64_t kBoth = kShortcutStack + kHandlerStack;
+  const long mapped = Kernel(SYS_mmap, TakeAddresses(kBoth), kBoth, PROT_READ | PROT_WRITE,
                              MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
-  if (mapped < 0) stack = 0;
+  if (mapped > 0) stack = static_cast<uint64_t>(mapped) + kShortcutStack;
   return stack;
 }
 
 extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
   BecomeThread(beginning->index);
   beginning->context.uc_stack = UseHandlerStack();
+  Own().registers = beginning->context.uc_mcontext.gregs;
+  Own().shortcut_stack = HandlerStackOf(beginning->index);
   static_cast<void>(CatchCalls());
   if (beginning->borrows) {
     Thread& me = Me();
@@ -73,7 +76,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
     NameProcess(me.pid, me.number);
   } else {
     AwaitTurn();
-    Call none = {.number = 0, .arguments = {}, .blocked = 0, .context = &beginning->context};
+    Call none = {.number = 0, .arguments = {}, .context = &beginning->context};
     std::memcpy(&none.blocked, &beginning->context.uc_sigmask, sizeof none.blocked);
     EndOrStopBySignal(none);
   }
@@ -94,6 +97,8 @@ long Fork(const Wanted& wanted, int index) {
   if (pid != 0) return pid;
   const OwnThread parent = Own();
   BecomeThread(index);
+  Own().shortcut_stack = parent.shortcut_stack;
+  Own().registers = parent.registers;
   Own().handler_stack = parent.handler_stack;
   Own().handler_stack_flags = parent.handler_stack_flags;
   Own().handler_stack_size = parent.handler_stack_size;

@@ -13,7 +13,7 @@ inline constexpr uint64_t kStarterSize = uint64_t{1} << 32;
 
 // This thread's calls are caught from now on. Returns 0 or -errno.
 [[nodiscard]] long CatchCalls();
-// Gives this thread a stack for handlers of signals.
+// Gives this thread a stack for handlers of signals. That for shortcuts ends where it begins.
 [[nodiscard]] stack_t UseHandlerStack();
 
 // This thread ends: its robust mutexes tell the next owner so.

@@ -164,7 +164,6 @@ long SetMask(Call& call) {
     // The kernel sets it when the program goes on.
     Own().blocks_calls = (changed & kOwnSignals) != 0;
     call.blocked = changed & ~(kOwnSignals | MaskOf(SIGKILL) | MaskOf(SIGSTOP));
-    std::memcpy(&call.context->uc_sigmask, &call.blocked, sizeof call.blocked);
   }
   if (auto* const before = call.Pointer<SignalMask>(2)) *before = old;
   return 0;

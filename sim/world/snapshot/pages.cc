@@ -75,7 +75,7 @@ Obstacle KeptPages::Add(std::string_view line) {
   region.rights = (line[0] == 'r' ? PROT_READ : 0) | (line[1] == 'w' ? PROT_WRITE : 0) |
                   (line[2] == 'x' ? PROT_EXEC : 0);
   region.shared = line[3] == 's';
-  const bool is_ours = region.begin >= kWorldAddress && region.begin < kSleepEnd;
+  const bool is_ours = region.begin >= kWorldAddress && region.begin < kFirstMapping;
   if (is_ours || line.ends_with("[stack]")) return Obstacle::kNone;
   if (region_count_ == regions_.size()) return Obstacle::kMemory;
   regions_[region_count_++] = region;

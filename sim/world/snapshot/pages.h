@@ -14,10 +14,10 @@
 
 namespace cmapsim::inline world {
 
-// This memory does not go back: what a process keeps, and the stacks on which threads sleep.
+// This memory does not go back: what a process keeps, the stacks on which threads sleep, and
+// shortcuts.
 inline constexpr uint64_t kKeptAddress = 0x7e8200000000;
 inline constexpr uint64_t kSleepAddress = 0x7e8300000000;
-inline constexpr uint64_t kSleepEnd = 0x7e8400000000;
 
 // All zeros at first.
 class KeptPages {
