@@ -11,7 +11,7 @@ cc_binary(
     data = [
         "//conformance/targets:live_worker",
         "//sim/driver:libcmapsim_driver.so",
-        "//sim/host:libcmapsim_preload.so",
+        "//sim/process:libcmapsim_preload.so",
         "//sim/host:worker",
         "//sim/server:corosync",
         "//sim/testing:libcmapsim_tests.so",
@@ -57,7 +57,7 @@ cc_binary(
 cc_binary(
     name = "client_test",
     srcs = ["client_test_main.cc"],
-    data = ["//sim/host:libcmapsim_preload.so"],
+    data = ["//sim/process:libcmapsim_preload.so"],
     deps = [":for_bazel"],
 )
 
@@ -182,7 +182,6 @@ TESTS = {
         "//fixtures/programs/wrong",
     ],
     "program_sweep_test": [
-        "//fixtures/programs:changes_process",
         "//fixtures/programs/wrong",
     ],
     "report_test": [
@@ -210,10 +209,6 @@ TESTS = {
     "stored_files_test": ["//fixtures/stored"],
     "terminal_test": ["//fixtures/wrong:callback_twice.so"],
     "typed_files_test": ["//fixtures/stored"],
-}
-
-# These run for both engines: a world, and as NAME_on_host the virtual host.
-RUN_TESTS = {
     "run_children_test": [
         "//fixtures/programs:ends",
         "//fixtures/programs:family",
@@ -256,15 +251,7 @@ RUN_TESTS = {
     srcs = [name + ".sh"],
     data = COMMAND + data,
     tags = NO_SANITIZER,
-) for name, data in TESTS.items() + RUN_TESTS.items()]
-
-[sh_test(
-    name = name + "_on_host",
-    srcs = [name + ".sh"],
-    args = ["--virtual-host"],
-    data = COMMAND + data,
-    tags = NO_SANITIZER,
-) for name, data in RUN_TESTS.items()]
+) for name, data in TESTS.items()]
 
 # These two need a second user, and the sandbox has one.
 sh_test(

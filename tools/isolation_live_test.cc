@@ -74,13 +74,12 @@ Result Execute(const std::string& command) {
 
 std::string Simulated(const Surroundings& surroundings, const std::string& command) {
   return surroundings.prefix + Here("tools/cmapsim") +
-         (surroundings.world ? " run -- " : " run --virtual-host -- ") + command;
+         (surroundings.world ? " run -- " : " run --env=CMAPSIM_TESTS=1 -- ") + command;
 }
 
 struct Way {
   std::string name;
-  std::string command;     // sets KEY
-  bool simulated = false;  // in the program itself: nothing of it is on the real host
+  std::string command;  // sets KEY
 };
 
 // A script of one line, after its first.
@@ -107,7 +106,7 @@ std::vector<Way> Ways() {
       {"timeout", "timeout 60 corosync-cmapctl -s KEY u8 1"},
       {"nohup", "nohup corosync-cmapctl -s KEY u8 1"},
       {"static", "sh -c '" + setter + " KEY; true'"},
-      {"thread", children + " thread " + children + " KEY", true},
+      {"thread", children + " thread " + children + " KEY"},
   };
   for (const char* name : {"system", "popen", "posix_spawn", "vfork", "clone", "daemon",
                            "double_daemon", "double_fork", "no_preload"}) {
@@ -177,26 +176,22 @@ TEST_F(IsolationLiveTest, WithoutTheCommandEachWaySetsItsKey) {
 
 TEST_P(IsolationInTest, NoWayReachesADaemon) {
   const Surroundings& surroundings = GetParam();
-  EXPECT_EQ(
-      Beside(Transport::kShm,
-             [&] {
-               std::string wrong;
-               for (const Way& way : Ways()) {
-                 const std::string key = "test." + way.name;
-                 const Result result = Execute(Simulated(surroundings, WithKey(way.command, key)));
-                 if (IsSet(key)) wrong += way.name + " reaches the daemon\n";
-                 const bool told = result.err.find("on the real host") != result.err.npos;
-                 if (told == way.simulated && surroundings.calls) {
-                   wrong += way.name + (told ? " is told:\n" : " is not told:\n") + result.err;
-                 }
-                 if (surroundings.world && !IsSetInWorld(surroundings, way)) {
-                   wrong += way.name + " does not reach the service of its world\n";
-                 }
-                 if (result.status > 1) wrong += way.name + " cannot run: " + result.err;
-               }
-               return wrong;
-             }),
-      "");
+  EXPECT_EQ(Beside(Transport::kShm,
+                   [&] {
+                     std::string wrong;
+                     for (const Way& way : Ways()) {
+                       const std::string key = "test." + way.name;
+                       const Result result =
+                           Execute(Simulated(surroundings, WithKey(way.command, key)));
+                       if (IsSet(key)) wrong += way.name + " reaches the daemon\n";
+                       if (surroundings.world && !IsSetInWorld(surroundings, way)) {
+                         wrong += way.name + " does not reach the service of its world\n";
+                       }
+                       if (result.status > 1) wrong += way.name + " cannot run: " + result.err;
+                     }
+                     return wrong;
+                   }),
+            "");
 }
 
 // A client that stays connected, with what libqb has for it.

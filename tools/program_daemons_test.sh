@@ -42,7 +42,7 @@ search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
 
 # --- real programs
 
-out=$("$cmapsim" sweep --world --output="$work/findings" -- corosync-quorumtool -s 2>&1)
+out=$("$cmapsim" sweep --output="$work/findings" -- corosync-quorumtool -s 2>&1)
 [[ $out == *'--corosync gives it all services'* ]] || fail 'no advice' "$out"
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-quorumtool -s
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-cfgtool -s

@@ -28,9 +28,9 @@ sed '/^faults/,/malloc/d' "$plans/tracking-never-again.yaml" >"$work/no-fault.ya
 run 0 --plan="$work/no-fault.yaml" -- $watcher
 prints_just $'limit 0\nlimit 7'
 
-run 0 --virtual-host --plan="$plans/busy-map-stays-connected.yaml" --trace="$work/trace" -- corosync-cmapctl -g totem.version
+run 0 --plan="$plans/busy-map-stays-connected.yaml" --trace="$work/trace" -- corosync-cmapctl -g totem.version
 prints_just 'totem.version (u32) = 2'
-grep -q '| left fds=1 .*files=6 .*connections=1' "$work/trace" || fail "$last" "$(tail -n 3 "$work/trace")"
+grep -q '| left fds=1 ' "$work/trace" || fail "$last" "$(tail -n 3 "$work/trace")"
 
 if [[ -x /usr/sbin/corosync-notifyd ]]; then
   plan=$plans/member-left-untold.yaml

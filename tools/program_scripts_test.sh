@@ -39,7 +39,7 @@ search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
 
 # --- a daemon below a shell hears of changes; one that does not connect again is found
 clients=fixtures/programs/wrong
-search 1 'finding: cannot recover' sweep --world --faults='service kill*' -- $clients/forgets_to_read_wrong
+search 1 'finding: cannot recover' sweep --faults='service kill*' -- $clients/forgets_to_read_wrong
 search 0 'no finding' sweep --faults='service kill*' -- sh -c "exec $clients/watcher_right"
 
 # --- files that children write are judged, and are afterwards as they were

@@ -124,10 +124,6 @@ END
 # --- a shell ends by the signal that it gets, as it should
 sweep 0 'no finding' --faults='host.signal SIGINT*' -- sh -c 'echo "$(echo token 1000)"'
 
-# --- a program whose runs depend on those before them: memory that its processes share
-sweep 0 'earlier runs in its process change a run, so that it was started for each run' \
-  --faults='service kill' -- fixtures/programs/changes_process shared
-
 # --- programs that cannot be swept, or show little, and what to do
 sweep 0 'it never calls libcmap, ' -- /bin/true
 sweep 2 'it needs a terminal, ' -- /bin/sh -c 'echo "stdin is not a terminal" >&2; exit 1'

@@ -38,8 +38,7 @@ table="
 --seed=1 make -j4 -f $scripts/jobs.mk
 --plan=$scripts/cluster.yaml corosync-notifyd -f -o
 --corosync corosync-quorumtool -s
---virtual-host $programs/threads
---virtual-host $programs/folders"
+--seed=1 $programs/folders"
 until=10d least=15
 if [[ ${2-} == corosync ]]; then
   until=5s least=2
@@ -78,9 +77,7 @@ while read -r option program arguments; do
     log=$work/$((run % 2)).log
     options=(--until="$until" --trace="$work/trace" "$option")
     [[ $option != --config=* ]] || options+=(--corosync)
-    if [[ $option != --virtual-host ]]; then
-      if [[ -e $log ]]; then options+=(--same-as="$log"); else options+=(--world-log="$log"); fi
-    fi
+    if [[ -e $log ]]; then options+=(--same-as="$log"); else options+=(--world-log="$log"); fi
     # shellcheck disable=SC2086 # the arguments are words
     (cd "${folders[run % 2]}" && exec "$cmapsim" run "${options[@]}" -- "$program" $arguments) \
       >/dev/null 2>"$work/err" </dev/null

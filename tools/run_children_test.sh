@@ -30,8 +30,7 @@ asked: 8 question
 child: 0'
 twice 0 -- $programs/sharing @sharing
 prints_just "$shared"
-set=$(in_world && echo 'request=set key' || echo 'child set')
-grep -q " $set=test.a value=uint8:1" "$work/first" || fail 'sharing' 'the trace lacks what a child set'
+grep -q " request=set key=test.a value=uint8:1" "$work/first" || fail 'sharing' 'the trace lacks what a child set'
 
 # Steps of others happen only once, and children see them.
 plan 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3"}, {op: inc, by: peer, key: test.peer}]'
@@ -49,7 +48,7 @@ prints_just 'totem.version (u32) = 2'
 # The plan's faults strike the requests of children too.
 plan 'added_keys: [{key: test.a, value: "uint8:1"}]
 faults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, nth: 2}]'
-struck=" \\* 0 service.reply.error nth=2$(in_world || echo ' by=child')\$"
+struck=" \\* 0 service.reply.error nth=2\$"
 for script in 'v=$(corosync-cmapctl -g test.a) || echo none' 'corosync-cmapctl -g test.a || echo none' \
   'exec corosync-cmapctl -g test.a'; do
   status=0
@@ -81,7 +80,6 @@ says 'cmapsim: crash SIGKILL'
 says 'it was killed'
 run 0 -- sh -c 'sh -c "kill -9 \$(cut -d\" \" -f4 /proc/\$PPID/stat)"; echo on'
 prints_just on
-in_world || says 'refused 1 signal to the process that cmapsim runs the program under: SIGKILL, by '
 run 1 -- sh -c 'sh -c "kill -9 -1"; echo on'
 says 'cmapsim: crash SIGKILL'
 

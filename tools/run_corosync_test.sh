@@ -151,8 +151,6 @@ run 2 --corosync="$work/spins" --cpu-limit=1s -- true
 says 'corosync never got ready'
 run 2 --corosync=/nonexistent -- true
 says '--corosync=/nonexistent: No such file or directory'
-run 2 --corosync --virtual-host -- true
-says '--corosync: needs a world'
 
 # --- the same calls in each run, also beside busy processes
 

@@ -92,10 +92,6 @@ prints_just '5000 10000 10000 10000 15000 1 1'
 plan 'clock: {reading: 0}'
 run 0 --plan="$work/plan.yaml" -- $clocks differ
 prints_just '0 0 0 0 0 1 1'
-if ! in_world; then # there a look at descriptors that finds nothing takes time, too
-  run 1 --call-limit=50000 --plan="$work/plan.yaml" -- fixtures/programs/libqb_timer
-  says 'cmapsim: livelock calls after 1s'
-fi
 plan 'clock: {reading: 2s}'
 run 2 --plan="$work/plan.yaml" -- true
 says 'plan.yaml:2:18: "2s" is out of place; expected a duration of at most 1s'
@@ -145,11 +141,6 @@ client=fixtures/programs/reconnecting
 run 0 --until=2h -- $client
 prints_just connected
 says 'it was still running: --until=2h'
-if ! in_world; then # there its millions of requests take a minute
-  run 1 -- $client
-  says 'cmapsim: until after 30d of virtual time'
-  says 'the default of --until'
-fi
 plan $'horizon: 2h\nsteps:\n  - {op: set, by: peer, after: 1h, key: app.a, value: uint8:1}'
 run 1 --plan="$work/plan.yaml" --trace="$work/first" -- $client
 prints_just $'connected\nchanged app.a'

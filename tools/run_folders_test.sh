@@ -23,7 +23,7 @@ for call in mkdir access chmod chown rename opendir readdir closedir rmdir unlin
   grep -qx "$call" <<<"$calls" || fail "$folders" "does not call $call"
   printf 'cmapsim: 1\nfaults: [{fault: host.%s.errno, errno: EACCES, nth: 2}]\n' "$call" >"$work/call.yaml"
   for trace in call again; do
-    "$cmapsim" run "${engine[@]}" --trace="$work/$trace" --plan="$work/call.yaml" -- $folders >"$work/out" 2>"$work/err" </dev/null
+    "$cmapsim" run --trace="$work/$trace" --plan="$work/call.yaml" -- $folders >"$work/out" 2>"$work/err" </dev/null
   done
   grep -q " \* 0 host.$call.errno " "$work/call" || fail "$call" 'the fault did not strike'
   ! cmp -s "$work/native" "$work/out" || fail "$call" 'the program did not notice'

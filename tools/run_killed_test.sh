@@ -61,11 +61,10 @@ for surroundings in with_namespaces without_namespaces; do
     # Each run has another mark, also if the test runs twice at the same time.
     echo "$((seconds += 1)).$$" >"$mark"
     sleep=$(<"$mark")
-    # The program waits for a child. Another child has a session of its own.
-    killed $surroundings $signal 2 --virtual-host -- bash -c "(setsid sleep $sleep &); sleep $sleep; true"
+    # A test program waits for a child. Another child has a session of its own.
+    killed $surroundings $signal 2 --env=CMAPSIM_TESTS=1 -- bash -c "(setsid sleep $sleep &); sleep $sleep; true"
     # The program sleeps itself, in real time.
     killed $surroundings $signal 1 --real-time -- sleep "$sleep"
-    killed $surroundings $signal 1 --real-time --virtual-host -- sleep "$sleep"
     killed $surroundings $signal 2 --real-time -- bash -c "(setsid sh -c 'sleep $sleep; true' &); exec sleep $sleep"
   done
 done

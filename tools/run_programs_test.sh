@@ -62,7 +62,7 @@ fi
 
 # --- a child that takes too long, and one that does not
 run 0 -- timeout 5 sleep 0.1
-says "cmapsim: exit 0 after $(in_world && echo 100ms || echo 0) of virtual time"
+says "cmapsim: exit 0 after 100ms of virtual time"
 run 1 -- timeout 0.3 sleep 100
 says 'cmapsim: exit 124 after 300ms of virtual time'
 # If the child itself waits without end, virtual time passes at once.
@@ -72,11 +72,11 @@ says 'cmapsim: exit 124 after 7d of virtual time'
 
 # --- input can come from a pipe or a terminal
 last='a pipe on standard input'
-(sleep 0.2 && printf q) | "$cmapsim" run "${engine[@]}" -- corosync-cmapctl -t test.a >"$work/out" 2>"$work/err" ||
+(sleep 0.2 && printf q) | "$cmapsim" run -- corosync-cmapctl -t test.a >"$work/out" 2>"$work/err" ||
   fail "$last" "exit status $?" "$(<"$work/err")"
 err=$(<"$work/err")
 says 'cmapsim: exit 0 after 0 of virtual time'
-(sleep 0.2 && echo hello) | "$cmapsim" run "${engine[@]}" -- cat >"$work/out" 2>/dev/null || fail cat "exit status $?"
+(sleep 0.2 && echo hello) | "$cmapsim" run -- cat >"$work/out" 2>/dev/null || fail cat "exit status $?"
 [[ $(<"$work/out") == hello ]] || fail cat "$(<"$work/out")"
 if command -v script >/dev/null; then
   (sleep 0.5 && echo q && sleep 0.1) |
@@ -92,22 +92,17 @@ for compiler in gcc clang; do
   run 1 -- "$work/sanitized-$compiler"
   says 'AddressSanitizer: heap-buffer-overflow'
   [[ $compiler == clang ]] || says 'heap_overflow.c:13'
+  compiled "leaking-$compiler" $compiler -g -fsanitize=address -pthread $others/leaks.c || continue
+  twice 0 -- "$work/leaking-$compiler"
+  run 1 -- "$work/leaking-$compiler" leak
+  says 'AddressSanitizer: 77 byte(s) leaked in 1 allocation(s)'
   compiled "raced-$compiler" $compiler -fsanitize=thread $others/heap_overflow.c -lcmap || continue
-  run "$(in_world && echo 0 || echo 2)" -- "$work/raced-$compiler"
-  says "$(in_world && echo 'has the thread or memory sanitizer' || echo 'is built with -fsanitize=thread')"
+  run 0 -- "$work/raced-$compiler"
+  says "has the thread or memory sanitizer"
 done
-if in_world; then
-  compiled static gcc -static $others/sleeps.c && run 0 -- "$work/static"
-  prints_just 'an hour later'
-  says 'is static'
-elif command -v objcopy >/dev/null; then
-  echo >"$work/section"
-  objcopy --add-section ".go.buildinfo=$work/section" /usr/bin/true "$work/go"
-  run 2 -- "$work/go"
-  says 'looks like Go'
-else
-  skipped+=('Go (no objcopy)')
-fi
+compiled static gcc -static $others/sleeps.c && run 0 -- "$work/static"
+prints_just 'an hour later'
+says 'is static'
 
 # Python leaves no cache, which the next run would read.
 echo 'print("imported")' >"$work/module.py"

@@ -94,7 +94,7 @@ for call in $calls; do
   [[ $call == epoll_ctl ]] && nth=2 || nth=1
   printf 'cmapsim: 1\nfaults: [{fault: host.%s.errno, errno: EINVAL, nth: %s}]\n' "$call" "$nth" >"$work/call.yaml"
   for trace in first second; do
-    "$cmapsim" run "${engine[@]}" --plan="$work/call.yaml" --trace="$work/$trace" -- $waiting >"$work/out" 2>"$work/err" </dev/null
+    "$cmapsim" run --plan="$work/call.yaml" --trace="$work/$trace" -- $waiting >"$work/out" 2>"$work/err" </dev/null
     status=$?
     ((status <= 1)) || fail "$waiting with host.$call.errno" "exit status $status" "$(<"$work/err")"
   done
@@ -116,15 +116,6 @@ printf 'cmapsim: 1\nfaults: [{fault: host.posix_spawn.errno, errno: EAGAIN, nth:
 run 0 --plan="$work/spawn.yaml" -- fixtures/programs/spawning
 prints_just $'posix_spawn: exit 0\nposix_spawn: ENOENT\nposix_spawnp: EAGAIN\nposix_spawnp: ENOENT'
 
-# --- the last lines name each program that was started on the real host once
-run 0 -- bash -c 'true'
-[[ $err != *'real host'* ]] || fail "$last" "$err"
-if ! in_world; then
-  run 0 -- env X=1 /usr/bin/true
-  says 'cmapsim: started 1 process on the real host: /usr/bin/true'
-  run 0 -- bash -c '/usr/bin/true; /usr/bin/true; (:); /usr/bin/env /usr/bin/id >/dev/null'
-  says 'cmapsim: started 4 processes on the real host: /usr/bin/bash, /usr/bin/env, /usr/bin/id, /usr/bin/true'
-fi
 # Arguments and environment may be long.
 # shellcheck disable=SC2016 # the program's own shell expands it
 run 0 -- bash -c 'echo ${#1}' bash "$(printf '%100000d' 7)"

@@ -8,7 +8,6 @@
 #   expect STATUS TEXT COMMAND...  as `ends`; $out has both outputs, and must have TEXT
 #   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
 #   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
-#   in_world                       false if the test was given --virtual-host, which `run` passes on
 #   drawn EACH                     every EACH-th line, drawn by the command: tools/bazel/drawn.h
 
 cmapsim=$PWD/tools/cmapsim
@@ -17,8 +16,6 @@ plans=fixtures/plans/run
 work=$TEST_TMPDIR
 failures=0
 count=0
-engine=("$@")
-in_world() { ((${#engine[@]} == 0)); }
 
 fail() {
   echo "FAILED: $1" >&2
@@ -42,7 +39,7 @@ ends() {
   [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$out" "$err"
 }
 call() { ends "$1" "$cmapsim" "${@:2}"; }
-run() { call "$1" run "${engine[@]}" "${@:2}"; }
+run() { call "$1" run "${@:2}"; }
 twice() {
   run "$1" --trace="$work/first" "${@:2}"
   run "$1" --trace="$work/second" "${@:2}"

@@ -42,16 +42,9 @@ says '--strict: '
 run 0 --strict --plan=$plans/tracking-over-days.yaml -- corosync-cmapctl -t test.a
 [[ $err != *note* ]] || fail "$last" "$err"
 
-# --- calls that the virtual host does not interpose
+# --- services that the simulated one lacks
 run 0 -- corosync-cmapctl -g totem.version
 [[ $err != *note* ]] || fail "$last" "$err"
-if ! in_world; then
-  timer='import os, resource; resource.getrusage(0); print(os.pread(0, 9, 0))'
-  run 0 -- /usr/bin/python3 -c "$timer"
-  says "note: the program got the real host's getrusage, pread64, which the virtual host does not have"
-  prints_just "b''"
-  run 2 --strict -- /usr/bin/python3 -c "$timer"
-fi
 run 1 -- corosync-quorumtool -s
 says "note: the program was refused corosync's quorum: of corosync's services only cmap is simulated; --corosync"
 
@@ -112,7 +105,7 @@ run 139 --pass-status -- $sampler crash
 # --- a program that starts processes without end reaches a bound
 run 1 -- $sampler forks
 says 'cmapsim: limit processes after '
-says "more than $(in_world && echo 512 || echo 1000) processes at once"
+says "more than 512 processes at once"
 
 # --- if a program cannot run, the message has the reason
 printf '#!/no/such/interpreter\n' >"$work/script"

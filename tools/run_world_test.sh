@@ -28,51 +28,18 @@ test.a (u8) = 1
 test.peer (u8) = 3'
 says 'fault 1, service.reply.delay, never struck'
 
-# --- the service dies and comes back: a client prints what it prints without a world
+# --- the service dies and comes back
 
 client=fixtures/programs/reconnecting
 for plan in 'faults: [{fault: service.process.restart, nth: 3, delay: 100s}, {fault: service.connection.close, nth: 9}]' \
   'steps: [{op: service, action: stop, after: 30s}, {op: service, action: kill, after: 40s}, {op: service, action: start, after: 50s}]'; do
   printf 'cmapsim: 1\n%s\n' "$plan" >"$work/plan.yaml"
-  run 0 --virtual-host --until=1h --plan="$work/plan.yaml" -- "$client"
-  alone=$out
   run 0 --until=1h --plan="$work/plan.yaml" -- "$client"
-  [[ $alone == *connected*connected* ]] || fail "$last" 'never connects again' "$alone"
-  prints_just "$alone"
+  [[ $out == *connected*connected* ]] || fail "$last" 'never connects again' "$out"
 done
 
-# --- a plan means the same as on the virtual host
-
-# alike PLAN PROGRAM...: status, output and the API level of the trace are equal, apart from times
-# and the numbers of descriptors.
-alike() {
-  local plan=$1 world status
-  shift
-  for world in --virtual-host --world; do
-    "$cmapsim" run "$world" --plan="$plan" --trace="$work/trace" -- "$@" >"$work/out$world" 2>"$work/err" </dev/null
-    status=$?
-    {
-      echo "status $status"
-      grep -v '^[0-9]* |' "$work/trace" | sed -E 's/^[0-9]+ //; s/ fd=[0-9]+//'
-      grep -v '^cmapsim: [a-z]* .* after ' "$work/err"
-    } >"$work/told$world"
-  done
-  count=$((count + 2))
-  # A signal that ends a program also ends what it has buffered, as on Linux.
-  grep -q '^= crash SIGTERM' "$work/told--virtual-host" || cmp -s "$work/out--virtual-host" "$work/out--world" ||
-    fail "$plan $*" "$(diff "$work/out--virtual-host" "$work/out--world")"
-  cmp -s "$work/told--virtual-host" "$work/told--world" || fail "$plan $*" "$(diff "$work/told--virtual-host" "$work/told--world")"
-}
-for plan in "$plans"/*.yaml; do
-  alike "$plan" corosync-cmapctl -t test.a
-done
-# The same calls have the same numbers.
-for world in --virtual-host --world; do
-  run 0 "$world" --nth --trace="$work/trace" -- corosync-cmapctl -g totem.version
-  sed -nE 's/^[0-9]+ \| nth //p' "$work/trace" >"$work/calls$world"
-done
-[[ -s $work/calls--world ]] || fail "$last" 'its trace numbers no calls'
-cmp -s "$work/calls--virtual-host" "$work/calls--world" || fail "$last" "$(diff "$work/calls--virtual-host" "$work/calls--world")"
+# Flags of older scripts have no effect.
+run 0 --world --virtual-host -- true
 
 # A fault counts the calls of the first process, also after it has replaced its program.
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/refused.yaml"

@@ -403,9 +403,7 @@ class Judge {
     const std::string_view after = SummaryIn(run_.trace, "left");
     if (before.empty() || after.empty() || run_.ending != baseline_.run.ending) return {};
     std::string left;
-    for (const std::string_view name : {"connections", "fds", "files"}) {
-      // A service that dies leaves its files to its clients, or to its next process.
-      if (name == "files" && meaning_.service_goes) continue;
+    for (const std::string_view name : {"connections", "fds"}) {
       // A program that gets no eventfd may take a pipe.
       if (name == "fds" && meaning_.exhausts && left.empty()) continue;
       const int64_t more = NumberIn(after, name).value_or(0) - NumberIn(before, name).value_or(0);

@@ -55,9 +55,7 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
   while (!notes.empty()) {
     std::string_view line = TakeTo(notes, "\n");
     const std::string_view word = TakeWord(line);
-    if (word == "key") {
-      outcome.keys.append(line).append("\n");
-    } else if (word == "blocks") {
+    if (word == "blocks") {
       outcome.blocks = ParseNumber<int64_t>(line).value_or(0);
     } else if (word == "refused") {
       if (outcome.refused.empty()) outcome.refused = line;
@@ -78,10 +76,6 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
       while (!line.empty()) outcome.edges.emplace_back(TakeWord(line));
     } else if (word == "handler") {
       if (const auto signal = ParseSignal(line)) outcome.handled.push_back(*signal);
-    } else if (word == "tracker") {
-      const auto key = ParseTraceKey(TakeWord(line));
-      const auto mask = ParseNumber<int32_t>(line);
-      if (key && mask) outcome.tracked.push_back({*key, *mask});
     }
   }
 }

@@ -1,6 +1,6 @@
 // The result of one run of a program with a plan.
 //
-//   struct Runner : ProgramRunner { ... };              // tools/commands/program/served_program.h
+//   struct Runner : ProgramRunner { ... };              // tools/commands/world/world_program.h
 //   const auto outcome = runner.Run(plan);
 //   outcome->ending == "exit 0" && outcome->output == "totem.token (u32) = 3000\n";
 #pragma once
@@ -75,7 +75,7 @@ struct ProgramOutcome {
 // Returns the service's map at the end, in its order.
 [[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
 
-// Reads the run's notes (sim/program/run_notes.h) into `outcome`.
+// Reads the run's notes (sim/world/program_state.h) into `outcome`.
 void ReadNotes(std::string_view notes, ProgramOutcome& outcome);
 
 class ProgramRunner {

@@ -37,6 +37,7 @@ cc_room(
     without = SHIM + LIVE_WORKER + TEST_LIBRARIES.keys(),
     deps = [
         "//sim/driver",
+        "//sim/host",
         "//sim/sandbox",
     ],
 )
@@ -53,7 +54,7 @@ cc_binary(
     linkopts = ["-rdynamic"],
     deps = [
         ":targets",
-        "//sim/host:virtual_host",
+        "//sim/calls/counted:definitions",
     ],
 )
 

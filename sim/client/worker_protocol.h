@@ -23,6 +23,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 
 namespace cmapsim::inline client {
 
@@ -39,31 +40,33 @@ inline constexpr size_t kTraceTextCapacity = kTraceFileSize - kTraceTextOffset;
 inline constexpr size_t kServiceConnections = 1024;
 
 inline constexpr size_t kCrashCapacity = 3072;
-inline constexpr size_t kToldCallsCapacity = 768;
 
 enum class ProgramPhase : uint32_t {
   kRuns = 0,
-  kExits = 1,        // in its exit handlers and destructors
-  kEnded = 2,        // the trace has its ending
-  kEndedInExit = 3,  // the same, but during exit handlers or destructors
+  kExits = 1,  // in its exit handlers and destructors
+  kEnded = 2,  // the trace has its ending
 };
 
 struct SharedState {
   std::atomic<uint64_t> trace_size;  // bytes of text so far; whole lines only
   std::atomic<uint64_t> calls;  // interposed calls of this run so far: the watchdog's sign of life
   std::atomic<int64_t> now_ns;  // virtual time
-  // For programs: the preloaded host writes them.
+  // For programs: the preloaded library writes them.
   std::atomic<ProgramPhase> phase;
-  std::atomic<bool> awaits_outside;           // real processes or descriptors (outside.h)
-  std::atomic<uint32_t> connections_left;     // open when the program ended by itself
-  std::atomic<uint32_t> connections_refused;  // more than the service holds at once
-  std::atomic<uint32_t> crash_size;           // bytes of `crash`
-  char crash[kCrashCapacity];                 // a line for each frame: "0x1234 /path/of/module"
-  // Functions that the program called and that the virtual host lacks: a line for each.
-  std::atomic<uint32_t> told_calls_size;
-  char told_calls[kToldCallsCapacity];
+  std::atomic<uint32_t> connections_left;  // open when the program ended by itself
+  std::atomic<uint32_t> crash_size;        // bytes of `crash`
+  char crash[kCrashCapacity];              // a line for each frame: "0x1234 /path/of/module"
 };
 static_assert(sizeof(SharedState) <= kTraceTextOffset);
+
+// The path in a worker's argument --library=PATH. Empty if it has none.
+[[nodiscard]] inline const char* LibraryAmong(int argc, char** argv) {
+  constexpr std::string_view kLibrary = "--library=";
+  for (int i = 1; i < argc; ++i) {
+    if (std::string_view(argv[i]).starts_with(kLibrary)) return argv[i] + kLibrary.size();
+  }
+  return "";
+}
 
 struct RunRequest {
   uint32_t level;  // TraceLevel

@@ -277,17 +277,6 @@ size_t Service::TrackerCount(ConnectionId id) const {
   return count;
 }
 
-void Service::ForEachTracker(
-    const std::function<void(std::string_view key, int32_t mask)>& fn) const {
-  for (const auto& connection : impl_->connections.all()) {
-    if (connection->map != &impl_->icmap) continue;
-    connection->trackers.ForEach([&](TrackerId id) {
-      const Tracker& tracker = impl_->icmap.trackers.At(id);
-      fn(tracker.key, tracker.mask);
-    });
-  }
-}
-
 int64_t Service::FreedUnderIterator() const {
   return impl_->icmap.store.tree().releases_under_iterator();
 }

@@ -114,10 +114,6 @@ class Service {
   // The number of trackers that a connection holds.
   [[nodiscard]] size_t TrackerCount(ConnectionId id) const;
 
-  // The trackers of the ordinary map, to inspect them at the end of a run. An empty key tracks all
-  // keys.
-  void ForEachTracker(const std::function<void(std::string_view key, int32_t mask)>& fn) const;
-
   // How often since Reset a request made corosync 3.1.7 free memory that an iterator still uses (a
   // key deleted twice under it). After the first time a real daemon may do anything; this service
   // goes on in a defined way.

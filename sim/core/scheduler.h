@@ -32,11 +32,9 @@ class Scheduler {
   };
   static_assert(std::is_trivially_copyable_v<Entry>);
 
-  // Returns the entry's sequence number, which Cancel takes.
-  uint64_t At(Nanos at_ns, uint32_t kind, int64_t a = 0, int64_t b = 0) {
+  void At(Nanos at_ns, uint32_t kind, int64_t a = 0, int64_t b = 0) {
     heap_.push_back({at_ns, ++last_sequence_, kind, a, b});
     std::push_heap(heap_.begin(), heap_.end(), Later);
-    return last_sequence_;
   }
 
   // The instant of the first entry, or nothing if no entry is pending.
@@ -52,11 +50,6 @@ class Scheduler {
     const Entry entry = heap_.back();
     heap_.pop_back();
     return entry;
-  }
-
-  // Removes one entry. Returns false if it is not pending.
-  bool Cancel(uint64_t sequence) {
-    return CancelIf([sequence](const Entry& entry) { return entry.sequence == sequence; }) != 0;
   }
 
   // Removes the entries for which `unwanted(entry)` is true, such as the replies of a killed

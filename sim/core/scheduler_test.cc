@@ -47,12 +47,10 @@ TEST(Scheduler, AnEntryIsNotDueBeforeItsInstant) {
 
 TEST(Scheduler, ACancelledEntryIsNeverDue) {
   Scheduler scheduler;
-  const uint64_t first = scheduler.At(1, 1);
+  scheduler.At(1, 1);
   scheduler.At(2, 2);
   scheduler.At(3, 3);
-  EXPECT_TRUE(scheduler.Cancel(first));
-  EXPECT_FALSE(scheduler.Cancel(first));
-  EXPECT_EQ(scheduler.CancelIf([](const Scheduler::Entry& entry) { return entry.kind == 3; }), 1u);
+  EXPECT_EQ(scheduler.CancelIf([](const Scheduler::Entry& entry) { return entry.kind != 2; }), 2u);
   EXPECT_EQ(scheduler.PopDue(9)->kind, 2u);
   EXPECT_TRUE(scheduler.empty());
 }
@@ -69,7 +67,8 @@ TEST(Scheduler, AfterClearItIsLikeNewAndAllocatesNothing) {
   const size_t before = allocation_count;
   run();
   EXPECT_EQ(allocation_count, before);
-  EXPECT_EQ(scheduler.At(0, 0), 1u);
+  scheduler.At(0, 0);
+  EXPECT_EQ(scheduler.PopDue(0)->sequence, 1u);
 }
 
 RC_GTEST_PROP(Scheduler, PopsInTheOrderOfInstantThenSequence, ()) {

@@ -11,7 +11,7 @@ cc_room(
     name = "driver",
     without = PRELOADED,
     deps = [
-        "//sim/host",
+        "//sim/calls/counted",
         "@system//:nlohmann_json",
     ],
 )

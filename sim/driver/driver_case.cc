@@ -2,8 +2,8 @@
 
 #include <cstdio>
 
+#include "sim/calls/caller.h"
 #include "sim/driver/remote_api.h"
-#include "sim/host/machine/caller.h"
 
 namespace cmapsim::inline driver {
 
@@ -47,7 +47,7 @@ void DriverCase::Take(std::string_view line) {
 }
 
 void DriverCase::Refuse(const std::string& why) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   std::fprintf(stderr, "%.1000s\n", why.c_str());
   GuestCase::End("crash driver");
 }

@@ -29,12 +29,12 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/calls/caller.h"
+#include "sim/calls/counted/real_calls.h"
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/caller.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/process/count_threads.h"
 #include "sim/process/guest/guest_case.h"
@@ -44,44 +44,19 @@
 namespace cmapsim::inline driver {
 namespace {
 
-// Never closed: it is needed until the process ends.
-const MessageChannel& Command() {
-  static const auto& command = *new MessageChannel(kWorkerControlFd);
-  return command;
-}
-
 [[noreturn]] void RefuseDriver(const std::string& why) {
   if (IsCountedInWorld()) {  // it was started for one case
     std::fprintf(stderr, "%.1000s\n", why.c_str());
     GuestCase::End("crash driver");
   }
-  static_cast<void>(Command().Send("E" + why));
-  Real()._exit(2);
-  __builtin_unreachable();
+  static_cast<void>(MessageChannel(kWorkerControlFd).Send("E" + why));
+  _exit(2);
 }
 
-// Tells the command that this process is ready. Returns only in the process of a case.
-Plan ServeCases(const std::string& information) {
-  void* const mapping =
-      Real().mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
-  if (mapping == MAP_FAILED) RefuseDriver("the driver has closed the descriptor of the trace");
+Plan ServeDriver(const std::string& information) {
   Dl_info own = {};
-  dladdr(reinterpret_cast<const void*>(&ServeCases), &own);
-  const CaseWorker worker = {Command(), static_cast<char*>(mapping), SimFolderOf(own.dli_fname),
-                             "driver/libcmapsim_driver.so"};
-  if (!Command().Send("R" + information)) Real()._exit(0);
-  for (std::string message;;) {
-    RunRequest request = {};
-    if (!Command().Receive(message) || message.size() < sizeof request) Real()._exit(0);
-    std::memcpy(&request, message.data(), sizeof request);
-    auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
-    if (!plan) {
-      static_cast<void>(Command().Send(
-          "Ethe plan could not be decoded: command and library are of different builds"));
-    } else if (ForkForCase(worker, *plan, static_cast<TraceLevel>(request.level))) {
-      return std::move(*plan);
-    }
-  }
+  dladdr(reinterpret_cast<const void*>(&ServeDriver), &own);
+  return ServeCases(own.dli_fname, "driver/libcmapsim_driver.so", information);
 }
 
 // A driver that is started for one case finds its plan in place of the trace.
@@ -111,7 +86,7 @@ class DriverProcess {
   // Takes what the driver writes to its standard output. The driver also writes within calls, where
   // faults strike client code. They must not strike this function.
   void Write(std::string_view bytes) {
-    SetClient(Caller::kNone);
+    SetClient(Caller::kHarness);
     for (const char c : bytes) {
       if (c != '\n') {
         written_ += c;
@@ -120,9 +95,9 @@ class DriverProcess {
       }
       if (!written_.empty()) TakeLine();
       written_.clear();
-      SetClient(Caller::kNone);
+      SetClient(Caller::kHarness);
     }
-    SetClient(case_ != nullptr && case_->Busy() ? Caller::kReal : Caller::kNone);
+    SetClient(case_ != nullptr && case_->Busy() ? Caller::kClient : Caller::kHarness);
   }
 
   // Returns what the driver reads from its standard input.
@@ -180,7 +155,7 @@ class DriverProcess {
       RefuseDriver(
           "the driver has several threads and cannot be forked; expected \"reset\":\"process\"");
     }
-    plan_ = IsCountedInWorld() ? HandedOn() : ServeCases(Information());
+    plan_ = IsCountedInWorld() ? HandedOn() : ServeDriver(Information());
     case_ = std::make_unique<DriverCase>(plan_, hello_.lacks, talks_);
   }
 
@@ -215,7 +190,7 @@ ssize_t DriverWriteParts(int fd, const struct iovec* parts, int count) {
 }
 
 int DriverConnect(int fd, const sockaddr* address, socklen_t size) {
-  if (t_client == Caller::kNone && size > sizeof(sa_family_t)) g_process->NoteConnect(address);
+  if (t_client == Caller::kHarness && size > sizeof(sa_family_t)) g_process->NoteConnect(address);
   return g_before->connect(fd, address, size);
 }
 
@@ -243,7 +218,7 @@ __attribute__((constructor)) void Attach() {
   Real().dup2(kWorkerLogFd, STDOUT_FILENO);
   Real().dup2(kWorkerLogFd, STDERR_FILENO);
   if (std::getenv("CMAPSIM_DRIVER_EACH") != nullptr && !IsCountedInWorld()) {
-    return HandOn(ServeCases({}));
+    return HandOn(ServeDriver({}));
   }
   // Never destroyed: exit handlers may write.
   g_process = new DriverProcess(std::strcmp(how, "talk") == 0);
@@ -253,7 +228,7 @@ __attribute__((constructor)) void Attach() {
   calls.write = &DriverWrite;
   calls.writev = &DriverWriteParts;
   calls.connect = &DriverConnect;
-  g_real_calls.store(&calls, std::memory_order_release);
+  g_real_calls<RealCalls>.store(&calls, std::memory_order_release);
   GiveStreams();
 }
 

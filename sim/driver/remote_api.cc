@@ -6,7 +6,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
-#include "sim/host/machine/caller.h"
+#include "sim/calls/caller.h"
 
 namespace cmapsim::inline driver {
 namespace {
@@ -26,7 +26,7 @@ Json PointerValue(const void* pointer) { return reinterpret_cast<uintptr_t>(poin
 class RemoteCall {
  public:
   explicit RemoteCall(const char* function) : function_(function) {
-    SetClient(Caller::kNone);
+    SetClient(Caller::kHarness);
     request_["call"] = function;
   }
   ~RemoteCall() {
@@ -108,7 +108,7 @@ class RemoteCall {
     g_notify(Number(said, "cmap_handle"), Number(said, "cmap_track_handle"),
              static_cast<int32_t>(Number(said, "event")), key.c_str(), new_value, old_value,
              reinterpret_cast<void*>(static_cast<uintptr_t>(Number(said, "user_data"))));
-    SetClient(Caller::kNone);
+    SetClient(Caller::kHarness);
   }
 
   [[nodiscard]] cmap_notify_value Value(const Json& said, const char* name,

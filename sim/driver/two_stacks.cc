@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "sim/host/calls/real_calls.h"
+#include "sim/calls/counted/real_calls.h"
 
 namespace cmapsim::inline driver {
 namespace {

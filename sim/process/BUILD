@@ -1,19 +1,25 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_library", "cc_room")
+load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_room")
 
 package(default_visibility = ["//visibility:public"])
 
 # What a preloaded library offers to the program.
 exports_files(["preload.lds"])
 
+PRELOADED = [
+    "preload.cc",
+    "program_output.cc",
+    "program_symbols.cc",
+]
+
 # Counts the calls of a process in a world. Nobody refers to the C library's names that it defines.
 cc_room(
     name = "process",
-    without = [
+    without = PRELOADED + [
+        "guest/guest_worker.cc",
         "program_calls.cc",
-        "worker.cc",
     ],
-    deps = ["//sim/host:virtual_host"],
+    deps = ["//sim/calls/counted:definitions"],
     alwayslink = 1,
 )
 
@@ -25,12 +31,41 @@ cc_library(
     alwayslink = 1,
 )
 
-# For //sim/host:worker.
-cc_library(
-    name = "worker",
-    srcs = ["worker.cc"],
-    deps = [":process"],
-    alwayslink = 1,
+# Each program in a world has it: see preload.cc.
+cc_binary(
+    name = "libcmapsim_preload.so",
+    srcs = PRELOADED,
+    # It is loaded for each run. With a C++ library of its own, and without C++ names for others, it
+    # has a tenth of the relocations.
+    linkopts = [
+        "-Wl,--exclude-libs,ALL",
+        "-Wl,--version-script=$(location :preload.lds)",
+        # Without it the path of the build is in the file.
+        "-Wl,-soname,libcmapsim_preload.so",
+        "-l:libstdc++.a",
+    ],
+    linkshared = 1,
+    deps = [
+        ":preload.lds",
+        ":program_calls",
+    ],
+)
+
+# Runs plans on a library that needs a world. It must link neither libcmap nor libqb.
+cc_binary(
+    name = "guest_worker",
+    srcs = ["guest/guest_worker.cc"],
+    data = [
+        ":libcmapsim_preload.so",
+        "//sim/server:corosync",
+        "//sim/world:first_process",
+        "//sim/world:starter",
+    ],
+    linkopts = ["-rdynamic"],
+    deps = [
+        ":process",
+        "//sim/host",
+    ],
 )
 
 sh_test(
@@ -38,10 +73,10 @@ sh_test(
     size = "small",
     srcs = ["needed_test.sh"],
     data = [
+        ":guest_worker",
         "//conformance/targets:live_worker",
         "//conformance/targets:service_shim.so",
         "//sim/driver:libcmapsim_driver.so",
-        "//sim/host:libcmapsim_preload.so",
         "//sim/host:worker",
         "//sim/testing:libcmapsim_tests.so",
         "//tools:run_testing.sh",

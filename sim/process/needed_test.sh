@@ -18,11 +18,12 @@ needs() {
 }
 
 needs sim/host/worker libstdc++
+needs sim/process/guest_worker libstdc++
 needs conformance/targets/live_worker libstdc++
 needs conformance/targets/service_shim.so libstdc++
 needs sim/testing/libcmapsim_tests.so libstdc++ libyaml-cpp
 # These have a C++ library of their own, which the program does not see.
-needs sim/host/libcmapsim_preload.so
+needs sim/process/libcmapsim_preload.so
 needs sim/driver/libcmapsim_driver.so
 
 finish

@@ -14,16 +14,16 @@
 #include <dlfcn.h>
 
 #include <cstring>
+#include <deque>
 #include <map>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "sim/calls/caller.h"
+#include "sim/calls/counted/world_client.h"
+#include "sim/calls/definitions.h"
 #include "sim/core/value.h"
-#include "sim/host/calls/same_types.h"
-#include "sim/host/machine/caller.h"
-#include "sim/host/machine/virtual_host.h"
-#include "sim/host/machine/world_client.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 #include "sim/world/world.h"
@@ -33,17 +33,13 @@ namespace {
 
 thread_local bool t_in_library = false;
 
-// The numbers of the next call, and of the last one.
-int64_t g_next_call = -1;
-int64_t g_call = -1;
-
 // Names by first appearance: h1, h2. All processes of a world count together.
 class Names {
  public:
   explicit Names(int64_t ProgramState::*last) : last_(last) {}
   int64_t Of(uint64_t raw) {
     const auto [at, fresh] = seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1);
-    if (fresh && g_world_client != nullptr) at->second = ++(TheWorld().of_program.*last_);
+    if (fresh) at->second = ++(TheWorld().of_program.*last_);
     return at->second;
   }
 
@@ -78,31 +74,15 @@ std::string NotifiedText(const cmap_notify_value& value) {
   return unset ? "unset" : ValueText(value.data, value.len, value.type);
 }
 
-// Whether this thread's calls are in a trace, on the virtual host or in a world.
-bool IsTraced() {
-  if (InWorld()) return g_world_client->traces && RunningThread().of_program;
-  return InClient() && CurrentHost() != nullptr && CurrentHost()->lines().wanted();
-}
-
-// The numbers of calls. The steps of the plan come before.
-int64_t& CallNumber() {
-  if (InWorld()) return TheWorld().of_program.next_call;
-  if (g_next_call < 0) g_next_call = static_cast<int64_t>(CurrentHost()->plan().steps.size());
-  return g_next_call;
-}
-
 // One line of a call. It is written as the harness, so that interposed calls pass through.
 class CallLine {
  public:
-  CallLine(char mark, int64_t call) : caller_(t_client), line_(Begin(mark).Int(call)) {
-    // The system calls below must not pass the turn: others write to the same trace.
-    if (InWorld()) RunningThread().keeps_turn = true;
-    SetClient(Caller::kNone);
+  CallLine(char mark, int64_t call) : line_(WorldLine(mark).By(WorldTask()).Int(call)) {
+    RunningThread().keeps_turn = true;  // through the system calls below: others write here too
   }
   ~CallLine() {
     line_.End();
-    SetClient(caller_);
-    if (InWorld()) RunningThread().keeps_turn = false;
+    RunningThread().keeps_turn = false;
   }
   CallLine(const CallLine&) = delete;
   CallLine& operator=(const CallLine&) = delete;
@@ -110,17 +90,11 @@ class CallLine {
   [[nodiscard]] TraceWriter& text() { return line_; }
 
  private:
-  static TraceWriter& Begin(char mark) {
-    if (InWorld()) return WorldLine(mark).By(WorldTask());
-    VirtualHost& host = *CurrentHost();
-    return host.trace().Begin(host.Now(), mark).By(host.RunningTask());
-  }
-
-  Caller caller_;
   TraceWriter& line_;
+  const AsHarness harness_;
 };
 
-// In a world nobody else knows at the end which connections the program has closed, and whether it
+// Nobody else knows at the end which connections the program has closed, and whether it
 // has looked for events.
 template <typename Real>
 cs_error_t CountConnections(std::string_view name, Real real) {
@@ -138,18 +112,18 @@ cs_error_t CountConnections(std::string_view name, Real real) {
 // `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
 template <typename Real, typename Inputs, typename Outputs>
 cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outputs) {
-  if (t_in_library) return real();
-  if (InWorld() && g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
+  if (t_in_library || !InWorld()) return real();
+  if (g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
     std::exchange(g_world_client->before_connecting, nullptr)();
   }
-  if (!IsTraced()) return InWorld() ? CountConnections(name, real) : real();
-  const int64_t call = g_call = CallNumber()++;
+  if (!g_world_client->traces || !RunningThread().of_program) return CountConnections(name, real);
+  const int64_t call = TheWorld().of_program.next_call++;
   {
     CallLine line('>', call);
     inputs(line.text().Word(name));
   }
   t_in_library = true;
-  const cs_error_t result = InWorld() ? CountConnections(name, real) : real();
+  const cs_error_t result = CountConnections(name, real);
   t_in_library = false;
   CallLine line('<', call);
   line.text().Word(CsErrorName(result));
@@ -310,7 +284,9 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
       [&](TraceWriter& line) {
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;
-        tracked = new Tracked{notify, user_data, g_call};
+        static auto& all = *new std::deque<Tracked>;
+        tracked =
+            &all.emplace_back(Tracked{notify, user_data, TheWorld().of_program.next_call - 1});
       },
       [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
 }

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/caller.h"
+#include "sim/calls/c_library.h"
+#include "sim/calls/caller.h"
 
 namespace cmapsim::inline process {
 namespace {
@@ -23,18 +23,14 @@ void End(int status, void* /*unused*/) {
 // The C library runs first the function that was registered last. So End must be registered first.
 void EndAtExit() {
   if (std::exchange(g_at_exit, true)) return;
-  const Caller before = t_client;
-  SetClient(Caller::kNone);
+  const AsHarness harness;
   NextOnExit()(&End, nullptr);
-  SetClient(before);
 }
 
 void EndAtQuickExit() {
   if (std::exchange(g_at_quick_exit, true)) return;
-  const Caller before = t_client;
-  SetClient(Caller::kNone);
+  const AsHarness harness;
   NextAtQuickExit()([](void*) { End(0, nullptr); }, nullptr);
-  SetClient(before);
 }
 
 // Runs in place of the dynamic linker's finaliser. Functions that the destructors register run

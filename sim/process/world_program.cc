@@ -12,9 +12,9 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
 #include "sim/client/worker_protocol.h"
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/world_client.h"
 #include "sim/process/facts/call_stack.h"
 #include "sim/process/facts/crash_record.h"
 #include "sim/process/facts/edges.h"
@@ -50,7 +50,7 @@ void NoteEnd() {
 
 // The world ends (sim/world/closing.h), or the process crashes.
 void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   World& world = TheWorld();
   if (signal == kCloseSignal) {
     if (g_world_client->program.is_client) NoteStrikesOfService();
@@ -91,7 +91,7 @@ void ReachFunction() {
   if (plans == TheWorld().plans) return;
   const Caller caller = t_client;
   const int error = errno;
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   g_world_client->plan.faults = FaultsOf(TheWorld()).faults;
   g_world_client->faults_size = TheWorld().faults_size;
   g_world_client->of_first.ReplaceFaults();
@@ -160,7 +160,7 @@ void CountCalls() {
   Thread& me = RunningThread();
   me.last_words = reinterpret_cast<uint64_t>(&SayLastWords);
   me.work = {};  // the dynamic linker takes no time
-  SetClient(Caller::kReal);
+  SetClient(Caller::kClient);
 }
 
 }  // namespace cmapsim::process

@@ -73,7 +73,6 @@ Leader::Leader(LeaderOptions options)
                 .first_keys = &keys_,
                 .seed = options_.plan.seed,
                 .plan = &options_.plan,
-                .link = options_.link,
                 .serves_all = options_.serves_all,
                 .has_guest = options_.has_guest,
                 .has_plan_client = options_.has_plan_client,
@@ -105,37 +104,12 @@ void Leader::TellRefused(const std::string& service) const {
 tl::expected<void, std::string> Leader::Begin() {
   sigset_t set;
   sigemptyset(&set);
-  for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP, SIGURG}) sigaddset(&set, signal);
+  for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&set, signal);
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
   if (auto listens = Listen(); !listens) return listens;
   if (options_.alone) others_.Listen();
-  if (options_.link == nullptr) return service_.Start();
-  options_.link->leader = getpid();
-  if (options_.link->state == wire::ServiceState::kDead) return {};
-  auto started = service_.Start();
-  FollowProgram();
-  return started;
-}
-
-// Does to this service what happened to the service of the program under `run`.
-void Leader::FollowProgram() {
-  wire::MapLinkMemory* const link = options_.link;
-  if (link == nullptr) return;
-  for (uint32_t order = 0; (order = link->orders) != link->followed; link->followed = order) {
-    switch (link->state) {
-      case wire::ServiceState::kDead:
-        Act(ServiceAction::kKill);
-        break;
-      case wire::ServiceState::kStopped:
-        Act(ServiceAction::kStop);
-        break;
-      case wire::ServiceState::kRuns:
-        Act(ServiceAction::kStart);
-        Act(ServiceAction::kContinue);
-        break;
-    }
-  }
+  return service_.Start();
 }
 
 tl::expected<void, std::string> Leader::Listen() {
@@ -189,8 +163,7 @@ bool Leader::Run(std::optional<Nanos> begin) {
     if (polled[1].revents != 0) ReadAnswers();
     signalfd_siginfo signal = {};
     while (read(signals_, &signal, sizeof signal) == sizeof signal) {
-      if (signal.ssi_signo == SIGURG) FollowProgram();
-      if (signal.ssi_signo == SIGCHLD || signal.ssi_signo == SIGURG) continue;
+      if (signal.ssi_signo == SIGCHLD) continue;
       SayWhatIsLeft();
       return true;
     }

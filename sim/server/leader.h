@@ -41,7 +41,6 @@
 #include "sim/plan/plan.h"
 #include "sim/server/other_services.h"
 #include "sim/server/service_process.h"
-#include "sim/wire/map_link.h"
 
 namespace cmapsim::server {
 
@@ -54,9 +53,6 @@ struct LeaderOptions {
   bool alone = false;
   // Gets a line for everything that did not go as planned.
   std::function<void(const std::string& line)> say = {};
-  // For a program under `run`, whose children are the clients (map_link.h): this service is killed,
-  // stopped and brought back together with the program's. Null if there is no such program.
-  wire::MapLinkMemory* link = nullptr;
   bool serves_all = false;  // any user may connect
   bool has_guest = false;   // it takes orders
   // The guest is the client of a plan: statistics show it as they do on the virtual host.
@@ -105,7 +101,6 @@ class Leader {
   void ReadAnswers();
   void AwaitAnswers();
   void LookAtService();
-  void FollowProgram();
   void AnswerForTheDead();
   void ReadUser(int fd);
   void ReadLines();

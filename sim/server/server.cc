@@ -108,18 +108,12 @@ tl::expected<void, std::string> Server::Bind() {
   if (listen(listener_, SOMAXCONN) != 0) return failed("listen");
   sigset_t ends;
   sigemptyset(&ends);
-  for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGURG}) sigaddset(&ends, signal);
+  for (const int signal : {SIGTERM, SIGINT, SIGHUP}) sigaddset(&ends, signal);
   sigprocmask(SIG_BLOCK, &ends, nullptr);
   signals_ = signalfd(-1, &ends, SFD_CLOEXEC | SFD_NONBLOCK);
   Watch(listener_, kListener, 0);
   Watch(signals_, kSignals, 0);
   if (options_.control >= 0) Watch(options_.control, kControl, 0);
-  if (options_.link != nullptr) {
-    link_.emplace(options_.link, wire::MapLink::Side::kChildren, service_);
-    faults_.OnStrike([this](size_t fault, int64_t nth) {
-      link_->TellStrike({static_cast<int64_t>(fault), nth});
-    });
-  }
   if (Surroundings* const around = options_.surroundings) {
     faults_.OnStrike([around](size_t fault, int64_t nth) { around->OnStrike(fault, nth); });
   }
@@ -212,16 +206,7 @@ void Server::Handle(uint64_t tag, uint32_t events) {
 
 void Server::ReadSignals() {
   signalfd_siginfo signal = {};
-  while (read(signals_, &signal, sizeof signal) == sizeof signal) {
-    if (signal.ssi_signo != SIGURG) ending_ = true;
-  }
-  HearOfProgram();
-}
-
-// Carries out the changes that the program under `run` has made until now.
-void Server::HearOfProgram() {
-  while (link_ && link_->TakeChange()) {
-  }
+  while (read(signals_, &signal, sizeof signal) == sizeof signal) ending_ = true;
 }
 
 // Over shared memory a client sends a byte here for each request. The bytes only wake the server;
@@ -276,7 +261,6 @@ void Server::ReadRequests(Client& client) {
     const wire::Request request = wire::ParseRequest(request_);
     if (request.id == wire::kDisconnect) return Disconnect(client);
     if (!endpoint_.Admit(client.id)) return;
-    HearOfProgram();
     if (options_.surroundings != nullptr) {
       options_.surroundings->OnRequest(client.id - 1, request, endpoint_.request());
     }

@@ -42,7 +42,6 @@
 #include "sim/server/endpoint.h"
 #include "sim/server/server_faults.h"
 #include "sim/server/surroundings.h"
-#include "sim/wire/map_link.h"
 #include "sim/wire/message_faults.h"
 
 namespace cmapsim::server {
@@ -58,12 +57,9 @@ struct ServerOptions {
   const Plan* plan = nullptr;      // has the first statistics, and must outlive the server
   std::vector<Step> reloads = {};  // that edited corosync.conf before this process began
   int control = -1;                // a stream to the leader; -1: there is none
-  // For a program under `run`, whose children this server serves (map_link.h). Null if there is no
-  // such program.
-  wire::MapLinkMemory* link = nullptr;
-  bool serves_all = false;       // any user may connect, as under `run`
-  bool has_guest = false;        // as in LeaderOptions
-  bool has_plan_client = false;  // likewise
+  bool serves_all = false;         // any user may connect, as under `run`
+  bool has_guest = false;          // as in LeaderOptions
+  bool has_plan_client = false;    // likewise
   bool tells_last_keys = false;
   Surroundings* surroundings = nullptr;
 };
@@ -128,7 +124,6 @@ class Server : private Endpoint::Below {
   void HoldUntilSynced(Client& client);
   void BeginSync(Nanos duration_ns);
   void EndSync();
-  void HearOfProgram();
   void ReadSignals();
 
   // Replies and events (server_sending.cc).
@@ -160,7 +155,6 @@ class Server : private Endpoint::Below {
   wire::StrikeFn strike_;
   Endpoint endpoint_;
   cmap::Service service_;
-  std::optional<wire::MapLink> link_;
   int epoll_ = -1;
   int listener_ = -1;
   int signals_ = -1;

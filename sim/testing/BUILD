@@ -29,7 +29,7 @@ cc_binary(
         "*.h",
     ]),
     apart = ["longjmp.cc"],
-    # As in //sim/host: with -c opt the headers make longjmp a call of __longjmp_chk.
+    # As in //sim/calls: with -c opt the headers make longjmp a call of __longjmp_chk.
     copts = ["-U_FORTIFY_SOURCE"],
     # Without a soname, the file contains the path of the build.
     linkopts = ["-Wl,-soname,libcmapsim_tests.so"],

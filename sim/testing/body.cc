@@ -13,8 +13,8 @@
 #include <memory>
 #include <utility>
 
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/world_client.h"
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/process/guest/guest_client.h"
 #include "sim/process/world_program.h"
@@ -28,18 +28,6 @@ Body* g_current = nullptr;
 
 constexpr size_t kMostFaults = 4095;
 
-// As long as this object exists, its thread counts as the harness.
-class AsHarness {
- public:
-  AsHarness() : before_(t_client) { SetClient(Caller::kNone); }
-  ~AsHarness() { SetClient(before_); }
-  AsHarness(const AsHarness&) = delete;
-  AsHarness& operator=(const AsHarness&) = delete;
-
- private:
-  Caller before_;
-};
-
 // A debugger stops here, with the body's frames below.
 void Trap() { __asm__ volatile("int3"); }
 
@@ -50,12 +38,12 @@ struct Later {
 };
 
 void* RunLater(void* given) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   const Later later = *std::unique_ptr<Later>(static_cast<Later*>(given));
   SleepInWorld(later.due_ns - TheWorld().now);
-  SetClient(Caller::kReal);
+  SetClient(Caller::kClient);
   later.function(later.context);
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   return nullptr;
 }
 
@@ -72,7 +60,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   g_current = this;
   body_frame_ = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
   CountCalls();
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   // It runs before the exit handlers that the test program has. Those are not the body's.
   on_exit(
       [](int status, void* /*unused*/) {
@@ -86,16 +74,16 @@ void Body::Run(void (*body)(void* context), void* context) {
     };
     RunningThread().last_words = reinterpret_cast<uint64_t>(trap);
   }
-  SetClient(Caller::kReal);
+  SetClient(Caller::kClient);
   try {
     body(context);
   } catch (abi::__forced_unwind&) {  // pthread_exit(3)
     End("exit pthread_exit");
   }
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   if (!IsFirstProcess()) {
     reports_.NoteCopy();
-    Real()._exit(0);
+    _exit(0);
   }
   if (!reports_.allows_leaks() && reports_.empty()) CheckLeaks();
   NoteLeft(0);
@@ -121,9 +109,8 @@ void Body::CheckLeaks() {
   });
   // A test program that is the body has other children, too.
   siginfo_t child = {};
-  const bool has_child =
-      Real().waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
-      (forked() || child.si_pid != 0);
+  const bool has_child = waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
+                         (forked() || child.si_pid != 0);
   if (runs || has_child) {
     reports_.Add(CMAPSIM_FAILED, "", 0,
                  "the body started a process and did not wait for its end; end it by _exit(2) and "
@@ -139,21 +126,21 @@ bool Body::Leaves(uintptr_t stack) const {
 }
 
 void Body::End(std::string_view ending) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   if (IsFirstProcess()) NoteEnding(ending);
   EndProcess(IsFirstProcess() ? 0 : 1);
 }
 
 void Body::EndProcess(int status) const {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   std::fflush(nullptr);
   if (!forked() && IsFirstProcess()) Trap();
-  Real()._exit(status);
+  _exit(status);
   __builtin_unreachable();
 }
 
 void Body::Fail(std::string_view file, int line, std::string_view message) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   reports_.Add(CMAPSIM_FATAL, file, line, message);
   if (!forked()) std::fprintf(stderr, "%.*s\n", static_cast<int>(message.size()), message.data());
   End("finished");
@@ -319,7 +306,7 @@ void Body::After(int64_t delay_ns, void (*function)(void* context), void* contex
   pthread_t thread = {};
   auto* const later = new Later{TheWorld().now + delay_ns, function, context};
   const int error = StartInWorld(&thread, nullptr, &RunLater, later);
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   if (error != 0) Misuse("cmapsim_after", "the machine has no more threads");
   later_.insert(TheWorld().last_number);
   pthread_detach(thread);

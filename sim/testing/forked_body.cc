@@ -45,7 +45,7 @@ std::unique_ptr<GuestWorld> BeginWorld(const Plan& plan, bool forks) {
   // Programs wait longer than a plan's steps, and read clocks while they work.
   auto world =
       GuestWorld::Begin(plan, {.folder = SimFolderOf(OwnFile()),
-                               .preload = "host/libcmapsim_preload.so",
+                               .preload = "process/libcmapsim_preload.so",
                                .corosync = corosync == nullptr ? "" : corosync,
                                .call_ns = plan.clock_reading_ns.value_or(1),
                                .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,

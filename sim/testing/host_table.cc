@@ -14,8 +14,8 @@
 #include <cstring>
 #include <string>
 
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/caller.h"
+#include "sim/calls/caller.h"
+#include "sim/calls/counted/real_calls.h"
 #include "sim/testing/body.h"
 #include "sim/testing/forked_body.h"
 #include "sim/testing/test_result.h"
@@ -67,7 +67,7 @@ Body& BodyFor(const char* asker) {
 void SetValue(const char* key, const char* value) {
   Body& body = BodyFor("cmapsim_set");
   const Caller before = t_client;
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   const auto parsed = ParseValue(value);
   if (!parsed) {
     body.Fail("", 0,
@@ -86,9 +86,9 @@ void SetString(const char* key, const char* text) {
 void LoadPlan(const char* path) {
   Body& body = BodyFor("cmapsim_load_plan");
   const Caller before = t_client;
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   std::string text;
-  const int fd = Real().open(path, O_RDONLY | O_CLOEXEC);
+  const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
   char block[4096];
   ssize_t size = fd < 0 ? -1 : 0;
   while (fd >= 0 && text.size() <= kMaxPlanTextSize &&

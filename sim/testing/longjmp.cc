@@ -8,7 +8,7 @@
 #include <csetjmp>
 #include <cstdint>
 
-#include "sim/host/machine/world_client.h"
+#include "sim/calls/counted/world_client.h"
 #include "sim/testing/body.h"
 
 namespace cmapsim::inline testing {

@@ -2,10 +2,7 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "wire",
-    apart = [
-        "answer.cc",
-        "map_link.cc",
-    ],
+    apart = ["answer.cc"],
     deps = ["//sim/cmap"],
 )
 

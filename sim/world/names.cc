@@ -152,17 +152,24 @@ const char* FileName(const char* name, Path& room) {
     }
     return room.c_str();
   }
-  if (path.starts_with(kProc) && path.size() > kProc.size() && path[kProc.size()] >= '0' &&
-      path[kProc.size()] <= '9') {
-    const std::string_view rest = path.substr(kProc.size());
+  if (!path.starts_with(kProc)) return name;
+  // The numbers of /proc/PID and of its task/TID.
+  room = Path(kProc);
+  std::string_view rest = path.substr(kProc.size());
+  bool has_number = false;
+  for (bool more = true; more;) {
     const size_t end = std::min(rest.find('/'), rest.size());
+    const bool is_number = end > 0 && rest[0] >= '0' && rest[0] <= '9';
     int number = 0;
-    for (const char c : rest.substr(0, end)) number = number * 10 + (c - '0');
-    room = Path(kProc);
-    room << static_cast<uint64_t>(PidOf(number)) << rest.substr(end);
-    return room.c_str();
+    for (size_t i = 0; is_number && i < end; ++i) number = number * 10 + (rest[i] - '0');
+    is_number ? room << static_cast<uint64_t>(PidOf(number)) : room << rest.substr(0, end);
+    has_number = has_number || is_number;
+    constexpr std::string_view kTask = "/task/";
+    more = rest.substr(end).starts_with(kTask);
+    room << (more ? kTask : rest.substr(end));
+    if (more) rest.remove_prefix(end + kTask.size());
   }
-  return name;
+  return has_number ? room.c_str() : name;
 }
 
 long ProgramsFileName(char* name, long size) {

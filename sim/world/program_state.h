@@ -1,5 +1,5 @@
 // What a world (world.h) knows of the program that it runs, and of its children. The starter, the
-// library that counts their calls (sim/host/machine/world_client.h) and the service write it. The
+// library that counts their calls (sim/calls/counted/world_client.h) and the service write it. The
 // command reads it at the end.
 #pragma once
 
@@ -116,7 +116,14 @@ struct ProgramState {
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
 
-  // Lines as in sim/program/run_notes.h, "told SENTENCE" and "refused SERVICE".
+  // What the trace leaves out, mostly because addresses differ from build to build. Its lines:
+  //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault struck here
+  //   crashed libc.so.6:strlen app+0x1234        a signal ended the program here
+  //   ended libcmap.so.4:cmap_dispatch app+0x12  the world ended it here, as by a deadlock
+  //   handler SIGTERM                            it had a handler for this signal
+  //   wrote /run/app.state binary:370a           a file that it replaced, with its old content
+  //   edges 17.1 18.3                            edges of its code that it took (edges.h)
+  //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;
   std::array<char, kNotesRoom> notes;
 

@@ -60,7 +60,7 @@ std::string UnknownCall(const World& world, std::string (*name)(int call)) {
   }
   return program + ": makes the system call " +
          (name == nullptr ? &NameOfKnownCall : name)(world.detail) +
-         ", which a world does not know" + (world.guest.exists() ? "" : "; try --virtual-host");
+         ", which a world does not know";
 }
 
 std::string Fields(const CallCounts& counts) {

@@ -285,7 +285,7 @@ void EndOrStopBySignal(const Call& call) {
 long SetAction(int signal, const KernelAction* action, KernelAction* before) {
   if (KernelAction* const fault = FaultAction(signal)) {
     const KernelAction old = *fault;
-    if (action != nullptr && !Me().borrows) *fault = *action;
+    if (action != nullptr && !Own().shares_memory) *fault = *action;
     if (before != nullptr) *before = old;
     return 0;
   }
@@ -304,7 +304,7 @@ long SetAction(int signal, const KernelAction* action, KernelAction* before) {
   if (result != 0) return result;
   const KernelAction old_own = own;
   // The child of posix_spawn resets all handlers, and this memory is its parent's too.
-  if (action != nullptr && !Me().borrows) own = *action;
+  if (action != nullptr && !Own().shares_memory) own = *action;
   if (action != nullptr && Me().process == TheWorld().program) {
     uint64_t& handled = TheWorld().of_program.handled;
     const bool has_handler = !IsDefault(*action) && !IsIgnored(*action);

@@ -281,8 +281,10 @@ bool IsHeld(const Thread& thread) {
   return thread.stopped || world.node[static_cast<size_t>(thread.node)].frozen_until > world.now;
 }
 
+OwnThread& OwnOf(int index) { return own_threads[static_cast<size_t>(index)]; }
+
 void BecomeThread(int index) {
-  OwnThread& own = own_threads[static_cast<size_t>(index)];
+  OwnThread& own = OwnOf(index);
   own = OwnThread();
   own.self = &own;
   own.index = index;

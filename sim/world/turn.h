@@ -25,6 +25,8 @@ struct OwnThread {
   bool restarts;            // the call that a signal has ended begins again after the handler
   bool blocks_calls;        // the program believes that it has blocked kCallSignal
   bool reaches_far;         // its call is one on a connection, whose other end may be on any node
+  bool shares_memory;       // with its parent, which is another process
+  bool was_attached;        // by ptrace(2), and no wait has told that yet
   uint64_t signals_seen;    // World::signals when no signal was pending
   uint64_t program_stack;   // where it was at the last call
   void* handler_stack;      // the program's own, as it set it
@@ -39,6 +41,9 @@ struct OwnThread {
   return *own;
 }
 [[nodiscard]] inline Thread& Me() { return TheWorld().threads[static_cast<size_t>(Own().index)]; }
+
+// Of another thread that has the same memory.
+[[nodiscard]] OwnThread& OwnOf(int index);
 
 // Makes this thread the one with that index.
 void BecomeThread(int index);

@@ -93,10 +93,9 @@ Rate Traced() {
   return rounds ? Rate(*rounds * kErrnos.size()) : rounds;
 }
 
-tl::expected<Sides, std::string> ASweep(const std::string& options) {
+tl::expected<Sides, std::string> ASweep() {
   if (auto there = Needs("strace", "strace"); !there) return tl::unexpected(there.error());
-  return Sides{.ours = [options] { return Sweep(options + " --jobs=1 -- " + kGet); },
-               .instead = Traced};
+  return Sides{.ours = [] { return Sweep(std::string("--jobs=1 -- ") + kGet); }, .instead = Traced};
 }
 
 // With a job for each processor, beside the same command without any fault.
@@ -113,11 +112,7 @@ void ComparePrograms() {
   Compare({.figure = "faults of a sweep of corosync-cmapctl -g",
            .instead = "with strace -e inject",
            .asked = 10,
-           .open = [] { return ASweep(""); }});
-  Compare({.figure = "faults of that sweep with --world",
-           .instead = "with strace -e inject",
-           .asked = 10,
-           .open = [] { return ASweep("--world"); }});
+           .open = ASweep});
   Compare({.figure = "faults of a sweep of a script of three commands",
            .instead = "runs beside corosync",
            .open = [] {

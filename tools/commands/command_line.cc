@@ -159,6 +159,10 @@ CommandOption CommandLine::AddFlag(const std::string& name, std::string& value,
   return CommandOption(app_->add_flag(name + "{" + alone + "}", value, help));
 }
 
+void CommandLine::Ignore(const std::vector<std::string>& names) {
+  for (const std::string& name : names) app_->add_flag(name)->group("");
+}
+
 void CommandLine::SetVersion(const std::string& text) {
   app_->set_version_flag("--version", text, "Print the version and exit");
 }

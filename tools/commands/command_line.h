@@ -73,6 +73,8 @@ class CommandLine {
   // --name gives `value` the text `alone`, and --name=TEXT another one.
   CommandOption AddFlag(const std::string& name, std::string& value, const std::string& alone,
                         const std::string& help);
+  // Flags that have no effect, and that older scripts may have. The help does not show them.
+  void Ignore(const std::vector<std::string>& names);
 
   // For a subcommand: `words` gets the program and its arguments after `--`.
   void TakeProgram(std::vector<std::string>& words) { program_ = &words; }

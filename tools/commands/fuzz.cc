@@ -170,9 +170,7 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   TakeInterrupt();
   const bool endless = fuzz.runs == 0 && search->for_ns == 0;
   Watch watch(corpus, screen, fuzz.runs, endless ? kDefault : search->for_ns);
-  auto report = SearchProgram(*search, [&](const std::vector<ProgramRunner*>& runners) {
-    return FuzzProgram(search->plan, runners, fuzz, watch);
-  });
+  auto report = FuzzProgram(search->plan, search->runners(), fuzz, watch);
   screen.End();
   if (!report) return Error(search->command.Text() + ": " + report.error());
   const FuzzState& state = report->state;

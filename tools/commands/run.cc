@@ -1,25 +1,15 @@
-// cmapsim run: runs an unmodified program in a world, or on the virtual host, with a plan's faults.
+// cmapsim run: runs an unmodified program in a world, with a plan's faults.
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "conformance/report/terminal/wrap.h"
-#include "sim/client/worker_protocol.h"
-#include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/trace.h"
-#include "sim/wire/map_link.h"
-#include "sim/world/world.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/isolation/isolation.h"
@@ -29,8 +19,9 @@
 #include "tools/commands/program/backtrace.h"
 #include "tools/commands/program/environment.h"
 #include "tools/commands/program/plan_notes.h"
+#include "tools/commands/program/program_file.h"
 #include "tools/commands/program/program_kind.h"
-#include "tools/commands/program/program_process.h"
+#include "tools/commands/program/program_run.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/program/test_program.h"
 #include "tools/commands/runfiles.h"
@@ -50,8 +41,6 @@ struct RunOptions {
   bool real_time = false;
   bool pass_status = false;
   bool strict = false;
-  bool world = false;
-  bool virtual_host = false;
   std::string world_log;
   std::string same_as;
   RealCorosyncOptions corosync;
@@ -69,71 +58,28 @@ ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
   return variables;
 }
 
-// Adds notes about functions of the C library and services of corosync that the virtual host lacks.
-void AddCallNotes(const std::vector<std::string>& calls, std::vector<std::string>& notes) {
-  constexpr std::string_view kConnect = "connect ";
-  std::string functions;
-  std::string services;
-  for (const std::string& call : calls) {
-    if (call == "events") {
-      notes.emplace_back(
-          "the program tracks keys, but never read an event: it must call cmap_dispatch when the "
-          "descriptor of cmap_fd_get is ready");
-      continue;
-    }
-    const bool service = call.starts_with(kConnect);
-    std::string& names = service ? services : functions;
-    names += (names.empty() ? "" : ", ") + (service ? call.substr(kConnect.size()) : call);
-  }
-  if (!functions.empty()) {
-    notes.push_back("the program got the real host's " + functions +
-                    ", which the virtual host does not have");
-  }
-  if (!services.empty()) {
-    notes.push_back("the program was refused corosync's " + services +
-                    ": of corosync's services only cmap is simulated; --corosync gives it all");
-  }
-}
-
 // Notes that a test must not ignore. With --strict they decide the exit status.
 std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
                                  const ProgramRun& run) {
   std::vector<std::string> notes = PlanNotes(plan, run.trace);
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
-  AddCallNotes(run.real_calls, notes);
+  if (run.missed_events) {
+    notes.emplace_back(
+        "the program tracks keys, but never read an event: it must call cmap_dispatch when the "
+        "descriptor of cmap_fd_get is ready");
+  }
+  std::string services;
+  for (const std::string& name : run.refused) services += (services.empty() ? "" : ", ") + name;
+  if (!services.empty()) {
+    notes.push_back("the program was refused corosync's " + services +
+                    ": of corosync's services only cmap is simulated; --corosync gives it all");
+  }
   if (run.connections_left > 0) {
     notes.push_back(std::to_string(run.connections_left) +
                     (run.connections_left == 1 ? " connection was" : " connections were") +
                     " open when the program ended: it did not call cmap_finalize");
   }
-  if (run.connections_refused > 0) {
-    notes.push_back(std::to_string(run.connections_refused) +
-                    " connections were refused: the simulated service holds " +
-                    std::to_string(kServiceConnections) + " at once");
-  }
   return notes;
-}
-
-// The real service for the program's children, which are not on the virtual host. It shares its
-// keys with the program's service, which carries out the steps of others.
-ErrorOr<server::LeaderOptions> ServiceOfChildren(const Plan& plan, int map_link) {
-  server::LeaderOptions options{.plan = plan};
-  options.plan.steps.clear();
-  options.link = map_link < 0 ? nullptr : wire::MapMapLink(map_link);
-  if (options.link != nullptr) return options;
-  return SystemError("no memory for the service of its children");
-}
-
-// Adds the faults that struck after the program had ended, or had replaced itself, before the last
-// line.
-void AddStrikesLeft(const wire::MapLinkMemory& link, const Plan& plan, ProgramRun& run) {
-  std::string lines;
-  for (const wire::ChildStrike& strike : wire::StrikesLeft(link)) {
-    lines += std::to_string(run.end_ns) + " * " + std::to_string(strike.fault) + " " +
-             FaultName(plan.faults[static_cast<size_t>(strike.fault)]) +
-             " nth=" + std::to_string(strike.nth) + " by=child\n";
-  }
-  run.trace.insert(WithoutEnding(run.trace).size(), lines);
 }
 
 void PrintKeys(const ProgramRun& run) {
@@ -198,6 +144,12 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
                    " has tests with a world each, and this option is for a single run; leave it "
                    "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   }
+  const auto takes = TakesPreload(program);
+  if (!takes) return Trouble(program + " " + takes.error());
+  if (!*takes)
+    return Trouble(program +
+                   " is statically linked, and cmapsim gives tests their worlds by a library; link "
+                   "it dynamically");
   const auto preload = FindPreload(kTestHost);
   if (!preload) return Trouble(preload.error());
   TestProgram tests = {.preload = *preload,
@@ -263,15 +215,6 @@ int RunWorld(const RunOptions& options, const Plan& plan, const RunBounds& bound
   return differs.empty() ? status : Trouble("--same-as=" + options.same_as + ": " + differs);
 }
 
-// The first given option that needs a world. Empty if there is none.
-std::string ForWorldsOnly(const RunOptions& options) {
-  if (options.world) return "--world";
-  if (!options.world_log.empty()) return "--world-log";
-  if (!options.same_as.empty()) return "--same-as";
-  if (!options.corosync.build.empty()) return "--corosync";
-  return options.corosync.configuration.empty() ? "" : "--config";
-}
-
 int Run(const RunOptions& options) {
   auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan);
   if (!plan) return Trouble(plan.error());
@@ -288,46 +231,8 @@ int Run(const RunOptions& options) {
   }
   const auto file = FindExecutable(options.program.front());
   if (!file) return Trouble(file.error());
-  const bool has_tests = HasTests(*file, *variables);
-  if (!has_tests && !options.virtual_host) {
-    bounds->most_processes = kMostThreads;
-    return RunWorld(options, *plan, *bounds, std::move(*variables));
-  }
-  if (const std::string option = ForWorldsOnly(options); !has_tests && !option.empty()) {
-    return Trouble(
-        option + ": needs a world, but --virtual-host runs the program without one; leave it out");
-  }
-  const auto preload = FindPreload();
-  if (!preload) return Trouble(preload.error());
-  const auto program = FindProgram(options.program.front());
-  if (!program) return Trouble(program.error());
-  if (has_tests) return RunOwnTests(options, *program, std::move(*variables));
-  ProgramOptions of_program;
-  of_program.preload = *preload;
-  of_program.program = *program;
-  of_program.name = options.program.front();
-  of_program.arguments.assign(options.program.begin() + 1, options.program.end());
-  of_program.variables = std::move(*variables);
-  of_program.list_calls = options.list_calls;
-  of_program.dump_keys = options.dump_keys;
-  of_program.level = options.trace.empty() ? TraceLevel::kApi : TraceLevel::kHost;
-  of_program.own_input = !options.plan.empty();
-  of_program.real_time = options.real_time;
-  SetBounds(*bounds, *plan, of_program);
-  of_program.map_link = wire::MakeMapLink();
-  const auto of_children = ServiceOfChildren(*plan, of_program.map_link);
-  if (!of_children) return Trouble(of_children.error());
-  const auto isolation = Isolation::Enter({.companion = LedService(*of_children)});
-  if (!isolation) return Trouble(isolation.error());
-  auto run = RunProgram(*plan, of_program, **isolation);
-  if (!run) return Trouble(run.error());
-  AddStrikesLeft(*of_children->link, *plan, *run);
-  if (of_children->link->lost) {
-    run->told.emplace_back(
-        "the program and its children no longer had the same keys: one side changed more than 32 "
-        "MiB while the other did not look");
-  }
-  return Finish(options, *plan, *run, *bounds);
+  if (HasTests(*file, *variables)) return RunOwnTests(options, *file, std::move(*variables));
+  return RunWorld(options, *plan, *bounds, std::move(*variables));
 }
 
 }  // namespace
@@ -353,14 +258,10 @@ Command AddRun(CommandLine& line) {
               "End with the program's own exit status; 128 and the signal's number after a crash");
   run.AddFlag("--strict", options->strict,
               "End with status 2 if a note was printed: a fault never struck, a step of others "
-              "failed or was not reached, connections stayed open, or a function was the real "
-              "host's");
+              "failed or was not reached, or connections stayed open");
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
-  run.AddFlag("--world", options->world,
-              "Run the program and all that it starts on one virtual clock (the default)");
-  run.AddFlag("--virtual-host", options->virtual_host,
-              "Run one process on the virtual host, as quick sweeps do; its children are real");
+  run.Ignore({"--world", "--virtual-host"});
   run.AddOption("--world-log", options->world_log, "Write each system call of a world to PATH")
       .TypeName("PATH");
   run.AddOption("--same-as", options->same_as,

@@ -24,7 +24,7 @@
 #include "tools/commands/isolation/isolation.h"
 #include "tools/commands/led_service.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/program/program_process.h"
+#include "tools/commands/program/program_run.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -108,7 +108,7 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
 }
 
 int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& command) {
-  const auto program = FindProgram(command.front());
+  const auto program = FindExecutable(command.front());
   if (!program) return Trouble(program.error());
   if (options.control.empty()) options.control = kOwnControl;
   options.alone = true;
@@ -125,7 +125,7 @@ int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& 
       start.variables.emplace_back(*variable);
   }
   start.variables.push_back(std::string(kControlVariable) + "=" + options.control);
-  if (const auto pid = (*isolation)->Start(start); !pid) return Trouble(pid.error());
+  if (const auto begun = (*isolation)->Start(start); !begun) return Trouble(begun.error());
   IsolatedEnd end;
   while (!(*isolation)->Ended(end, -1)) {
   }

@@ -88,7 +88,7 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
   return text + "\nRepeat it:\n  " + command.cmapsim + " run" + command.run_words +
          " --plan=" + ShellWord(place + "/plan.yaml") + " -- " + command.TextAnywhere() +
          "\n\nAfter a change, see whether it is mended:\n  " + command.cmapsim + " sweep" +
-         command.search_words + " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() +
+         command.run_words + " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() +
          "\n";
 }
 

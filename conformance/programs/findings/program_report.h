@@ -30,7 +30,6 @@ struct ProgramCommand {
   std::string cmapsim = "cmapsim";  // the word by which a shell calls this command
   // Options, each after a blank, with which `run` and a search repeat a finding.
   std::string run_words = {};
-  std::string search_words = {};
 
   [[nodiscard]] std::string Text() const;  // quoted for a shell
   // Like Text, but finds the program from any folder.

@@ -24,8 +24,8 @@
 #include <vector>
 
 #include "conformance/targets/daemon/service_orders.h"
+#include "sim/calls/injector.h"
 #include "sim/client/trace_writer.h"
-#include "sim/host/machine/injector.h"
 #include "sim/server/endpoint.h"
 #include "sim/wire/message_faults.h"
 

@@ -19,12 +19,12 @@
 
 #include "conformance/targets/live/live_environment.h"
 #include "conformance/targets/live/live_faults.h"
+#include "sim/calls/counted/live_client.h"
+#include "sim/calls/forked_children.h"
+#include "sim/calls/injector.h"
+#include "sim/calls/turns.h"
 #include "sim/client/client_task.h"
 #include "sim/client/trace_writer.h"
-#include "sim/host/machine/caller.h"
-#include "sim/host/machine/forked_children.h"
-#include "sim/host/machine/injector.h"
-#include "sim/host/machine/turns.h"
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 

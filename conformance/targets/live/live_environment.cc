@@ -10,8 +10,8 @@
 #include <string>
 #include <utility>
 
-#include "sim/host/machine/caller.h"
-#include "sim/host/machine/forked_children.h"
+#include "sim/calls/counted/live_client.h"
+#include "sim/calls/forked_children.h"
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 
@@ -91,7 +91,7 @@ void LiveEnvironment::EnterClient() {
 
 void LiveEnvironment::LeaveClient() {
   EndForkedChild();
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   state_.activity = LiveActivity::kBetweenCalls;
   AwaitInFlight();
   WriteOtherSteps();

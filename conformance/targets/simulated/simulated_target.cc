@@ -55,9 +55,8 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
   if (in_worlds_ == nullptr) {
-    WorkerOptions options = OptionsFor(executable_, info().library);
-    options.arguments.emplace_back("--world");
-    auto worker = WorkerProcess::Start(std::move(options));
+    const auto sim = std::filesystem::path(executable_).parent_path().parent_path();
+    auto worker = WorkerProcess::Start(OptionsFor(sim / "process/guest_worker", info().library));
     if (!worker) return Error(worker.error());
     in_worlds_.reset(new SimulatedTarget(info(), std::move(*worker), executable_));
   }

@@ -4,7 +4,7 @@
 //   if (!target) std::cerr << target.error();
 //
 // A plan in which the library needs more than the virtual host has is run again in a world
-// (sim/host/machine/needs_world.h). Each plan decides that for itself.
+// (sim/host/machine/virtual_host.h). Each plan decides that for itself.
 #pragma once
 
 #include <memory>

@@ -2,14 +2,22 @@
 // without a definition would reach the real host unnoticed.
 #include <dlfcn.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
+#include <array>
 #include <set>
 #include <string>
 
-#include "sim/host/machine/virtual_host.h"
+#include "sim/host/machine/test_host.h"
+#include "sim/host/process/imports.h"
 
 namespace cmapsim::inline host {
 namespace {
+
+#define INTERPOSED(how, name, ...) ROW(name)
+#define CALLS(name, ...) ROW(name)
+#define SAME_AS CALLS
+#define BY_HAND CALLS
 
 std::string FileThatDefines(const char* name) {
   Dl_info info = {};
@@ -19,9 +27,10 @@ std::string FileThatDefines(const char* name) {
 
 TEST(CallsTest, EveryRowOfTheTableIsDefinedHere) {
   const std::string ours = FileThatDefines("main");
-#define INTERPOSED(how, name, ...) EXPECT_EQ(FileThatDefines(#name), ours) << #name;
+#define ROW(name) EXPECT_EQ(FileThatDefines(#name), ours) << #name;
+#include "sim/calls/composed/composed.inc"
 #include "sim/host/calls/interposed.inc"
-#undef INTERPOSED
+#undef ROW
 }
 
 // Whether the C library offers the name to programs: not GLIBC_PRIVATE.
@@ -39,11 +48,12 @@ bool IsPublic(const std::string& name) {
 // (with leading underscores). A program's call must be interposed under each name.
 TEST(CallsTest, EveryAliasOfACallHasARow) {
   std::set<std::string> rows;
-#define INTERPOSED(how, name, ...) rows.insert(#name);
+#define ROW(name) rows.insert(#name);
 #define PASSING(name, reason) rows.insert(#name);
+#include "sim/calls/composed/composed.inc"
 #include "sim/host/calls/interposed.inc"
 #include "sim/host/calls/passing.inc"
-#undef INTERPOSED
+#undef ROW
 #undef PASSING
   int others = 0;
   for (const std::string& name : std::set<std::string>(rows)) {
@@ -56,6 +66,23 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
     }
   }
   EXPECT_GT(others, 40);
+}
+
+// Otherwise a fault of that call would not strike, and the plan would not move into a world.
+TEST(CallsTest, EveryCallThatAWorldCountsIsKnownHere) {
+#define COUNTED(how, name, ...) EXPECT_NE(ClassifyImport(#name), ImportClass::kUnknown) << #name;
+#include "sim/calls/counted/counted.inc"
+}
+
+TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {
+  std::array<int, 2> ends = {-1, -1};
+  TestHost& host = TestHost::Get();
+  host.Run([&] {
+    host->EnterClient();
+    ends[0] = pipe(ends.data());
+  });
+  EXPECT_EQ(host.ending(), "limit world");
+  EXPECT_EQ(ends[1], -1);
 }
 
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {

@@ -1,419 +1,222 @@
-// The interposed calls: functions of the C library that the virtual host carries out for client
-// code. They touch descriptors, shared memory, time, processes, signals or threads.
+// The interposed calls: functions of the C library that the virtual host carries out for a library.
+// They touch descriptors, shared memory, time, signals or threads. Other names for them are in
+// sim/calls/composed/composed.inc.
 //
-//   INTERPOSED(HOW, FUNCTION, ...)
+//   INTERPOSED(HOW, FUNCTION, (parameters), ..., what the host does)
 //
-// A row gives the function its definition (interposed.cc), the pointer to the C library's own one
-// (real_calls.h), and its place among the names that cmapsim knows (imports.h). So a new plain call
-// is one row, and a function that carries it out on the virtual host. That function takes the host,
-// and then the parameters of the C library's function. HOW says what the definition does:
+// A row gives the function its definition (rows.cc), the pointer to the C library's own one
+// (real_calls.h), and its place among the names that cmapsim knows (imports.h). The last expression
+// has `host` and `call` (host_call.h), and is -errno if it fails. carry_out.h declares its
+// functions. Code of the harness gets the C library's function. HOW says what else a row has:
 //
-//   OnDescriptor  (parameters), host's function          the first parameter is a descriptor
-//   OnHost        (parameters), traced, host's function  `traced` is in the trace's line
-//   OnSimulated   (parameters), traced, host's function  not counted beside a real service
-//   OnThreads     (parameters), host's function          returns its error, leaves errno alone
-//   Uncounted     (parameters), host's function          no plan can break it
-//   AsClient      (parameters), host's function          likewise; it runs as client code
-//   Ignored       (parameters)                           does nothing on the virtual host
-//   Calls         (parameters), expression               made of other interposed calls
-//   SameAs        other function                         another name of that function
-//   ByHand                                               interpose_*.cc defines it
-//   Composed                                             likewise; never calls the C library's own
-//
-// The host's function returns -errno if it fails. With OnThreads it returns the errno, and with
-// AsClient what the C library's function returns. Code of the harness gets the C library's
-// function. interpose.h says more.
+//   OnHost       traced         `traced` is in the trace's line
+//   ErrorOnHost  traced         likewise, but the function returns its error and leaves errno alone
+//   OnFile                      `file` is behind the first parameter; a real one passes
+//   OnSocket                    likewise, and `file` is a socket
+//   OnPath       folder, path   `file` is what the virtual path names; a real one passes
+//   OnThreads                   the expression and the result are an errno
+//   OwnLine                     the expression looks at faults, and writes the line
+//   AsClient                    not counted; the expression is client code, and gives the result
+//   World                       without an expression: the plan runs in a world instead
+//   WorldIf      condition      likewise, if that holds; otherwise the call passes
+//   ByHand                      without parameters: a source in this folder defines it
 
 // Sockets.
-INTERPOSED(OnDescriptor, connect, (fd, address, size), ConnectSocket)
-INTERPOSED(OnDescriptor, bind, (fd, address, size), BindSocket)
-INTERPOSED(OnDescriptor, listen, (fd, backlog), ListenAt)
-INTERPOSED(OnDescriptor, accept4, (fd, address, size, flags), AcceptConnection)
-INTERPOSED(OnDescriptor, getsockname, (fd, address, size), SocketName)
-INTERPOSED(OnDescriptor, getpeername, (fd, address, size), PeerName)
-INTERPOSED(OnDescriptor, getsockopt, (fd, level, option, value, size), GetSocketOption)
-INTERPOSED(OnDescriptor, setsockopt, (fd, level, option, value, size), SetSocketOption)
-INTERPOSED(OnDescriptor, shutdown, (fd, how), ShutdownSocket)
-INTERPOSED(OnHost, socketpair, (domain, type, protocol, fds), type, OpenSocketPair)
-INTERPOSED(Calls, accept, (fd, address, size), accept4(fd, address, size, 0))
-INTERPOSED(SameAs, __connect, connect)
-// A program has real sockets too.
-INTERPOSED(ByHand, socket)
+INTERPOSED(OnHost, socket, (domain, type, protocol), type, OpenSocket(host, domain, type, protocol))
+INTERPOSED(OnSocket, connect, (fd, address, size), ConnectSocket(host, file, address, size))
+INTERPOSED(OnSocket, bind, (fd, address, size), BindSocket(host, file, address, size))
+INTERPOSED(OnSocket, shutdown, (fd, how), file.Shutdown(how))
+INTERPOSED(OnSocket, getsockname, (fd, address, size), GetName(file, address, size))
+INTERPOSED(OnSocket, getsockopt, (fd, level, option, value, size), GetOption(host, file, level, option, value, size))
+INTERPOSED(OnSocket, setsockopt, (fd, level, option, value, size), SetOption(file, level, option, value, size))
+INTERPOSED(World, socketpair, (domain, type, protocol, fds))
+INTERPOSED(World, listen, (fd, backlog))
+INTERPOSED(World, accept4, (fd, address, size, flags))
+INTERPOSED(World, getpeername, (fd, address, size))
 
 // Reading and writing: a fault can cut them short.
-INTERPOSED(ByHand, send)
-INTERPOSED(ByHand, sendto)
-INTERPOSED(ByHand, sendmsg)
-INTERPOSED(ByHand, write)
-INTERPOSED(ByHand, writev)
-INTERPOSED(ByHand, recv)
-INTERPOSED(ByHand, recvfrom)
-INTERPOSED(ByHand, recvmsg)
+INTERPOSED(OnSocket, send, (fd, bytes, size, flags), Send(call, file, bytes, size, flags))
+INTERPOSED(OnSocket, sendto, (fd, bytes, size, flags, address, length), address != nullptr ? host.NeedWorld() : Send(call, file, bytes, size, flags))
+INTERPOSED(OnSocket, sendmsg, (fd, message, flags), message->msg_name != nullptr ? host.NeedWorld() : SendParts(call, file, {message->msg_iov, message->msg_iovlen}, flags))
+INTERPOSED(OnSocket, write, (fd, bytes, size), Send(call, file, bytes, size, 0))
+INTERPOSED(OnSocket, writev, (fd, parts, count), SendParts(call, file, {parts, static_cast<size_t>(count)}, 0))
+INTERPOSED(OnSocket, recv, (fd, out, size, flags), Receive(call, file, out, size, flags))
+INTERPOSED(OnSocket, recvfrom, (fd, out, size, flags, address, length), address != nullptr && length != nullptr ? *length = 0 : 0, Receive(call, file, out, size, flags))
+INTERPOSED(OnSocket, recvmsg, (fd, message, flags), ReceiveMessage(call, file, *message, flags))
 INTERPOSED(ByHand, read)
 INTERPOSED(ByHand, readv)
-INTERPOSED(Composed, __recv_chk)
-INTERPOSED(Composed, __recvfrom_chk)
-INTERPOSED(Composed, __read_chk)
-INTERPOSED(SameAs, __send, send)
-INTERPOSED(SameAs, __read, read)
-INTERPOSED(SameAs, __write, write)
 
 // Other descriptors.
-INTERPOSED(OnDescriptor, dup, (fd), DuplicateDescriptor)
-INTERPOSED(OnHost, pipe, (fds), 0, OpenPipe)
-INTERPOSED(OnHost, pipe2, (fds, flags), flags, OpenPipe)
-INTERPOSED(OnHost, eventfd, (count, flags), flags, OpenEventCounter)
-INTERPOSED(OnHost, timerfd_create, (clock, flags), clock, OpenTimer)
-INTERPOSED(OnDescriptor, timerfd_settime, (fd, flags, value, old), SetTimer)
-INTERPOSED(OnDescriptor, timerfd_gettime, (fd, value), GetTimer)
-INTERPOSED(OnHost, signalfd, (fd, mask, flags), fd, OpenSignalFile)
-INTERPOSED(Uncounted, close_range, (first, last, flags), CloseRange)
-INTERPOSED(Calls, closefrom, (least),
-           void(close_range(static_cast<unsigned>(std::max(least, 0)), ~0U, 0)))
-INTERPOSED(SameAs, __pipe, pipe)
-// Either of the two descriptors can be virtual.
-INTERPOSED(ByHand, dup2)
-INTERPOSED(ByHand, dup3)
-INTERPOSED(SameAs, __dup2, dup2)
-// Closes the descriptor even if a fault makes the call fail, as Linux does.
 INTERPOSED(ByHand, close)
-INTERPOSED(SameAs, __close, close)
-// The type of the last argument depends on the command.
 INTERPOSED(ByHand, fcntl)
 INTERPOSED(ByHand, ioctl)
-INTERPOSED(SameAs, fcntl64, fcntl)
-INTERPOSED(SameAs, __fcntl, fcntl)
-// These call read and write.
-INTERPOSED(ByHand, eventfd_read)
-INTERPOSED(ByHand, eventfd_write)
+INTERPOSED(World, close_range, (first, last, flags))
+INTERPOSED(World, dup, (fd))
+INTERPOSED(World, dup2, (fd, at))
+INTERPOSED(World, dup3, (fd, at, flags))
+INTERPOSED(World, pipe, (fds))
+INTERPOSED(World, pipe2, (fds, flags))
+INTERPOSED(World, eventfd, (count, flags))
+INTERPOSED(World, signalfd, (fd, mask, flags))
+INTERPOSED(World, timerfd_create, (clock, flags))
 
-// Waiting for descriptors: a fault can report them as ready, and the trace lists them all.
-INTERPOSED(ByHand, poll)
-INTERPOSED(ByHand, ppoll)
-INTERPOSED(ByHand, select)
-INTERPOSED(ByHand, pselect)
-INTERPOSED(ByHand, epoll_wait)
-INTERPOSED(ByHand, epoll_pwait)
-INTERPOSED(ByHand, epoll_pwait2)
-INTERPOSED(Composed, __poll_chk)
-INTERPOSED(Composed, __ppoll_chk)
-INTERPOSED(SameAs, __poll, poll)
-INTERPOSED(SameAs, __select, select)
-INTERPOSED(OnHost, epoll_create, (size), size, OpenSizedEpoll)
-INTERPOSED(OnHost, epoll_create1, (flags), flags, OpenEpoll)
-INTERPOSED(OnDescriptor, epoll_ctl, (epoll, operation, fd, event), ControlEpoll)
+// Waiting for descriptors: a fault can report them as ready.
+INTERPOSED(OwnLine, poll, (fds, count, timeout_ms), Poll(call, {fds, count}, TimeoutOf(timeout_ms), nullptr))
+INTERPOSED(OwnLine, ppoll, (fds, count, timeout, mask), Poll(call, {fds, count}, Checked(host, timeout), mask))
+INTERPOSED(OnHost, select, (count, read, write, except, timeout), count, Select(call, count, {read, write, except}, timeout))
+INTERPOSED(OnHost, pselect, (count, read, write, except, timeout, mask), count, Select(call, count, {read, write, except}, Checked(host, timeout), mask))
+INTERPOSED(OnHost, epoll_create, (size), size, size <= 0 ? -EINVAL : OpenEpoll(host, 0))
+INTERPOSED(OnHost, epoll_create1, (flags), flags, OpenEpoll(host, flags))
+INTERPOSED(OnFile, epoll_ctl, (epoll, operation, fd, event), ControlEpoll(host, file, operation, fd, event))
+INTERPOSED(OwnLine, epoll_wait, (fd, events, most, timeout_ms), WaitInEpoll(call, fd, events, most, TimeoutOf(timeout_ms), nullptr))
+INTERPOSED(OwnLine, epoll_pwait, (fd, events, most, timeout_ms, mask), WaitInEpoll(call, fd, events, most, TimeoutOf(timeout_ms), mask))
+INTERPOSED(World, epoll_pwait2, (fd, events, most, timeout, mask))
 
-// Paths: the path decides whether the virtual host carries out the call (interpose_paths.h).
-INTERPOSED(ByHand, open)
-INTERPOSED(SameAs, open64, open)
-INTERPOSED(SameAs, __open, open)
-INTERPOSED(SameAs, __open64, open)
-INTERPOSED(SameAs, __open_2, open)
-INTERPOSED(SameAs, __open64_2, open)
+// Paths. The virtual host has only what the service makes in /dev/shm.
 INTERPOSED(ByHand, openat)
-INTERPOSED(SameAs, openat64, openat)
-INTERPOSED(SameAs, __openat_2, openat)
-INTERPOSED(SameAs, __openat64_2, openat)
-INTERPOSED(Calls, creat, (path, mode), open(path, O_CREAT | O_WRONLY | O_TRUNC, mode))
-INTERPOSED(SameAs, creat64, creat)
-INTERPOSED(ByHand, mkostemps)
-INTERPOSED(SameAs, mkostemps64, mkostemps)
-INTERPOSED(Calls, mkostemp, (path, flags), mkostemps(path, 0, flags))
-INTERPOSED(SameAs, mkostemp64, mkostemp)
-INTERPOSED(Calls, mkstemp, (path), mkostemps(path, 0, 0))
-INTERPOSED(SameAs, mkstemp64, mkstemp)
-INTERPOSED(Calls, mkstemps, (path, suffix), mkostemps(path, suffix, 0))
-INTERPOSED(SameAs, mkstemps64, mkstemps)
-INTERPOSED(ByHand, mkdtemp)
-INTERPOSED(Calls, mkdir, (path, mode), mkdirat(AT_FDCWD, path, mode))
-INTERPOSED(ByHand, mkdirat)
-INTERPOSED(ByHand, stat)
-INTERPOSED(SameAs, stat64, stat)
-INTERPOSED(Composed, __xstat)
-INTERPOSED(SameAs, __xstat64, __xstat)
-INTERPOSED(Calls, lstat, (path, out), fstatat(AT_FDCWD, path, out, AT_SYMLINK_NOFOLLOW))
-INTERPOSED(SameAs, lstat64, lstat)
-INTERPOSED(Composed, __lxstat)
-INTERPOSED(SameAs, __lxstat64, __lxstat)
 INTERPOSED(ByHand, fstatat)
-INTERPOSED(SameAs, fstatat64, fstatat)
-INTERPOSED(Composed, __fxstatat)
-INTERPOSED(SameAs, __fxstatat64, __fxstatat)
-INTERPOSED(ByHand, statx)
-INTERPOSED(Calls, access, (path, mode), faccessat(AT_FDCWD, path, mode, 0))
-INTERPOSED(Calls, eaccess, (path, mode), faccessat(AT_FDCWD, path, mode, AT_EACCESS))
-INTERPOSED(SameAs, euidaccess, eaccess)
-INTERPOSED(ByHand, faccessat)
-INTERPOSED(ByHand, truncate)
-INTERPOSED(SameAs, truncate64, truncate)
-INTERPOSED(Calls, unlink, (path), unlinkat(AT_FDCWD, path, 0))
-INTERPOSED(ByHand, unlinkat)
-INTERPOSED(Composed, rmdir)
-INTERPOSED(ByHand, remove)
-INTERPOSED(Calls, rename, (from, to), renameat2(AT_FDCWD, from, AT_FDCWD, to, 0))
-INTERPOSED(Calls, renameat, (from_at, from, at, to), renameat2(from_at, from, at, to, 0))
-INTERPOSED(ByHand, renameat2)
-INTERPOSED(Calls, chmod, (path, mode), fchmodat(AT_FDCWD, path, mode, 0))
-INTERPOSED(ByHand, fchmodat)
-INTERPOSED(ByHand, fchmod)
-INTERPOSED(Calls, chown, (path, uid, gid), fchownat(AT_FDCWD, path, uid, gid, 0))
-INTERPOSED(Calls, lchown, (path, uid, gid), fchownat(AT_FDCWD, path, uid, gid, AT_SYMLINK_NOFOLLOW))
-INTERPOSED(ByHand, fchownat)
-INTERPOSED(ByHand, fchown)
-
-// Folders: a stream belongs to the virtual host or to the C library.
+INTERPOSED(OnPath, faccessat, (folder, path, mode, flags), folder, path, file.Access(mode))
+INTERPOSED(OnPath, truncate, (path, size), AT_FDCWD, path, file.Truncate(size))
+INTERPOSED(OnPath, unlinkat, (folder, path, flags), folder, path, flags == AT_REMOVEDIR ? file.RemoveFolder() : file.Unlink())
+INTERPOSED(OnPath, rmdir, (path), AT_FDCWD, path, file.RemoveFolder())
+INTERPOSED(WorldIf, statx, (folder, path, flags, mask, out), IsVirtual(folder, path))
+INTERPOSED(WorldIf, remove, (path), IsVirtual(AT_FDCWD, path))
+INTERPOSED(World, mkostemps, (path, suffix, flags))
+INTERPOSED(WorldIf, mkdtemp, (path), IsVirtual(AT_FDCWD, path))
+INTERPOSED(WorldIf, mkdirat, (folder, path, mode), IsVirtual(folder, path))
+INTERPOSED(WorldIf, renameat2, (from_at, from, at, to, flags), IsVirtual(from_at, from) || IsVirtual(at, to))
+INTERPOSED(WorldIf, fchmodat, (folder, path, mode, flags), IsVirtual(folder, path))
+INTERPOSED(WorldIf, fchownat, (folder, path, user, group, flags), IsVirtual(folder, path))
 INTERPOSED(ByHand, opendir)
-INTERPOSED(ByHand, fdopendir)
 INTERPOSED(ByHand, readdir)
-INTERPOSED(SameAs, readdir64, readdir)
-// The C library's header marks it as deprecated.
-INTERPOSED(Composed, readdir_r)
-INTERPOSED(SameAs, readdir64_r, readdir_r)
 INTERPOSED(ByHand, closedir)
-INTERPOSED(ByHand, rewinddir)
-INTERPOSED(ByHand, telldir)
-INTERPOSED(ByHand, seekdir)
-INTERPOSED(ByHand, dirfd)
-INTERPOSED(ByHand, scandir)
-INTERPOSED(SameAs, scandir64, scandir)
+INTERPOSED(AsClient, dirfd, (stream), NumberOf(stream))
+INTERPOSED(World, rewinddir, (stream))
+INTERPOSED(World, telldir, (stream))
+INTERPOSED(World, fdopendir, (fd))
+INTERPOSED(World, scandir, (path, entries, choose, compare))
 
-// Files and mappings.
-INTERPOSED(OnDescriptor, lseek, (fd, offset, whence), SeekInFile)
-INTERPOSED(SameAs, lseek64, lseek)
-INTERPOSED(SameAs, llseek, lseek)
-INTERPOSED(SameAs, __lseek, lseek)
-INTERPOSED(OnDescriptor, ftruncate, (fd, size), TruncateFile)
-INTERPOSED(SameAs, ftruncate64, ftruncate)
-INTERPOSED(OnHost, munmap, (address, size), size, UnmapMemory)
-// A program sees times of its virtual clock, even for real files.
-INTERPOSED(ByHand, fstat)
-INTERPOSED(SameAs, fstat64, fstat)
-INTERPOSED(Composed, __fxstat)
-INTERPOSED(SameAs, __fxstat64, __fxstat)
-// Returns the error and leaves errno alone.
+// Files and memory.
+INTERPOSED(OnFile, fstat, (fd, out), Stat(host, file, out))
+INTERPOSED(OnFile, ftruncate, (fd, size), Resize(file, size, /*only_grows=*/false))
 INTERPOSED(ByHand, posix_fallocate)
-INTERPOSED(SameAs, posix_fallocate64, posix_fallocate)
-// Writes its own trace line, because no line may contain an address.
+INTERPOSED(WorldIf, lseek, (fd, offset, whence), Descriptors::IsVirtual(fd))
+INTERPOSED(WorldIf, fchmod, (fd, mode), Descriptors::IsVirtual(fd))
+INTERPOSED(WorldIf, fchown, (fd, user, group), Descriptors::IsVirtual(fd))
 INTERPOSED(ByHand, mmap)
-INTERPOSED(SameAs, mmap64, mmap)
+INTERPOSED(OnHost, munmap, (address, size), size, Unmap(host, address, size))
+INTERPOSED(ByHand, malloc)
+INTERPOSED(ByHand, calloc)
+INTERPOSED(ByHand, realloc)
+INTERPOSED(ByHand, free)
+INTERPOSED(ByHand, memalign)
+INTERPOSED(ByHand, malloc_usable_size)
 
-// Memory: it comes from the arena. Before main it comes from the C library's allocator.
-INTERPOSED(Composed, malloc)
-INTERPOSED(Composed, calloc)
-INTERPOSED(Composed, realloc)
-INTERPOSED(Composed, free)
-INTERPOSED(Composed, memalign)
-INTERPOSED(Composed, aligned_alloc)
-INTERPOSED(Composed, posix_memalign)
-INTERPOSED(Composed, malloc_usable_size)
-
-// Semaphores.
-INTERPOSED(OnHost, sem_init, (semaphore, shared, value), value, InitSemaphore)
-INTERPOSED(OnHost, sem_destroy, (semaphore), 0, DestroySemaphore)
-INTERPOSED(OnHost, sem_post, (semaphore), ValueOf(semaphore), PostSemaphore)
-INTERPOSED(OnHost, sem_getvalue, (semaphore, value), ValueOf(semaphore), GetSemaphoreValue)
-// A real process may post the semaphore during the wait.
-INTERPOSED(ByHand, sem_wait)
-INTERPOSED(ByHand, sem_trywait)
-INTERPOSED(ByHand, sem_timedwait)
-INTERPOSED(ByHand, sem_clockwait)
+// Semaphores. Only one task runs at a time, so there is no race.
+INTERPOSED(OnHost, sem_init, (semaphore, shared, value), value, *semaphore = {}, Real().sem_init(semaphore, shared, value))
+INTERPOSED(OnHost, sem_destroy, (semaphore), 0, 0)
+INTERPOSED(OnHost, sem_post, (semaphore), ValueOf(semaphore), ++ValueOf(semaphore), 0)
+INTERPOSED(OnHost, sem_getvalue, (semaphore, value), ValueOf(semaphore), *value = ValueOf(semaphore), 0)
+INTERPOSED(OwnLine, sem_wait, (semaphore), TakeSemaphore(call, semaphore))
+INTERPOSED(OwnLine, sem_trywait, (semaphore), TakeSemaphore(call, semaphore))
+INTERPOSED(OwnLine, sem_timedwait, (semaphore, until), TakeSemaphore(call, semaphore, {until}))
+INTERPOSED(OwnLine, sem_clockwait, (semaphore, clock, until), TakeSemaphore(call, semaphore, {until, clock}))
 
 // Threads.
-INTERPOSED(ByHand, pthread_create)
-INTERPOSED(OnThreads, pthread_join, (thread, result), JoinThread)
-INTERPOSED(OnThreads, pthread_clockjoin_np, (thread, result, clock, until), JoinThread)
-INTERPOSED(Calls, pthread_timedjoin_np, (thread, result, until),
-           pthread_clockjoin_np(thread, result, CLOCK_REALTIME, until))
-INTERPOSED(AsClient, pthread_detach, (thread), DetachThread)
-INTERPOSED(AsClient, pthread_cancel, (thread), CancelThread)
-INTERPOSED(AsClient, pthread_setcancelstate, (state, old), SetCancelState)
-INTERPOSED(AsClient, pthread_setcanceltype, (type, old), SetCancelType)
-INTERPOSED(AsClient, pthread_testcancel, (), TestCancel)
-INTERPOSED(AsClient, pthread_once, (once, run), RunOnce)
-INTERPOSED(SameAs, __pthread_once, pthread_once)
-INTERPOSED(AsClient, sched_yield, (), YieldTurn)
-INTERPOSED(SameAs, __sched_yield, sched_yield)
-// Never waits.
-INTERPOSED(ByHand, pthread_tryjoin_np)
-// Does not return.
+INTERPOSED(OnThreads, pthread_create, (thread, attributes, start, argument), CreateThread(host, thread, attributes, start, argument))
+INTERPOSED(OnThreads, pthread_join, (thread, result), JoinThread(host, thread, result))
+INTERPOSED(OnThreads, pthread_clockjoin_np, (thread, result, clock, until), JoinThread(host, thread, result, {until, clock}))
+INTERPOSED(AsClient, pthread_detach, (thread), DetachThread(host, thread))
+INTERPOSED(AsClient, pthread_once, (once, run), RunOnce(host, once, run))
+INTERPOSED(AsClient, sched_yield, (), YieldTurn(host))
 INTERPOSED(ByHand, pthread_exit)
-
-// Locks and conditions.
-INTERPOSED(OnThreads, pthread_mutex_lock, (mutex), LockMutex)
-INTERPOSED(OnThreads, pthread_mutex_trylock, (mutex), TryMutex)
-INTERPOSED(OnThreads, pthread_mutex_clocklock, (mutex, clock, until), LockMutex)
-INTERPOSED(OnThreads, pthread_mutex_unlock, (mutex), UnlockMutex)
-INTERPOSED(SameAs, __pthread_mutex_lock, pthread_mutex_lock)
-INTERPOSED(SameAs, __pthread_mutex_trylock, pthread_mutex_trylock)
-INTERPOSED(SameAs, __pthread_mutex_unlock, pthread_mutex_unlock)
-INTERPOSED(OnThreads, pthread_cond_wait, (condition, mutex), WaitForCondition)
-INTERPOSED(OnThreads, pthread_cond_clockwait, (condition, mutex, clock, until), WaitForCondition)
-INTERPOSED(OnThreads, pthread_cond_signal, (condition), SignalCondition)
-INTERPOSED(OnThreads, pthread_cond_broadcast, (condition), BroadcastCondition)
-INTERPOSED(OnThreads, pthread_rwlock_rdlock, (lock), LockToRead)
-INTERPOSED(OnThreads, pthread_rwlock_clockrdlock, (lock, clock, until), LockToRead)
-INTERPOSED(OnThreads, pthread_rwlock_wrlock, (lock), LockToWrite)
-INTERPOSED(OnThreads, pthread_rwlock_clockwrlock, (lock, clock, until), LockToWrite)
-INTERPOSED(OnThreads, pthread_rwlock_unlock, (lock), UnlockReadWrite)
-INTERPOSED(SameAs, __pthread_rwlock_rdlock, pthread_rwlock_rdlock)
-INTERPOSED(SameAs, __pthread_rwlock_wrlock, pthread_rwlock_wrlock)
-INTERPOSED(SameAs, __pthread_rwlock_unlock, pthread_rwlock_unlock)
-INTERPOSED(ByHand, pthread_rwlock_tryrdlock)
-INTERPOSED(ByHand, pthread_rwlock_trywrlock)
-INTERPOSED(SameAs, __pthread_rwlock_tryrdlock, pthread_rwlock_tryrdlock)
-INTERPOSED(SameAs, __pthread_rwlock_trywrlock, pthread_rwlock_trywrlock)
-INTERPOSED(Calls, pthread_rwlock_timedrdlock, (lock, until),
-           pthread_rwlock_clockrdlock(lock, CLOCK_REALTIME, until))
-INTERPOSED(Calls, pthread_rwlock_timedwrlock, (lock, until),
-           pthread_rwlock_clockwrlock(lock, CLOCK_REALTIME, until))
-// In a world it must let the owner run.
-INTERPOSED(ByHand, pthread_spin_lock)
-INTERPOSED(ByHand, pthread_spin_trylock)
-INTERPOSED(ByHand, pthread_spin_unlock)
-INTERPOSED(OnThreads, pthread_barrier_wait, (barrier), WaitAtBarrier)
-// Beside a real service these are not counted. The variants with a clock parameter are.
-INTERPOSED(ByHand, pthread_mutex_timedlock)
-INTERPOSED(ByHand, pthread_cond_timedwait)
-
-// Thread-specific data: a sanitizer calls these functions before any code of cmapsim can run.
+INTERPOSED(World, pthread_cancel, (thread))
+INTERPOSED(World, pthread_tryjoin_np, (thread, result))
 INTERPOSED(ByHand, pthread_key_create)
 INTERPOSED(ByHand, pthread_key_delete)
 INTERPOSED(ByHand, pthread_setspecific)
 INTERPOSED(ByHand, pthread_getspecific)
-INTERPOSED(SameAs, __pthread_key_create, pthread_key_create)
-INTERPOSED(SameAs, __pthread_setspecific, pthread_setspecific)
-INTERPOSED(SameAs, __pthread_getspecific, pthread_getspecific)
-INTERPOSED(ByHand, pthread_getattr_np)
-INTERPOSED(Composed, __cxa_thread_atexit_impl)
+INTERPOSED(ByHand, __cxa_thread_atexit_impl)
 
-// Threads of C11, which have their own error codes.
-INTERPOSED(Composed, thrd_create)
-INTERPOSED(Composed, thrd_join)
-INTERPOSED(Calls, thrd_detach, (thread), ToC11(pthread_detach(thread)))
-INTERPOSED(Composed, thrd_exit)
-INTERPOSED(Composed, thrd_sleep)
-INTERPOSED(SameAs, thrd_yield, sched_yield)
-INTERPOSED(Calls, mtx_lock, (mutex), ToC11(pthread_mutex_lock(Of(mutex))))
-INTERPOSED(Calls, mtx_trylock, (mutex), ToC11(pthread_mutex_trylock(Of(mutex))))
-INTERPOSED(Calls, mtx_timedlock, (mutex, until), ToC11(pthread_mutex_timedlock(Of(mutex), until)))
-INTERPOSED(Calls, mtx_unlock, (mutex), ToC11(pthread_mutex_unlock(Of(mutex))))
-INTERPOSED(Calls, cnd_signal, (condition), ToC11(pthread_cond_signal(Of(condition))))
-INTERPOSED(Calls, cnd_broadcast, (condition), ToC11(pthread_cond_broadcast(Of(condition))))
-INTERPOSED(Calls, cnd_wait, (condition, mutex), ToC11(pthread_cond_wait(Of(condition), Of(mutex))))
-INTERPOSED(Calls, cnd_timedwait, (condition, mutex, until),
-           ToC11(pthread_cond_timedwait(Of(condition), Of(mutex), until)))
-INTERPOSED(SameAs, call_once, pthread_once)
-INTERPOSED(Calls, tss_create, (key, destructor), ToC11(pthread_key_create(key, destructor)))
-INTERPOSED(SameAs, tss_delete, pthread_key_delete)
-INTERPOSED(SameAs, tss_get, pthread_getspecific)
-INTERPOSED(Calls, tss_set, (key, value), ToC11(pthread_setspecific(key, value)))
+// Locks and conditions.
+INTERPOSED(OnThreads, pthread_mutex_lock, (mutex), Lock(host, mutex))
+INTERPOSED(OnThreads, pthread_mutex_trylock, (mutex), Real().pthread_mutex_trylock(mutex))
+INTERPOSED(OnThreads, pthread_mutex_timedlock, (mutex, until), Lock(host, mutex, {until}))
+INTERPOSED(OnThreads, pthread_mutex_clocklock, (mutex, clock, until), Lock(host, mutex, {until, clock}))
+INTERPOSED(OnThreads, pthread_mutex_unlock, (mutex), Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex)))
+INTERPOSED(OnThreads, pthread_cond_wait, (condition, mutex), Await(call, condition, mutex))
+INTERPOSED(OnThreads, pthread_cond_timedwait, (condition, mutex, until), Await(call, condition, mutex, {until, ClockOf(condition)}))
+INTERPOSED(OnThreads, pthread_cond_clockwait, (condition, mutex, clock, until), Await(call, condition, mutex, {until, clock}))
+INTERPOSED(OnThreads, pthread_cond_signal, (condition), host.waits().Unpark(condition, false), 0)
+INTERPOSED(OnThreads, pthread_cond_broadcast, (condition), host.waits().Unpark(condition, true), 0)
+INTERPOSED(OnThreads, pthread_rwlock_rdlock, (lock), Lock(call, lock))
+INTERPOSED(OnThreads, pthread_rwlock_wrlock, (lock), Lock(call, lock))
+INTERPOSED(OnThreads, pthread_rwlock_clockrdlock, (lock, clock, until), Lock(call, lock, {until, clock}))
+INTERPOSED(OnThreads, pthread_rwlock_clockwrlock, (lock, clock, until), Lock(call, lock, {until, clock}))
+INTERPOSED(OnThreads, pthread_rwlock_unlock, (lock), Unlocked(host, lock, Real().pthread_rwlock_unlock(lock)))
+INTERPOSED(OnThreads, pthread_spin_lock, (lock), Lock(host, lock))
+INTERPOSED(AsClient, pthread_spin_unlock, (lock), *lock = kSpinIsFree, Unlocked(host, lock, 0))
+INTERPOSED(World, pthread_barrier_wait, (barrier))
 
 // Signals.
-INTERPOSED(OnSimulated, sigaction, (signal, action, old), signal, SetSignalAction)
-INTERPOSED(SameAs, __sigaction, sigaction)
-INTERPOSED(OnSimulated, sigprocmask, (how, set, old), how, SetBlockedSignals)
-INTERPOSED(OnSimulated, sigtimedwait, (set, info, timeout), NanosOf(timeout), AwaitSignal)
-INTERPOSED(OnSimulated, sigwaitinfo, (set, info), 0, AwaitSignal)
-INTERPOSED(OnSimulated, setitimer, (which, value, old), which, SetIntervalTimer)
-INTERPOSED(AsClient, sigpending, (set), GetPendingSignals)
-INTERPOSED(OnSimulated, getitimer, (which, value), which, GetIntervalTimer)
-// Variants of the calls above with another result.
-INTERPOSED(ByHand, signal)
-INTERPOSED(SameAs, bsd_signal, signal)
-INTERPOSED(SameAs, ssignal, signal)
-INTERPOSED(ByHand, pthread_sigmask)
-INTERPOSED(ByHand, raise)
-INTERPOSED(SameAs, gsignal, raise)
-// What `signal` is where a program asks for strict C or X/Open, and calls of System V and BSD.
-INTERPOSED(Composed, __sysv_signal)
-INTERPOSED(SameAs, sysv_signal, __sysv_signal)
-INTERPOSED(Composed, sigset)
-INTERPOSED(Composed, sighold)
-INTERPOSED(Composed, sigrelse)
-INTERPOSED(Composed, sigignore)
-INTERPOSED(Composed, siginterrupt)
-INTERPOSED(Composed, sigblock)
-INTERPOSED(Composed, sigsetmask)
-INTERPOSED(Composed, siggetmask)
-INTERPOSED(Composed, __sigpause)
-INTERPOSED(Composed, __xpg_sigpause)
-INTERPOSED(Composed, sigpause)
-INTERPOSED(Composed, ualarm)
-// No fault makes these fail.
-INTERPOSED(ByHand, pause)
-INTERPOSED(ByHand, sigsuspend)
-INTERPOSED(SameAs, __sigsuspend, sigsuspend)
-INTERPOSED(ByHand, alarm)
-// Return the error and leave errno alone.
-INTERPOSED(ByHand, pthread_kill)
-INTERPOSED(ByHand, sigwait)
+INTERPOSED(OnHost, sigaction, (number, action, old), number, SetAction(host, number, action, old))
+INTERPOSED(AsClient, signal, (number, handler), SetHandler(number, handler))
+INTERPOSED(OnHost, sigprocmask, (how, set, old), how, SetBlocked(host, how, set, old))
+INTERPOSED(ErrorOnHost, pthread_sigmask, (how, set, old), how, SetBlocked(host, how, set, old))
+INTERPOSED(ErrorOnHost, pthread_kill, (thread, number), number, SignalThread(host, thread, number))
+INTERPOSED(OnHost, raise, (number), number, SignalThread(host, pthread_self(), number))
+INTERPOSED(OnHost, kill, (process, number), number, SignalProcess(host, process, number))
+INTERPOSED(World, sigpending, (set))
+INTERPOSED(World, sigtimedwait, (set, info, timeout))
+INTERPOSED(World, sigwaitinfo, (set, info))
+INTERPOSED(World, sigwait, (set, number))
+INTERPOSED(World, sigsuspend, (mask))
+INTERPOSED(World, pause, ())
+INTERPOSED(World, alarm, (seconds))
+INTERPOSED(World, setitimer, (which, value, old))
+INTERPOSED(World, getitimer, (which, value))
+INTERPOSED(World, timer_create, (clock, event, timer))
 
-// Timers.
-INTERPOSED(Uncounted, timer_create, (clock, event, timer), CreatePosixTimer)
-INTERPOSED(Uncounted, timer_settime, (timer, flags, value, old), SetPosixTimer)
-INTERPOSED(Uncounted, timer_gettime, (timer, value), GetPosixTimer)
-INTERPOSED(Uncounted, timer_getoverrun, (timer), GetOverrun)
-INTERPOSED(Uncounted, timer_delete, (timer), DeletePosixTimer)
-
-// Time. Faults set the clock beside a real service too.
-INTERPOSED(ByHand, clock_gettime)
-INTERPOSED(Composed, gettimeofday)
-INTERPOSED(SameAs, __gettimeofday, gettimeofday)
-INTERPOSED(ByHand, time)
-INTERPOSED(AsClient, clock_getres, (clock, resolution), GetResolution)
-// These read the clocks of clock_gettime, and count as clock_gettime.
-INTERPOSED(ByHand, timespec_get)
-INTERPOSED(ByHand, clock)
-INTERPOSED(ByHand, times)
-// Each of these returns the rest of an interrupted sleep in its own way.
-INTERPOSED(ByHand, nanosleep)
-INTERPOSED(SameAs, __nanosleep, nanosleep)
-INTERPOSED(ByHand, clock_nanosleep)
-INTERPOSED(ByHand, usleep)
+// Time.
+INTERPOSED(OnHost, clock_gettime, (clock, out), clock, IsClock(clock) ? (*out = ToTimespec(ReadClock(host, clock)), 0) : -EINVAL)
+INTERPOSED(OnHost, gettimeofday, (out, zone), 0, *out = ToTimeval(ReadClock(host, CLOCK_REALTIME)), 0)
+INTERPOSED(OnHost, time, (out), 0, ReadSeconds(host, out))
+INTERPOSED(AsClient, timespec_get, (out, base), base == TIME_UTC && clock_gettime(CLOCK_REALTIME, out) == 0 ? base : 0)
+INTERPOSED(AsClient, clock_getres, (clock, out), GetResolution(clock, out))
+INTERPOSED(OnHost, nanosleep, (duration, left), TimeoutOf(duration), Sleep(call, Checked(host, duration), left))
+INTERPOSED(ErrorOnHost, clock_nanosleep, (clock, flags, when, left), DurationOf(host, clock, flags, when), Sleep(call, DurationOf(host, clock, flags, when), (flags & TIMER_ABSTIME) != 0 ? nullptr : left))
+INTERPOSED(OnHost, usleep, (duration_us), duration_us * kMicrosecond, Sleep(call, duration_us * kMicrosecond, nullptr))
 INTERPOSED(ByHand, sleep)
+INTERPOSED(World, clock, ())
+INTERPOSED(World, times, (out))
 
-// Processes: they are real, so the kernel gets their descriptors and signals.
-INTERPOSED(AsClient, getpid, (), GetClientPid)
-INTERPOSED(SameAs, __getpid, getpid)
-INTERPOSED(OnHost, kill, (process, signal), signal, SendSignal)
-INTERPOSED(Composed, killpg)
+// Processes.
+INTERPOSED(AsClient, getpid, (), kClientPid)
 INTERPOSED(ByHand, fork)
-INTERPOSED(SameAs, __fork, fork)
-// A child of vfork may do less than a child of fork, so fork serves both.
-INTERPOSED(SameAs, vfork, fork)
-INTERPOSED(SameAs, __vfork, fork)
-INTERPOSED(ByHand, posix_spawn)
-INTERPOSED(ByHand, posix_spawnp)
-INTERPOSED(Calls, wait, (status), waitpid(-1, status, 0))
-INTERPOSED(SameAs, __wait, wait)
-INTERPOSED(ByHand, waitpid)
-INTERPOSED(SameAs, __waitpid, waitpid)
-INTERPOSED(Calls, wait3, (status, options, usage), wait4(-1, status, options, usage))
-INTERPOSED(ByHand, wait4)
-INTERPOSED(ByHand, waitid)
-
-// Random numbers: the plan's seed is the only source.
-INTERPOSED(AsClient, random, (), DrawLong)
-INTERPOSED(AsClient, rand, (), DrawInt)
-INTERPOSED(AsClient, getrandom, (out, size, flags), DrawBytes)
-INTERPOSED(AsClient, getentropy, (out, size), DrawEntropy)
-INTERPOSED(AsClient, arc4random, (), DrawWord)
-INTERPOSED(AsClient, arc4random_buf, (out, size), DrawBytes)
-INTERPOSED(AsClient, arc4random_uniform, (bound), DrawBelow)
-INTERPOSED(Ignored, srandom, (seed))
-INTERPOSED(Ignored, srand, (seed))
-
-// Logging.
-INTERPOSED(Ignored, openlog, (name, options, facility))
-INTERPOSED(Ignored, closelog, ())
-// These take a variable list of arguments.
-INTERPOSED(Composed, vsyslog)
-INTERPOSED(Composed, __vsyslog_chk)
-INTERPOSED(Composed, syslog)
-INTERPOSED(Composed, __syslog_chk)
-
-// These end the run.
+INTERPOSED(World, posix_spawn, (child, path, actions, attributes, words, variables))
+INTERPOSED(World, posix_spawnp, (child, file, actions, attributes, words, variables))
+INTERPOSED(World, waitpid, (process, status, options))
+INTERPOSED(World, wait4, (process, status, options, usage))
+INTERPOSED(World, waitid, (type, id, info, options))
 INTERPOSED(ByHand, exit)
 INTERPOSED(ByHand, _exit)
-INTERPOSED(SameAs, _Exit, _exit)
 INTERPOSED(ByHand, quick_exit)
+
+// Random numbers: the plan's seed is the only source.
+INTERPOSED(AsClient, random, (), static_cast<long>(host.client_random().Next() & RAND_MAX))
+INTERPOSED(AsClient, rand, (), static_cast<int>(random()))
+INTERPOSED(AsClient, srandom, (seed), void())
+INTERPOSED(AsClient, srand, (seed), void())
+INTERPOSED(AsClient, getrandom, (out, size, flags), DrawBytes(host, out, size))
+INTERPOSED(AsClient, getentropy, (out, size), size > 256 ? (errno = EIO, -1) : (DrawBytes(host, out, size), 0))
+INTERPOSED(AsClient, arc4random, (), static_cast<uint32_t>(host.client_random().Next()))
+INTERPOSED(AsClient, arc4random_buf, (out, size), void(DrawBytes(host, out, size)))
+INTERPOSED(AsClient, arc4random_uniform, (bound), bound < 2 ? 0 : static_cast<uint32_t>(host.client_random().Below(bound)))
+
+// The system's log gets nothing.
+INTERPOSED(AsClient, openlog, (name, options, facility), void())
+INTERPOSED(AsClient, closelog, (), void())
+INTERPOSED(AsClient, vsyslog, (priority, format, arguments), void())
+INTERPOSED(ByHand, syslog)
+INTERPOSED(ByHand, __syslog_chk)
+INTERPOSED(ByHand, __vsyslog_chk)

@@ -1,9 +1,11 @@
 #include "sim/host/files/descriptors.h"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
-#include <sys/resource.h>
 
 #include <string>
+
+#include "sim/host/service/stream_buffer.h"
 
 namespace cmapsim::inline host {
 namespace {
@@ -48,7 +50,9 @@ TEST(StreamBufferTest, LentBytesAreReadLikePushedOnes) {
   }
 }
 
-std::unique_ptr<VirtualFile> AFile() { return std::make_unique<PathFile>("/dev/shm", true, 0); }
+std::unique_ptr<VirtualFile> AFile() {
+  return std::make_unique<VirtualFile>(VirtualFile::Kind::kFolder);
+}
 
 TEST(DescriptorsTest, TheLowestFreeNumberIsGivenOut) {
   Descriptors descriptors;
@@ -62,21 +66,19 @@ TEST(DescriptorsTest, TheLowestFreeNumberIsGivenOut) {
   EXPECT_EQ(descriptors.open_count(), 2);
 }
 
-// Open succeeds up to the process's limit of descriptors, and then fails.
 TEST(DescriptorsTest, RunOut) {
-  struct rlimit before = {};
-  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &before), 0);
-  struct rlimit limit = before;
-  constexpr int kMore = 100;
-  limit.rlim_cur = Descriptors::kFirst + Descriptors::kReserved + kMore;
-  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &limit), 0);
   Descriptors descriptors;
-  descriptors.Reserve();
-  for (int i = 0; i < Descriptors::kReserved + kMore; ++i) {
-    EXPECT_EQ(descriptors.Open(AFile()), Descriptors::kFirst + i);
-  }
+  for (int i = 0; i < Descriptors::kMost; ++i)
+    ASSERT_EQ(descriptors.Open(AFile()), Descriptors::kFirst + i);
   EXPECT_EQ(descriptors.Open(AFile()), -EMFILE);
-  EXPECT_EQ(setrlimit(RLIMIT_NOFILE, &before), 0);
+}
+
+TEST(DescriptorsTest, ARealFileThatClientCodeLeftOpenIsClosedAfterTheRun) {
+  Descriptors descriptors;
+  const int fd = open("/dev/null", O_RDONLY);
+  ASSERT_TRUE(descriptors.NoteReal(fd));
+  descriptors.CloseAll();
+  EXPECT_EQ(fcntl(fd, F_GETFD), -1);
 }
 
 }  // namespace

@@ -8,28 +8,26 @@ void Timeline::Begin(const Plan& plan) {
   now_ns_ = last_event_ns_ = worked_ns_ = 0;
   realtime_start_ns_ = kRealtimeStart;
   reading_ns_ = plan.clock_reading_ns.value_or(0);
-  SetHorizon(plan);
+  horizon_ns_ = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon;
   calls_ = {};
   pending_.Clear();
-  timers_ = 0;
   shared_.now_ns.store(0, std::memory_order_relaxed);
 }
 
-void Timeline::MoveTo(Nanos until_ns, bool by_waiting) {
-  if (program_ != nullptr) program_->time().Move(until_ns, by_waiting);
+void Timeline::MoveTo(Nanos until_ns) {
   now_ns_ = until_ns;
   shared_.now_ns.store(now_ns_, std::memory_order_relaxed);
 }
 
 void Timeline::AdvanceTo(Nanos until_ns) {
   if (until_ns <= now_ns_) return;
-  MoveTo(until_ns, true);
+  MoveTo(until_ns);
   calls_ = {};
 }
 
 void Timeline::WorkTo(Nanos until_ns) {
   worked_ns_ += until_ns - now_ns_;
-  MoveTo(until_ns, false);
+  MoveTo(until_ns);
 }
 
 // Each reading first moves virtual time by this step. Events that become due on the way happen at
@@ -62,10 +60,8 @@ Nanos Timeline::ReadingStep() const {
 
 void Timeline::HappenAll() {
   while (const auto event = pending_.PopDue(now_ns_)) {
-    const bool is_timer = IsTimer(static_cast<Due>(event->kind));
-    if (is_timer) --timers_;
     if (!run_.Happen(*event)) continue;
-    if (!is_timer) last_event_ns_ = std::max(last_event_ns_, now_ns_);
+    last_event_ns_ = std::max(last_event_ns_, now_ns_);
     Progress();
   }
 }

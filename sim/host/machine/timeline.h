@@ -4,18 +4,16 @@
 //   time.AdvanceTo(time.NextEvent());      // all tasks wait: waits.h decides that
 //   time.HappenDue();                      // calls HostRun::Happen
 //
-// Events happen in the order of (instant, sequence). The client's own timers are counted apart: if
-// only they are pending, nothing new can reach the client, and the run may be a stall.
+// Events happen in the order of (instant, sequence). If none is pending, nothing new can reach the
+// client, and the run may be a stall.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <string_view>
 
 #include "sim/client/worker_protocol.h"
 #include "sim/core/scheduler.h"
 #include "sim/core/time.h"
-#include "sim/host/machine/program.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
@@ -34,9 +32,6 @@ enum class Due : uint32_t {
   kOtherStep,        // a step of the peer or the service [index]
   kServiceStart,     // the service comes back
   kServiceContinue,  // the stopped service goes on [pid]
-  kAlarm,            // the client's timer (alarm, setitimer)
-  kTimer,            // one of its timerfds [number of the file]
-  kPosixTimer,       // one of timer_create(2) [its index]
   kStats,            // the service looks at its statistics [pid]
   kSyncEnd,          // the service has synchronised with other members [pid]
 };
@@ -53,20 +48,15 @@ class HostRun {
 
 class Timeline {
  public:
-  Timeline(HostRun& run, SharedState& shared, Program* program)
-      : run_(run), shared_(shared), program_(program) {}
+  Timeline(HostRun& run, SharedState& shared) : run_(run), shared_(shared) {}
 
   void Begin(const Plan& plan);
-  void SetHorizon(const Plan& plan) {
-    horizon_ns_ = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon;
-  }
 
   // Clocks -------------------------------------------------------------------------------------
 
   // Since the begin of the run.
   [[nodiscard]] Nanos Now() const { return now_ns_; }
   [[nodiscard]] Nanos RealtimeStart() const { return realtime_start_ns_; }
-  [[nodiscard]] Nanos RealtimeNow() const { return now_ns_ + realtime_start_ns_; }
   // Faults set the real-time clock. Virtual time does not jump.
   void JumpRealtime(Nanos by_ns) { realtime_start_ns_ += by_ns; }
   // The time that passed by work, and not by waiting. It stands for processor time.
@@ -80,24 +70,14 @@ class Timeline {
   void AdvanceTo(Nanos until_ns);
   // A task works until then.
   void WorkTo(Nanos until_ns);
-  // The plan's `clock: {reading}`, and how far the next reading of a plan's client moves time.
+  // The plan's `clock: {reading}`, and how far the next reading moves time.
   [[nodiscard]] Nanos reading_ns() const { return reading_ns_; }
   [[nodiscard]] Nanos ReadingStep() const;
 
   // Events -------------------------------------------------------------------------------------
 
-  // Returns the number of the event.
-  uint64_t At(Nanos at_ns, Due due, int64_t which = 0) {
-    timers_ += IsTimer(due) ? 1 : 0;
-    return pending_.At(at_ns, static_cast<uint32_t>(due), which);
-  }
-  // Takes the number of a timer's event, or 0, and sets it to 0.
-  void CancelTimer(uint64_t& event) {
-    if (event != 0 && pending_.Cancel(event)) --timers_;
-    event = 0;
-  }
-  [[nodiscard]] static bool IsTimer(Due due) {
-    return due == Due::kAlarm || due == Due::kTimer || due == Due::kPosixTimer;
+  void At(Nanos at_ns, Due due, int64_t which = 0) {
+    pending_.At(at_ns, static_cast<uint32_t>(due), which);
   }
   [[nodiscard]] Nanos NextEvent() const { return pending_.NextTime().value_or(kForever); }
   void HappenDue() {
@@ -109,11 +89,10 @@ class Timeline {
   // The plan asks for a wait until then, so the horizon counts from there.
   void Expect(Nanos until_ns) { last_event_ns_ = until_ns; }
   [[nodiscard]] bool Expects(Nanos until_ns) const { return until_ns <= last_event_ns_; }
-  [[nodiscard]] bool HasOnlyTimers() const { return pending_.size() == timers_; }
-  // Whether only the client's own timeouts and timers are pending, and this instant is past the
+  // Whether only the client's own timeouts are pending, and this instant is past the
   // horizon.
   [[nodiscard]] bool Stalls(Nanos next_ns) const {
-    return HasOnlyTimers() && next_ns - last_event_ns_ > horizon_ns_;
+    return pending_.empty() && next_ns - last_event_ns_ > horizon_ns_;
   }
 
   struct Calls {
@@ -127,11 +106,10 @@ class Timeline {
 
  private:
   void HappenAll();
-  void MoveTo(Nanos until_ns, bool by_waiting);
+  void MoveTo(Nanos until_ns);
 
   HostRun& run_;
   SharedState& shared_;
-  Program* const program_;
   Nanos now_ns_ = 0;
   Nanos realtime_start_ns_ = kRealtimeStart;
   Nanos worked_ns_ = 0;
@@ -140,7 +118,6 @@ class Timeline {
   Nanos horizon_ns_ = kDefaultHorizon;
   Calls calls_;
   Scheduler pending_;
-  size_t timers_ = 0;  // among the pending events
 };
 
 }  // namespace cmapsim::host

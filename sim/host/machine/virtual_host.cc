@@ -5,50 +5,42 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/calls/forked_children.h"
 #include "sim/cmap/store.h"
-#include "sim/host/calls/descriptor_calls.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/files/folder_tree.h"
-#include "sim/host/machine/forked_children.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/process/run_summary.h"
-#include "sim/host/service/virtual_service.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim::inline host {
 
-VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, Program* program)
+VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared)
     : trace_(trace),
       shared_(shared),
-      program_(program),
       injector_(trace),
-      time_(*this, *shared, program),
+      time_(*this, *shared),
       lines_(trace, time_),
-      delivery_(*this, time_, tasks_, signals_, program),
-      waits_(*this, time_, tasks_, delivery_, lines_, program),
-      service_(std::make_unique<VirtualService>(
-          time_, lines_, injector_, program,
-          [this](std::string_view folder) { return folders_->HasOwnIn(folder); })),
-      folders_(std::make_unique<FolderTree>(time_, descriptors_, tasks_, *service_)) {
-  descriptors_.Reserve();
-  g_current_host = this;
+      delivery_(*this, time_, tasks_, signals_),
+      waits_(*this, time_, tasks_, delivery_, lines_),
+      service_(time_, lines_, injector_) {
+  g_host = this;
 }
 
-VirtualHost::~VirtualHost() { g_current_host = nullptr; }
+VirtualHost::~VirtualHost() { g_host = nullptr; }
 
 void VirtualHost::EnterClient() {
   // A library that gets a broken reply, or another task's reply, may output old bytes of its stack.
   // They must not be bytes that the harness left there.
   if (!plan_->faults.empty() || !plan_->tasks.empty()) ForgetNearStack();
-  service_->rings().ProtectUnmapped();
+  service_.rings().ProtectUnmapped();
   time_.Progress();
   time_.Expect(Now());
-  SetClient(Caller::kVirtual);
+  SetClient(Caller::kClient);
 }
 
 void VirtualHost::LeaveClient() {
   EndForkedChild();
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   time_.Expect(Now());
 }
 
@@ -67,19 +59,17 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   time_.Begin(plan);
   tasks_.Begin();
   signals_.Begin();
-  delivery_.Begin();
   waits_.Begin(plan);
-  service_->Begin(plan, keys);
+  service_.Begin(plan, keys);
 }
 
 void VirtualHost::EndRun() {
   tasks_.EndOthers();
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   for (const Mapping& mapping : client_mappings_) Real().munmap(mapping.begin, mapping.size);
   client_mappings_.clear();
   descriptors_.CloseAll();
-  folders_->Begin();
-  service_->EndRun();
+  service_.EndRun();
 }
 
 EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level,
@@ -98,9 +88,8 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
 
 // Client code is left, and gets no errno: so a library cannot hide a deadlock by trying again.
 void VirtualHost::End(EndingKind kind, std::string_view detail) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   WriteEnding(kind, detail);
-  if (program_ != nullptr) program_->Leave();
   tasks_.Leave();
 }
 
@@ -112,54 +101,24 @@ void VirtualHost::WriteEnding(EndingKind kind, std::string_view detail) {
   trace_.EndLast();
 }
 
-void VirtualHost::ListCall(LibcCall call) {
-  if (TraceWriter* const line = lines_.Line("nth")) {
-    line->Field(LibcCallName(call), injector_.count(call) + 1).End();
+// Only calls without end take a short plan so far. A long one may have so much work.
+void VirtualHost::EndEndlessCalls() {
+  constexpr size_t kStepsOfLongPlan = 500;
+  if (time_.calls().idle > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
+    End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
   }
-}
-
-void VirtualHost::OnCall() {
-  shared_->calls.store(++calls_, std::memory_order_relaxed);
-  auto& [idle_calls, still_calls] = time_.calls();
-  if (program_ != nullptr) {
-    if (trace_.full()) End(EndingKind::kLimit, "trace");
-  } else if (++idle_calls > kIdleCallsMax || ++still_calls > kStillCallsMax || trace_.full()) {
-    // Only calls without end take a short plan so far. A long one may have so much work.
-    constexpr size_t kStepsOfLongPlan = 500;
-    if (idle_calls > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
-      End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
-    }
-    if (trace_.full()) End(EndingKind::kLimit, "trace");
-    if (still_calls > 50 * kStillCallsMax) End(EndingKind::kLimit, "calls");
-  }
-  if (service_->has_queued()) service_->FlushQueues();
-  time_.HappenDue();
-  if (program_ != nullptr) program_->outside().Glance();
+  if (trace_.full()) End(EndingKind::kLimit, "trace");
+  if (time_.calls().still > 50 * kStillCallsMax) End(EndingKind::kLimit, "calls");
 }
 
 bool VirtualHost::Happen(const Scheduler::Entry& event) {
-  const auto which = static_cast<int>(event.a);
-  switch (static_cast<Due>(event.kind)) {
-    case Due::kAlarm:
-      delivery_.RingAlarm();
-      return true;
-    case Due::kTimer:
-      program_->files().RingTimer(which);
-      return true;
-    case Due::kPosixTimer:
-      program_->timers().Ring(which);
-      return true;
-    case Due::kOtherStep: {
-      // What another process causes also happens while the service is stopped.
-      const Step& step = *other_steps_[static_cast<size_t>(which)];
-      const bool passes = IsOfOthers(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
-      if (!passes && service_->KeepWhileStopped(event)) return false;
-      CarryOut(step);
-      return true;
-    }
-    default:
-      return service_->Happen(event);
-  }
+  if (static_cast<Due>(event.kind) != Due::kOtherStep) return service_.Happen(event);
+  // What another process causes also happens while the service is stopped.
+  const Step& step = *other_steps_[static_cast<size_t>(event.a)];
+  const bool passes = IsOfOthers(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
+  if (!passes && service_.KeepWhileStopped(event)) return false;
+  CarryOut(step);
+  return true;
 }
 
 void VirtualHost::OtherStep(const Step& step) {
@@ -170,25 +129,24 @@ void VirtualHost::OtherStep(const Step& step) {
 }
 
 void VirtualHost::CarryOut(const Step& step) {
-  // The work for steps of others is no hang of the client. Unlike timers, they come to an end.
-  if (program_ == nullptr) shared_->calls.fetch_add(1, std::memory_order_relaxed);
+  // The work for steps of others is no hang of the client.
+  shared_->calls.fetch_add(1, std::memory_order_relaxed);
   const bool of_map = step.op != Op::kInput && step.op != Op::kSignal && step.op != Op::kService;
-  const cmap::CsError result = of_map ? service_->CarryOut(step) : cmap::CsError::kOk;
+  const cmap::CsError result = of_map ? service_.CarryOut(step) : cmap::CsError::kOk;
   TraceWriter& line = trace_.Begin(Now(), '@').Int(step.id).Word(OpName(step.op));
   line.Word(CsErrorName(static_cast<int64_t>(result))).End();
 
-  if (step.op == Op::kInput && program_ != nullptr) program_->Input(step.value->bytes);
   if (step.op == Op::kSignal) delivery_.Raise(step.signal);
   if (step.op != Op::kService) return;
   switch (step.action) {
     case ServiceAction::kKill:
-      return service_->Kill();
+      return service_.Kill();
     case ServiceAction::kStop:
-      return service_->Stop();
+      return service_.Stop();
     case ServiceAction::kContinue:
-      return service_->Continue();
+      return service_.Continue();
     case ServiceAction::kStart:
-      return service_->Start();
+      return service_.Start();
   }
 }
 
@@ -199,7 +157,14 @@ void VirtualHost::Sleep(Nanos duration_ns) {
 
 int VirtualHost::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   time_.Expect(Now() + std::max<Nanos>(timeout_ns, 0));
-  return PollDescriptors(*this, {fds, static_cast<size_t>(count)}, time_.After(timeout_ns));
+  return AwaitDescriptors({fds, static_cast<size_t>(count)}, timeout_ns);
+}
+
+int VirtualHost::AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns) {
+  int count = 0;
+  const auto ready = [&] { return (count = descriptors_.Poll(fds)) > 0; };
+  const Woken woken = waits_.Until(time_.After(timeout_ns), ready, "poll", OnSignal::kInterrupt);
+  return woken == Woken::kInterrupted ? -EINTR : count;
 }
 
 bool VirtualHost::StartTask(int32_t number, std::function<void()> body) {
@@ -212,15 +177,6 @@ bool VirtualHost::JoinTask(int32_t number) {
   waits_.Until(
       kForever, [task] { return task->finished; }, "join");
   return true;
-}
-
-void VirtualHost::EndFirstTask() {
-  SetClient(Caller::kNone);
-  tasks_.RunDestructors();
-  tasks_.current().left = true;
-  waits_.Until(
-      kForever, [this] { return !tasks_.several(); }, "pthread_exit");
-  SetClient(Caller::kVirtual);
 }
 
 void VirtualHost::Take(LibcCall call, Struck& struck) {

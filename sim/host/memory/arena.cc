@@ -72,14 +72,6 @@ bool Arena::OnWrite(const void* address) {
   return mprotect(zeroed_begin() + piece * kPiece, kPiece, PROT_READ | PROT_WRITE) == 0;
 }
 
-void Arena::LetKernelWrite(const void* to, size_t size) {
-  const char* const end = zeroed_begin() + kZeroedCapacity;
-  const char* at = static_cast<const char*>(to);
-  const char* const last = at + std::min(size, static_cast<size_t>(end - at));
-  for (; at < last; at += std::min(kPiece, static_cast<size_t>(last - at))) OnWrite(at);
-  if (size > 0) OnWrite(last - 1);
-}
-
 // --- All others ----------------------------------------------------------------------------------
 
 // Classes: multiples of 16 up to 256, then four to each power of two.

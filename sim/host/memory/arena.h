@@ -44,9 +44,6 @@ class Arena {
   }
   // For the fault handler. Returns true if the address was write-protected and now can be written.
   bool OnWrite(const void* address);
-  // Call this before the real kernel writes there, because its writes do not reach the fault
-  // handler.
-  void LetKernelWrite(const void* to, size_t size);
   [[nodiscard]] size_t SizeOf(const void* block) const;
   // The number of blocks that are allocated now.
   [[nodiscard]] size_t live_blocks() const { return live_blocks_; }

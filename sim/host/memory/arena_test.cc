@@ -96,18 +96,6 @@ TEST(ArenaTest, AZeroedBlockMayBeWrittenUpToABound) {
   EXPECT_LE(written, size_t{512} << 20);
 }
 
-// For example, a library reads from a real file into a block.
-TEST(ArenaTest, TheKernelMayWriteIntoAZeroedBlockAfterLetKernelWrite) {
-  Arena arena;
-  char* const block = static_cast<char*>(arena.AllocateZeroed(size_t{40} << 20));
-  arena.LetKernelWrite(block + 5, size_t{39} << 20);
-  for (const size_t at : {size_t{5}, size_t{20} << 20, size_t{39} << 20}) block[at] = 'x';
-  arena.Reset();
-  char* const again = static_cast<char*>(arena.AllocateZeroed(size_t{40} << 20));
-  EXPECT_EQ(again, block);
-  EXPECT_EQ(again[5], 0);
-}
-
 TEST(ArenaDeathTest, ADoubleFreeAborts) {
   Arena arena;
   void* block = arena.Allocate(10);

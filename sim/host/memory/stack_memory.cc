@@ -8,7 +8,6 @@
 #include <cerrno>
 #include <cstring>
 
-#include "sim/host/calls/real_calls.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim::inline host {
@@ -77,7 +76,7 @@ void NoteNearStack() {
 StackMemory::StackMemory(int number) : number_(number) {
   const int flags = MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_STACK;
   void* const place = Pointer(kStacks + static_cast<uintptr_t>(number) * kStackStep);
-  void* memory = Real().mmap(place, kSize, PROT_READ | PROT_WRITE, flags, -1, 0);
+  void* memory = mmap(place, kSize, PROT_READ | PROT_WRITE, flags, -1, 0);
   if (memory == MAP_FAILED) return;
   begin_ = reinterpret_cast<uintptr_t>(memory);
   (void)madvise(memory, kSize, MADV_NOHUGEPAGE);  // a huge page would be cleared as a whole
@@ -87,7 +86,7 @@ StackMemory::StackMemory(int number) : number_(number) {
 
 StackMemory::~StackMemory() {
   g_stacks[static_cast<size_t>(number_)] = nullptr;
-  if (begin_ != 0) Real().munmap(Pointer(begin_), kSize);
+  if (begin_ != 0) munmap(Pointer(begin_), kSize);
 }
 
 int StackMemory::Start(pthread_t& thread, void* (*body)(void*), void* argument) {
@@ -95,7 +94,7 @@ int StackMemory::Start(pthread_t& thread, void* (*body)(void*), void* argument) 
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
   pthread_attr_setstack(&attributes, Pointer(begin_ + kGuard * kPage), kSize - kGuard * kPage);
-  const int error = Real().pthread_create(&thread, &attributes, body, argument);
+  const int error = pthread_create(&thread, &attributes, body, argument);
   pthread_attr_destroy(&attributes);
   return error;
 }
@@ -104,7 +103,7 @@ int StackMemory::Run(const std::function<void()>& body) {
   pthread_t thread = {};
   // NOLINTNEXTLINE: a thread's argument is not const
   const int error = Start(thread, RunBody, const_cast<std::function<void()>*>(&body));
-  return error != 0 ? error : Real().pthread_join(thread, nullptr);
+  return error != 0 ? error : pthread_join(thread, nullptr);
 }
 
 void StackMemory::Watch() {
@@ -194,15 +193,6 @@ bool StackMemory::OnWrite(const void* address) {
     if (last + gap < kPages && noted_[last + gap]) last += gap - 1;
   }
   return Unprotect(first, last);
-}
-
-void StackMemory::LetKernelWrite(const void* to, size_t size) {
-  const uintptr_t offset = reinterpret_cast<uintptr_t>(to) - begin_;
-  if (!watches_ || offset >= kSize || size == 0) return;
-  const size_t last = (offset + std::min(size, kSize - offset) - 1) / kPage;
-  for (size_t page = std::max(offset / kPage, kGuard); page <= last; ++page) {
-    if (!noted_[page] && !Unprotect(page, page)) return;
-  }
 }
 
 }  // namespace cmapsim::host

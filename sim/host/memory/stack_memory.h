@@ -59,9 +59,6 @@ class StackMemory {
   void ForgetBelow();
   // For the fault handler. Returns true if the address was write-protected and now can be written.
   bool OnWrite(const void* address);
-  // Call this before the real kernel writes there, because its writes do not reach the fault
-  // handler.
-  void LetKernelWrite(const void* to, size_t size);
 
   // How often pages were given back since Watch.
   [[nodiscard]] int64_t given_back() const { return given_back_; }

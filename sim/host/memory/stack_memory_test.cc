@@ -146,23 +146,5 @@ TEST(StackMemory, GivesBackLessAndLessOftenIfEachCaseIsDeep) {
   });
 }
 
-// Writes by the kernel do not reach the fault handler.
-TEST(StackMemory, TheKernelMayWriteAfterLetKernelWrite) {
-  OnWatchedStack([](StackMemory& stack) {
-    int ends[2];
-    ASSERT_EQ(pipe(ends), 0);
-    ASSERT_EQ(write(ends[1], "abc", 3), 3);
-    stack.ForgetBelow();
-    char buffer[kSize];
-    errno = 0;
-    EXPECT_EQ(read(ends[0], buffer + kSize / 2, 3), -1);
-    EXPECT_EQ(errno, EFAULT);
-    stack.LetKernelWrite(buffer + kSize / 2, 3);
-    EXPECT_EQ(read(ends[0], buffer + kSize / 2, 3), 3);
-    close(ends[0]);
-    close(ends[1]);
-  });
-}
-
 }  // namespace
 }  // namespace cmapsim::host

@@ -102,10 +102,6 @@ void TargetLocals::Restore() const {
   }
 }
 
-void LetKernelWrite(void* to, size_t size) {
-  if (g_target_memory != nullptr) g_target_memory->LetKernelWrite(to, size);
-}
-
 TargetMemory::TargetMemory() {
   g_target_memory = this;
   static char stack[65536];
@@ -164,21 +160,6 @@ bool TargetMemory::OnWrite(const void* address) {
     return mprotect(begin, kPage, PROT_READ | PROT_WRITE) == 0;
   }
   return false;
-}
-
-void TargetMemory::LetKernelWrite(void* to, size_t size) {
-  if (size == 0) return;
-  if (arena_.Owns(to)) arena_.LetKernelWrite(to, size);
-  if (StackMemory* const stack = StackOf(to); stack != nullptr) stack->LetKernelWrite(to, size);
-  char* const begin = static_cast<char*>(to);
-  for (const Segment& s : segments_) {
-    const auto left = static_cast<size_t>(s.begin + s.size - begin);  // wraps if begin is after it
-    if (begin >= s.begin + s.size ||
-        (begin < s.begin && size <= static_cast<size_t>(s.begin - begin)))
-      continue;
-    char* const last = size <= left ? begin + size - 1 : s.begin + s.size - 1;
-    for (char* at = std::max(begin, s.begin); at <= last; at = PageOf(at) + kPage) OnWrite(at);
-  }
 }
 
 void TargetMemory::Restore() {

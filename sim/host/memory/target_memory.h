@@ -16,7 +16,6 @@
 #include <string>
 #include <vector>
 
-#include "sim/host/machine/globals.h"
 #include "sim/host/memory/arena.h"
 
 namespace cmapsim::inline host {
@@ -51,8 +50,6 @@ class TargetMemory {
   // For the fault handler. Returns true if the address was in a protected page, which now can be
   // written.
   bool OnWrite(const void* address);
-  // Call this before the real kernel writes there.
-  void LetKernelWrite(void* to, size_t size);
 
  private:
   struct Segment {
@@ -75,10 +72,9 @@ class TargetMemory {
 // linker would make the copy at the first use, with client code's malloc.
 void TouchTargetLocals();
 
-// Call this before a real call that writes into client code's memory. For a protected page the
-// kernel returns EFAULT, although the fault handler would let client code write there. Does nothing
-// if no target is loaded.
-void LetKernelWrite(void* to, size_t size);
+// Where client code's malloc allocates, and the pages whose faults the handler of SIGSEGV lets
+// through. Null: no target is loaded.
+[[gnu::visibility("hidden")]] inline constinit TargetMemory* g_target_memory = nullptr;
 
 // The arena behind client code's malloc; null before there is a TargetMemory.
 [[nodiscard]] inline Arena* TargetArena() {

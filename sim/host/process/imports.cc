@@ -21,6 +21,10 @@ constexpr std::string_view kInterposed[] = {
 #define INTERPOSED(how, name, ...) #name,
 #include "sim/host/calls/interposed.inc"
 #undef INTERPOSED
+#define CALLS(name, ...) #name,
+#define SAME_AS CALLS
+#define BY_HAND CALLS
+#include "sim/calls/composed/composed.inc"
 };
 
 constexpr std::string_view kPassing[] = {
@@ -78,6 +82,12 @@ constexpr std::string_view kHarmless[] = {
     "_ZTVN10__cxxabiv117__class_type_infoE _ZTVN10__cxxabiv120__si_class_type_infoE",
     // The identity of a thread.
     "pthread_self pthread_equal",
+    // Of use only after a call that needs a world.
+    "seekdir eventfd_read "
+    "eventfd_write timerfd_settime timerfd_gettime timer_settime timer_gettime timer_getoverrun "
+    "timer_delete pthread_setcancelstate pthread_setcanceltype pthread_testcancel",
+    // These never wait.
+    "pthread_rwlock_tryrdlock pthread_rwlock_trywrlock pthread_spin_trylock pthread_getattr_np",
     // Finding functions.
     "dlsym dlerror dladdr dl_iterate_phdr",
 };

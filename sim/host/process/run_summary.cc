@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/host/files/folder_tree.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/host/service/virtual_service.h"
@@ -47,15 +46,15 @@ void WriteCounts(VirtualHost& host) {
 
 void WriteLeft(VirtualHost& host) {
   int64_t maps = static_cast<int64_t>(host.client_mappings().size());
-  int64_t files = host.folders().own_files();
-  int64_t empty = host.folders().own_empty_folders();
+  int64_t files = 0;
+  int64_t empty = 0;
   int64_t damaged = 0;
   int64_t connections = 0;
   for (int i = 0; i < host.service().connection_count(); ++i) {
     const VirtualConnection& c = host.service().connection(i);
     maps += std::popcount(c.mapped);
     files += std::popcount(c.files);
-    empty += c.folder && c.files == 0 && !host.folders().HasOwnIn(c.Folder()) ? 1 : 0;
+    empty += c.folder && c.files == 0 ? 1 : 0;
     damaged += c.damaged;
     connections += c.stage != VirtualConnection::Stage::kGone && host.service().alive() ? 1 : 0;
   }

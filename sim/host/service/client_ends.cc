@@ -1,24 +1,17 @@
 #include "sim/host/service/client_ends.h"
 
 #include <poll.h>
-#include <sys/un.h>
 
 #include <cerrno>
 
 #include "sim/host/service/virtual_service.h"
 
 namespace cmapsim::inline host {
-namespace {
 
-// libqb pads abstract names to the end of the address.
-std::string Padded(std::string_view name) {
-  if (name.empty()) return {};
-  std::string padded(sizeof(sockaddr_un::sun_path), '\0');
-  name.copy(padded.data() + 1, padded.size() - 1);
-  return padded;
+ucred ServiceSocket::Peer() {
+  constexpr ucred kNobody = {0, static_cast<uid_t>(-1), static_cast<gid_t>(-1)};
+  return connected_ && As<ServiceStream>() != nullptr ? ucred{service_.pid(), 0, 0} : kNobody;
 }
-
-}  // namespace
 
 int ServiceSocket::Shutdown(int how) {
   if (!connected_) return -ENOTCONN;
@@ -52,7 +45,7 @@ void ServiceStream::End(bool unread) {
   Wake(POLLIN | POLLOUT);
 }
 
-short ServiceStream::Readiness(const ClientThread&) {
+short ServiceStream::Readiness() {
   if (!connected_) return POLLOUT | POLLHUP;
   short ready = POLLOUT;
   if (incoming_.size() > 0) ready |= POLLIN;
@@ -61,9 +54,8 @@ short ServiceStream::Readiness(const ClientThread&) {
   return ready;
 }
 
-ssize_t ServiceStream::Read(ClientThread&, char* out, size_t size, int flags) {
+ssize_t ServiceStream::Read(char* out, size_t size, bool peek) {
   if (!connected_) return -EINVAL;
-  const bool peek = (flags & MSG_PEEK) != 0;
   if (incoming_.size() > 0) return static_cast<ssize_t>(incoming_.Pull(out, size, peek));
   if (!ended_ && !shut_) return -EAGAIN;
   if (!peek) service_.NoteProgress();
@@ -87,14 +79,6 @@ void ServiceStream::OnClose() {
   if (connection_ >= 0) service_.OnClientClosed(std::exchange(connection_, -1));
 }
 
-std::optional<std::string> ServiceStream::PeerName() const {
-  return connected_ ? std::optional(Padded(kServiceName)) : std::nullopt;
-}
-
-struct ucred ServiceStream::Peer() const {
-  return connected_ ? ucred{service_.pid(), 0, 0} : kNobody;
-}
-
 // Datagrams --------------------------------------------------------------------------------------
 
 void ServiceDatagrams::Bind(std::string_view name) {
@@ -104,11 +88,9 @@ void ServiceDatagrams::Bind(std::string_view name) {
 }
 
 bool ServiceDatagrams::Connect(std::string_view name) {
-  int channel = 0;
-  const int connection = service_.FindRemote(name, channel);
+  const int connection = service_.FindRemote(name);
   if (connection < 0) return false;
   connection_ = connection;
-  of_events_ = channel == 1;
   return connected_ = true;
 }
 
@@ -117,18 +99,17 @@ std::string& ServiceDatagrams::Give() {
   return incoming_.emplace_back();
 }
 
-short ServiceDatagrams::Readiness(const ClientThread&) {
+short ServiceDatagrams::Readiness() {
   if (shut_) return POLLIN | POLLOUT | POLLHUP;
   return incoming_.empty() ? POLLOUT : POLLIN | POLLOUT;
 }
 
-bool ServiceDatagrams::CanWrite(size_t) {
+bool ServiceDatagrams::CanWrite() {
   return shut_ || !connected_ || !service_.IsFull(connection_, send_buffer());
 }
 
-ssize_t ServiceDatagrams::Read(ClientThread&, char* out, size_t size, int flags) {
+ssize_t ServiceDatagrams::Read(char* out, size_t size, bool peek) {
   if (incoming_.empty() && !shut_) return -EAGAIN;
-  const bool peek = (flags & MSG_PEEK) != 0;
   if (!peek) service_.NoteProgress();
   if (incoming_.empty()) return 0;
   const size_t n = incoming_.front().copy(out, size);
@@ -155,22 +136,13 @@ void ServiceDatagrams::OnClose() {
   if (held_at_ != nullptr && *held_at_ == this) *held_at_ = nullptr;
 }
 
-std::string ServiceDatagrams::Name() const { return Padded(name_); }
-
-std::optional<std::string> ServiceDatagrams::PeerName() const {
-  if (!connected_) return std::nullopt;
-  const std::string& base = service_.connection(connection_).base;
-  return Padded(base + (of_events_ ? "-cmap-event-tx" : "-cmap-request"));
-}
-
 // Files ------------------------------------------------------------------------------------------
 
-ServiceFile::ServiceFile(VirtualService& service, int file, int opener)
-    : service_(service), file_(file) {
-  service.connection(file / 8).open |= 1U << (file % 8);
-  service.connection(file / 8).opener = opener;
+ServiceFile::ServiceFile(const ShmEntry& entry, int opener) : VirtualFile(kKind), entry_(entry) {
+  entry.connection().open |= 1U << entry.kind();
+  entry.connection().opener = opener;
 }
 
-void ServiceFile::OnClose() { service_.connection(file_ / 8).open &= ~(1U << (file_ % 8)); }
+void ServiceFile::OnClose() { entry_.connection().open &= ~(1U << entry_.kind()); }
 
 }  // namespace cmapsim::host

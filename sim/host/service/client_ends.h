@@ -4,9 +4,6 @@
 //   auto stream = std::make_unique<ServiceStream>(service);
 //   stream->Connect();                  // from now on the service holds it, until it is closed
 //   stream->Give(bytes);                // by the service
-//
-// Every new unix socket begins as one of these. A program's may become a socket of its own
-// (ProgramSockets).
 #pragma once
 
 #include <sys/socket.h>
@@ -14,13 +11,13 @@
 #include <cstddef>
 #include <list>
 #include <new>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "sim/host/files/descriptors.h"
+#include "sim/host/files/shm_entry.h"
 #include "sim/host/files/virtual_file.h"
+#include "sim/host/service/stream_buffer.h"
 
 namespace cmapsim::inline host {
 
@@ -46,25 +43,46 @@ class Recycled {
   static inline Free* free_ = nullptr;
 };
 
-class ServiceSocket : public VirtualSocket {
+// What setsockopt(2) has set.
+struct SocketOptions {
+  bool pass_credentials = false;
+  int send_buffer = 212992;
+  int receive_buffer = 212992;
+  int64_t receive_timeout_ns = -1;  // SO_RCVTIMEO; -1: none
+  int64_t send_timeout_ns = -1;
+};
+
+class ServiceSocket : public VirtualFile {
  public:
+  // These return the number of bytes, -EAGAIN if they would have to wait, or another -errno. A
+  // write takes all bytes or none, and raises no SIGPIPE.
+  virtual ssize_t Read(char* out, size_t size, bool peek) = 0;
+  virtual ssize_t Write(std::string_view bytes) = 0;
+  // Whether a write can begin, after one has returned -EAGAIN.
+  [[nodiscard]] virtual bool CanWrite() { return true; }
+  [[nodiscard]] virtual int BytesToRead() = 0;  // FIONREAD
+  virtual int Shutdown(int how);
+  int TakeError() { return std::exchange(error_, 0); }  // SO_ERROR
+  // The credentials of the process at the other end.
+  [[nodiscard]] ucred Peer();
   [[nodiscard]] bool connected() const { return connected_; }
-  [[nodiscard]] const char* NameOfWait() const final { return "recv"; }
-  int Shutdown(int how) override;
+
+  SocketOptions options;
 
  protected:
-  ServiceSocket(VirtualService& service, int type) : VirtualSocket(type), service_(service) {}
+  ServiceSocket(VirtualService& service, Kind kind) : VirtualFile(kind), service_(service) {}
 
   VirtualService& service_;
   int connection_ = -1;  // where it leads
   bool connected_ = false;
   bool shut_ = false;  // by this end
+  int error_ = 0;
 };
 
-// A write takes all bytes or none, and raises no SIGPIPE.
 class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream> {
  public:
-  explicit ServiceStream(VirtualService& service) : ServiceSocket(service, SOCK_STREAM) {}
+  static constexpr Kind kKind = Kind::kStream;
+  explicit ServiceStream(VirtualService& service) : ServiceSocket(service, kKind) {}
 
   // Returns 0 or -errno.
   int Connect();
@@ -77,25 +95,22 @@ class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream>
   void End(bool unread);
   [[nodiscard]] bool ended() const { return ended_; }
 
-  short Readiness(const ClientThread& asker) override;
-  ssize_t Read(ClientThread& reader, char* out, size_t size, int flags) override;
+  short Readiness() override;
+  ssize_t Read(char* out, size_t size, bool peek) override;
   ssize_t Write(std::string_view bytes) override;
   int BytesToRead() override { return static_cast<int>(incoming_.size()); }
   int Shutdown(int how) override;
   void OnClose() override;
-  [[nodiscard]] std::optional<std::string> PeerName() const override;
-  [[nodiscard]] struct ucred Peer() const override;
-  int TakeError() override { return std::exchange(error_, 0); }
 
  private:
   StreamBuffer incoming_;
   bool ended_ = false;
-  int error_ = 0;
 };
 
 class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceDatagrams> {
  public:
-  explicit ServiceDatagrams(VirtualService& service) : ServiceSocket(service, SOCK_DGRAM) {}
+  static constexpr Kind kKind = Kind::kDatagrams;
+  explicit ServiceDatagrams(VirtualService& service) : ServiceSocket(service, kKind) {}
 
   // Both take an abstract name without its NULs. The caller of Bind makes sure that it is free.
   void Bind(std::string_view name);
@@ -107,40 +122,33 @@ class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceData
   [[nodiscard]] std::string& Give();
   [[nodiscard]] size_t waiting() const { return incoming_.size(); }
 
-  short Readiness(const ClientThread& asker) override;
-  bool CanWrite(size_t size) override;
-  ssize_t Read(ClientThread& reader, char* out, size_t size, int flags) override;
+  short Readiness() override;
+  bool CanWrite() override;
+  ssize_t Read(char* out, size_t size, bool peek) override;
   ssize_t Write(std::string_view bytes) override;
   int BytesToRead() override;
   void OnClose() override;
-  [[nodiscard]] std::string Name() const override;
-  [[nodiscard]] std::optional<std::string> PeerName() const override;
 
  private:
-  [[nodiscard]] size_t send_buffer() { return static_cast<size_t>(self().options.send_buffer); }
+  [[nodiscard]] size_t send_buffer() { return static_cast<size_t>(options.send_buffer); }
 
   std::string name_;
   ServiceDatagrams** held_at_ = nullptr;  // where the service has this socket
-  bool of_events_ = false;                // it is connected to the socket of events
   std::list<std::string> incoming_;
 };
 
 // One of the service's files. It can only be mapped.
 class ServiceFile final : public VirtualFile, public Recycled<ServiceFile> {
  public:
-  // `file` is as VirtualService::FindFile returns it. `opener` is the task's number.
-  ServiceFile(VirtualService& service, int file, int opener);
+  static constexpr Kind kKind = Kind::kOfService;
+  // `opener` is the task's number.
+  ServiceFile(const ShmEntry& entry, int opener);
 
-  [[nodiscard]] int file() const { return file_; }
-
-  short Readiness(const ClientThread&) override { return POLLIN | POLLOUT; }
-  ssize_t Read(ClientThread&, char*, size_t, int) override { return -ENOTSOCK; }
-  ssize_t Write(std::string_view) override { return -ENOTSOCK; }
+  [[nodiscard]] const ShmEntry& entry() const { return entry_; }
   void OnClose() override;
 
  private:
-  VirtualService& service_;
-  int file_;
+  const ShmEntry entry_;
 };
 
 }  // namespace cmapsim::host

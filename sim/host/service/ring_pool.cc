@@ -7,7 +7,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <utility>
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/wire/ring.h"
@@ -28,7 +27,7 @@ constexpr size_t kSmall = size_t{64} << 10;
 
 }  // namespace
 
-RingBlock::RingBlock(size_t data_size, int* kept) : data_size_(data_size) {
+RingBlock::RingBlock(size_t data_size) : data_size_(data_size) {
   const int memory = memfd_create("cmapsim-rings", MFD_CLOEXEC);
   const size_t bytes = kRingCount * (kRingHeaderMapping + data_size_);
   if (memory < 0 || ftruncate(memory, static_cast<off_t>(bytes)) != 0) {
@@ -36,11 +35,7 @@ RingBlock::RingBlock(size_t data_size, int* kept) : data_size_(data_size) {
   }
   MapView(client, memory);
   MapView(server, memory);
-  if (kept != nullptr) {
-    *kept = memory;
-  } else {
-    Real().close(memory);
-  }
+  Real().close(memory);
 }
 
 RingBlock::~RingBlock() {
@@ -108,8 +103,7 @@ RingBlock* RingPool::Acquire(size_t data_size) {
     used_.push_back(*at);
     free_.erase(std::next(at).base());
   } else {
-    const bool spare_fits = g_spare_rings != nullptr && fits(g_spare_rings);
-    used_.push_back(spare_fits ? std::exchange(g_spare_rings, nullptr) : new RingBlock(data_size));
+    used_.push_back(new RingBlock(data_size));
     blocks_[used_.back()->client.end()].reset(used_.back());
   }
   used_.back()->Unprotect();

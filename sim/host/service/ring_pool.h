@@ -49,8 +49,7 @@ class RingBlock {
     size_t data_size_ = 0;
   };
 
-  // If `kept` is not null, it gets the memfd, which then stays open.
-  explicit RingBlock(size_t data_size, int* kept = nullptr);
+  explicit RingBlock(size_t data_size);
   ~RingBlock();
   RingBlock(const RingBlock&) = delete;
   RingBlock& operator=(const RingBlock&) = delete;
@@ -81,9 +80,6 @@ class RingBlock {
   bool protected_ = false;
   bool taken_ = false;
 };
-
-// The next block that a pool makes, if it has the right size (sim/program/snapshot/ring_spare.h).
-inline RingBlock* g_spare_rings = nullptr;
 
 class RingPool {
  public:

@@ -134,9 +134,9 @@ class TestClient {
     socket->Bind(c().base + name);
     return socket;
   }
-  std::string Take(VirtualFile& socket) {
+  static std::string Take(ServiceSocket& socket) {
     std::string bytes(static_cast<size_t>(socket.BytesToRead()), '\0');
-    if (!bytes.empty()) socket.Read(host_.tasks().current(), bytes.data(), bytes.size(), 0);
+    if (!bytes.empty()) socket.Read(bytes.data(), bytes.size(), false);
     return bytes;
   }
   std::string Next(RingIndex index, ServiceDatagrams* socket) {
@@ -179,6 +179,11 @@ class ServiceTest : public testing::TestWithParam<Transport> {
     plan_.faults.push_back(fault);
   }
   VirtualService& service() { return host_->service(); }
+  ShmEntry Entry(std::string_view name) {
+    VirtualPath path;
+    EXPECT_TRUE(path.Append(name));
+    return {service(), path};
+  }
   void PeerSets(const std::string& key, std::string_view bytes = "x") {
     Step step;
     step.op = Op::kSet;

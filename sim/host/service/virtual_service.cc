@@ -1,6 +1,5 @@
 #include "sim/host/service/virtual_service.h"
 
-#include <poll.h>
 #include <sys/mman.h>
 
 #include <algorithm>
@@ -20,12 +19,9 @@ constexpr cmap::ConnectionId kPeerConnection = -1;  // the first peer; others ar
 
 }  // namespace
 
-VirtualService::VirtualService(Timeline& time, HostLines& lines, Injector& injector,
-                               Program* program, HasOwnIn has_own_in)
+VirtualService::VirtualService(Timeline& time, HostLines& lines, Injector& injector)
     : time_(time),
       lines_(lines),
-      program_(program),
-      has_own_in_(std::move(has_own_in)),
       service_(cmap::FreshCorosyncKeys()),
       strike_([this, &injector](FaultKind kind, int64_t nth) {
         return plan_->faults.empty() ? nullptr : injector.Strike(kind, nth, time_.Now());
@@ -72,7 +68,6 @@ void VirtualService::BeginProcess() {
 void VirtualService::EndRun() {
   endpoint_.ForgetAll();
   connection_count_ = 0;
-  refused_connections_ = 0;
   any_closed_ = false;
   rings_.ReleaseAll();
 }
@@ -90,13 +85,9 @@ void VirtualService::Kill() {
     c.unsent_wakeups = 0;
   }
   endpoint_.ForgetAll();
-  TellState();
 }
 
-void VirtualService::Stop() {
-  stopped_ = alive_;
-  TellState();
-}
+void VirtualService::Stop() { stopped_ = alive_; }
 
 void VirtualService::Continue() {
   if (!stopped_) return;
@@ -105,7 +96,6 @@ void VirtualService::Continue() {
     time_.At(time_.Now(), static_cast<Due>(entry.kind), entry.a);
   }
   kept_.clear();
-  TellState();
 }
 
 void VirtualService::Start() {
@@ -116,11 +106,6 @@ void VirtualService::Start() {
   service_.Restart(*keys_);
   cmap::StartAfter(service_, reloads_);
   BeginProcess();
-  TellState(true);
-}
-
-void VirtualService::TellState(bool is_new) {
-  if (program_ != nullptr) program_->service().OnState(is_new);
 }
 
 bool VirtualService::Happen(const Scheduler::Entry& event) {
@@ -141,9 +126,9 @@ bool VirtualService::Happen(const Scheduler::Entry& event) {
 }
 
 // Statistics that count with time would keep a plan's run from ending. So they stand still, unless
-// the client is a program or the plan has a clock reading.
+// the plan has a clock reading.
 void VirtualService::LetTimePass() {
-  if (program_ != nullptr || plan_->clock_reading_ns.value_or(0) > 0) {
+  if (plan_->clock_reading_ns.value_or(0) > 0) {
     service_.SetUptime(time_.Now() - begun_ns_);
   }
 }

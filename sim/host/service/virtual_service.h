@@ -17,19 +17,17 @@
 #include <array>
 #include <cstdint>
 #include <deque>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/calls/injector.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/cmap/service.h"
 #include "sim/core/scheduler.h"
 #include "sim/host/machine/host_lines.h"
-#include "sim/host/machine/injector.h"
-#include "sim/host/machine/program.h"
 #include "sim/host/machine/timeline.h"
 #include "sim/host/service/client_ends.h"
 #include "sim/host/service/ring_pool.h"
@@ -43,10 +41,6 @@
 #include "sim/wire/ring.h"
 
 namespace cmapsim::inline host {
-
-// The kind of a virtual file: a ring's header or data, or the socket transport's control file.
-enum class FileKind : int { kHeader = 0, kData = 3, kControl = 6 };  // + ring
-inline constexpr int kFileKinds = 7;
 
 // In a run, this many connections get a number of their own. Later connections reuse the numbers of
 // those that are gone.
@@ -118,11 +112,7 @@ struct VirtualConnection {
 
 class VirtualService : private server::Endpoint::Below {
  public:
-  // Whether client code has made a file or folder in this folder.
-  using HasOwnIn = std::function<bool(std::string_view folder)>;
-
-  VirtualService(Timeline& time, HostLines& lines, Injector& injector, Program* program,
-                 HasOwnIn has_own_in);
+  VirtualService(Timeline& time, HostLines& lines, Injector& injector);
   ~VirtualService() override;
 
   void Begin(const Plan& plan, const cmap::KeyTable& keys);
@@ -151,20 +141,7 @@ class VirtualService : private server::Endpoint::Below {
   // Where a connection holds the client's socket of this name. Null: it sends nothing there.
   [[nodiscard]] ServiceDatagrams** FindBound(std::string_view name);
   // The connection behind a remote datagram name, or -1.
-  [[nodiscard]] int FindRemote(std::string_view name, int& channel) const;
-  // A file's index (connection * 8 + kind + ring), or -1.
-  [[nodiscard]] int FindFile(std::string_view path) const;
-  // The connection that has this folder, or -1.
-  [[nodiscard]] int FindFolder(std::string_view path) const;
-  // Calls fn(path, is_folder, index) for each folder and each file that exists. The index is the
-  // connection for a folder, and that of FindFile for a file.
-  template <typename Fn>
-  void ForEachPath(Fn fn) const;
-  // The client removes or cuts a file, or removes a folder. `file` is the index that FindFile
-  // returns. The result is 0 or -errno.
-  void UnlinkFile(int file);
-  void TruncateFile(int file, off_t size);
-  [[nodiscard]] int RemoveFolder(int connection);
+  [[nodiscard]] int FindRemote(std::string_view name) const;
   [[nodiscard]] VirtualConnection& connection(int index) {
     return *connections_[static_cast<size_t>(index)];
   }
@@ -172,9 +149,6 @@ class VirtualService : private server::Endpoint::Below {
   // The connection whose control file is mapped at this address, or -1.
   [[nodiscard]] int FindControl(const void* address) const;
   [[nodiscard]] RingPool& rings() { return rings_; }
-  // Connections that were refused because there were already kServiceConnections.
-  [[nodiscard]] uint32_t refused_connections() const { return refused_connections_; }
-  [[nodiscard]] size_t FileSize(int file) const;
 
   // Carries out an event of the service. Returns false if it is stopped, and keeps it for later.
   bool Happen(const Scheduler::Entry& event);
@@ -229,21 +203,16 @@ class VirtualService : private server::Endpoint::Below {
   bool WriteChunk(VirtualConnection& c, RingIndex ring, server::Parts parts);
   // Sends an event over sockets. Returns false if there is no room now.
   bool SendDatagram(VirtualConnection& c, server::Parts parts, size_t size);
-  // Counts what the client does to files that the living service still uses.
-  void NoteDamage(VirtualConnection& c) const;
   void SendWakeups(VirtualConnection& c);
   void ScheduleReadable(int index);
   // Tells the statistics how long the service has run, because some count while nothing happens.
-  // This is only for programs, and for plans in which reading a clock moves time.
+  // This is only for plans in which reading a clock moves time.
   void LetTimePass();
   // Schedules the next update of the statistics, if it would change something.
   void ScheduleStats();
-  void TellState(bool is_new = false);
 
   Timeline& time_;
   HostLines& lines_;
-  Program* const program_;
-  const HasOwnIn has_own_in_;
   const Plan* plan_ = nullptr;
   RingPool rings_;
   cmap::Service service_;
@@ -259,7 +228,6 @@ class VirtualService : private server::Endpoint::Below {
       connections_;  // the first connection_count_ are in use
   int connection_count_ = 0;
   bool any_closed_ = false;  // by its client, in this run
-  uint32_t refused_connections_ = 0;
   wire::StrikeFn strike_;
   server::Endpoint::Counts counts_;
   server::Endpoint endpoint_{*this, strike_, counts_};
@@ -270,16 +238,5 @@ class VirtualService : private server::Endpoint::Below {
   std::string head_;
   char* control_pages_ = nullptr;
 };
-
-template <typename Fn>
-void VirtualService::ForEachPath(Fn fn) const {
-  for (int i = 0; i < connection_count_; ++i) {
-    const VirtualConnection& c = *connections_[static_cast<size_t>(i)];
-    if (c.folder) fn(c.Folder(), true, i);
-    for (int kind = 0; kind < kFileKinds; ++kind) {
-      if ((c.files >> kind & 1) != 0) fn(c.paths[static_cast<size_t>(kind)], false, i * 8 + kind);
-    }
-  }
-}
 
 }  // namespace cmapsim::host

@@ -1,5 +1,4 @@
 // How clients come and go: the set-up of a connection, the files that it has, and its end.
-#include <poll.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -45,10 +44,7 @@ int VirtualService::FreeConnection() {
 int VirtualService::Connect(ServiceStream* stream) {
   if (!alive_) return -ECONNREFUSED;
   const int index = FreeConnection();
-  if (index < 0) {
-    ++refused_connections_;
-    return -ECONNREFUSED;
-  }
+  if (index < 0) return -ECONNREFUSED;
   VirtualConnection& c = connection(index);
   c.stage = VirtualConnection::Stage::kAuthenticating;
   c.stream = stream;
@@ -81,7 +77,6 @@ void VirtualService::OnStreamBytes(int index, std::string_view bytes) {
 }
 
 void VirtualService::OnClientClosed(int index) {
-  if (program_ != nullptr) program_->service().OnClose(connection(index));
   connection(index).stream = nullptr;
   any_closed_ = true;
   ScheduleReadable(index);
@@ -223,32 +218,12 @@ ServiceDatagrams** VirtualService::FindBound(std::string_view name) {
   return socket == "-cmap-response" ? &c.replies : socket == "-cmap-event" ? &c.events : nullptr;
 }
 
-int VirtualService::FindRemote(std::string_view name, int& channel) const {
+int VirtualService::FindRemote(std::string_view name) const {
   const int index = FindConnection(name);
   if (index < 0) return -1;
   const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
   if (c.stage != VirtualConnection::Stage::kEstablished) return -1;
-  channel = c.SocketOf(name) == "-cmap-event-tx" ? 1 : 0;
-  return channel == 1 || c.SocketOf(name) == "-cmap-request" ? index : -1;
-}
-
-int VirtualService::FindFile(std::string_view path) const {
-  const int index = FindConnection(path);
-  if (index < 0) return -1;
-  const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
-  for (int kind = 0; kind < kFileKinds; ++kind) {
-    if ((c.files >> kind & 1) != 0 && c.paths[static_cast<size_t>(kind)] == path) {
-      return index * 8 + kind;
-    }
-  }
-  return -1;
-}
-
-int VirtualService::FindFolder(std::string_view path) const {
-  const int index = FindConnection(path);
-  if (index < 0) return -1;
-  const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
-  return c.folder && c.Folder() == path ? index : -1;
+  return c.SocketOf(name) == "-cmap-event-tx" || c.SocketOf(name) == "-cmap-request" ? index : -1;
 }
 
 int VirtualService::FindControl(const void* address) const {
@@ -258,46 +233,6 @@ int VirtualService::FindControl(const void* address) const {
   const bool is_it =
       index < static_cast<size_t>(connection_count_) && connections_[index]->control == address;
   return is_it ? static_cast<int>(index) : -1;
-}
-
-size_t VirtualService::FileSize(int file) const {
-  const VirtualConnection& c = *connections_[static_cast<size_t>(file / 8)];
-  const int kind = file % 8;
-  if ((c.truncated >> kind & 1) != 0) return 0;
-  if (kind == 6) return 24;
-  if (kind < 3) return wire::kRingHeaderSize;
-  return c.block != nullptr ? c.block->data_size() : 0;
-}
-
-// Callers do not count the removal of a control file: over sockets the client itself removes it
-// when it finalizes.
-void VirtualService::NoteDamage(VirtualConnection& c) const {
-  if (alive_ && c.stage == VirtualConnection::Stage::kEstablished) ++c.damaged;
-}
-
-void VirtualService::UnlinkFile(int file) {
-  VirtualConnection& c = connection(file / 8);
-  c.files &= ~(1U << (file % 8));
-  if (c.shm) NoteDamage(c);
-}
-
-// Memory is cut in whole pages. An access to a lost page kills the client or the service.
-void VirtualService::TruncateFile(int file, off_t size) {
-  constexpr size_t kPage = 4096;
-  const auto pages = [](size_t bytes) { return (bytes + kPage - 1) / kPage; };
-  VirtualConnection& c = connection(file / 8);
-  if (pages(static_cast<size_t>(size)) >= pages(FileSize(file))) return;
-  c.truncated |= 1U << (file % 8);
-  NoteDamage(c);
-  if (c.block != nullptr) c.block->TakeFromClient(file % 8 < 3, file % 8 % kRingCount);
-}
-
-int VirtualService::RemoveFolder(int index) {
-  VirtualConnection& c = connection(index);
-  if (c.files != 0) return -ENOTEMPTY;
-  c.folder = false;
-  if (c.shm) NoteDamage(c);
-  return 0;
 }
 
 void VirtualService::Disconnect(int index) {
@@ -312,9 +247,7 @@ void VirtualService::Disconnect(int index) {
   }
   c.stage = VirtualConnection::Stage::kGone;
   c.files = 0;
-  // libqb ignores the error if the folder is not empty. So files that client code put there keep
-  // the folder.
-  c.folder = c.folder && has_own_in_(c.Folder());
+  c.folder = false;
   c.unsent_wakeups = 0;
   endpoint_.Forget(index);
   if (c.stream != nullptr) c.stream->End(c.wakeups > 0);

@@ -6,30 +6,10 @@
 #include <utility>
 
 #include "sim/host/service/virtual_service.h"
-#include "sim/trace/trace.h"
 #include "sim/wire/answer.h"
 #include "sim/wire/messages.h"
 
 namespace cmapsim::inline host {
-
-namespace {
-
-// Adds the request's key and value, and its number, which `nth` of a fault counts.
-void Describe(const wire::Request& r, int64_t nth, TraceWriter& line) {
-  std::string text;
-  if (!r.key.empty()) {
-    AppendTraceKey(r.key, text);
-    line.Field("key", text);
-  }
-  if (r.id == static_cast<int32_t>(wire::Operation::kSet)) {
-    text.clear();
-    AppendTraceValue(r.type, r.value, text);
-    line.Field("value", text);
-  }
-  line.Field("nth", nth);
-}
-
-}  // namespace
 
 bool VirtualService::IsFull(int index, size_t buffer) {
   VirtualConnection& c = connection(index);
@@ -107,14 +87,10 @@ void VirtualService::ReadRequests(int index) {
 }
 
 void VirtualService::Handle(int index, std::string_view message) {
-  if (program_ != nullptr) program_->service().BeforeRequest();
   const wire::Request r = wire::ParseRequest(message);
   if (r.id == wire::kDisconnect) return Disconnect(index);
   if (TraceWriter* line = lines_.Line("service")) {
-    line->Field("connection", index).Field("request", wire::OperationName(r.id));
-    // A plan's trace shows the step that made the request. A program's trace may not show the call.
-    if (program_ != nullptr) Describe(r, endpoint_.request(), *line);
-    line->End();
+    line->Field("connection", index).Field("request", wire::OperationName(r.id)).End();
   }
   endpoint_.CarryOut(index, r.id, [&] {
     if (wire::Answer(service_, index, r, connection(index).LargestReply(), reply_))

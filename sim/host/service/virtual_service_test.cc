@@ -410,7 +410,7 @@ TEST_P(VirtualServiceTest, APathNamesItsConnection) {
     for (TestClient& client : clients) EXPECT_EQ(client.SetUp(), 0);
     for (TestClient& client : clients) {
       const std::string folder(client.c().Folder());
-      EXPECT_EQ(service().FindFolder(folder), client.connection());
+      EXPECT_EQ(&Entry(folder).connection(), &client.c());
       EXPECT_EQ(service().FindConnection(folder + "/file"), client.connection());
       EXPECT_EQ(service().FindConnection(folder + "0"), -1);
     }
@@ -441,27 +441,22 @@ TEST_P(VirtualServiceTest, AConnectionHasFilesInAFolder) {
     ASSERT_EQ(client.SetUp(), 0);
     const std::string base = client.c().base;
     const std::string folder(client.c().Folder());
-    std::vector<int> files;
-    int folders = 0;
-    service().ForEachPath([&](std::string_view path, bool is_folder, int index) {
-      if (is_folder) {
-        ++folders;
-        EXPECT_EQ(service().FindFolder(path), index);
-      } else {
-        files.push_back(index);
-        EXPECT_EQ(service().FindFile(path), index);
-      }
-    });
-    EXPECT_EQ(folders, 1);
-    EXPECT_EQ(files.size(), GetParam() == Transport::kShm ? 6U : 1U);
-    EXPECT_EQ(service().FindFile(base + "-nothing-cmap-header"), -1);
-    EXPECT_EQ(service().RemoveFolder(client.connection()), -ENOTEMPTY);
-    for (const int file : files) {
-      EXPECT_GT(service().FileSize(file), 0U);
-      service().UnlinkFile(file);
+    EXPECT_TRUE(Entry(folder).is_folder());
+    EXPECT_EQ(Entry(base + "-nothing-cmap-header").error(), -ENOENT);
+    EXPECT_EQ(Entry(folder).RemoveFolder(), -ENOTEMPTY);
+    int files = 0;
+    for (const std::string& path : client.c().paths) {
+      if (Entry(path).error() != 0) continue;
+      ++files;
+      struct stat status;
+      Entry(path).Stat(&status);
+      EXPECT_GT(status.st_size, 0);
+      EXPECT_EQ(Entry(path + "/below").error(), -ENOTDIR);
+      EXPECT_EQ(Entry(path).Unlink(), 0);
     }
-    EXPECT_EQ(service().RemoveFolder(client.connection()), 0);
-    EXPECT_EQ(service().FindFolder(folder), -1);
+    EXPECT_EQ(files, GetParam() == Transport::kShm ? 6 : 1);
+    EXPECT_EQ(Entry(folder).RemoveFolder(), 0);
+    EXPECT_EQ(Entry(folder).error(), -ENOENT);
   });
 }
 
@@ -492,14 +487,11 @@ TEST_P(ServiceOverSockets, AClosedConnectionRefusesDatagrams) {
   Run([&] {
     TestClient client(*host_);
     ASSERT_EQ(client.SetUp(), 0);
-    int channel = -1;
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request", channel), 0);
-    EXPECT_EQ(channel, 0);
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-event-tx", channel), 0);
-    EXPECT_EQ(channel, 1);
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-response", channel), -1);
+    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request"), 0);
+    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-event-tx"), 0);
+    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-response"), -1);
     service().Kill();
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request", channel), -1);
+    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request"), -1);
     EXPECT_EQ(client.Send(GetMessage("test.a", 8)), ECONNREFUSED);
   });
 }
@@ -546,7 +538,7 @@ TEST_P(ServiceOverSharedMemory, AClosedConnectionReleasesItsRings) {
     for (const RingIndex ring : {kRequestRing, kResponseRing, kEventRing}) {
       EXPECT_EQ(client.Ring(ring).References(), 0);
     }
-    EXPECT_EQ(service().FindFolder(client.c().Folder()), -1);
+    EXPECT_EQ(Entry(client.c().Folder()).error(), -ENOENT);
   });
 }
 
@@ -555,7 +547,7 @@ TEST_P(ServiceOverSharedMemory, CuttingAFileShortKillsTheServiceAtTheNextRequest
     TestClient client(*host_);
     ASSERT_EQ(client.SetUp(), 0);
     EXPECT_EQ(client.Send(SetMessage("test.a", "x")), 0);
-    service().TruncateFile(service().FindFile(client.c().base + "-request-cmap-data"), 0);
+    EXPECT_EQ(Entry(client.c().base + "-request-cmap-data").Truncate(0), 0);
     EXPECT_TRUE(service().alive());
     host_->Sleep(0);
     EXPECT_FALSE(service().alive());

@@ -11,10 +11,8 @@
 #pragma once
 
 #include <array>
-#include <bit>
 #include <csignal>
 #include <cstdint>
-#include <deque>
 
 #include "sim/host/tasks/tasks.h"
 
@@ -32,42 +30,17 @@ void SetMask(uint64_t mask, sigset_t& set);
 class Signals {
  public:
   void Begin() {
-    if (touched_) actions_ = {};
-    touched_ = false;
-    pending_ = interrupting_ = 0;
-    sent_.clear();
-    taken_ = child_end_ = {};
+    if (touched_) *this = {};
   }
 
   [[nodiscard]] const struct sigaction& action(int signal) const {
     return actions_[static_cast<size_t>(signal)];
   }
   void SetAction(int signal, const struct sigaction& action);
-  // Whether siginterrupt(3) has asked that handlers which signal(2) sets end calls.
-  [[nodiscard]] bool Interrupts(int signal) const {
-    return signal >= 1 && signal <= kSignalMax && (interrupting_ & SignalBit(signal)) != 0;
-  }
-  void SetInterrupts(int signal, bool interrupts) {
-    interrupting_ =
-        interrupts ? interrupting_ | SignalBit(signal) : interrupting_ & ~SignalBit(signal);
-  }
-  // Whether client code has a handler for any signal.
-  [[nodiscard]] bool HasHandlers() const;
-  // Signals from this one on are queued, and delivered as often as they were sent.
-  static constexpr int kFirstRealTime = 32;
   // For the process, or for one task.
   void Raise(int signal);
-  void RaiseFor(ClientThread& task, int signal);
-  // For the process, with what its sender says: sigqueue(3), and real processes.
-  void Send(const siginfo_t& info);
-  // The signal that the same timer has sent, and that nobody has got yet. Null: there is none.
-  [[nodiscard]] siginfo_t* Sent(const siginfo_t& by_timer);
-  // The siginfo_t that a handler of this signal gets (sigaction(2)).
-  [[nodiscard]] siginfo_t InfoOf(int signal) const;
-  // Sets the siginfo_t that comes with SIGCHLD from now on.
-  void NoteChildEnd(const siginfo_t& end) {
-    child_end_ = end;
-    child_end_.si_signo = SIGCHLD;
+  static void RaiseFor(ClientThread& task, int signal) {
+    task.pending_signals |= SignalBit(signal);
   }
   [[nodiscard]] bool Concerns(const ClientThread& task) const {
     return ((pending_ | task.pending_signals) & ~task.blocked_signals) != 0;
@@ -76,13 +49,7 @@ class Signals {
     return pending_ | task.pending_signals;
   }
   // Takes the lowest signal that the task must handle, or returns 0.
-  [[nodiscard]] int Take(ClientThread& task) { return TakeOf(task, ~task.blocked_signals); }
-  // Takes one of `wanted`, blocked or not.
-  [[nodiscard]] int TakeOf(ClientThread& task, uint64_t wanted);
-  // Whether the signal stops a process that has no handler for it (signal(7)).
-  [[nodiscard]] static bool Stops(int signal) {
-    return signal == SIGSTOP || signal == SIGTSTP || signal == SIGTTIN || signal == SIGTTOU;
-  }
+  [[nodiscard]] int Take(ClientThread& task);
   // Whether the signal has no effect.
   [[nodiscard]] bool Ignored(int signal) const;
   // Whether the signal does not even become pending. A task that blocks an ignored signal may still
@@ -93,11 +60,8 @@ class Signals {
 
  private:
   std::array<struct sigaction, kSignalMax + 1> actions_{};
+  std::array<uint32_t, kSignalMax + 1> sent_{};  // how often each is pending for the process
   uint64_t pending_ = 0;
-  uint64_t interrupting_ = 0;
-  std::deque<siginfo_t> sent_;
-  siginfo_t taken_ = {};      // with the signal that was taken last; si_signo is 0: with none
-  siginfo_t child_end_ = {};  // si_signo is 0: no child has ended
   bool touched_ = false;
 };
 

@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include <cerrno>
 #include <string>
 
 #include "sim/host/machine/test_host.h"
@@ -42,6 +41,13 @@ TEST(Signals, OneThatIsPendingTwiceComesOnce) {
   signals.Raise(SIGUSR1);
   EXPECT_EQ(signals.Take(task), SIGUSR1);
   EXPECT_EQ(signals.Take(task), 0);
+}
+
+TEST(Signals, ARealTimeSignalComesAsOftenAsItWasSent) {
+  Signals signals;
+  ClientThread task;
+  for (int i = 0; i < 2; ++i) signals.Raise(SIGRTMIN);
+  for (const int taken : {SIGRTMIN, SIGRTMIN, 0}) EXPECT_EQ(signals.Take(task), taken);
 }
 
 TEST(Signals, OneForTheTaskAndForTheProcessComesTwice) {
@@ -89,17 +95,6 @@ TEST(Signals, OneForTheProcessGoesToTheFirstTaskThatTakesIt) {
   EXPECT_EQ(signals.Take(takes), SIGUSR1);
   blocks.blocked_signals = 0;
   EXPECT_EQ(signals.Take(blocks), 0);
-}
-
-TEST(Signals, AWaitForSignalsTakesBlockedOnesToo) {
-  Signals signals;
-  ClientThread task;
-  task.blocked_signals = SignalBit(SIGUSR2);
-  signals.Raise(SIGHUP);
-  signals.Raise(SIGUSR2);
-  EXPECT_EQ(signals.TakeOf(task, SignalBit(SIGUSR2)), SIGUSR2);
-  EXPECT_EQ(signals.TakeOf(task, SignalBit(SIGUSR2)), 0);
-  EXPECT_EQ(signals.Take(task), SIGHUP);
 }
 
 TEST(Signals, SomeAreIgnoredByDefaultAndOthersByRequest) {
@@ -167,7 +162,10 @@ class DeliveredSignals : public testing::Test {
   ClientThread& me() { return host_->tasks().current(); }
   // Waits three seconds, with an alarm after one. Returns how the wait ended, and when.
   std::string WaitBesideAlarm(OnSignal on_signal) {
-    host_->delivery().SetAlarm(kSecond, 0);
+    alarm_.op = Op::kSignal;
+    alarm_.signal = SIGALRM;
+    alarm_.after_ns = kSecond;
+    host_->OtherStep(alarm_);
     const Woken woken = host_->waits().Until(
         3 * kSecond, [] { return false; }, "wait", on_signal);
     const char* const how = woken == Woken::kTimeout ? "timeout" : "interrupted";
@@ -175,6 +173,7 @@ class DeliveredSignals : public testing::Test {
   }
 
   TestHost& host_ = TestHost::Get();
+  Step alarm_;
 };
 
 TEST_F(DeliveredSignals, AHandlerRunsWhenACallIsDone) {
@@ -184,9 +183,7 @@ TEST_F(DeliveredSignals, AHandlerRunsWhenACallIsDone) {
     host_->delivery().RaiseHere(SIGUSR2);
     host_->delivery().RaiseHere(SIGUSR1);
     EXPECT_EQ(g_told, "");
-    me().client_errno = ENOENT;
     host_->OnReturn();
-    EXPECT_EQ(me().client_errno, ENOENT);
   });
   EXPECT_EQ(g_told, "10 12 ");
 }
@@ -334,43 +331,6 @@ TEST_F(DeliveredSignals, OneThatIsIgnoredInterruptsNothing) {
 TEST_F(DeliveredSignals, WithoutAHandlerTheRunEnds) {
   EXPECT_EQ(host_.Run([&] { WaitBesideAlarm(OnSignal::kResume); }), EndingKind::kCrash);
   EXPECT_EQ(host_.ending(), "crash SIGALRM");
-}
-
-TEST_F(DeliveredSignals, AnAlarmWithAnIntervalRingsAgain) {
-  host_.Run([&] {
-    Set(SIGALRM, Tell);
-    host_->delivery().SetAlarm(kSecond, 2 * kSecond);
-    host_->Sleep(4 * kSecond);
-    EXPECT_EQ(host_->delivery().AlarmLeft(), kSecond);
-    host_->delivery().SetAlarm(0, 0);
-    host_->Sleep(4 * kSecond);
-  });
-  EXPECT_EQ(g_told, "14 14 ");
-}
-
-TEST_F(DeliveredSignals, SigtimedwaitTakesOneThatIsBlockedAndRunsNoHandler) {
-  int taken = 0;
-  int none = 0;
-  int error = 0;
-  siginfo_t info = {};
-  host_.Run([&] {
-    Set(SIGALRM, Tell);
-    me().blocked_signals = SignalBit(SIGALRM);
-    host_->delivery().SetAlarm(kSecond, 0);
-    sigset_t wanted;
-    SetMask(SignalBit(SIGALRM), wanted);
-    const struct timespec timeout = {2, 0};
-    host_->EnterClient();
-    taken = sigtimedwait(&wanted, &info, &timeout);
-    none = sigtimedwait(&wanted, &info, &timeout);
-    error = errno;
-    host_->LeaveClient();
-    EXPECT_EQ(host_->Now(), 3 * kSecond);
-  });
-  EXPECT_EQ(taken, SIGALRM);
-  EXPECT_EQ(none, -1);
-  EXPECT_EQ(error, EAGAIN);
-  EXPECT_EQ(g_told, "");
 }
 
 }  // namespace

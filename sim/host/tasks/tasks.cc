@@ -6,8 +6,8 @@
 #include <cerrno>
 #include <cstdint>
 
+#include "sim/calls/caller.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/caller.h"
 #include "sim/host/memory/target_memory.h"
 
 namespace cmapsim::inline host {
@@ -23,9 +23,8 @@ void Tasks::Begin() {
   ClientThread& me = first();
   me.thread = pthread_self();
   me.waiting = nullptr;
-  me.finished = me.leave = me.left = false;
+  me.finished = me.leave = false;
   me.blocked_signals = me.pending_signals = 0;
-  me.cancellation = {};
   me.values.clear();
   me.destructors.clear();
   current_ = &me;
@@ -68,18 +67,10 @@ ClientThread* Tasks::Create(int number, std::function<void()> body) {
   return Add(std::move(task));
 }
 
-// Release joins every thread, so the C library must not know that a thread is detached.
-ClientThread* Tasks::CreateWith(const pthread_attr_t* attributes, int number,
-                                std::function<void()> body, int& error) {
+ClientThread* Tasks::CreateOwn(int number, std::function<void()> body) {
   ReleaseJoined();
   auto task = MakeThread(number, std::move(body));
-  pthread_attr_t ours;
-  if (attributes != nullptr) {
-    ours = *attributes;  // a shallow copy: the caller still owns what it points to
-    pthread_attr_setdetachstate(&ours, PTHREAD_CREATE_JOINABLE);
-  }
-  error = Real().pthread_create(&task->thread, attributes == nullptr ? nullptr : &ours, ThreadMain,
-                                task.get());
+  const int error = Real().pthread_create(&task->thread, nullptr, ThreadMain, task.get());
   return error == 0 ? Add(std::move(task)) : nullptr;
 }
 
@@ -119,9 +110,9 @@ void Tasks::NoteFinished(ClientThread& task) {
 void Tasks::RunDestructors() {
   ClientThread& me = *current_;
   const auto run = [](void (*destructor)(void*), void* object) {
-    SetClient(Caller::kVirtual);
+    SetClient(Caller::kClient);
     destructor(object);
-    SetClient(Caller::kNone);
+    SetClient(Caller::kHarness);
   };
   while (!me.destructors.empty()) {
     const LocalDestructor last = me.destructors.back();
@@ -140,16 +131,6 @@ void Tasks::RunDestructors() {
     }
     if (!any) break;
   }
-}
-
-void Tasks::CancelCurrent() {
-  ClientThread& me = *current_;
-  me.cancellation.disabled = true;
-  me.cancellation.woken = false;
-  me.result = PTHREAD_CANCELED;
-  SetClient(Caller::kVirtual);
-  Real().pthread_exit(PTHREAD_CANCELED);
-  __builtin_unreachable();
 }
 
 void Tasks::SwitchTo(ClientThread& next) {

@@ -13,7 +13,6 @@
 // frames by longjmp.
 #pragma once
 
-#include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
 
@@ -23,7 +22,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -46,12 +44,6 @@ enum class OnSignal : uint8_t {
   kInterrupt,  // it ends
 };
 
-// What can end a wait from outside of the virtual host. Only a program waits for it.
-struct RealEnds {
-  std::span<const struct pollfd> fds = {};  // real descriptors among them, and those in epolls
-  bool unseen = false;  // real processes can, and no descriptor shows it: look now and then
-};
-
 // What a task waits for. Lives on the stack of the task.
 struct Waiting {
   const char* what;
@@ -61,7 +53,6 @@ struct Waiting {
   OnSignal on_signal;
   bool planned;  // the plan asked for this deadline, so the wait is no stall
   bool alone;    // there was no other task when it began
-  RealEnds real;
 };
 
 // A destructor of a thread_local object.
@@ -70,36 +61,20 @@ struct LocalDestructor {
   void* object;
 };
 
-// What pthread_cancel(3) must know about a thread.
-struct Cancellation {
-  bool asked = false;
-  bool disabled = false;
-  bool asynchronous = false;
-  bool at_point = false;  // in a call that is a cancellation point
-  bool woken = false;     // the cancellation has ended the wait of such a call
-
-  [[nodiscard]] bool Acts() const { return asked && !disabled && at_point; }
-};
-
 struct ClientThread {
   int number = 0;
   std::function<void()> body;
   const Waiting* waiting = nullptr;  // null: it can go on
   bool finished = false;
-  bool left = false;  // a program's first thread after pthread_exit: it waits for the others' end
   bool joined = false;
   bool detached = false;
-  void* result = nullptr;  // of a program's thread
+  void* result = nullptr;  // of a library's thread
 
   // Signals, bit n-1 for signal n.
   uint64_t blocked_signals = 0;
   uint64_t pending_signals = 0;
-  // Client code's errno while an interposed call is under way. A handler may change it.
-  int client_errno = 0;
 
-  Cancellation cancellation;
-
-  // The parts of a message that it writes or reads, in one piece (descriptor_calls.h).
+  // The parts of a message that it writes or reads, in one piece.
   std::string gathered;
 
   // Thread-specific data.
@@ -134,10 +109,8 @@ class Tasks {
   void Begin();
   // A task of a plan, number 1 to kMaxTask. Null if the machine cannot start another thread.
   ClientThread* Create(int number, std::function<void()> body);
-  // A program's thread with these attributes; null stands for the C library's defaults. `error`
-  // gets the result of pthread_create(3).
-  ClientThread* CreateWith(const pthread_attr_t* attributes, int number, std::function<void()> body,
-                           int& error);
+  // A task on a new thread, which a library starts.
+  ClientThread* CreateOwn(int number, std::function<void()> body);
   void SwitchTo(ClientThread& next);
   // Leaves the run from any task. Task 0 goes to its base.
   [[noreturn]] void Leave();
@@ -160,9 +133,6 @@ class Tasks {
   [[nodiscard]] std::vector<Key>& keys() { return keys_; }
   // Call this at the end of the current task.
   void RunDestructors();
-  // Ends the current task as pthread_cancel(3) does: the task leaves its frames and runs its
-  // cleanup handlers. Do not call this from a function that must not throw.
-  [[noreturn]] void CancelCurrent();
 
  private:
   static void* ThreadMain(void* argument);

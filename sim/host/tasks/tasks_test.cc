@@ -303,17 +303,6 @@ TEST_F(HostTasks, TheRunEndsWithTheFirstTask) {
   EXPECT_EQ(g_told, "0@1 ");
 }
 
-TEST_F(HostTasks, AProgramsFirstThreadMayWaitForTheOthers) {
-  host_.Run([&] {
-    StartSleeper(1, 2);
-    StartSleeper(2, 3);
-    host_->EndFirstTask();
-    host_->LeaveClient();
-    Tell(0);
-  });
-  EXPECT_EQ(g_told, "1@2 2@3 0@3 ");
-}
-
 TEST_F(HostTasks, YieldingGoesRoundByNumber) {
   host_.Run([&] {
     for (const int number : {1, 2}) {

@@ -3,35 +3,30 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "sim/host/machine/caller.h"
+#include "sim/calls/caller.h"
 
 namespace cmapsim::inline host {
 
-Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines,
-             Program* program)
-    : run_(run), time_(time), tasks_(tasks), signals_(signals), lines_(lines), program_(program) {
+Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines)
+    : run_(run), time_(time), tasks_(tasks), signals_(signals), lines_(lines) {
   tasks_.OnFinish([this](ClientThread& me) -> ClientThread& { return Finish(me); });
 }
 
 Woken Waits::Wait(const Waiting& waiting) {
   ClientThread& me = tasks_.current();
-  // A task that only ever polls must notice a stall too, and a program the outside.
+  // A task that only ever polls must notice a stall too.
   if (waiting.alone && !tasks_.several() && waiting.deadline_ns <= time_.Now() &&
-      !IsInterrupted(me)) {
+      !signals_.IsDue(me)) {
     me.waiting = &waiting;
-    const bool passed = LetTimePass();
+    LetTimePass();
     me.waiting = nullptr;
-    if (passed) return Woken::kTimeout;
+    return Woken::kTimeout;
   }
   for (;;) {
     me.waiting = &waiting;
     SwitchTo(NextTask(), 0);
     me.waiting = nullptr;
     if (waiting.holds(waiting.condition)) return Woken::kReady;
-    if (me.cancellation.Acts()) {
-      me.cancellation.woken = true;
-      return Woken::kInterrupted;
-    }
     if (signals_.IsDue(me)) {
       if (signals_.Deliver(waiting.on_signal)) return Woken::kInterrupted;
     } else if (waiting.deadline_ns <= time_.Now()) {
@@ -44,7 +39,7 @@ bool Waits::CanRun(const ClientThread& task) const {
   if (task.finished) return false;
   const Waiting* const waiting = task.waiting;
   return waiting == nullptr || waiting->holds(waiting->condition) ||
-         waiting->deadline_ns <= time_.Now() || IsInterrupted(task);
+         waiting->deadline_ns <= time_.Now() || signals_.IsDue(task);
 }
 
 // Lets time pass until a task can run.
@@ -58,9 +53,8 @@ ClientThread& Waits::NextTask() {
   }
 }
 
-// Call this when all tasks wait. Moves time to the next event or deadline. Returns false if
-// something has come from outside instead.
-bool Waits::LetTimePass() {
+// Call this when all tasks wait. Moves time to the next event or deadline.
+void Waits::LetTimePass() {
   Nanos until_ns = time_.NextEvent();
   bool planned = false;
   for (const auto& task : tasks_.all()) {
@@ -68,16 +62,13 @@ bool Waits::LetTimePass() {
     until_ns = std::min(until_ns, task->waiting->deadline_ns);
     planned = planned || task->waiting->planned;
   }
-  if (program_ != nullptr && program_->outside().Await(until_ns)) return false;
-  if (until_ns == kForever) EndInVain(EndingKind::kDeadlock, until_ns);
-  if (!planned && time_.Stalls(until_ns)) EndInVain(EndingKind::kStall, until_ns);
+  if (until_ns == kForever) EndInVain(EndingKind::kDeadlock);
+  if (!planned && time_.Stalls(until_ns)) EndInVain(EndingKind::kStall);
   time_.AdvanceTo(until_ns);
-  return true;
 }
 
 // Ends the run with the detail "poll", or "task 0: poll; task 1: pthread_mutex_lock".
-void Waits::EndInVain(EndingKind kind, Nanos until_ns) {
-  if (program_ != nullptr) program_->time().WaitInVain(kind, until_ns);
+void Waits::EndInVain(EndingKind kind) {
   char text[2048];  // End runs no destructors, so no object may own memory
   size_t size = 0;
   for (const auto& task : tasks_.all()) {
@@ -100,16 +91,14 @@ void Waits::SwitchTo(ClientThread& next, int64_t at) {
     if (at != 0) line->Field("at", at);
     line->End();
   }
-  if (program_ != nullptr) program_->time().EndTurn();
   tasks_.SwitchTo(next);
 }
 
 void Waits::TakeTurns(int64_t call) {
-  // After this many calls without an event, another task of a plan gets the turn. Otherwise a task
-  // that spins until another task acts would spin for ever. For programs see sim/program/time.
+  // After this many calls without an event, another task gets the turn. Otherwise a task
+  // that spins until another task acts would spin for ever.
   constexpr uint64_t kIdleCallsOfATurn = 1000;
-  if (program_ == nullptr && time_.calls().idle % kIdleCallsOfATurn == kIdleCallsOfATurn - 1)
-    Yield();
+  if (time_.calls().idle % kIdleCallsOfATurn == kIdleCallsOfATurn - 1) Yield();
   if (!turns_.armed()) return;
   const auto turn = turns_.Before(call);
   if (!turn) return;
@@ -152,7 +141,7 @@ void Waits::Yield() {
 
 // Called at the end of a task's last turn. Returns the task that runs next.
 ClientThread& Waits::Finish(ClientThread& me) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   tasks_.RunDestructors();
   me.waiting = nullptr;
   tasks_.NoteFinished(me);
@@ -176,52 +165,33 @@ Nanos Waits::NextDeadline() const {
   return next_ns;
 }
 
-Nanos Waits::NextInstant() const {
-  const Nanos event_ns = time_.NextEvent();
-  return std::min(event_ns > time_.Now() ? event_ns : kForever, NextDeadline());
-}
-
 void Waits::Work(Nanos to_ns) {
   const Nanos deadline_ns = tasks_.several() ? NextDeadline() : kForever;
   const Nanos event_ns = std::max(time_.NextEvent(), time_.Now());
   to_ns = std::min({to_ns, deadline_ns, event_ns});
   time_.WorkTo(to_ns);
   if (to_ns == event_ns) {
-    // A program that never waits gets no nearer to its end because time passes.
-    const Timeline::Calls before = time_.calls();
     time_.HappenDue();
-    program_ == nullptr ? time_.calls().still = 0 : time_.calls().idle = before.idle;
+    time_.calls().still = 0;
   }
   if (to_ns == event_ns || to_ns == deadline_ns) Yield();
 }
 
 // Parking --------------------------------------------------------------------------------------
 
-Woken Waits::Park(const void* object, Nanos deadline_ns, const char* what, bool shared,
-                  OnSignal on_signal) {
+Woken Waits::Park(const void* object, Nanos deadline_ns, const char* what) {
   Parked parked{object, false, nullptr};
   Parked** end = &parked_;
   while (*end != nullptr) end = &(*end)->next;
   *end = &parked;
 
-  const bool unseen = shared && program_ != nullptr && program_->outside().OthersBegan();
-  const auto looks = [&] { return unseen ? program_->outside().looks() : 0; };
-  const auto over = [&, before = looks()] { return parked.woken || looks() != before; };
-  const Woken woken = Until(deadline_ns, over, what, on_signal, {.unseen = unseen});
+  const Woken woken = Until(
+      deadline_ns, [&] { return parked.woken; }, what);
 
   Parked** at = &parked_;
   while (*at != nullptr && *at != &parked) at = &(*at)->next;
   if (*at != nullptr) *at = parked.next;
   return woken;
-}
-
-bool Waits::Unpark(const void* object, bool all) {
-  bool any = false;
-  for (Parked* at = parked_; at != nullptr && (all || !any); at = at->next) {
-    if (at->object != object || at->woken) continue;
-    at->woken = any = true;
-  }
-  return any;
 }
 
 }  // namespace cmapsim::host

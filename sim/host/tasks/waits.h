@@ -10,11 +10,11 @@
 
 #include <csignal>
 #include <cstdint>
+#include <utility>
 
+#include "sim/calls/turns.h"
 #include "sim/host/machine/host_lines.h"
-#include "sim/host/machine/program.h"
 #include "sim/host/machine/timeline.h"
-#include "sim/host/machine/turns.h"
 #include "sim/host/tasks/signal_delivery.h"
 #include "sim/host/tasks/tasks.h"
 
@@ -22,8 +22,7 @@ namespace cmapsim::inline host {
 
 class Waits {
  public:
-  Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines,
-        Program* program);
+  Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines);
 
   void Begin(const Plan& plan) {
     turns_.Begin(plan);
@@ -34,24 +33,18 @@ class Waits {
   // if none of these can happen. `what` names the wait in that ending.
   template <typename Ready>
   Woken Until(Nanos deadline_ns, Ready ready, const char* what,
-              OnSignal on_signal = OnSignal::kResume, const RealEnds& real = {}) {
+              OnSignal on_signal = OnSignal::kResume) {
     const bool alone = !tasks_.several();
     if (alone) {  // most waits end here
       time_.HappenDue();
       if (ready()) return Woken::kReady;
     }
     const auto holds = [](void* condition) -> bool { return (*static_cast<Ready*>(condition))(); };
-    return Wait(
-        {what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone, real});
+    return Wait({what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone});
   }
   Woken Sleep(Nanos deadline_ns, const char* what, OnSignal on_signal = OnSignal::kResume) {
     return Until(
         deadline_ns, [] { return false; }, what, on_signal);
-  }
-  // What a handler with SA_RESTART does to a program's wait that has a timeout: see signal(7).
-  [[nodiscard]] OnSignal OnSignalOf(Nanos deadline_ns) const {
-    const bool timed = program_ != nullptr && deadline_ns != kForever;
-    return timed ? OnSignal::kInterrupt : OnSignal::kRestart;
   }
   // Blocks `mask` during a wait, in place of the task's own mask (ppoll(2) and similar calls). Null
   // keeps the task's own.
@@ -66,12 +59,13 @@ class Waits {
     return result;
   }
 
-  // Waits until another task unparks this object. Locks and conditions are built on this. `shared`:
-  // real processes use the object too, and do not call Unpark. Then the wait may end spuriously.
-  Woken Park(const void* object, Nanos deadline_ns, const char* what, bool shared = false,
-             OnSignal on_signal = OnSignal::kResume);
-  // Returns whether a task waited for the object.
-  bool Unpark(const void* object, bool all);
+  // Waits until another task unparks this object. Locks and conditions are built on this.
+  Woken Park(const void* object, Nanos deadline_ns, const char* what);
+  void Unpark(const void* object, bool all) {
+    for (Parked* at = parked_; at != nullptr; at = at->next) {
+      if (at->object == object && !std::exchange(at->woken, true) && !all) return;
+    }
+  }
 
   // Gives another task a turn.
   void Yield();
@@ -79,11 +73,8 @@ class Waits {
   // schedule changes the turn here, the next task makes the call of this number.
   void TakeTurns(int64_t call);
 
-  // The next instant at which a task's wait ends or an event happens. What is due already needs no
-  // time, and does not count.
-  [[nodiscard]] Nanos NextInstant() const;
-  // The running task works until `to_ns`, or until the next such instant: no task oversleeps
-  // because another one works.
+  // The running task works until `to_ns`, or until a task's wait ends or an event happens: no task
+  // oversleeps because another one works.
   void Work(Nanos to_ns);
 
  private:
@@ -94,14 +85,11 @@ class Waits {
   };
 
   Woken Wait(const Waiting& waiting);
-  [[nodiscard]] bool IsInterrupted(const ClientThread& task) const {
-    return signals_.IsDue(task) || task.cancellation.Acts();
-  }
   [[nodiscard]] bool CanRun(const ClientThread& task) const;
   [[nodiscard]] Nanos NextDeadline() const;
   [[nodiscard]] ClientThread& NextTask();
-  bool LetTimePass();
-  void EndInVain(EndingKind kind, Nanos until_ns);
+  void LetTimePass();
+  void EndInVain(EndingKind kind);
   void SwitchTo(ClientThread& next, int64_t at);
   ClientThread& Finish(ClientThread& me);
 
@@ -110,7 +98,6 @@ class Waits {
   Tasks& tasks_;
   SignalDelivery& signals_;
   HostLines& lines_;
-  Program* const program_;
   Turns turns_;
   Parked* parked_ = nullptr;
 };

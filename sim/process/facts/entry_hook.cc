@@ -9,9 +9,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/caller.h"
-#include "sim/host/machine/world_client.h"
+#include "sim/calls/caller.h"
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
 #include "sim/process/facts/own_file.h"
 
 namespace cmapsim::inline process {
@@ -32,7 +32,7 @@ void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
   const Unnoticed unnoticed;
   const Caller caller = t_client;
   const int error = errno;
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   auto& next = static_cast<ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP];
   const auto is_here = [&](const Place& place) {
     return reinterpret_cast<intptr_t>(place.at) + 1 == next;

@@ -9,12 +9,12 @@
 
 #include <cstring>
 
-#include "sim/host/calls/real_calls.h"
+#include "sim/calls/counted/real_calls.h"
 
 namespace cmapsim::inline process {
 
 OwnFile::OwnFile() {
-  const int fd = Real().open("/proc/self/exe", O_RDONLY | O_CLOEXEC);
+  const int fd = Real().openat(AT_FDCWD, "/proc/self/exe", O_RDONLY | O_CLOEXEC);
   struct stat status = {};
   const auto* const program = static_cast<const link_map*>(dlopen(nullptr, RTLD_LAZY));
   if (fd < 0 || program == nullptr || Real().fstat(fd, &status) != 0) return;

@@ -7,12 +7,15 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
+#include <cstring>
 #include <memory>
 #include <utility>
 
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
+#include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/world_client.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/process/guest/guest_client.h"
 #include "sim/process/world_program.h"
 #include "sim/world/guest/guest_world.h"
@@ -26,6 +29,13 @@ constexpr uint64_t kIdleCalls = 100'000;
 constexpr uint64_t kStillCalls = 400'000;
 constexpr size_t kStepsOfLongPlan = 500;
 constexpr uint64_t kMostPrinted = uint64_t{64} << 20;
+
+struct CaseWorker {
+  const MessageChannel& command;
+  char* mapping;  // of the command's trace
+  std::string folder;
+  std::string preload;
+};
 
 ErrorOr<std::unique_ptr<GuestWorld>> BeginWorld(const CaseWorker& worker, const Plan& plan,
                                                 TraceLevel level) {
@@ -65,7 +75,7 @@ class Waiting {
     me_.libc_call = static_cast<int>(call) + 1;
   }
   ~Waiting() {
-    SetClient(Caller::kNone);  // a handler ends as client code
+    SetClient(Caller::kHarness);  // a handler ends as client code
     me_.keeps_turn = true;
     me_.libc_call = 0;
   }
@@ -76,8 +86,7 @@ class Waiting {
   Thread& me_;
 };
 
-}  // namespace
-
+// Returns true in a new process. In this one it returns false when the command has its answer.
 bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
   auto& shared = *reinterpret_cast<SharedState*>(worker.mapping);
   auto world = BeginWorld(worker, plan, level);
@@ -104,6 +113,32 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
   return false;
 }
 
+}  // namespace
+
+Plan ServeCases(const std::string& own_file, const std::string& preload,
+                const std::string& information) {
+  const auto& command = *new MessageChannel(kWorkerControlFd);  // never closed by its destructor
+  void* const mapping =
+      mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
+  const bool has_trace = mapping != MAP_FAILED;
+  const std::string greeting =
+      has_trace ? "R" + information : "Ethe driver has closed the descriptor of the trace";
+  if (!command.Send(greeting) || !has_trace) _exit(2);
+  const CaseWorker worker = {command, static_cast<char*>(mapping), SimFolderOf(own_file), preload};
+  for (std::string message;;) {
+    RunRequest request = {};
+    if (!command.Receive(message) || message.size() < sizeof request) _exit(0);
+    std::memcpy(&request, message.data(), sizeof request);
+    auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
+    if (!plan) {
+      static_cast<void>(command.Send(
+          "Ethe plan could not be decoded: command and worker are of different builds"));
+    } else if (ForkForCase(worker, *plan, static_cast<TraceLevel>(request.level))) {
+      return std::move(*plan);
+    }
+  }
+}
+
 GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
   TheWorld().program_start = TheWorld().now;
   CountCalls();
@@ -119,11 +154,10 @@ void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
 }
 
 void GuestCase::End(std::string_view ending) {
-  SetClient(Caller::kNone);
+  SetClient(Caller::kHarness);
   NoteEnding(ending);
   std::fflush(stderr);
-  Real()._exit(0);
-  __builtin_unreachable();
+  _exit(0);
 }
 
 // Each line of the client asks for the time first.
@@ -138,12 +172,12 @@ void GuestCase::EnterClient() {
   Thread& me = RunningThread();
   me.work.idle = 0;
   me.keeps_turn = false;
-  SetClient(Caller::kReal);
+  SetClient(Caller::kClient);
 }
 
 void GuestCase::LeaveClient() {
-  SetClient(Caller::kNone);
-  if (!IsFirstProcess()) Real()._exit(0);  // a copy that client code has forked
+  SetClient(Caller::kHarness);
+  if (!IsFirstProcess()) _exit(0);  // a copy that client code has forked
   ExpectWait(0);
   RunningThread().keeps_turn = true;  // while it writes lines
 }

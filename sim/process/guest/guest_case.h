@@ -1,10 +1,8 @@
 // One plan in a new world, for a worker (sim/client/worker_protocol.h) whose client needs more than
 // the virtual host has: a driver, or a library with an event loop of its own.
 //
-//   if (ForkForCase(worker, plan, level)) {    // in a copy of the worker, which is the guest
-//     GuestCase a_case(plan);
-//     a_case.Run(api);                         // does not return
-//   }
+//   const Plan plan = ServeCases(...);   // returns in a copy of the worker, which is the guest
+//   GuestCase(plan).Run(api, true);      // does not return
 //
 // The trace has the lines of a run on the virtual host. Its service is the same state machine
 // behind real sockets (sim/server), so lines of the host level can differ.
@@ -20,22 +18,16 @@
 
 #include "sim/client/client_task.h"
 #include "sim/client/cmap_api.h"
-#include "sim/client/message_channel.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline process {
 
-struct CaseWorker {
-  const MessageChannel& command;
-  char* mapping;        // of the command's trace
-  std::string folder;   // as in GuestOptions
-  std::string preload;  // likewise
-};
-
-// Returns true in a new process, which has joined a new world. In this one it returns false when
-// that world has ended, and the command has its answer.
-[[nodiscard]] bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level);
+// Tells the command that this process is ready, and forks for each plan. Returns only in the new
+// process, which has joined a new world. `own_file` is the caller's, in a folder of sim/. `preload`
+// is as in GuestOptions.
+[[nodiscard]] Plan ServeCases(const std::string& own_file, const std::string& preload,
+                              const std::string& information);
 
 class GuestCase : public ClientEnvironment {
  public:

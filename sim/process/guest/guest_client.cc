@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/host/calls/real_calls.h"
-#include "sim/host/machine/world_client.h"
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
 #include "sim/world/guest/guest_world.h"
 #include "sim/world/world.h"
 

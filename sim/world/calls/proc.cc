@@ -171,13 +171,16 @@ bool IsElsewhere(int pid) {
   return false;
 }
 
+// /proc, or /proc/PID/task.
 bool IsProc(int fd) {
   struct statfs status = {};
   struct stat file = {};
+  struct stat tasks = {};
   constexpr long kProcMagic = 0x9fa0;
   constexpr uint64_t kRoot = 1;
-  return Kernel(SYS_fstatfs, fd, &status) == 0 && status.f_type == kProcMagic &&
-         Kernel(SYS_fstat, fd, &file) == 0 && file.st_ino == kRoot;
+  if (Kernel(SYS_fstatfs, fd, &status) != 0 || status.f_type != kProcMagic) return false;
+  return (Kernel(SYS_fstat, fd, &file) == 0 && file.st_ino == kRoot) ||
+         (Kernel(SYS_newfstatat, fd, "../task", &tasks, 0) == 0 && tasks.st_ino == file.st_ino);
 }
 
 bool IsFolderOfDescriptors(int fd) {
@@ -197,7 +200,8 @@ long OpenProcFile(std::string_view name) {
   const std::string_view rest = name.substr(kProc.size());
   const size_t slash = std::min(rest.find('/'), rest.size());
   const std::string_view process = rest.substr(0, slash);
-  const std::string_view file = rest.substr(std::min(slash + 1, rest.size()));
+  std::string_view file = rest.substr(std::min(slash + 1, rest.size()));
+  if (file.starts_with("task/")) file.remove_prefix(file.rfind('/') + 1);
   if (rest == "mounts") return OpenLines(name, CopyMount);
   if (process != "self" && process.find_first_not_of(kDigits) != process.npos) return 0;
   if (file == "maps") return OpenLines(name, CopyMapping);
@@ -223,7 +227,10 @@ long ListFolder(Call& call) {
       auto* const entry = reinterpret_cast<dirent64*>(begin + at);
       const size_t length = entry->d_reclen;
       at += length;
-      const std::string_view name = entry->d_name;
+      // In an entry of getdents the type comes after the name.
+      char* const text =
+          begin + at - length + offsetof(dirent64, d_name) - (call.number == SYS_getdents ? 1 : 0);
+      const std::string_view name = text;
       if (has_descriptors && IsOwnDescriptor(NumberIn(name))) continue;
       if (is_proc && name.find_first_not_of(kDigits) == name.npos) {
         const int pid = NumberIn(name);
@@ -231,7 +238,7 @@ long ListFolder(Call& call) {
                                 << static_cast<uint64_t>(IsElsewhere(pid) ? 0 : NumberOf(pid));
         const size_t room = length - offsetof(dirent64, d_name);
         if (number.view() == "0" || number.size() >= room) continue;
-        std::memcpy(entry->d_name, number.c_str(), number.size() + 1);
+        std::memcpy(text, number.c_str(), number.size() + 1);
       }
       std::memmove(begin + kept, entry, length);
       kept += length;

@@ -10,8 +10,11 @@
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/ptrace.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
+#include <sys/user.h>
 #include <sys/wait.h>
 
 #include <algorithm>
@@ -19,6 +22,7 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
+#include <utility>
 
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/memory.h"
@@ -47,7 +51,7 @@ constexpr int kMostScripts = 5;  // scripts whose interpreter is a script; as th
 struct Beginning {
   ucontext_t context;
   int index;
-  bool borrows;
+  uint64_t flags;  // of clone(2)
 };
 
 extern "C" long CmapsimClone(uint64_t flags, Beginning* beginning, uint64_t parent_tid,
@@ -70,7 +74,8 @@ extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
   Own().registers = beginning->context.uc_mcontext.gregs;
   Own().shortcut_stack = HandlerStackOf(beginning->index);
   static_cast<void>(CatchCalls());
-  if (beginning->borrows) {
+  Own().shares_memory = (beginning->flags & (CLONE_VM | CLONE_SIGHAND)) == CLONE_VM;
+  if ((beginning->flags & CLONE_VFORK) != 0) {
     Thread& me = Me();
     me.pid = me.tid = static_cast<int>(Kernel(SYS_getpid));
     NameProcess(me.pid, me.number);
@@ -108,7 +113,7 @@ long Fork(const Wanted& wanted, int index) {
   return 0;
 }
 
-long BeginOnStack(const Call& call, const Wanted& wanted, int index, bool borrows) {
+long BeginOnStack(const Call& call, const Wanted& wanted, int index) {
   const uint64_t top = HandlerStackOf(index) + kHandlerStack;
   auto* const beginning = reinterpret_cast<Beginning*>((top - sizeof(Beginning)) & ~uint64_t{63});
   beginning->context = *call.context;
@@ -116,7 +121,7 @@ long BeginOnStack(const Call& call, const Wanted& wanted, int index, bool borrow
   beginning->context.uc_mcontext.gregs[REG_RSP] = static_cast<greg_t>(wanted.stack);
   beginning->context.uc_mcontext.fpregs = nullptr;
   beginning->index = index;
-  beginning->borrows = borrows;
+  beginning->flags = wanted.flags;
   return CmapsimClone(wanted.flags, beginning, 0, wanted.child_tid, wanted.tls);
 }
 
@@ -152,8 +157,7 @@ long Begin(const Call& call, Wanted wanted) {
     me.state = State::kLends;
     world.turn = index;
   }
-  const long tid =
-      wanted.stack == 0 ? Fork(wanted, index) : BeginOnStack(call, wanted, index, borrows);
+  const long tid = wanted.stack == 0 ? Fork(wanted, index) : BeginOnStack(call, wanted, index);
   if (tid == 0) {
     if ((flags & CLONE_CHILD_SETTID) != 0) *reinterpret_cast<int*>(wanted.child_tid) = number;
     return 0;
@@ -260,6 +264,16 @@ bool HasThread(int tid) {
   return std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
     return thread.state != State::kFree && thread.tid == tid;
   });
+}
+
+// The thread with this number, if it is one of the parent whose memory this process shares. Or -1.
+int IndexToTrace(int number) {
+  const long parent = Own().shares_memory ? Kernel(SYS_getppid) : 0;
+  for (int i = 0; parent != 0 && i < TheWorld().top; ++i) {
+    const Thread& thread = UsedThreads()[static_cast<size_t>(i)];
+    if (thread.state != State::kFree && thread.number == number && thread.pid == parent) return i;
+  }
+  return -1;
 }
 
 int GroupOf(int pid) { return static_cast<int>(Kernel(SYS_getpgid, pid)); }
@@ -386,8 +400,37 @@ long ExitProcess(Call& call) {
   return call.Pass();
 }
 
+// Only as far as LeakSanitizer needs it. Its child shares the memory of the program, stops all
+// threads, and looks for pointers in their registers.
+long Trace(Call& call) {
+  const int index = IndexToTrace(call.Int(1));
+  if (index < 0) return -EPERM;
+  const long request = call.Int(0);
+  if (request == PTRACE_ATTACH || request == PTRACE_DETACH) {
+    OwnOf(index).was_attached = UsedThreads()[static_cast<size_t>(index)].stopped =
+        request == PTRACE_ATTACH;
+    return 0;
+  }
+  if (request != PTRACE_GETREGS && (request != PTRACE_GETREGSET || call.Int(2) != NT_PRSTATUS))
+    return -EINVAL;
+  user_regs_struct all = {};
+  const greg_t* const registers = OwnOf(index).registers;
+  std::memcpy(&all, registers, REG_RSP * sizeof *registers);  // their order does not matter to it
+  all.rsp = static_cast<uint64_t>(registers[REG_RSP]);
+  iovec whole = {call.Pointer<void>(3), sizeof all};
+  iovec& out = request == PTRACE_GETREGS ? whole : *call.Pointer<iovec>(3);
+  out.iov_len = std::min(out.iov_len, sizeof all);
+  std::memcpy(out.iov_base, &all, out.iov_len);
+  return 0;
+}
+
 long WaitForChild(Call& call) {
   const int number = call.Int(0);
+  if (const int index = IndexToTrace(number);
+      index >= 0 && std::exchange(OwnOf(index).was_attached, false)) {
+    if (int* const status = call.Pointer<int>(1)) *status = W_STOPCODE(SIGSTOP);
+    return number;
+  }
   int pid = number;
   if (number > 0 || number < -1) {
     const int known = PidOf(number < 0 ? -number : number);

@@ -81,9 +81,9 @@ ErrorOr<WorldRun> Lead(Orders orders, const RealCorosync& corosync, bool logs) {
   auto bounds = BoundsOf({.cpu_limit = "20s"}, plan, /*real_time=*/false);
   if (!bounds) return Error(bounds.error());
   bounds->until_ns = 36'500 * kDay;  // the leader has its own bounds
-  std::vector<std::string> variables = ProgramEnvironment({}, {}, {});
+  std::vector<std::string> variables = ProgramEnvironment({});
   std::erase_if(variables, [](const std::string& variable) {
-    return variable.starts_with("LD_PRELOAD=") || variable.starts_with("LD_LIBRARY_PATH=");
+    return variable.starts_with("LD_LIBRARY_PATH=");
   });
   if (!corosync.libraries().empty()) variables.push_back("LD_LIBRARY_PATH=" + corosync.libraries());
   std::vector<std::string> arguments = EncodeOrders(std::move(orders));

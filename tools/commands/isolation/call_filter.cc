@@ -1,7 +1,6 @@
 #include "tools/commands/isolation/call_filter.h"
 
 #include <linux/seccomp.h>
-#include <sched.h>
 #include <seccomp.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -23,10 +22,9 @@ namespace cmapsim::inline tools {
 namespace {
 
 // io_uring carries out calls that no filter sees, so the supervisor refuses it.
-constexpr std::array<int, 9> kAlways = {
-    SCMP_SYS(connect), SCMP_SYS(sendmsg),  SCMP_SYS(sendmmsg),
-    SCMP_SYS(execve),  SCMP_SYS(execveat), SCMP_SYS(fork),
-    SCMP_SYS(vfork),   SCMP_SYS(clone3),   SCMP_SYS(io_uring_setup)};
+constexpr std::array<int, 6> kAlways = {SCMP_SYS(connect),  SCMP_SYS(sendmsg),
+                                        SCMP_SYS(sendmmsg), SCMP_SYS(execve),
+                                        SCMP_SYS(execveat), SCMP_SYS(io_uring_setup)};
 constexpr std::array<int, 10> kFiles = {SCMP_SYS(open),     SCMP_SYS(creat),    SCMP_SYS(openat),
                                         SCMP_SYS(openat2),  SCMP_SYS(unlink),   SCMP_SYS(unlinkat),
                                         SCMP_SYS(rename),   SCMP_SYS(renameat), SCMP_SYS(truncate),
@@ -59,13 +57,9 @@ int AddRules(scmp_filter_ctx context, const CallFilterOptions& options) {
       return error;
     }
   }
-  // Only messages with an address, and only new processes, not threads.
-  if (const int error = seccomp_rule_add(context, SCMP_ACT_NOTIFY, SCMP_SYS(sendto), 1,
-                                         SCMP_A4_64(SCMP_CMP_NE, 0, 0))) {
-    return error;
-  }
-  return seccomp_rule_add(context, SCMP_ACT_NOTIFY, SCMP_SYS(clone), 1,
-                          SCMP_A0_64(SCMP_CMP_MASKED_EQ, CLONE_THREAD, 0));
+  // Only messages with an address.
+  return seccomp_rule_add(context, SCMP_ACT_NOTIFY, SCMP_SYS(sendto), 1,
+                          SCMP_A4_64(SCMP_CMP_NE, 0, 0));
 }
 
 }  // namespace

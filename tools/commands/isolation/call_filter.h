@@ -1,5 +1,5 @@
 // The seccomp filter of a program. Calls that could reach a real corosync, and calls that start
-// processes, first go to a supervisor (supervisor.h). All other calls pass at once.
+// programs, first go to a supervisor (supervisor.h). All other calls pass at once.
 //
 //   const auto filter = MakeCallFilter({.files = true});       // once
 //   ...

@@ -43,7 +43,7 @@ void CloseOthers(int kept) {
 }
 
 [[noreturn]] void Fail(int control, const std::string& why) {
-  const LauncherReply reply = {LauncherReply::kFailed, 0, 0, 0, 0};
+  const LauncherReply reply = {LauncherReply::kFailed, 0, 0, 0};
   SendMessage(control, &reply, sizeof reply, why);
   _exit(1);
 }
@@ -105,7 +105,7 @@ Isolation::~Isolation() {
   if (sandbox_.keeper > 0) AwaitSandbox(sandbox_);
 }
 
-ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
+ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
   std::vector<std::string> words = {start.program};
   words.insert(words.end(), start.arguments.begin(), start.arguments.end());
   words.insert(words.end(), start.variables.begin(), start.variables.end());
@@ -113,9 +113,7 @@ ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
                              static_cast<uint32_t>(start.arguments.size()),
                              static_cast<uint32_t>(start.variables.size()),
                              static_cast<uint32_t>(start.descriptors.size()),
-                             {},
-                             start.forks_runs,
-                             start.number};
+                             {}};
   if (start.descriptors.size() >= LauncherRequest::kMaxDescriptors) {
     return Error("too many descriptors for a program; expected at most 7");
   }
@@ -133,14 +131,8 @@ ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
     return Error("the keeper of the sandbox was killed before the program began; run it again");
   }
   const auto reply = message.As<LauncherReply>();
-  pid_t pid = reply.value;
-  if (!message.descriptors.empty()) {
-    pid = NumberOfPidfd(message.descriptors[0], pid);
-    for (const int fd : message.descriptors) close(fd);
-  }
-  filter_error_ = reply.error;
-  const bool isolated = filter_error_ == 0 || namespaces() != NamespaceKind::kNone;
-  if (reply.kind == LauncherReply::kStarted && isolated) return pid;
+  const bool isolated = reply.error == 0 || namespaces() != NamespaceKind::kNone;
+  if (reply.kind == LauncherReply::kStarted && isolated) return {};
   if (reply.kind != LauncherReply::kStarted) {
     return Error(std::string("cannot start ") + start.program +
                  ": fork: " + std::strerror(reply.error));
@@ -148,7 +140,7 @@ ErrorOr<pid_t> Isolation::Start(const IsolatedStart& start) {
   IsolatedEnd end;
   (void)Ended(end, -1);
   return Error("programs cannot be kept from a real corosync here: namespaces: " +
-               sandbox_.no_namespaces + "; seccomp: " + std::strerror(filter_error_) + kRemedy);
+               sandbox_.no_namespaces + "; seccomp: " + std::strerror(reply.error) + kRemedy);
 }
 
 bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {
@@ -166,31 +158,16 @@ bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {
   const auto reply = message.As<LauncherReply>();
   end.status = reply.value;
   end.execution_error = reply.error;
-  end.processes = reply.processes;
   end.refused = reply.refused;
   std::string text = message.TextAfter<LauncherReply>();
   for (size_t begin = 0, line = 0; (line = text.find('\n', begin)) != text.npos; begin = line + 1) {
     end.told.push_back(text.substr(begin, line - begin));
   }
-  Tell(end);
   return true;
 }
 
-void Isolation::Tell(IsolatedEnd& end) const {
-  if (filter_error_ != 0) {
-    end.told.push_back(
-        "what it started on the real host is not known: seccomp's user notification is refused (" +
-        std::string(std::strerror(filter_error_)) +
-        (filter_error_ == EBUSY ? ": another supervisor watches this process)" : ")"));
-  }
-  if (end.processes > 0 && !sandbox_.no_namespaces.empty()) {
-    end.told.push_back("without namespaces of their own (" + sandbox_.no_namespaces +
-                       ") those are kept from corosync and libqb's files only");
-  }
-}
-
 void Isolation::Kill() {
-  const LauncherRequest request = {LauncherRequest::kKill, 0, 0, 0, {}, false, 0};
+  const LauncherRequest request = {LauncherRequest::kKill, 0, 0, 0, {}};
   SendMessage(control_, &request, sizeof request);
 }
 

@@ -2,10 +2,10 @@
 //
 //   auto isolation = Isolation::Enter();              // once for a command, before it has threads
 //   if (!isolation) return Trouble(isolation.error());
-//   auto pid = (*isolation)->Start({.program = "/usr/bin/env", .arguments = {"env"}});
+//   auto started = (*isolation)->Start({.program = "/usr/bin/env", .arguments = {"env"}});
 //   IsolatedEnd end;
 //   while (!(*isolation)->Ended(end, 20)) ...          // (*isolation)->Kill();
-//   end.status; end.told;               // "started 1 process on the real host: /usr/bin/env"
+//   end.status; end.told;               // "refused 1 connection to a corosync service: ..."
 //
 // It has two layers. Each is used if the kernel and the container allow it:
 // - calls (call_filter.h, supervisor.h): connecting to a corosync service fails with ECONNREFUSED,
@@ -41,16 +41,11 @@ struct IsolatedStart {
   // This process's descriptors and the numbers under which the program has them: at most seven,
   // each below 200. The program also has the descriptors that this process was started with.
   std::vector<std::pair<int, int>> descriptors = {};
-  // The program forks for each of its runs. These processes are not reported as started by it.
-  bool forks_runs = false;
-  // The program's pid, if it has a process namespace and the pid is free. 0: any.
-  pid_t number = 0;
 };
 
 struct IsolatedEnd {
   int status = 0;           // as from wait
   int execution_error = 0;  // the errno if the program could not be executed
-  uint64_t processes = 0;   // processes that it started on the real host
   uint64_t refused = 0;     // refused calls, which tried to reach a corosync
   bool lost =
       false;  // the sandbox was killed, and the program with it: nothing of the above is known
@@ -78,9 +73,8 @@ class Isolation {
   Isolation(const Isolation&) = delete;
   Isolation& operator=(const Isolation&) = delete;
 
-  // Returns the program's pid as this process sees it. If the program could not be executed, only
-  // its IsolatedEnd says so.
-  [[nodiscard]] ErrorOr<pid_t> Start(const IsolatedStart& start);
+  // If the program could not be executed, only its IsolatedEnd says so.
+  [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& start);
   // Waits up to `timeout_ms` for the program's end (-1: without a limit). Returns whether it has
   // ended.
   [[nodiscard]] bool Ended(IsolatedEnd& end, int timeout_ms);
@@ -90,11 +84,9 @@ class Isolation {
 
  private:
   explicit Isolation(int control) : control_(control) {}
-  void Tell(IsolatedEnd& end) const;
 
   int control_;  // to the launcher
   Sandbox sandbox_;
-  int filter_error_ = 0;  // errno if the kernel refused the filter of calls
 };
 
 }  // namespace cmapsim::tools

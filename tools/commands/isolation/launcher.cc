@@ -3,7 +3,6 @@
 #include "tools/commands/isolation/launcher.h"
 
 #include <fcntl.h>
-#include <linux/sched.h>
 #include <poll.h>
 #include <sched.h>
 #include <signal.h>
@@ -186,7 +185,6 @@ class Launcher {
     close(descriptors[0]);
     for (uint32_t i = 0; i < request.count; ++i) Lend(descriptors[i + 1], request.numbers[i]);
     execution_error_ = 0;
-    forks_runs_ = request.forks_runs;
     std::string_view rest = words;
     const std::vector<std::string> path = TakeWords(rest, 1);
     const std::vector<std::string> arguments = TakeWords(rest, request.arguments);
@@ -194,24 +192,11 @@ class Launcher {
     // The new process shares the launcher's descriptors until its exec. So the launcher has the
     // listener that the process makes. The process cannot send the listener in a message, because
     // the filter would hold up that call until somebody answers on the listener.
-    program_ = Begin(options_.own_processes ? request.number : 0);
+    program_ = static_cast<pid_t>(syscall(SYS_clone, CLONE_FILES | SIGCHLD, 0, 0, 0, 0));
     if (program_ == 0) {
       Execute(path[0].c_str(), Pointers(arguments).data(), Pointers(variables).data());
     }
     if (program_ < 0) SayEnded(127 << 8, errno);
-  }
-
-  // Like fork(2), but both processes share their descriptors.
-  static pid_t Begin(pid_t number) {
-    clone_args arguments = {};
-    arguments.flags = CLONE_FILES;
-    arguments.exit_signal = SIGCHLD;
-    arguments.set_tid = reinterpret_cast<uint64_t>(&number);
-    arguments.set_tid_size = 1;
-    const long begun = number > 0 ? syscall(SYS_clone3, &arguments, sizeof arguments) : -1;
-    // If the number is taken, or may not be chosen here, the kernel chooses one.
-    if (begun >= 0) return static_cast<pid_t>(begun);
-    return static_cast<pid_t>(syscall(SYS_clone, CLONE_FILES | SIGCHLD, 0, 0, 0, 0));
   }
 
   [[noreturn]] void Execute(const char* path, char* const* arguments, char* const* variables) {
@@ -244,13 +229,9 @@ class Launcher {
         execution_error_ = starting.error;
         continue;
       }
-      supervisor_.Adopt(MoveUp(starting.listener), program_, forks_runs_);
-      // Gives the process's number in the command's own namespace.
-      const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, program_, 0));
-      const LauncherReply reply = {LauncherReply::kStarted, program_, starting.error, 0, 0};
-      SendMessage(control_, &reply, sizeof reply, {},
-                  pidfd < 0 ? std::vector<int>() : std::vector<int>{pidfd});
-      if (pidfd >= 0) close(pidfd);
+      supervisor_.Adopt(MoveUp(starting.listener));
+      const LauncherReply reply = {LauncherReply::kStarted, 0, starting.error, 0};
+      SendMessage(control_, &reply, sizeof reply);
     }
   }
 
@@ -288,8 +269,7 @@ class Launcher {
     const IsolationRecord& record = supervisor_.record();
     std::string text;
     for (const std::string& sentence : record.Sentences()) text += sentence + "\n";
-    const LauncherReply reply = {LauncherReply::kEnded, status, error, record.processes(),
-                                 record.refused()};
+    const LauncherReply reply = {LauncherReply::kEnded, status, error, record.refused()};
     SendMessage(control_, &reply, sizeof reply, text);
   }
 
@@ -325,7 +305,6 @@ class Launcher {
   int starting_write_ = -1;
   pid_t program_ = -1;
   int execution_error_ = 0;
-  bool forks_runs_ = false;
   std::vector<std::pair<int, int>> lent_;  // the number, and a copy of what was there before
 };
 
@@ -339,12 +318,12 @@ void LaunchPrograms(int control, const LauncherOptions& options) {
   Launcher launcher(control, options);
   if (options.companion_first) {
     if (const std::string problem = launcher.StartCompanion(); !problem.empty()) {
-      const LauncherReply failed = {LauncherReply::kFailed, 0, 0, 0, 0};
+      const LauncherReply failed = {LauncherReply::kFailed, 0, 0, 0};
       SendMessage(control, &failed, sizeof failed, problem);
       _exit(1);
     }
   }
-  const LauncherReply ready = {LauncherReply::kReady, 0, 0, 0, 0};
+  const LauncherReply ready = {LauncherReply::kReady, 0, 0, 0};
   SendMessage(control, &ready, sizeof ready);
   launcher.Loop();
   launcher.EndAll();

@@ -41,22 +41,19 @@ struct LauncherRequest {
   uint32_t variables;
   uint32_t count;
   int numbers[kMaxDescriptors];  // the numbers of these descriptors in the program
-  bool forks_runs;               // see IsolatedStart
-  pid_t number;                  // see IsolatedStart
 };
 
-// A reply from the launcher. A text follows. kStarted brings a pidfd.
+// A reply from the launcher. A text follows.
 struct LauncherReply {
   enum Kind : uint32_t {
     kReady,    // programs can be started
     kFailed,   // the text says what failed; the launcher ends
-    kStarted,  // `value`: the process; `error`: errno with which the filter was refused, else 0
+    kStarted,  // `error`: errno with which the filter was refused, else 0
     kEnded,    // `value`: as from wait; `error`: errno with which it could not be executed, else 0
   };
   Kind kind;
   int value;
   int error;
-  uint64_t processes;  // that it started on the real host
   uint64_t refused;
 };
 

@@ -5,9 +5,6 @@
 namespace cmapsim::inline tools {
 namespace {
 
-// The record remembers this many processes that have executed another program.
-constexpr size_t kKnownProcesses = 16'384;
-
 struct Phrases {
   const char* one;  // for a count of 1
   const char* many;
@@ -47,51 +44,18 @@ std::string List(const std::vector<std::string>& items, bool more) {
   return text;
 }
 
-template <typename Set, typename Item>
-bool InsertBounded(Set& set, Item item) {
-  if (set.size() >= IsolationRecord::kDistinct && !set.contains(item)) return false;
-  set.insert(std::move(item));
-  return true;
-}
-
 }  // namespace
-
-void IsolationRecord::ProcessBegins(const std::string& parent) {
-  ++processes_;
-  if (forked_.size() < kDistinct || forked_.contains(parent)) ++forked_[parent];
-}
-
-void IsolationRecord::ProgramStarts(pid_t process, const std::string& before,
-                                    const std::string& path) {
-  const bool first = !known_.contains(process);
-  if (first && known_.size() < kKnownProcesses) known_.insert(process);
-  if (process == program_) {
-    // The program was simulated so far. Now it is one more process on the real host.
-    if (first) ++processes_;
-  } else if (const auto forked = forked_.find(before); first && forked != forked_.end()) {
-    if (--forked->second == 0) forked_.erase(forked);
-  }
-  if (!InsertBounded(started_, path)) more_started_ = true;
-}
 
 void IsolationRecord::Refuse(Refused kind, const std::string& what, const std::string& by) {
   if (kind == Refused::kConnection || kind == Refused::kFile) ++refused_;
   Refusals& refusals = refusals_[kind];
   ++refusals.count;
-  if (!InsertBounded(refusals.named, std::pair(what, by))) refusals.more = true;
-}
-
-std::string IsolationRecord::Started() const {
-  std::set<std::string> paths = started_;
-  for (const auto& [path, count] : forked_) paths.insert(path);
-  return "started " + std::to_string(processes_) + (processes_ == 1 ? " process" : " processes") +
-         " on the real host: " +
-         List(std::vector<std::string>(paths.begin(), paths.end()), more_started_);
+  if (refusals.named.size() < kDistinct) refusals.named.emplace(what, by);
+  refusals.more = refusals.more || !refusals.named.contains({what, by});
 }
 
 std::vector<std::string> IsolationRecord::Sentences() const {
   std::vector<std::string> sentences;
-  if (processes_ > 0) sentences.push_back(Started());
   for (const auto& [kind, refusals] : refusals_) {
     std::vector<std::string> items;
     for (const auto& [what, by] : refusals.named) {

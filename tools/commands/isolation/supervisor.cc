@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <linux/audit.h>
-#include <sched.h>
 #include <signal.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -66,14 +65,10 @@ Supervisor::Supervisor(std::function<bool(bool start)> serves) : serves_(std::mo
   response_.resize(std::max<size_t>(sizes.seccomp_notif_resp, sizeof(seccomp_notif_resp)));
 }
 
-void Supervisor::Adopt(int listener, pid_t program, bool forks_runs) {
+void Supervisor::Adopt(int listener) {
   Release();
   listener_ = listener;
-  program_ = program;
-  program_began_ = false;
-  forks_runs_ = forks_runs;
   record_ = IsolationRecord();
-  record_.SetProgram(program);
 }
 
 void Supervisor::Release() {
@@ -90,14 +85,10 @@ bool Supervisor::Serve() {
   }
   const auto& call = *reinterpret_cast<const seccomp_notif*>(request_.data());
   Answer answer;
-  pid_t process = 0;
   std::string program;
   try {
     answer = Decide(call);
-    if (answer.why || answer.begins != Answer::Begins::kNothing) {
-      process = ProcessOf(static_cast<pid_t>(call.pid));
-      program = ProgramOf(process);
-    }
+    if (answer.why) program = ProgramOf(ProcessOf(static_cast<pid_t>(call.pid)));
   } catch (const std::exception&) {  // no memory
     answer = {.error = EAGAIN};
   }
@@ -106,21 +97,10 @@ bool Supervisor::Serve() {
   response.error = -answer.error;
   response.flags = answer.error == 0 && !answer.done ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0;
   // If this fails, the call is gone, and what was read may have been another process's.
-  if (ioctl(listener_, SECCOMP_IOCTL_NOTIF_SEND, response_.data()) == 0) {
-    Keep(process, program, answer);
+  if (ioctl(listener_, SECCOMP_IOCTL_NOTIF_SEND, response_.data()) == 0 && answer.why) {
+    record_.Refuse(*answer.why, answer.what, program);
   }
   return true;
-}
-
-void Supervisor::Keep(pid_t process, const std::string& program, const Answer& answer) {
-  if (answer.why) record_.Refuse(*answer.why, answer.what, program);
-  if (answer.begins == Answer::Begins::kProcess) record_.ProcessBegins(program);
-  if (answer.begins != Answer::Begins::kProgram) return;
-  if (process == program_ && !program_began_) {
-    program_began_ = true;
-  } else {
-    record_.ProgramStarts(process, program, answer.what);
-  }
 }
 
 Supervisor::Answer Supervisor::Answer::Refuse(int error, Refused why, std::string what) {
@@ -143,11 +123,6 @@ Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
       return DecideMessages(process, arguments[1], 1, sizeof(msghdr));
     case SYS_sendmmsg:
       return DecideMessages(process, arguments[1], arguments[2] & 0xffffffff, sizeof(mmsghdr));
-    case SYS_fork:
-    case SYS_vfork:
-    case SYS_clone:
-    case SYS_clone3:
-      return DecideNewProcess(call);
     case SYS_execve:
       return DecideExec(process, AT_FDCWD, arguments[0], false);
     case SYS_execveat:
@@ -248,8 +223,7 @@ Supervisor::Answer Supervisor::DecideExec(pid_t process, int folder, uint64_t ad
   // An exec that fails starts nothing. Shells try each folder of PATH.
   if (!IsExecutable(path)) return {};
   if (Is32Bit(path)) return Answer::Refuse(ENOEXEC, Refused::kProgram32, answer.what);
-  answer.begins = Answer::Begins::kProgram;
-  return answer;
+  return {};
 }
 
 // A signal to all processes goes only to those of the run. As in kill(2), the sender gets none.
@@ -261,19 +235,6 @@ Supervisor::Answer Supervisor::DecideSignal(pid_t process, pid_t target, int sig
     if (other != asks) kill(other, signal);
   }
   return {.done = true};
-}
-
-Supervisor::Answer Supervisor::DecideNewProcess(const seccomp_notif& call) {
-  if (forks_runs_ && static_cast<pid_t>(call.pid) == program_) return {};
-  if (call.data.nr == SYS_clone3) {
-    uint64_t flags = 0;  // the first field of clone_args
-    const auto read =
-        ReadMemory(static_cast<pid_t>(call.pid), call.data.args[0], &flags, sizeof flags);
-    if (read == MemoryRead::kOk && (flags & CLONE_THREAD) != 0) return {};
-  }
-  Answer answer;
-  answer.begins = Answer::Begins::kProcess;
-  return answer;
 }
 
 }  // namespace cmapsim::tools

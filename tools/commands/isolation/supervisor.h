@@ -2,7 +2,7 @@
 // would reach a real corosync, and keeps a record.
 //
 //   Supervisor supervisor;
-//   supervisor.Adopt(listener, pid);               // of a program that is about to be executed
+//   supervisor.Adopt(listener);                    // of a program that is about to be executed
 //   while (...) {                                   // poll(2): supervisor.listener() is readable
 //     supervisor.Serve();
 //   }
@@ -34,10 +34,8 @@ class Supervisor {
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
 
-  // Takes over the listener and begins a new record. The first exec of `program` is not recorded,
-  // because it only starts the program. With `forks_runs`, the processes that the program makes
-  // itself are not recorded either.
-  void Adopt(int listener, pid_t program, bool forks_runs = false);
+  // Takes over the listener and begins a new record.
+  void Adopt(int listener);
   void Release();
   [[nodiscard]] int listener() const { return listener_; }
 
@@ -52,8 +50,6 @@ class Supervisor {
     int error = 0;  // 0: the call passes
     std::optional<Refused> why = {};
     std::string what = {};
-    // Recorded only when the answer has arrived, because an interrupted call comes again.
-    enum class Begins { kNothing, kProcess, kProgram } begins = Begins::kNothing;
     bool done = false;  // the supervisor has carried out the call, so the kernel does not
 
     static Answer Refuse(int error, Refused why, std::string what);
@@ -66,14 +62,9 @@ class Supervisor {
   [[nodiscard]] Answer DecideFile(pid_t process, int folder, uint64_t path, bool follow);
   [[nodiscard]] Answer DecideExec(pid_t process, int folder, uint64_t path, bool empty_path);
   [[nodiscard]] static Answer DecideSignal(pid_t process, pid_t target, int signal);
-  [[nodiscard]] Answer DecideNewProcess(const seccomp_notif& call);
-  void Keep(pid_t process, const std::string& program, const Answer& answer);
 
   std::function<bool(bool start)> serves_;
   int listener_ = -1;
-  pid_t program_ = 0;
-  bool program_began_ = false;
-  bool forks_runs_ = false;
   std::string shm_;  // /dev/shm without symbolic links
   std::vector<std::byte> request_;
   std::vector<std::byte> response_;

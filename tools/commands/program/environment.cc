@@ -2,25 +2,16 @@
 
 #include <cstdlib>
 #include <map>
-#include <utility>
 
 #include "sim/core/words.h"
 
 namespace cmapsim::inline tools {
-namespace {
-
-constexpr const char* kPreload = "LD_PRELOAD";
-
-}  // namespace
 
 ErrorOr<std::string> ReadVariable(const std::string& text) {
   const size_t end = text.find('=');
   const std::string name = text.substr(0, end);
   if (name.empty()) {
     return Error("--env=" + text + ": has no name; expected NAME=VALUE, or NAME alone");
-  }
-  if (name == "CMAPSIM_RUN") {
-    return Error("--env=" + text + ": this name is cmapsim's own; expected another");
   }
   if (end != text.npos) return text;
   const char* const value = std::getenv(name.c_str());
@@ -29,11 +20,9 @@ ErrorOr<std::string> ReadVariable(const std::string& text) {
                " is not set here; expected NAME=VALUE, or the name of a variable that is");
 }
 
-std::vector<std::string> ProgramEnvironment(const std::string& preload,
-                                            const std::vector<std::string>& added,
-                                            std::vector<std::string> own) {
+std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& added) {
   std::map<std::string, std::string> variables = {
-      {"LC_ALL", "C"}, {"TZ", "UTC"}, {"LD_BIND_NOW", "1"}, {kPreload, ""}};
+      {"LC_ALL", "C"}, {"TZ", "UTC"}, {"LD_BIND_NOW", "1"}};
   // Python's caches would make a second run differ from the first, and they have virtual times.
   variables["PYTHONDONTWRITEBYTECODE"] = "1";
   // A program needs these to find other programs and the user's files. The sanitizers' variables
@@ -46,8 +35,7 @@ std::vector<std::string> ProgramEnvironment(const std::string& preload,
     const size_t end = variable.find('=');
     variables[variable.substr(0, end)] = variable.substr(end + 1);
   }
-  std::string& libraries = variables[kPreload];
-  libraries = preload + (libraries.empty() ? "" : ":") + libraries;
+  std::vector<std::string> own;
   for (const auto& [name, value] : variables) {
     own.push_back(std::string(name).append("=").append(value));
   }

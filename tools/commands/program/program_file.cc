@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <cstring>
 #include <string_view>
@@ -67,7 +66,7 @@ bool IsStatic(std::string_view head, const Elf64_Ehdr& elf) {
   return true;
 }
 
-ErrorOr<void> CheckElf(std::string_view head, bool preloads) {
+ErrorOr<bool> CheckElf(std::string_view head) {
   Elf64_Ehdr elf = {};
   std::memcpy(&elf, head.data(), std::min(sizeof elf, head.size()));
   // The machine has the same offset in 32-bit and 64-bit files.
@@ -78,16 +77,7 @@ ErrorOr<void> CheckElf(std::string_view head, bool preloads) {
   if (elf.e_type != ET_EXEC && elf.e_type != ET_DYN) {
     return Error("is no program: expected an executable file");
   }
-  if (!preloads || !IsStatic(head, elf)) return {};
-  // Go's programs have a note with this name near the beginning.
-  if (head.find(std::string_view("Go\0\0", 4)) != head.npos) {
-    return Error(
-        "looks like Go, whose programs make their system calls without the C library; the "
-        "virtual host only runs programs that use it");
-  }
-  return Error(
-      "is statically linked, and the virtual host is a library that is preloaded; link it "
-      "dynamically");
+  return !IsStatic(head, elf);
 }
 
 // Whether the program is set-user-ID or set-group-ID. Nothing can be preloaded into it (ld.so(8)).
@@ -100,29 +90,9 @@ bool TakesOtherRights(const std::string& path) {
 
 }  // namespace
 
-bool IsShell(const std::string& path) {
-  const std::string head = HeadOf(path);
-  std::string name = ProgramOfEnv(path);
-  if (name.empty()) name = head.starts_with("#!") ? InterpreterOf(head) : path;
-  name.erase(0, name.rfind('/') + 1);
-  return name == "sh" || name == "bash" || name == "dash" || name == "ksh" || name == "zsh";
-}
-
-std::string ProgramOfEnv(const std::string& path) {
-  const std::string head = HeadOf(path);
-  if (!head.starts_with("#!")) return {};
-  std::string_view line(head);
-  line = line.substr(2, line.find('\n') - 2);
-  const size_t env = line.find("/env ");
-  if (env == line.npos) return {};
-  line.remove_prefix(std::min(line.find_first_not_of(' ', env + 4), line.size()));
-  // Does not handle options and variables of env.
-  return line.find_first_of(" \t=-") == line.npos ? std::string(line) : std::string();
-}
-
-ErrorOr<void> CheckProgramFile(const std::string& path, bool preloads) {
+ErrorOr<bool> TakesPreload(const std::string& path) {
   // The dynamic linker itself is static, but it still preloads libraries.
-  if (path.substr(path.rfind('/') + 1).starts_with("ld-linux")) return {};
+  if (path.substr(path.rfind('/') + 1).starts_with("ld-linux")) return true;
   std::string file = path;
   for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
     const std::string head = HeadOf(file);
@@ -133,17 +103,17 @@ ErrorOr<void> CheckProgramFile(const std::string& path, bool preloads) {
                      "is set-user-ID or set-group-ID, and cmapsim cannot give it these rights; run "
                      "a copy without that");
       }
-      if (auto fits = CheckElf(head, preloads); !fits) return Error(whose + fits.error());
-      return {};
+      const auto takes = CheckElf(head);
+      return takes ? takes : Error(whose + takes.error());
     }
-    if (!head.starts_with("#!")) return {};  // execve(2) decides
+    if (!head.starts_with("#!")) return true;  // execve(2) decides
     file = InterpreterOf(head);
     if (access(file.c_str(), X_OK) != 0) {
       return Error("is a script whose interpreter " + file +
                    " is not there; install it, or mend the line");
     }
   }
-  return {};
+  return true;
 }
 
 }  // namespace cmapsim::tools

@@ -67,23 +67,12 @@ ProgramKind KindOf(const std::string& path) {
   ProgramKind kind;
   kind.has_tests = Has(sections.names, ".cmapsim.tests");  // testing/client.c
   kind.seeks_leaks = has("__asan_init") || has("__lsan_init");
-  if (Has(sections.names, ".go.buildinfo") || Has(sections.names, ".note.go.buildid")) {
-    kind.refusal =
-        "looks like Go, whose programs make their system calls without the C library; "
-        "the virtual host can only run programs that use it";
-  } else if (has("__tsan_init")) {
-    kind.refusal =
-        "is built with -fsanitize=thread, which watches the kernel's threads, and on the virtual "
-        "host one thread runs at a time; build it without, or with -fsanitize=address,undefined";
-  } else if (has("__msan_init")) {
-    kind.refusal =
-        "is built with -fsanitize=memory, which does not see what the virtual host writes; build "
-        "it without, or with -fsanitize=address,undefined";
-  } else if (const std::string library = LibraryIn(sections.strings, "libasan.so.");
-             !library.empty()) {
-    // AddressSanitizer's library must be loaded first.
-    kind.preload_first = library + " ";
-  }
+  kind.is_uncounted = Has(sections.names, ".go.buildinfo") ||
+                      Has(sections.names, ".note.go.buildid") || has("__tsan_init") ||
+                      has("__msan_init");
+  // AddressSanitizer's library must be loaded first.
+  const std::string library = LibraryIn(sections.strings, "libasan.so.");
+  if (!library.empty()) kind.preload_first = library + " ";
   return kind;
 }
 

@@ -1,7 +1,6 @@
-// What the virtual host must know about a program's file before the program starts.
+// What cmapsim must know about a program's file before the program starts.
 //
 //   const ProgramKind kind = KindOf("/usr/bin/daemon");
-//   if (!kind.refusal.empty()) ...            // "is built with -fsanitize=thread, ..."
 //   preload = kind.preload_first + preload;   // "libasan.so.8 "
 #pragma once
 
@@ -10,12 +9,11 @@
 namespace cmapsim::inline tools {
 
 struct ProgramKind {
-  // Libraries that the dynamic linker must load before the virtual host, each with a space behind
+  // Libraries that the dynamic linker must load before ours, each with a space behind
   // it.
   std::string preload_first;
-  // Why the virtual host cannot run the program, and what to do instead. Empty if no reason is
-  // known.
-  std::string refusal;
+  // It is in Go, or has the thread or memory sanitizer: no call of it can be interposed.
+  bool is_uncounted = false;
   // The program consists of tests, and each has a world of its own (cmapsim/test.h).
   bool has_tests = false;
   bool seeks_leaks = false;  // it has LeakSanitizer

@@ -14,10 +14,7 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/program/program_file.h"
-#include "tools/commands/program/program_kind.h"
 #include "tools/commands/program/run_bounds.h"
-#include "tools/commands/runfiles.h"
 #include "tools/commands/target/identity.h"
 
 namespace cmapsim::inline tools {
@@ -48,55 +45,13 @@ ErrorOr<ServedBounds> BoundsOf(const ProgramLine& options) {
   return bounds;
 }
 
-ErrorOr<ProgramOptions> OptionsOf(const std::vector<std::string>& words) {
-  const auto preload = FindPreload();
-  if (!preload) return Error(preload.error());
-  const auto program = FindProgram(words.front());
-  if (!program) return Error(program.error());
-  ProgramOptions options;
-  options.preload = *preload;
-  options.program = *program;
-  options.arguments.assign(words.begin() + 1, words.end());
-  if (const std::string name = ProgramOfEnv(*program); !name.empty()) {
-    if (const auto interpreter = FindProgram(name)) {
-      options.arguments.insert(options.arguments.begin(), *program);
-      options.program = *interpreter;
-    }
-  }
-  return options;
-}
-
-// Whether it is known beforehand that the virtual host cannot run the program.
-bool NeedsWorld(const ProgramSearch& search) {
-  const ProgramLine& options = search.options;
-  const auto names_process = [](const Fault& fault) { return fault.process[0] != '\0'; };
-  const bool names_corosync = !(options.corosync.build + options.corosync.configuration).empty();
-  return options.world || names_corosync || IsShell(search.path) ||
-         !CheckProgramFile(search.path) || !KindOf(search.path).refusal.empty() ||
-         std::ranges::any_of(search.plan.faults, names_process);
-}
-
 void Say(const ProgramSearch& search, const std::string& sentence) {
   Inform("cmapsim: " + search.command.Name() + ": " + sentence);
 }
 
 void TellOfProgram(const ProgramSearch& search, const Baseline& baseline) {
   for (const std::string& sentence : baseline.told) Say(search, sentence);
-  if (search.programs.empty()) {
-    if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
-    return;
-  }
-  SnapshotProgram& program = *search.programs.front();
-  const std::string& obstacle = program.where().obstacle;
-  // A note about the program says so.
-  const bool never_calls =
-      obstacle == kNeverThere && search.options.snapshot == ProgramLine().snapshot;
-  if (const std::string why = program.WhyNoFork(); !why.empty()) {
-    Say(search, why + ", so that it was started for each run, which takes longer");
-  } else if (!obstacle.empty() && !never_calls) {
-    Say(search, "no run began at " + search.options.snapshot + ", but all at main: " + obstacle);
-  }
-  for (const std::string& sentence : program.Close()) Say(search, sentence);
+  if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
 }
 
 // The command that repeats this search from any folder.
@@ -121,7 +76,7 @@ std::string CommandOf(const ProgramSearch& search) {
   add_all("--ignore", options.expectations.ignored);
   add("--check", options.expectations.check);
   if (options.unfair) command += " --unfair";
-  command += search.command.search_words;
+  command += search.command.run_words;
   const ProgramLine usual;
   add("--for", options.duration);
   if (options.snapshot != usual.snapshot) add("--snapshot", options.snapshot);
@@ -170,8 +125,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
       .TypeName("FILE");
   line.AddFlag("--unfair", options.unfair,
                "Of a program: also faults that no correct kernel and service show");
-  line.AddFlag("--world", options.world,
-               "Of a program: run it in worlds, as one with children, which takes longer");
+  line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", options.known,
@@ -205,27 +159,8 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
 
 std::vector<ProgramRunner*> ProgramSearch::runners() const {
   std::vector<ProgramRunner*> all;
-  for (const auto& program : programs) all.push_back(program.get());
   for (const auto& world : worlds) all.push_back(world.get());
   return all;
-}
-
-ErrorOr<void> MoveIntoWorlds(ProgramSearch& search) {
-  const ProgramLine& options = search.options;
-  search.programs.clear();
-  const auto bounds = BoundsOf(options);
-  if (!bounds) return Error(bounds.error());
-  const auto prepared =
-      PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
-  if (!prepared) return Error(prepared.error());
-  auto worlds = MakeWorldPrograms(*prepared, search.jobs, *bounds, options.snapshot);
-  if (!worlds) return Error(worlds.error());
-  search.worlds = std::move(*worlds);
-  for (const std::string& sentence : prepared->told) Say(search, sentence);
-  search.command.run_words = options.corosync.Words();
-  search.command.search_words = (options.world ? " --world" : "") + options.corosync.Words();
-  search.baseline.real_corosync = prepared->corosync != nullptr;
-  return {};
 }
 
 ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const ProgramLine& options,
@@ -243,7 +178,6 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   search.command = {
       options.program.front(), {options.program.begin() + 1, options.program.end()}, OwnCommand()};
   search.path = *file;
-  search.jobs = jobs;
   for (const auto& [option, path] :
        {std::pair("--junit", options.junit), {"--json", options.json}}) {
     auto can = CheckOutput(option, path, {options.plan, options.expectations.file});
@@ -277,17 +211,15 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
     return Error(changed.error());
   }
-  if (NeedsWorld(search)) {
-    if (auto moved = MoveIntoWorlds(search); !moved) return Error(moved.error());
-    return search;
-  }
-  const auto of_program = OptionsOf(options.program);
-  if (!of_program) return Error(of_program.error());
-  auto programs = ServePrograms(*of_program, jobs, *bounds, options.snapshot);
-  if (!programs) return Error(programs.error());
-  search.programs = std::move(*programs);
-  search.programs.front()->SeekChildren();
-  search.command.run_words = " --virtual-host";
+  const auto prepared =
+      PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
+  if (!prepared) return Error(prepared.error());
+  auto worlds = MakeWorldPrograms(*prepared, jobs, *bounds, options.snapshot);
+  if (!worlds) return Error(worlds.error());
+  search.worlds = std::move(*worlds);
+  for (const std::string& sentence : prepared->told) Say(search, sentence);
+  search.command.run_words = options.corosync.Words();
+  search.baseline.real_corosync = prepared->corosync != nullptr;
   return search;
 }
 

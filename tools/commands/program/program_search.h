@@ -4,7 +4,7 @@
 //   ProgramLine line;
 //   AddProgramOptions(sweep, line);
 //   auto search = PrepareProgramSearch("sweep", line, jobs);   // while the command has one thread
-//   auto found = SearchProgram(*search, [&](const auto& runners) { ... search->baseline ... });
+//   auto found = SweepProgram(search->plan, search->runners(), ...);
 //   return TellFindings(*search, std::move(found), folder);
 #pragma once
 
@@ -20,7 +20,6 @@
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/search/expectation_options.h"
-#include "tools/commands/search/snapshot_program.h"
 #include "tools/commands/world/world_program.h"
 
 namespace cmapsim::inline tools {
@@ -41,7 +40,6 @@ struct ProgramLine {
   std::string json;
   RealCorosyncOptions corosync;
   bool unfair = false;
-  bool world = false;
 };
 
 void AddProgramOptions(CommandLine& line, ProgramLine& options);
@@ -55,10 +53,7 @@ struct ProgramSearch {
   Plan plan;
   BaselineOptions baseline;
   KnownFindings known;
-  // One of these is empty: runs are on the virtual host, or in worlds.
-  std::vector<std::unique_ptr<SnapshotProgram>> programs;
   std::vector<std::unique_ptr<WorldProgram>> worlds;
-  int jobs = 1;
   Nanos for_ns = 0;  // real time for all; 0: no bound
 
   [[nodiscard]] std::vector<ProgramRunner*> runners() const;
@@ -69,18 +64,6 @@ using PlanChange = std::function<ErrorOr<void>(Plan& plan)>;
 [[nodiscard]] ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name,
                                                           const ProgramLine& options, int jobs,
                                                           const PlanChange& change = {});
-
-// Moves the search from the virtual host into worlds.
-[[nodiscard]] ErrorOr<void> MoveIntoWorlds(ProgramSearch& search);
-
-// Returns what `find` makes of the runners. Begins again in worlds if the program has children.
-template <typename Find>
-auto SearchProgram(ProgramSearch& search, Find find) -> decltype(find(search.runners())) {
-  auto found = find(search.runners());
-  if (found || found.error() != kHasChildren) return found;
-  if (auto moved = MoveIntoWorlds(search); !moved) return Error(moved.error());
-  return find(search.runners());
-}
 
 struct ProgramFindings {
   std::string head;  // the first lines of the report

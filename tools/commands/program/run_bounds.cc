@@ -7,8 +7,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/yaml/duration_problem.h"
 #include "sim/trace/ending.h"
+#include "sim/world/world.h"
 #include "tools/commands/exit_status.h"
-#include "tools/commands/program/program_watch.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -20,8 +20,6 @@ constexpr uint64_t kDefaultCallLimit = 20'000'000;
 constexpr Nanos kDefaultCpuLimit = 60 * kSecond;
 constexpr Nanos kDefaultRealLimit = 600 * kSecond;
 constexpr uint64_t kDefaultOutputLimit = uint64_t{1} << 30;
-// What each interposed call of a program costs in virtual time.
-constexpr Nanos kProgramCall = kMicrosecond;
 
 constexpr std::pair<std::string_view, int> kUnits[] = {{"GiB", 30}, {"MiB", 20}, {"KiB", 10}};
 
@@ -58,7 +56,7 @@ std::string ExplainLimit(const ProgramRun& run, const RunBounds& bounds) {
            "; --output-limit=SIZE sets another bound, 0 none";
   }
   if (run.ending.ends_with("processes")) {
-    return "it and its children were more than " + std::to_string(bounds.most_processes) +
+    return "it and its children were more than " + std::to_string(kMostThreads) +
            " processes at once";
   }
   if (run.ending.ends_with("cpu-time")) {
@@ -70,15 +68,9 @@ std::string ExplainLimit(const ProgramRun& run, const RunBounds& bounds) {
          "bound, 0 none, and --until=DURATION ends the run sooner";
 }
 
-// Whether a signal stopped the program: "deadlock SIGSTOP" on the virtual host, "hang SIGSTOP" on
-// the real one.
-bool IsStopped(const ProgramRun& run) {
-  return (Is(run, EndingKind::kDeadlock) || Is(run, EndingKind::kHang)) &&
-         run.ending.find(" SIG") != run.ending.npos;
-}
-
 std::string ExplainKind(const ProgramRun& run, const RunBounds& bounds, bool has_plan) {
-  if (IsStopped(run)) return "it was stopped, and nobody sends it SIGCONT";
+  if (Is(run, EndingKind::kDeadlock) && run.ending.find(" SIG") != run.ending.npos)
+    return "it was stopped, and nobody sends it SIGCONT";
   if (run.ending == "crash SIGKILL") {
     return "it was killed: by itself, by a process that it has started, by the plan, or from "
            "outside";
@@ -95,7 +87,7 @@ std::string ExplainKind(const ProgramRun& run, const RunBounds& bounds, bool has
            std::to_string(bounds.call_limit) + "; --call-limit=N sets another bound, 0 none";
   }
   if (Is(run, EndingKind::kLivelock)) return "it starts processes without end";
-  if (Is(run, EndingKind::kHang)) return "it sleeps where the virtual host does not see it";
+  if (Is(run, EndingKind::kHang)) return "it sleeps where its world does not see it";
   if (Is(run, EndingKind::kUntil)) return ExplainUntil(bounds);
   if (Is(run, EndingKind::kLimit)) return ExplainLimit(run, bounds);
   return {};
@@ -167,26 +159,11 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
   return bounds;
 }
 
-void SetBounds(const RunBounds& bounds, Plan& plan, ProgramOptions& program) {
-  if (plan.horizon_ns == 0) plan.horizon_ns = std::max(kDefaultUntil, bounds.until_ns);
-  if (!plan.clock_reading_ns) plan.clock_reading_ns = kProgramCall;
-  program.until_ns = bounds.until_ns;
-  program.until_asked = bounds.until_by == UntilBy::kUser;
-  program.call_limit = bounds.call_limit;
-  program.cpu_limit_ns = bounds.cpu_limit_ns;
-  program.real_limit_ns = bounds.real_limit_ns;
-  program.output_limit = bounds.output_limit;
-}
-
 std::string ExplainEnding(const ProgramRun& run, const RunBounds& bounds, bool has_plan) {
   std::string why = ExplainKind(run, bounds, has_plan);
   if (run.in_exit) {
     why.insert(
         0, why.empty() ? "in an exit handler or destructor" : "in an exit handler or destructor; ");
-  }
-  if (run.output_unseen) {
-    why += why.empty() ? "" : "; ";
-    why += "its output had no bound: /proc/PID/io does not say how much a process writes here";
   }
   return why;
 }

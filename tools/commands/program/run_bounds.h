@@ -3,8 +3,6 @@
 //   BoundOptions options;
 //   AddBoundOptions(*run, options);  // --until, --call-limit, --cpu-limit, ...
 //   const auto bounds = BoundsOf(options, plan, real_time);      // the error names the option
-//   SetBounds(*bounds, plan, of_program);
-//   ... RunProgram(plan, of_program) ...
 //   ExplainEnding(run, *bounds, has_plan);                       // for the last line
 //   return StatusOfEnding(run, *bounds);
 #pragma once
@@ -18,8 +16,7 @@
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
 #include "tools/commands/command_line.h"
-#include "tools/commands/program/program_process.h"
-#include "tools/commands/program/program_watch.h"
+#include "tools/commands/program/program_run.h"
 
 namespace cmapsim::inline tools {
 
@@ -44,15 +41,10 @@ struct RunBounds {
   Nanos cpu_limit_ns = 0;     // without a call; 0: none
   Nanos real_limit_ns = 0;    // 0: none
   uint64_t output_limit = 0;  // bytes; 0: none
-  size_t most_processes = kMostProcesses;
 };
 
 [[nodiscard]] ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan,
                                           bool real_time);
-
-// Also sets defaults that differ between programs and a plan's client: the horizon, and the virtual
-// time that a call takes.
-void SetBounds(const RunBounds& bounds, Plan& plan, ProgramOptions& program);
 
 // Explains the ending. Empty if the ending needs no explanation.
 [[nodiscard]] std::string ExplainEnding(const ProgramRun& run, const RunBounds& bounds,

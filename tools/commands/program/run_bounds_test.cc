@@ -34,21 +34,6 @@ TEST(RunBounds, HaveNoDefaultForRealTimeWithRealTime) {
   EXPECT_EQ(BoundsOf({.real_limit = "5s"}, Plan(), true)->real_limit_ns, 5 * kSecond);
 }
 
-TEST(RunBounds, UntilSetsTheHorizonUnlessThePlanNamesOne) {
-  ProgramOptions program;
-  Plan plan;
-  SetBounds(*BoundsOf({.until = "60d"}, plan, false), plan, program);
-  EXPECT_EQ(plan.horizon_ns, 60 * kDay);
-  EXPECT_TRUE(program.until_asked);
-  EXPECT_EQ(plan.clock_reading_ns, kMicrosecond);
-  Plan named;
-  named.horizon_ns = kHour;
-  named.clock_reading_ns = 0;
-  SetBounds(*BoundsOf({.until = "2h"}, named, false), named, program);
-  EXPECT_EQ(named.horizon_ns, kHour);
-  EXPECT_EQ(named.clock_reading_ns, 0);
-}
-
 int StatusOf(const std::string& ending, UntilBy by = UntilBy::kDefault) {
   ProgramRun run;
   run.ending = ending;

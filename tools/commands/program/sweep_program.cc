@@ -133,15 +133,8 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
                    .last_new = state.last_new});
     return !Interrupted() && (most == 0 || screen.Seconds() < most);
   };
-  auto report = SearchProgram(*search, [&](const std::vector<ProgramRunner*>& runners) {
-    return SweepProgram(search->plan, runners, sweep, go_on);
-  });
+  auto report = SweepProgram(search->plan, search->runners(), sweep, go_on);
   screen.End();
-  if (!report && !search->programs.empty()) {
-    for (const std::string& sentence : search->programs.front()->Close()) {
-      Inform("cmapsim: " + sentence);
-    }
-  }
   if (!report) return Error(search->command.Text() + ": " + report.error());
   const SweepCounts& counts = report->singles;
   std::string head;

@@ -13,7 +13,7 @@
 #include "sim/core/process/process.h"
 #include "sim/world/guest/guest_world.h"
 #include "tools/commands/program/program_kind.h"
-#include "tools/commands/program/program_process.h"
+#include "tools/commands/program/program_run.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -79,8 +79,7 @@ ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
   start.program = tests.program;
   start.arguments = WithName(tests);
   start.variables = EnvironmentOf(tests);
-  start.forks_runs = true;
-  if (const auto pid = isolation.Start(start); !pid) return Error(pid.error());
+  if (const auto begun = isolation.Start(start); !begun) return Error(begun.error());
   IsolatedEnd end;
   static_cast<void>(isolation.Ended(end, -1));
   if (auto ran = CheckStarted(tests.program, end); !ran) return Error(ran.error());

@@ -4,8 +4,8 @@
 
 #include <vector>
 
+#include "conformance/targets/memory_file.h"
 #include "sim/core/process/process.h"
-#include "tools/commands/program/served_program.h"
 
 namespace cmapsim::inline tools {
 namespace {

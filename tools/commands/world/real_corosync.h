@@ -1,4 +1,4 @@
-// The real corosync as the service of a world: `run --world --corosync[=BUILD] [--config=FILE]`.
+// The real corosync as the service of a world: `run --corosync[=BUILD] [--config=FILE]`.
 //
 //   auto corosync = FindRealCorosync({.build = "/home/me/corosync", .configuration = "a.conf"});
 //   corosync->PutInto(world, folder);        // before the world begins

@@ -1,32 +1,13 @@
 #include "tools/commands/world/run_world.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "tools/commands/program/environment.h"
 #include "tools/commands/program/program_file.h"
 #include "tools/commands/program/program_kind.h"
-#include "tools/commands/program/program_process.h"
+#include "tools/commands/program/program_run.h"
 
 namespace cmapsim::inline tools {
-namespace {
-
-// LeakSanitizer stops the threads of its process by ptrace, which a world refuses.
-std::vector<std::string> EnvironmentOf(const std::vector<std::string>& added) {
-  std::vector<std::string> variables = ProgramEnvironment({}, added, {});
-  std::erase(variables, "LD_PRELOAD=");
-  const auto options = std::find_if(variables.begin(), variables.end(), [](const auto& variable) {
-    return variable.starts_with("LSAN_OPTIONS=");
-  });
-  if (options != variables.end()) {
-    *options += ":detect_leaks=0";
-  } else {
-    variables.emplace_back("LSAN_OPTIONS=detect_leaks=0");
-  }
-  return variables;
-}
-
-}  // namespace
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddFlag("--corosync", options.build, kMachinesCorosync,
@@ -48,24 +29,20 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
   }
   const auto program = FindExecutable(options.program.front());
   if (!program) return Error(program.error());
-  if (auto fits = CheckProgramFile(*program, false); !fits) {
-    return Error(*program + " " + fits.error());
-  }
+  const auto takes = TakesPreload(*program);
+  if (!takes) return Error(*program + " " + takes.error());
   const ProgramKind kind = KindOf(*program);
-  if (!kind.refusal.empty() || !CheckProgramFile(*program)) {
+  if (kind.is_uncounted || !*takes) {
     prepared.told.push_back(
         *program +
         " is static, in Go, or has the thread or memory sanitizer: host.* faults "
         "do not strike its calls, and traces do not show them");
   }
-  prepared.has_sanitizer = kind.seeks_leaks || !kind.refusal.empty();
-  if (kind.seeks_leaks) {
-    prepared.told.emplace_back("LeakSanitizer is off in a world; it works with --virtual-host");
-  }
+  prepared.has_sanitizer = kind.seeks_leaks || kind.is_uncounted;
   prepared.start = {.plan = plan,
                     .program = *program,
                     .arguments = options.program,
-                    .variables = EnvironmentOf(options.variables),
+                    .variables = ProgramEnvironment(options.variables),
                     .bounds = {},
                     .corosync = prepared.corosync.get(),
                     .own_input = !options.plan_file.empty()};

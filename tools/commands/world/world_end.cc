@@ -62,10 +62,10 @@ void ReadNotes(const World& world, WorldRun& ended) {
     std::string_view rest = line;
     const std::string_view word = TakeTo(rest, " ");
     if (word == "told") add(ended.run.told, std::string(rest));
-    if (word == "refused") add(ended.run.real_calls, "connect " + std::string(rest));
+    if (word == "refused") add(ended.run.refused, std::string(rest));
     ended.notes.append(line).append("\n");
   }
-  if (state.tracks && state.has_events && !state.dispatches) add(ended.run.real_calls, "events");
+  ended.run.missed_events = state.tracks && state.has_events && !state.dispatches;
   ended.notes += "blocks " + std::to_string(state.blocks) + "\n";
   constexpr int kLastPlainSignal = 31;  // the next two are the C library's
   for (int signal = 1; signal <= kLastPlainSignal; ++signal) {

@@ -24,7 +24,6 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
-#include "tools/commands/program/served_program.h"
 #include "tools/commands/search/written_files.h"
 #include "tools/commands/world/run_world.h"
 #include "tools/commands/world/world_run.h"
@@ -32,6 +31,14 @@
 namespace cmapsim::inline tools {
 
 inline constexpr char kFirstCmapCall[] = "first-cmap-call";
+
+// Of one run.
+struct ServedBounds {
+  int64_t cpu_seconds = 2;
+  int64_t real_seconds = 60;
+  int64_t output_bytes = 16 << 20;
+  int64_t memory_bytes = int64_t{2} << 30;
+};
 
 class WorldProgram : public ProgramRunner {
  public:

@@ -18,7 +18,7 @@
 #include "sim/plan/plan.h"
 #include "sim/world/making/new_world.h"
 #include "tools/commands/isolation/isolation.h"
-#include "tools/commands/program/program_process.h"
+#include "tools/commands/program/program_run.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/world/real_corosync.h"
 #include "tools/commands/world/world_folder.h"
@@ -55,7 +55,7 @@ struct WorldStart {
 struct WorldRun {
   ProgramRun run;
   std::string log;    // a line for each system call
-  std::string notes;  // as in sim/program/run_notes.h, without keys and trackers
+  std::string notes;  // as in sim/world/program_state.h, without keys and trackers
   int crash = 0;      // the signal by which a process of the program has crashed first
   Obstacle obstacle = {};
 };

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/targets/live/real_time/client_watch.h"
-#include "sim/host/machine/caller.h"
+#include "sim/calls/counted/live_client.h"
 #include "sim/sandbox/processes.h"
 
 namespace cmapsim::inline targets {

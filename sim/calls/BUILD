@@ -1,0 +1,25 @@
+load("//tools/bazel:room.bzl", "cc_library", "cc_room", "cc_room_tests")
+
+cc_room(
+    name = "calls",
+    apart = ["forked_children.cc"],
+    without = ["composed/*.cc"],
+    deps = [
+        "//sim/client",
+        "@system//:dl",
+    ],
+)
+
+# It defines names of the C library. They are there to interpose: nobody else refers to them.
+cc_library(
+    name = "composed",
+    srcs = glob(["composed/*.cc"]),
+    # With -c opt, and with some distributions' compilers, the C library's headers have inline
+    # versions of these functions: there vsyslog is a call of __vsyslog_chk.
+    copts = ["-U_FORTIFY_SOURCE"],
+    visibility = ["//visibility:public"],
+    deps = [":calls"],
+    alwayslink = 1,
+)
+
+cc_room_tests(deps = [":calls"])

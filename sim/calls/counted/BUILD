@@ -1,0 +1,33 @@
+load("//tools/bazel:room.bzl", "cc_library", "cc_room")
+
+DEFINITIONS = [
+    "descriptors.cc",
+    "memory.cc",
+    "paths.cc",
+    "rows.cc",
+    "waits.cc",
+]
+
+cc_room(
+    name = "counted",
+    without = DEFINITIONS,
+    deps = [
+        "//sim/calls",
+        "//sim/world",
+    ],
+)
+
+# A process that links these has them in place of the C library's own. See //sim/calls:composed.
+cc_library(
+    name = "definitions",
+    srcs = DEFINITIONS,
+    # A program may have a malloc of its own: no call of ours is bound to ours when it is compiled.
+    apart = ["memory.cc"],
+    copts = ["-U_FORTIFY_SOURCE"],
+    visibility = ["//visibility:public"],
+    deps = [
+        ":counted",
+        "//sim/calls:composed",
+    ],
+    alwayslink = 1,
+)

@@ -1,0 +1,73 @@
+// What a counted call does before and after the C library's function. Most calls are a row of
+// counted.inc, and need none of this by hand.
+//
+//   extern "C" ssize_t write(int fd, const void* bytes, size_t size) {
+//     return OnDescriptor(LibcCall::write, fd,
+//                         [&](size_t most) { return Real().write(fd, bytes, min(size, most)); });
+//   }
+//
+// A fault can cut a call short, so the function gets the number of bytes that it may move.
+#pragma once
+
+#include <cerrno>
+#include <cstddef>
+#include <cstdint>
+
+#include "sim/calls/counted/live_client.h"
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
+#include "sim/calls/virtual_path.h"
+
+namespace cmapsim::inline calls {
+
+inline constexpr size_t kNoLimit = SIZE_MAX;
+
+// `argument` is for the trace: a number or a path. Null: it shows none.
+template <typename RealCall, typename Argument = int64_t>
+auto Counted(LibcCall id, RealCall real, const Argument* argument = nullptr) {
+  if (!InClient()) return real(kNoLimit);
+  const Struck struck = CountRealCall(id);
+  decltype(real(kNoLimit)) result = 0;
+  if (struck.error != 0) {
+    errno = struck.error;
+    result = static_cast<decltype(result)>(-1);
+  } else if (!struck.end) {
+    result = real(struck.Most(kNoLimit));
+  }
+  if (InWorld()) {
+    const auto told = static_cast<int64_t>(result);
+    NoteRealCall(id, argument, told == -1 ? -errno : told);
+  }
+  return result;
+}
+
+template <typename RealCall>
+auto Always(LibcCall id, int64_t argument, RealCall real) {
+  return Counted(id, real, &argument);
+}
+
+template <typename RealCall>
+auto OnDescriptor(LibcCall id, int fd, RealCall real) {
+  return InWorld() && !IsCounted(fd) ? real(kNoLimit) : Always(id, fd, real);
+}
+
+// Whether client code runs and the path is virtual. `at` gets its plain form.
+[[nodiscard]] bool IsCountedPath(int folder, const char* path, VirtualPath& at);
+
+template <typename RealCall>
+int OnPath(LibcCall id, int folder, const char* path, RealCall real) {
+  VirtualPath at;
+  return IsCountedPath(folder, path, at) ? Counted(id, real, at.text) : real(kNoLimit);
+}
+
+// A call that returns its error and leaves errno alone, as the functions of pthreads do.
+template <typename RealCall>
+int OnThreads(LibcCall id, RealCall real) {
+  if (!InClient()) return real();
+  const int struck = CountRealCall(id).error;
+  const int error = struck != 0 ? struck : real();
+  if (InWorld()) NoteRealCall(id, kNoArgument, error);
+  return error;
+}
+
+}  // namespace cmapsim::inline calls

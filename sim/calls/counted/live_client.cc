@@ -1,0 +1,103 @@
+#include "sim/calls/counted/live_client.h"
+
+#include <poll.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <ctime>
+#include <utility>
+
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/counted/world_client.h"
+
+namespace cmapsim::inline calls {
+namespace {
+
+volatile sig_atomic_t g_wait_ended = 0;
+
+void AwaitReply(int fd) {
+  constexpr int kLongestMs = 50;
+  const int before = errno;
+  struct pollfd reply = {fd, POLLIN, 0};
+  Real().poll(&reply, 1, kLongestMs);
+  errno = before;
+}
+
+}  // namespace
+
+void DelayReally(Nanos delay_ns) {
+  struct timespec left = {delay_ns / kSecond, delay_ns % kSecond};
+  while (Real().nanosleep(&left, &left) != 0 && errno == EINTR) {
+  }
+}
+
+void SetRealClient(const RealClient& client) { g_real_client = client; }
+
+void EnterRealClient() {
+  if (g_real_client.injector != nullptr)
+    g_real_client.calls_at_entry = g_real_client.injector->calls();
+  SetClient(Caller::kClient);
+}
+
+Struck CountRealCall(LibcCall call, bool waits) {
+  if (g_world_client != nullptr) return CountInWorld(call);
+  Injector* const injector = g_real_client.injector;
+  if (injector == nullptr) return {};
+  if (g_real_client.take_turns != nullptr) {
+    SetClient(Caller::kHarness);
+    g_real_client.take_turns(injector->calls() + 1);
+    SetClient(Caller::kClient);
+  }
+  const bool armed = injector->Count(call);
+  if (g_real_client.livelock != nullptr &&
+      injector->calls() - g_real_client.calls_at_entry > kRealCallsMax) {
+    SetClient(Caller::kHarness);
+    g_real_client.livelock();
+  }
+  if (!armed) return {};
+  const int before = errno;
+  SetClient(Caller::kHarness);
+  const Struck struck = injector->Take(call, g_real_client.now());
+  g_real_client.jump_ns += struck.jump_ns;
+  if (struck.delay_ns > 0) DelayReally(struck.delay_ns);
+  SetClient(Caller::kClient);
+  if (struck.signal != 0 && !waits) RaiseReally(struck.signal);
+  errno = before;
+  return struck;
+}
+
+void RaiseReally(int signal) {
+  syscall(SYS_tgkill, syscall(SYS_getpid), syscall(SYS_gettid), signal);
+}
+
+void NoteRealRequest() { g_real_client.reply_due = g_real_client.faults; }
+
+void AwaitReplyToRequest(int fd) {
+  if (std::exchange(g_real_client.reply_due, false)) AwaitReply(fd);
+}
+
+void AwaitReplyToSetup(int fd) {
+  if (g_real_client.faults) AwaitReply(fd);
+}
+
+int EndOfWaitSignal() { return SIGRTMAX; }
+
+void AllowEndOfWaits() {
+  HearEndOfWait(false);
+  struct sigaction action = {};
+  action.sa_handler = [](int) { g_wait_ended = 1; };
+  Real().sigaction(EndOfWaitSignal(), &action, nullptr);
+}
+
+bool HearEndOfWait(bool hear) {
+  sigset_t signals;
+  sigemptyset(&signals);
+  sigaddset(&signals, EndOfWaitSignal());
+  Real().pthread_sigmask(hear ? SIG_UNBLOCK : SIG_BLOCK, &signals, nullptr);
+  const bool ended = g_wait_ended != 0;
+  if (!hear) g_wait_ended = 0;
+  return ended;
+}
+
+}  // namespace cmapsim::calls

@@ -1,0 +1,201 @@
+// Calls that wait, read clocks, and begin threads: see counted.inc.
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "sim/calls/call_lines.h"
+#include "sim/calls/counted/counting.h"
+#include "sim/calls/times.h"
+
+namespace cmapsim::inline calls {
+namespace {
+
+// Returns `time_is_up` if EndOfWaitSignal has ended the wait.
+template <typename Wait>
+int WaitEndably(int time_is_up, Wait wait) {
+  if (!InClient() || !g_real_client.ends_waits) return wait();
+  HearEndOfWait(true);
+  const int result = wait();
+  const int error = errno;
+  const bool ended = HearEndOfWait(false);
+  errno = error;
+  if (result >= 0 || error != EINTR || !ended) return result;
+  errno = ETIMEDOUT;
+  return time_is_up;
+}
+
+// Raises `signal` while `wait` waits. `wait` gets the signals to block meanwhile.
+template <typename Wait>
+int WaitForSignal(int signal, Wait wait) {
+  sigset_t with_it;
+  sigset_t before;
+  sigemptyset(&with_it);
+  sigaddset(&with_it, signal);
+  Real().pthread_sigmask(SIG_BLOCK, &with_it, &before);
+  RaiseReally(signal);
+  sigset_t meanwhile = before;
+  sigdelset(&meanwhile, signal);
+  const int result = wait(&meanwhile);
+  const int error = errno;
+  const AsHarness harness;
+  Real().pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  errno = error;
+  return result;
+}
+
+// Beside a real service poll uses ppoll too, so that a fault's signal can come during the wait.
+int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, const sigset_t* mask) {
+  const Struck struck = CountRealCall(id, true);
+  const auto wait = [&](const sigset_t* meanwhile) {
+    if (struck.error != 0) {
+      errno = struck.error;
+      return -1;
+    }
+    if (struck.ready) return struck.Pretend(fds);
+    if (InWorld() && id == LibcCall::poll && meanwhile == nullptr) {
+      const int timeout_ms =
+          timeout == nullptr ? -1 : static_cast<int>(ToNanos(*timeout) / kMillisecond);
+      return Real().poll(fds.data(), fds.size(), timeout_ms);
+    }
+    const auto poll = [&] { return Real().ppoll(fds.data(), fds.size(), timeout, meanwhile); };
+    return timeout == nullptr ? poll() : WaitEndably(0, poll);
+  };
+  const int ready = struck.signal == 0 ? wait(mask) : WaitForSignal(struck.signal, wait);
+  if (InWorld()) TracePoll(WorldLine(id), fds, TimeoutOf(timeout), ready < 0 ? -errno : ready);
+  return ready;
+}
+
+template <typename RealCall>
+int CountedEpoll(LibcCall id, int fd, epoll_event* events, int most, Nanos timeout_ns,
+                 RealCall real) {
+  if (!InWorld()) return Counted(id, real);
+  const Struck struck = CountRealCall(id);
+  if (struck.error != 0) errno = struck.error;
+  const int result = struck.error != 0 ? -1
+                     : struck.ready    ? PretendWatched(fd, events, most, struck.revents)
+                                       : real(0);
+  const int told = result < 0 ? -errno : result;
+  TraceEpoll(WorldLine(id), fd, events, timeout_ns, told);
+  return result;
+}
+
+// How far faults have moved the real-time clock of a client beside a real service.
+Nanos Jump() { return InClient() ? g_real_client.jump_ns : 0; }
+
+}  // namespace
+}  // namespace cmapsim::inline calls
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+int poll(pollfd* fds, nfds_t count, int timeout_ms) {
+  if (!InClient()) return Real().poll(fds, count, timeout_ms);
+  const timespec timeout = ToTimespec(TimeoutOf(timeout_ms));
+  return CountedPoll(LibcCall::poll, {fds, count}, timeout_ms < 0 ? nullptr : &timeout, nullptr);
+}
+
+int ppoll(pollfd* fds, nfds_t count, const timespec* timeout, const sigset_t* mask) {
+  if (!InClient()) return Real().ppoll(fds, count, timeout, mask);
+  return CountedPoll(LibcCall::ppoll, {fds, count}, timeout, mask);
+}
+
+int epoll_wait(int fd, epoll_event* events, int most, int timeout_ms) {
+  return CountedEpoll(LibcCall::epoll_wait, fd, events, most, TimeoutOf(timeout_ms),
+                      [&](size_t) { return Real().epoll_wait(fd, events, most, timeout_ms); });
+}
+
+int epoll_pwait(int fd, epoll_event* events, int most, int timeout_ms, const sigset_t* mask) {
+  return CountedEpoll(LibcCall::epoll_pwait, fd, events, most, TimeoutOf(timeout_ms), [&](size_t) {
+    return Real().epoll_pwait(fd, events, most, timeout_ms, mask);
+  });
+}
+
+int epoll_pwait2(int fd, epoll_event* events, int most, const timespec* timeout,
+                 const sigset_t* mask) {
+  return CountedEpoll(LibcCall::epoll_pwait2, fd, events, most, TimeoutOf(timeout),
+                      [&](size_t) { return Real().epoll_pwait2(fd, events, most, timeout, mask); });
+}
+
+int sem_timedwait(sem_t* semaphore, const timespec* until) {
+  return Counted(LibcCall::sem_timedwait, [&](size_t) {
+    return WaitEndably(-1, [&] { return Real().sem_timedwait(semaphore, until); });
+  });
+}
+
+int sem_clockwait(sem_t* semaphore, clockid_t clock, const timespec* until) {
+  return Counted(LibcCall::sem_timedwait, [&](size_t) {
+    return WaitEndably(-1, [&] { return Real().sem_clockwait(semaphore, clock, until); });
+  });
+}
+
+int clock_gettime(clockid_t clock, timespec* out) noexcept {
+  return Always(LibcCall::clock_gettime, clock, [&](size_t) {
+    const int result = Real().clock_gettime(clock, out);
+    if (result == 0 && Jump() != 0 && IsRealtime(clock)) *out = ToTimespec(ToNanos(*out) + Jump());
+    return result;
+  });
+}
+
+int gettimeofday(timeval* out, void* zone) noexcept {
+  return Always(LibcCall::gettimeofday, 0, [&](size_t) {
+    const int result = Real().gettimeofday(out, zone);
+    if (result != 0 || Jump() == 0) return result;
+    *out = ToTimeval(out->tv_sec * kSecond + out->tv_usec * kMicrosecond + Jump());
+    return 0;
+  });
+}
+
+time_t time(time_t* out) noexcept {
+  return Always(LibcCall::time, 0, [&](size_t) {
+    const time_t now = Real().time(nullptr) + Jump() / kSecond;
+    if (out != nullptr) *out = now;
+    return now;
+  });
+}
+
+// Returns the error and leaves errno alone.
+int clock_nanosleep(clockid_t clock, int flags, const timespec* when, timespec* left) {
+  const int before = errno;
+  timespec now = {};
+  if (InWorld() && (flags & TIMER_ABSTIME) != 0) Real().clock_gettime(clock, &now);
+  const Nanos duration_ns = std::max<Nanos>(TimeoutOf(when) - ToNanos(now), 0);
+  const int result = Always(LibcCall::clock_nanosleep, duration_ns, [&](size_t) {
+    errno = Real().clock_nanosleep(clock, flags, when, left);
+    return errno == 0 ? 0 : -1;
+  });
+  const int error = std::exchange(errno, before);
+  return result == 0 ? 0 : error;
+}
+
+int pthread_create(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
+                   void* argument) noexcept {
+  return OnThreads(LibcCall::pthread_create, [&] {
+    return (InWorld() ? &StartInWorld : Real().pthread_create)(thread, attributes, start, argument);
+  });
+}
+
+// Only one thread of a world runs: the owner must get the turn.
+int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
+  return OnThreads(LibcCall::pthread_spin_lock, [&] {
+    if (!InWorld() && g_real_client.take_turns == nullptr) return Real().pthread_spin_lock(lock);
+    while (Real().pthread_spin_trylock(lock) != 0) {
+      InWorld() ? AwaitUnlock(lock) : DelayReally(kMillisecond);
+    }
+    return 0;
+  });
+}
+
+int pthread_spin_unlock(pthread_spinlock_t* lock) noexcept {
+  const int error = Real().pthread_spin_unlock(lock);
+  if (g_world_client != nullptr) NoteUnlock(lock);
+  return error;
+}
+
+void exit(int status) noexcept {
+  NoteExit();
+  Real().exit(status);
+  __builtin_unreachable();
+}
+
+}  // extern "C"

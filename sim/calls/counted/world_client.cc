@@ -1,0 +1,336 @@
+#include "sim/calls/counted/world_client.h"
+
+#include <linux/futex.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <climits>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "sim/calls/counted/live_client.h"
+#include "sim/calls/counted/real_calls.h"
+#include "sim/calls/turns.h"
+#include "sim/world/record.h"
+#include "sim/world/world.h"
+
+uint64_t cmapsim_outputs = 0;
+
+namespace cmapsim::inline calls {
+namespace {
+
+// Calls whose result is a descriptor that the virtual host would have made.
+bool Opens(LibcCall call) {
+  switch (call) {
+    case LibcCall::socket:
+    case LibcCall::accept:
+    case LibcCall::open:
+    case LibcCall::dup:
+    case LibcCall::eventfd:
+    case LibcCall::timerfd_create:
+    case LibcCall::signalfd:
+    case LibcCall::epoll_create:
+    case LibcCall::epoll_create1:
+      return true;
+    default:
+      return false;
+  }
+}
+
+// What epolls wait for: by their descriptor, and the one that they watch.
+auto& Watched() {
+  static auto* const watched = new std::map<std::pair<int, int>, struct epoll_event>;
+  return *watched;
+}
+
+Turns& OwnTurns() {
+  static auto* const turns = new Turns;
+  return *turns;
+}
+
+// Gives the turn to the thread that the plan's schedule chooses.
+void TakeTurns() {
+  const auto turn = OwnTurns().Before(g_world_client->calls);
+  if (!turn) return;
+  const Thread& me = RunningThread();
+  std::vector<const Thread*> others;
+  for (const Thread& thread : UsedThreads()) {
+    const bool woken = thread.looks || thread.deadline <= TheWorld().now;
+    const bool can_run = thread.state == State::kReady || (thread.state == State::kWaits && woken);
+    if (can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task)) {
+      others.push_back(&thread);
+    }
+  }
+  if (others.empty()) return;
+  const Thread& next = *others[turn->draw % others.size()];
+  if (g_world_client->traces) {
+    TraceWriter& line = WorldLine('|').Word("switch").Field("from", me.task).Field("to", next.task);
+    line.Field("at", g_world_client->calls).End();
+  }
+  AskStarter(kSwitch, &next - UsedThreads().data());
+}
+
+bool Allocates(LibcCall call) {
+  return call == LibcCall::malloc || call == LibcCall::calloc || call == LibcCall::realloc ||
+         call == LibcCall::posix_memalign;
+}
+
+// The signal of a fault comes now if the call has not waited.
+void EndCall() {
+  Thread& me = RunningThread();
+  me.libc_call = 0;
+  const WorldClient& client = *g_world_client;
+  if (TheWorld().of_program.unnoted_strikes > 0 && client.note_strikes != nullptr &&
+      client.program.is_client && me.of_program) {
+    const AsHarness harness;
+    const int error = errno;
+    client.note_strikes();
+    errno = error;
+  }
+  const int signal = std::exchange(me.raises, 0);
+  if (signal == 0) return;
+  const int before = errno;
+  RaiseReally(signal);
+  errno = before;
+}
+
+// Begins a line of the host level. Null: the trace leaves it out.
+TraceWriter* HostLine() {
+  const Thread& me = RunningThread();
+  if (!g_world_client->traces || !me.of_program || me.work.idle > kMostIdleCalls) return nullptr;
+  TraceWriter& line = WorldLine('|');
+  return IsFirstProcess() ? &line : &line.Word("in").Word(g_world_client->program.name.data());
+}
+
+void PayCall() {
+  Thread& me = RunningThread();
+  if (!me.of_program) return;
+  if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs) me.work.idle = 0;
+  me.work.AddCall(TheWorld().of_program.call_cost);
+  if (me.work.of_turn >= kCallsOfATurn) AskStarter(kEndTurn);
+}
+
+void CountWork(LibcCall call) {
+  WorldClient& client = *g_world_client;
+  Thread& me = RunningThread();
+  PayCall();
+  if (me.work.idle > kMostIdleCalls) ++TheWorld().of_program.untraced;
+  if (client.last_task > 0 && IsFirstProcess() && OwnTurns().armed()) TakeTurns();
+  if (client.trace.full()) AskStarter(kTraceIsFull);
+  ++client.shared.calls;
+  me.libc_call = static_cast<int>(call) + 1;
+}
+
+// What strikes the call that `counts` has counted last.
+void Strike(Injector& injector, const CallCounts& counts, LibcCall call, Struck& all) {
+  if (!injector.armed(call)) return;
+  World& world = TheWorld();
+  injector.SetCounts(counts);
+  g_world_client->trace.Follow();
+  const Struck struck = injector.Take(call, world.now - world.program_start);
+  if (all.error == 0) all.error = struck.error;
+  if (struck.most >= 0) all.most = struck.most;
+  all.end = all.end || struck.end;
+  if (struck.ready) all.revents = struck.revents;
+  all.ready = all.ready || struck.ready;
+  all.delay_ns += struck.delay_ns;
+  world.jumped += struck.jump_ns;
+  if (struck.signal != 0) all.signal = struck.signal;
+}
+
+void FollowFaults(WorldClient& client) {
+  client.faults_size = TheWorld().faults_size;
+  client.plan.faults = FaultsOf(TheWorld()).faults;
+  client.of_first.BeginAddedFaults();
+  client.of_program.BeginAddedFaults();
+}
+
+void CallFutex(pthread_spinlock_t* lock, int operation, int value) {
+  const AsHarness harness;
+  const int error = errno;
+  syscall(SYS_futex, lock, operation, value, nullptr);
+  errno = error;
+}
+
+struct ThreadStart {
+  void* (*start)(void*);
+  void* argument;
+};
+
+void* RunThread(void* given) {
+  const ThreadStart start = *static_cast<ThreadStart*>(given);
+  delete static_cast<ThreadStart*>(given);
+  SetClient(Caller::kClient);
+  return start.start(start.argument);
+}
+
+}  // namespace
+
+bool IsFirstProcess() { return RunningThread().process == TheWorld().program; }
+
+Unnoticed::Unnoticed() {
+  if (g_world_client == nullptr) return;
+  work_ = RunningThread().work;
+  calls_ = TheWorld().calls;
+  keeps_turn_ = std::exchange(RunningThread().keeps_turn, true);
+}
+
+Unnoticed::~Unnoticed() {
+  if (g_world_client == nullptr) return;
+  RunningThread().work = work_;
+  TheWorld().calls = calls_;
+  RunningThread().keeps_turn = keeps_turn_;
+}
+
+void SetCounted(int fd, bool counted) {
+  auto& all = g_world_client->counted_fds;
+  if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
+  const bool before = std::exchange(all[static_cast<size_t>(fd)], counted);
+  if (before != counted && IsFirstProcess()) TheWorld().of_program.open_fds += counted ? 1 : -1;
+}
+
+TraceWriter& WorldLine(char mark) {
+  World& world = TheWorld();
+  TraceWriter& trace = g_world_client->trace;
+  const Nanos now = world.now - world.program_start;
+  trace.Follow();
+  const auto untraced = static_cast<int64_t>(std::exchange(world.of_program.untraced, 0));
+  if (untraced > 0) trace.Begin(now, '|').Word("untraced").Field("calls", untraced).End();
+  return trace.Begin(now, mark);
+}
+
+TraceWriter* WorldLine(LibcCall call) {
+  EndCall();
+  TraceWriter* const line = HostLine();
+  return line == nullptr ? nullptr : &line->Word(LibcCallName(call));
+}
+
+int32_t WorldTask() { return IsFirstProcess() ? RunningThread().task : RunningThread().number; }
+
+void AwaitUnlock(pthread_spinlock_t* lock) {
+  int& spinners = TheWorld().of_program.spinners;
+  ++spinners;
+  CallFutex(lock, FUTEX_WAIT, *lock);
+  --spinners;
+}
+
+void NoteUnlock(pthread_spinlock_t* lock) {
+  if (TheWorld().of_program.spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
+}
+
+void WorkInWorld() {
+  if (InWorld()) PayCall();
+}
+
+Struck CountInWorld(LibcCall call) {
+  WorldClient& client = *g_world_client;
+  ProgramState& state = TheWorld().of_program;
+  const auto index = static_cast<size_t>(call);
+  const bool first = IsFirstProcess();
+  const int before = errno;
+  if (!Allocates(call)) EndCall();  // one without a line
+  SetClient(Caller::kHarness);
+  ++client.calls;
+  if (!Allocates(call)) CountWork(call);  // they are too many, and never wait
+  ++client.program.counts[index];
+  if (first) ++state.counts[index];
+  if (call == LibcCall::connect) client.program.is_client = true;
+  if (TraceWriter* const line = client.lists_calls && !Allocates(call) ? HostLine() : nullptr) {
+    const CallCounts& counts = first ? state.counts : client.program.counts;
+    line->Word("nth").Field(LibcCallName(call), counts[index]).End();
+  }
+  if (client.faults_size != TheWorld().faults_size) FollowFaults(client);
+  Struck struck;
+  if (first) Strike(client.of_first, state.counts, call, struck);
+  Strike(client.of_program, client.program.counts, call, struck);
+  if (struck.delay_ns > 0) DelayReally(struck.delay_ns);
+  const int signal = std::exchange(struck.signal, 0);
+  if (!Allocates(call)) RunningThread().raises = signal;
+  SetClient(Caller::kClient);
+  errno = before;
+  return struck;
+}
+
+void NoteRealCall(LibcCall call, const char* path, int64_t result) {
+  if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
+  if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();
+}
+
+void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
+  if (call == LibcCall::fork && result == 0) {
+    ++g_world_client->program.processes;
+    return;
+  }
+  if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
+  // A mapping's result is an address (descriptors.cc).
+  TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
+  if (line == nullptr) return;
+  if (argument != nullptr) line->Int(*argument);
+  line->Field("result", result).End();
+}
+
+void NoteMapping(const void* address, size_t size, bool is_there) {
+  if (!TheWorld().guest.exists()) return;
+  SetClient(Caller::kHarness);
+  auto& mappings = g_world_client->mappings;
+  const auto begin = reinterpret_cast<uintptr_t>(address);
+  constexpr size_t kPage = 4096;
+  size = (size + kPage - 1) & ~(kPage - 1);
+  const auto is_inside = [&](const auto& one) {
+    return one.first <= begin && begin + size <= one.first + one.second;
+  };
+  const auto is_covered = [&](const auto& one) {
+    return begin <= one.first && one.first + one.second <= begin + size;
+  };
+  if (!is_there) std::erase_if(mappings, is_covered);
+  if (is_there && std::ranges::none_of(mappings, is_inside)) mappings[begin] = size;
+  SetClient(Caller::kClient);
+}
+
+void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event) {
+  SetClient(Caller::kHarness);
+  if (operation == EPOLL_CTL_DEL) {
+    Watched().erase({epoll, fd});
+  } else if (event != nullptr) {
+    Watched()[{epoll, fd}] = *event;
+  }
+  SetClient(Caller::kClient);
+}
+
+int PretendWatched(int epoll, struct epoll_event* events, int most, short revents) {
+  int count = 0;
+  for (const auto& [fds, event] : Watched()) {
+    if (fds.first != epoll || count == most) continue;
+    events[count++] = {static_cast<uint16_t>(revents), event.data};
+  }
+  return count;
+}
+
+void ScheduleTurns(const Plan& plan) { OwnTurns().Begin(plan); }
+
+void NotePair(const int* fds) {
+  SetCounted(fds[0], true);
+  SetCounted(fds[1], true);
+}
+
+int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
+                 void* argument) {
+  SetClient(Caller::kHarness);
+  auto* const given = new ThreadStart{start, argument};
+  Thread& me = RunningThread();
+  me.keeps_turn = true;  // until the new thread has its number
+  const int error = Real().pthread_create(thread, attributes, &RunThread, given);
+  me.keeps_turn = false;
+  if (error != 0) delete given;
+  for (Thread& each : UsedThreads()) {
+    if (error != 0 || each.state == State::kFree || each.number != TheWorld().last_number) continue;
+    each.task = ++g_world_client->last_task;
+  }
+  SetClient(Caller::kClient);
+  return error;
+}
+
+}  // namespace cmapsim::calls

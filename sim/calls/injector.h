@@ -1,0 +1,118 @@
+// The faults of one plan while it runs: counts occurrences and says which of them are struck.
+//
+//   injector.Begin(plan);
+//   if (injector.Count(LibcCall::poll)) {  // one of the plan's faults may strike polls
+//     const Struck struck = injector.Take(LibcCall::poll, now_ns);
+//     if (struck.error != 0) ...                          // this one fails
+//   }
+//   if (const Fault* f = injector.Strike(FaultKind::kServiceReplyDelay, ++requests, now_ns)) ...
+//
+// Every strike writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so that
+// a trace shows what was broken, and when. The same object serves the virtual host and a client
+// beside a real service. Counting is one increment and one load: it happens in every interposed
+// call. Nothing here allocates between Begin and the end of the run.
+#pragma once
+
+#include <poll.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/client/trace_writer.h"
+#include "sim/core/random.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim::inline calls {
+
+// What faults do to one interposed call.
+struct Struck {
+  int error = 0;       // the call does nothing and fails with this errno
+  int64_t most = -1;   // it moves at most this many bytes; -1: no bound
+  bool end = false;    // it finds the end of the file
+  bool ready = false;  // it returns at once, and
+  short revents = 0;   // reports this for every descriptor
+  Nanos delay_ns = 0;  // it begins this much later
+  int signal = 0;      // is raised while it waits, or at its end
+  Nanos jump_ns = 0;   // the real-time clock first jumps by this
+
+  // How many of `size` bytes the call may move.
+  [[nodiscard]] size_t Most(size_t size) const {
+    return most < 0 ? size : std::min(size, static_cast<size_t>(most));
+  }
+  // What poll(2) does if it is `ready`.
+  [[nodiscard]] int Pretend(std::span<pollfd> fds) const;
+};
+
+class Injector {
+ public:
+  explicit Injector(TraceWriter& trace) : trace_(trace) {}
+
+  // Of the host's faults only those strike that name this process.
+  void Begin(const Plan& plan, const ProgramName& process = {});
+  // Call this when the plan got more faults, after those that it had. They strike from now on.
+  void BeginAddedFaults();
+  // Call this when the plan has other faults than before, and none of them has struck. The counts
+  // stay.
+  void ReplaceFaults();
+  // For calls that others count: whether Take must be asked, and the counts to tell it before.
+  [[nodiscard]] bool armed(LibcCall call) const { return armed_[static_cast<size_t>(call)]; }
+  void SetCounts(std::span<const int64_t> counts);
+  // Called at each strike, on the stack of the call that it strikes. It must not allocate.
+  void OnStrike(void (*hook)()) { on_strike_ = hook; }
+
+  // Counts one call. Returns true if Take must be asked what strikes it.
+  [[nodiscard]] bool Count(LibcCall call) {
+    ++calls_;
+    ++counts_[static_cast<size_t>(call)];
+    return armed_[static_cast<size_t>(call)];
+  }
+  // For the occurrence that was counted last.
+  [[nodiscard]] Struck Take(LibcCall call, Nanos now_ns);
+  // Which fault of the service, if any, strikes at this occurrence, from 1, of its operation.
+  [[nodiscard]] const Fault* Strike(FaultKind kind, int64_t occurrence, Nanos now_ns);
+
+  // The number of occurrences so far of what this fault's `nth` counts. For a fault of the service,
+  // see reached().
+  [[nodiscard]] int64_t Occurred(const Fault& fault) const;
+  // Interposed calls so far, and those of one kind.
+  [[nodiscard]] int64_t calls() const { return calls_; }
+  [[nodiscard]] int64_t count(LibcCall call) const { return counts_[static_cast<size_t>(call)]; }
+  // How often the run reached a point that this fault of the service can strike. Known only if the
+  // plan has faults.
+  [[nodiscard]] int64_t reached(FaultKind kind) const {
+    return reached_[static_cast<size_t>(kind)];
+  }
+  // The values of count() and reached() when a fault of the plan struck last.
+  [[nodiscard]] int64_t count_at_strike(LibcCall call) const {
+    return counts_at_strike_[static_cast<size_t>(call)];
+  }
+  [[nodiscard]] int64_t reached_at_strike(FaultKind kind) const {
+    return reached_at_strike_[static_cast<size_t>(kind)];
+  }
+  // How often each of the plan's faults struck.
+  [[nodiscard]] std::span<const int64_t> strikes() const { return strikes_; }
+
+ private:
+  [[nodiscard]] bool Strikes(size_t index, int64_t occurrence);
+  void Note(size_t index, int64_t occurrence, Nanos now_ns);
+
+  TraceWriter& trace_;
+  void (*on_strike_)() = nullptr;
+  const Plan* plan_ = nullptr;
+  ProgramName process_ = {};
+  int64_t calls_ = 0;
+  std::array<int64_t, kLibcCallCount> counts_{};
+  std::array<int64_t, kLibcCallCount> counts_at_strike_{};
+  std::array<int64_t, kFaultKindCount> reached_{};
+  std::array<int64_t, kFaultKindCount> reached_at_strike_{};
+  std::array<bool, kLibcCallCount> armed_{};
+  std::vector<std::string> names_;  // by fault
+  std::vector<Random> chances_;     // by fault
+  std::vector<int64_t> strikes_;    // by fault
+};
+
+}  // namespace cmapsim::calls

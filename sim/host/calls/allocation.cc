@@ -1,0 +1,126 @@
+// Memory: client code allocates from the arena, and all other code from the C library. See
+// interposed.inc.
+//
+// Under the address sanitizer this file defines nothing, because the process must use the
+// sanitizer's malloc. Memory that a case leaks is then not freed.
+#if !defined(__SANITIZE_ADDRESS__)
+#include <link.h>
+
+#include <cerrno>
+#include <cstdint>
+#include <cstring>
+
+#include "sim/calls/c_library.h"
+#include "sim/host/machine/virtual_host.h"
+#include "sim/host/memory/arena.h"
+#include "sim/host/memory/target_memory.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+void* OrNoMemory(void* block) {
+  if (block == nullptr) errno = ENOMEM;
+  return block;
+}
+
+// Returns the arena's block. If the arena has no room for a block of ordinary size, the client
+// allocates without end. Then the run ends, as the kernel would end the process.
+void* FromClientArena(void* block, size_t size) {
+  constexpr size_t kOrdinary = size_t{16} << 20;
+  if (block == nullptr && size <= kOrdinary) {
+    g_host->End(EndingKind::kCrash, "out-of-memory");
+  }
+  return OrNoMemory(block);
+}
+
+// Counts an allocation of client code. Returns whether a fault makes it fail.
+bool Fails(LibcCall id) {
+  if (!InClient() || !g_host->injector().Count(id)) return false;
+  const AsHarness harness;
+  return g_host->injector().Take(id, g_host->Now()).error != 0;
+}
+
+bool FromArena() { return InClient() && TargetArena() != nullptr; }
+
+// Whether the address is in the code or data of a loaded file, and so was never allocated.
+bool IsLoaded(const void* block) {
+  struct Place {
+    uintptr_t address;
+    bool found;
+  } place = {reinterpret_cast<uintptr_t>(block), false};
+  dl_iterate_phdr(
+      [](dl_phdr_info* object, size_t, void* data) {
+        Place& at = *static_cast<Place*>(data);
+        for (int i = 0; i < object->dlpi_phnum; ++i) {
+          const ElfW(Phdr)& segment = object->dlpi_phdr[i];
+          const uintptr_t begin = object->dlpi_addr + segment.p_vaddr;
+          if (segment.p_type == PT_LOAD && at.address - begin < segment.p_memsz) at.found = true;
+        }
+        return at.found ? 1 : 0;
+      },
+      &place);
+  return place.found;
+}
+
+bool Owned(const void* block) { return TargetArena() != nullptr && TargetArena()->Owns(block); }
+
+}  // namespace
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+void* malloc(size_t size) noexcept {
+  if (Fails(LibcCall::malloc)) return OrNoMemory(nullptr);
+  if (!FromArena()) return __libc_malloc(size);
+  return FromClientArena(TargetArena()->Allocate(size), size);
+}
+
+void* calloc(size_t count, size_t size) noexcept {
+  if (Fails(LibcCall::calloc)) return OrNoMemory(nullptr);
+  if (!FromArena()) return __libc_calloc(count, size);
+  size_t bytes = 0;
+  if (__builtin_mul_overflow(count, size, &bytes)) return OrNoMemory(nullptr);
+  return FromClientArena(TargetArena()->AllocateZeroed(bytes), bytes);
+}
+
+void free(void* block) noexcept {
+  if (block == nullptr) return;
+  if (Owned(block)) return TargetArena()->Free(block);
+  // Does not free memory that the target allocated while it was loaded, because every case starts
+  // from that state.
+  if (!FromArena()) return __libc_free(block);
+  if (IsLoaded(block)) AbortOfBrokenHeap();
+}
+
+void* realloc(void* block, size_t size) noexcept {
+  if (Fails(LibcCall::realloc)) return OrNoMemory(nullptr);
+  if (Owned(block)) return OrNoMemory(TargetArena()->Reallocate(block, size));
+  if (!FromArena()) return __libc_realloc(block, size);
+  void* fresh = TargetArena()->Allocate(size);
+  if (fresh != nullptr && block != nullptr) {
+    const size_t old = malloc_usable_size(block);
+    std::memcpy(fresh, block, old < size ? old : size);
+  }
+  return OrNoMemory(fresh);
+}
+
+void* memalign(size_t alignment, size_t size) noexcept {
+  if (Fails(LibcCall::posix_memalign)) return OrNoMemory(nullptr);
+  if (!FromArena()) return __libc_memalign(alignment, size);
+  return FromClientArena(TargetArena()->Allocate(size, alignment), size);
+}
+
+size_t malloc_usable_size(void* block) noexcept {
+  if (block == nullptr) return 0;
+  if (Owned(block)) return TargetArena()->SizeOf(block);
+  // The C library stores the chunk's size before the block, with three bits of flags. The user
+  // cannot use all of the chunk: one word is lost, or two if the chunk was mapped.
+  const size_t chunk = static_cast<const size_t*>(block)[-1];
+  return (chunk & ~size_t{7}) - ((chunk & 2) != 0 ? 2 : 1) * sizeof(size_t);
+}
+
+}  // extern "C"
+
+#endif  // !defined(__SANITIZE_ADDRESS__)

@@ -1,0 +1,68 @@
+// Reads clocks, and sleeps.
+#include <algorithm>
+
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+Nanos ClockNow(VirtualHost& host, clockid_t clock) {
+  // Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
+  if (clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0)
+    return host.time().Worked();
+  return host.Now() + (IsRealtime(clock) ? host.time().RealtimeStart() : kMonotonicStart);
+}
+
+}  // namespace
+
+// The plan's `clock: {reading}` lets a reading take time.
+Nanos ReadClock(VirtualHost& host, clockid_t clock) {
+  if (host.time().reading_ns() != 0) host.waits().Work(host.Now() + host.time().ReadingStep());
+  return ClockNow(host, clock);
+}
+
+time_t ReadSeconds(VirtualHost& host, time_t* out) {
+  const time_t now = ReadClock(host, CLOCK_REALTIME) / kSecond;
+  return out == nullptr ? now : *out = now;
+}
+
+int GetResolution(clockid_t clock, timespec* out) {
+  constexpr Nanos kTickOfDebian = 4 * kMillisecond;
+  if (!IsClock(clock)) g_host->NeedWorld();
+  const bool is_coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
+  if (out != nullptr) *out = {0, is_coarse ? kTickOfDebian : 1};
+  return 0;
+}
+
+Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when) {
+  if (!IsWaitClock(clock) && clock != CLOCK_BOOTTIME) host.NeedWorld();
+  const Nanos from_ns = (flags & TIMER_ABSTIME) != 0 ? ClockNow(host, clock) : 0;
+  return std::max<Nanos>(Checked(host, when) - from_ns, 0);
+}
+
+// A sleep never goes on after a handler (signal(7)).
+int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
+  const Nanos until_ns = call.host.Now() + duration_ns;
+  const Woken woken =
+      call.host.waits().Sleep(until_ns, LibcCallName(call.id).data(), OnSignal::kInterrupt);
+  if (left != nullptr) *left = ToTimespec(std::max<Nanos>(until_ns - call.host.Now(), 0));
+  return woken == Woken::kTimeout ? 0 : -EINTR;
+}
+
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+// Returns the whole seconds that are left of the sleep.
+unsigned sleep(unsigned duration_s) {
+  if (!InClient()) return Real().sleep(duration_s);
+  HostCall call(LibcCall::sleep);
+  timespec left = {duration_s, 0};
+  const int64_t result =
+      call.UnlessStruck([&] { return Sleep(call, duration_s * kSecond, &left); });
+  return call.Return(duration_s * kSecond, result) == 0 ? 0 : static_cast<unsigned>(left.tv_sec);
+}
+
+}  // extern "C"

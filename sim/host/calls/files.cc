@@ -1,0 +1,179 @@
+// Opens, describes, controls and closes files.
+#include <algorithm>
+#include <memory>
+
+#include "sim/calls/definitions.h"
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int flags) {
+  if (entry.is_folder()) {
+    if ((flags & O_PATH) == 0 && (flags & O_ACCMODE) != O_RDONLY) return -EISDIR;
+    return host.descriptors().Open(std::make_unique<OpenFolder>(host.service(), at.view()), flags);
+  }
+  if ((flags & O_DIRECTORY) != 0) return -ENOTDIR;
+  if ((flags & O_PATH) != 0) host.NeedWorld();
+  if ((flags & O_TRUNC) != 0) static_cast<void>(entry.Truncate(0));
+  auto file = std::make_unique<ServiceFile>(entry, host.tasks().current().number);
+  return host.descriptors().Open(std::move(file), flags & O_CLOEXEC);
+}
+
+int Control(VirtualHost& host, VirtualFile& file, int command, long argument) {
+  if (command == F_GETFD) return file.closes_on_exec ? FD_CLOEXEC : 0;
+  if (command == F_GETFL && file.As<OpenFolder>() == nullptr)
+    return O_RDWR | (file.nonblocking ? O_NONBLOCK : 0);
+  if (command != F_SETFD && command != F_SETFL) host.NeedWorld();
+  if (command == F_SETFD) file.closes_on_exec = (argument & FD_CLOEXEC) != 0;
+  if (command == F_SETFL) file.nonblocking = (argument & O_NONBLOCK) != 0;
+  return 0;
+}
+
+int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, int* argument) {
+  if (request == FIOCLEX || request == FIONCLEX) {
+    file.closes_on_exec = request == FIOCLEX;
+  } else if (request == FIONBIO && argument != nullptr) {
+    file.nonblocking = *argument != 0;
+  } else if (request == FIONREAD && argument != nullptr && file.IsSocket()) {
+    *argument = static_cast<ServiceSocket&>(file).BytesToRead();
+  } else {
+    host.NeedWorld();
+  }
+  return 0;
+}
+
+}  // namespace
+
+// Only a world has a path that leaves a virtual folder, or is about the process itself.
+bool IsVirtual(int folder, const char* path, VirtualPath& at) {
+  if (!InClient()) return false;
+  const bool in_virtual = Descriptors::IsVirtual(folder) && (IsEmptyPath(path) || path[0] != '/');
+  if (in_virtual) {
+    VirtualFile* const file = g_host->descriptors().Find(folder);
+    const auto* const open = file == nullptr ? nullptr : file->As<OpenFolder>();
+    if (open == nullptr || IsEmptyPath(path) || !at.Append(open->path())) g_host->NeedWorld();
+  } else if (IsEmptyPath(path) || path[0] != '/') {
+    return false;
+  }
+  if (at.Append(path) && at.IsVirtual()) return true;
+  static_assert(kClientPid == 4242);
+  if (in_virtual || at.view().starts_with("/proc/4242") || at.view().starts_with("/proc/self/fd")) {
+    g_host->NeedWorld();
+  }
+  return false;
+}
+
+int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
+  if (const auto* const of_service = file.As<ServiceFile>()) return of_service->entry().Stat(out);
+  if (!file.IsSocket()) host.NeedWorld();
+  *out = {};
+  out->st_mode = S_IFSOCK | 0600;
+  return 0;
+}
+
+// The service has already given the file its size.
+int Resize(VirtualFile& file, off_t size, bool only_grows) {
+  const auto* const of_service = file.As<ServiceFile>();
+  if (of_service == nullptr || size < 0) return -EINVAL;
+  return only_grows ? 0 : of_service->entry().Truncate(size);
+}
+
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+int openat(int folder, const char* path, int flags, ...) {
+  const auto mode = CMAPSIM_ARGUMENT_AFTER(flags, mode_t);
+  VirtualPath at;
+  if (IsVirtual(folder, path, at)) {
+    if ((flags & O_CREAT) != 0 || (flags & O_TMPFILE) == O_TMPFILE) g_host->NeedWorld();
+    return OnPath(LibcCall::open, at, [&](HostCall& call, const ShmEntry& entry) {
+      return Open(call.host, at, entry, flags);
+    });
+  }
+  const int fd = Real().openat(folder, path, flags, mode);
+  if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd)) g_host->NeedWorld();
+  return fd;
+}
+
+int fstatat(int folder, const char* path, struct stat* out, int flags) noexcept {
+  if ((flags & AT_EMPTY_PATH) != 0 && folder >= 0 && IsEmptyPath(path)) return fstat(folder, out);
+  VirtualPath at;
+  if (!IsVirtual(folder, path, at)) return Real().fstatat(folder, path, out, flags);
+  return OnPath(LibcCall::stat, at,
+                [&](HostCall&, const ShmEntry& entry) { return entry.Stat(out); });
+}
+
+DIR* opendir(const char* path) {
+  if (!InClient()) return Real().opendir(path);
+  VirtualPath at;
+  if (!IsVirtual(AT_FDCWD, path, at)) g_host->NeedWorld();
+  const int fd = OnPath(LibcCall::opendir, at, [&](HostCall& call, const ShmEntry& entry) {
+    return Open(call.host, at, entry, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  });
+  return reinterpret_cast<DIR*>(static_cast<intptr_t>(std::max(fd, 0)));
+}
+
+dirent* readdir(DIR* stream) {
+  if (!InClient()) return Real().readdir(stream);
+  VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
+  auto* const folder = file == nullptr ? nullptr : file->As<OpenFolder>();
+  if (folder == nullptr) g_host->NeedWorld();
+  HostCall call(LibcCall::readdir);
+  dirent* entry = nullptr;
+  const int64_t result = call.UnlessStruck([&] { return (entry = folder->Next()) != nullptr; });
+  if (TraceWriter* const line = call.host.lines().Line("readdir")) {
+    line->Word(entry == nullptr ? "" : entry->d_name).Field("result", result).End();
+  }
+  call.Leave(result);
+  return entry;
+}
+
+int closedir(DIR* stream) {
+  if (!InClient()) return Real().closedir(stream);
+  const int fd = NumberOf(stream);
+  const auto close = [fd](HostCall& call, VirtualFile&) {
+    return call.host.descriptors().Close(fd);
+  };
+  return static_cast<int>(OnFile(LibcCall::closedir, fd, close));
+}
+
+// On Linux, close frees the descriptor even if it fails, except with EBADF (close(2)).
+int close(int fd) {
+  if (!OnVirtual(fd)) {
+    if (InClient()) g_host->descriptors().ForgetReal(fd);
+    return Real().close(fd);
+  }
+  HostCall call(LibcCall::close);
+  const int failed = call.struck.error;
+  const int result = failed == EBADF ? 0 : call.host.descriptors().Close(fd);
+  return static_cast<int>(call.Return(fd, failed != 0 ? -failed : result));
+}
+
+int fcntl(int fd, int command, ...) {
+  const auto argument = CMAPSIM_ARGUMENT_AFTER(command, long);
+  if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC)) g_host->NeedWorld();
+  if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
+  return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile& file) {
+    return Control(call.host, file, command, argument);
+  }));
+}
+
+int ioctl(int fd, unsigned long request, ...) noexcept {
+  auto* const argument = CMAPSIM_ARGUMENT_AFTER(request, int*);
+  if (!OnVirtual(fd)) return Real().ioctl(fd, request, argument);
+  return static_cast<int>(OnFile(LibcCall::ioctl, fd, [&](HostCall& call, VirtualFile& file) {
+    return ControlDevice(call.host, file, request, argument);
+  }));
+}
+
+int posix_fallocate(int fd, off_t offset, off_t size) {
+  if (!OnVirtual(fd)) return Real().posix_fallocate(fd, offset, size);
+  const auto grow = [&](HostCall&, VirtualFile& file) { return Resize(file, offset + size, true); };
+  return AsError([&] { return OnFile(LibcCall::posix_fallocate, fd, grow); });
+}
+
+}  // extern "C"

@@ -1,0 +1,105 @@
+// What an interposed call of client code does before and after the host does its part. Most calls
+// are a row of interposed.inc, and need none of this by hand.
+//
+//   HostCall call(LibcCall::close);                 // counts it; from here on the harness runs
+//   return call.Return(fd, call.UnlessStruck([&] { return call.host.descriptors().Close(fd); }));
+//
+// Results are as the kernel's: below 0 they are -errno. HostCall has no destructor on purpose: a
+// run may end inside the call, and longjmp skips destructors.
+#pragma once
+
+#include <cerrno>
+#include <cstdint>
+#include <utility>
+
+#include "sim/calls/virtual_path.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/files/shm_entry.h"
+#include "sim/host/machine/virtual_host.h"
+#include "sim/host/service/client_ends.h"
+
+namespace cmapsim::inline host {
+
+struct HostCall {
+  VirtualHost& host = *g_host;
+  const LibcCall id;
+  const int client_errno = errno;
+  Struck struck;
+
+  explicit HostCall(LibcCall call) : id(call) {
+    SetClient(Caller::kHarness);
+    host.OnCall(id, struck);
+  }
+
+  // The result of a fault that replaces the call, or else that of `body`.
+  template <typename Body>
+  [[nodiscard]] int64_t UnlessStruck(Body body) const {
+    return struck.error != 0 || struck.end ? -struck.error : static_cast<int64_t>(body());
+  }
+  // Returns to client code, with result and errno as the C library has them.
+  int64_t Leave(int64_t result) const {  // NOLINT(modernize-use-nodiscard)
+    host.OnReturn();
+    SetClient(Caller::kClient);
+    errno = result < 0 ? static_cast<int>(-result) : client_errno;
+    return result < 0 ? -1 : result;
+  }
+  // First writes the line "<name> <argument> result=<result>".
+  [[nodiscard]] int64_t Return(int64_t argument, int64_t result) const {
+    host.lines().Result(id, argument, result);
+    return Leave(result);
+  }
+};
+
+// For a function that returns its error and leaves errno alone.
+template <typename Call>
+int AsError(Call call) {
+  const int before = errno;
+  const bool failed = call() < 0;
+  const int error = std::exchange(errno, before);
+  return failed ? error : 0;
+}
+
+[[nodiscard]] inline bool OnVirtual(int fd) { return InClient() && Descriptors::IsVirtual(fd); }
+
+// `body` takes the call and the file.
+template <typename Body>
+int64_t OnFile(LibcCall id, int fd, Body body) {
+  HostCall call(id);
+  return call.Return(fd, call.UnlessStruck([&]() -> int64_t {
+    VirtualFile* const file = call.host.descriptors().Find(fd);
+    return file == nullptr ? -EBADF : body(call, *file);
+  }));
+}
+
+template <typename Body>
+int64_t OnSocket(LibcCall id, int fd, Body body) {
+  return OnFile(id, fd, [&](HostCall& call, VirtualFile& file) -> int64_t {
+    if (file.IsSocket()) return body(call, static_cast<ServiceSocket&>(file));
+    using enum LibcCall;
+    const bool of_files = id == read || id == readv || id == write || id == writev;
+    return of_files ? call.host.NeedWorld() : -ENOTSOCK;
+  });
+}
+
+// Whether client code runs and the path is virtual. `at` gets its plain form.
+[[nodiscard]] bool IsVirtual(int folder, const char* path, VirtualPath& at);
+[[nodiscard]] inline bool IsVirtual(int folder, const char* path) {
+  VirtualPath at;
+  return IsVirtual(folder, path, at);
+}
+
+// `body` takes the call and what the path names, if that exists.
+template <typename Body>
+int OnPath(LibcCall id, const VirtualPath& at, Body body) {
+  HostCall call(id);
+  const int64_t result = call.UnlessStruck([&] {
+    const ShmEntry entry(call.host.service(), at);
+    return entry.error() != 0 ? entry.error() : body(call, entry);
+  });
+  if (TraceWriter* const line = call.host.lines().Line(LibcCallName(id))) {
+    line->Word(at.view()).Field("result", result).End();
+  }
+  return static_cast<int>(call.Leave(result));
+}
+
+}  // namespace cmapsim::host

@@ -1,0 +1,100 @@
+// Semaphores, locks and conditions. They are the C library's own objects, but only calls that never
+// wait reach the C library. A task that would have to wait is parked until another releases it.
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+// `take` returns EBUSY if it would have to wait.
+template <typename Take>
+int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, Take take) {
+  for (;;) {
+    const int error = take();
+    if (error != EBUSY) return error;
+    if (host.waits().Park(lock, until.On(host), LibcCallName(id).data()) == Woken::kTimeout)
+      return ETIMEDOUT;
+  }
+}
+
+}  // namespace
+
+Nanos Deadline::On(VirtualHost& host) const {
+  if (time == nullptr) return kForever;
+  if (!IsWaitClock(clock) || !HasNanos(time)) host.NeedWorld();
+  return ToNanos(*time) - (clock == CLOCK_REALTIME ? host.time().RealtimeStart() : kMonotonicStart);
+}
+
+int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
+  const auto ready = [semaphore] { return ValueOf(semaphore) > 0; };
+  int result = -call.struck.error;
+  if (result == 0 && !ready() && call.id == LibcCall::sem_trywait) result = -EAGAIN;
+  if (result == 0 && !ready()) {
+    const Woken woken = call.host.waits().Until(until.On(call.host), ready,
+                                                LibcCallName(call.id).data(), OnSignal::kRestart);
+    if (woken != Woken::kReady) result = woken == Woken::kTimeout ? -ETIMEDOUT : -EINTR;
+  }
+  if (result == 0) {
+    --ValueOf(semaphore);
+    call.host.time().Progress();
+  }
+  call.host.lines().Result(call.id, result);
+  return result;
+}
+
+int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
+  const bool checks = (mutex->__data.__kind & 3) == PTHREAD_MUTEX_ERRORCHECK;
+  if (checks && mutex->__data.__lock != 0 && mutex->__data.__owner == gettid()) return EDEADLK;
+  const LibcCall id =
+      until.time == nullptr ? LibcCall::pthread_mutex_lock : LibcCall::pthread_mutex_timedlock;
+  return TakeLock(host, mutex, id, until, [mutex] { return Real().pthread_mutex_trylock(mutex); });
+}
+
+int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until) {
+  if (lock->__data.__cur_writer != 0 && lock->__data.__cur_writer == gettid()) return EDEADLK;
+  const bool reads = call.id == LibcCall::pthread_rwlock_rdlock;
+  return TakeLock(call.host, lock, call.id, until, [=] {
+    return reads ? pthread_rwlock_tryrdlock(lock) : pthread_rwlock_trywrlock(lock);
+  });
+}
+
+// libqb takes one for each of its handles whenever it makes a new one. So this is not atomic.
+int Lock(VirtualHost& host, pthread_spinlock_t* lock) {
+  return TakeLock(host, const_cast<const int*>(lock), LibcCall::pthread_spin_lock, {}, [lock] {
+    if (*lock != kSpinIsFree) return EBUSY;
+    *lock = 0;
+    return 0;
+  });
+}
+
+int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Deadline until) {
+  VirtualHost& host = call.host;
+  const Nanos deadline_ns = until.On(host);
+  if (const int error = Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex))) return error;
+  const Woken woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data());
+  if (const int error = Lock(host, mutex)) return error;
+  return woken == Woken::kTimeout ? ETIMEDOUT : 0;
+}
+
+// Waits only while another task runs the function. If it throws, the next call runs it again.
+int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)()) {
+  constexpr int kBegun = 1;
+  constexpr int kDone = 2;
+  while (*once == kBegun) {
+    SetClient(Caller::kHarness);
+    host.waits().Park(once, kForever, "pthread_once");
+    SetClient(Caller::kClient);
+  }
+  if ((*once & kDone) != 0) return 0;
+  *once = kBegun;
+  try {
+    run();
+  } catch (...) {
+    *once = PTHREAD_ONCE_INIT;
+    host.waits().Unpark(once, true);
+    throw;
+  }
+  *once = kDone;
+  return Unlocked(host, once, 0);
+}
+
+}  // namespace cmapsim::host

@@ -1,0 +1,139 @@
+// Maps the service's files. The rings are mapped already, so libqb's own pattern costs no system
+// call (ring_pool.h).
+#include <algorithm>
+
+#include "sim/calls/call_lines.h"
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+constexpr unsigned kRingFiles = 0x3f;  // headers and data
+
+unsigned Bit(int kind) { return 1U << kind; }
+
+ssize_t Address(void* p) { return static_cast<ssize_t>(reinterpret_cast<uintptr_t>(p)); }
+
+// Makes a real mapping, and notes it so that the run's end unmaps it.
+ssize_t MapReal(VirtualHost& host, void* address, size_t size, int protection, int flags, int fd,
+                off_t offset) {
+  void* p = Real().mmap(address, size, protection, flags, fd, offset);
+  if (p == MAP_FAILED) return -errno;
+  if ((flags & MAP_FIXED) == 0) host.client_mappings().push_back({static_cast<char*>(p), size});
+  return Address(p);
+}
+
+// Maps shared memory a second time, for a mapping that does not follow libqb's pattern.
+ssize_t MapAgain(VirtualHost& host, char* memory, char* address, size_t size, int protection,
+                 int flags) {
+  const bool fixed = (flags & MAP_FIXED) != 0;
+  // A size of 0 leaves the old mapping where it is (mremap(2)).
+  void* const made = fixed ? mremap(memory, 0, size, MREMAP_MAYMOVE | MREMAP_FIXED, address)
+                           : mremap(memory, 0, size, MREMAP_MAYMOVE);
+  if (made == MAP_FAILED || mprotect(made, size, protection) != 0) return -errno;
+  if (!fixed) host.client_mappings().push_back({static_cast<char*>(made), size});
+  return Address(made);
+}
+
+// libqb reserves address space for both copies of a ring's data before it maps them. Returns the
+// place where both copies are already mapped.
+ssize_t Reserve(VirtualHost& host, size_t size) {
+  VirtualService& service = host.service();
+  for (int i = service.connection_count() - 1; i >= 0; --i) {
+    VirtualConnection& c = service.connection(i);
+    if (c.block == nullptr || size != 2 * c.block->data_size()) continue;
+    if (c.opener != host.tasks().current().number) continue;
+    for (int ring = 0; ring < kRingCount; ++ring) {
+      const int kind = static_cast<int>(FileKind::kData) + ring;
+      if ((c.open & Bit(kind)) != 0 && (c.mapped & Bit(kind)) == 0)
+        return Address(c.block->client.data(ring));
+    }
+  }
+  return 0;
+}
+
+ssize_t MapFile(VirtualHost& host, VirtualConnection& c, int kind, char* address, size_t size,
+                int protection, int flags, size_t offset) {
+  if (kind == static_cast<int>(FileKind::kControl)) {
+    c.mapped |= Bit(kind);
+    return Address(c.control);
+  }
+  const int ring = kind % 3;
+  const bool header = kind < 3;
+  char* ours = header ? c.block->client.header(ring) : c.block->client.data(ring);
+  const size_t most = header ? kRingHeaderMapping : c.block->data_size();
+  const bool follows = offset == 0 && size <= most;
+  const bool second_copy = !header && address == ours + c.block->data_size();
+  if (follows && (flags & MAP_FIXED) != 0 && (address == ours || second_copy)) {
+    c.mapped |= Bit(kind);
+    return Address(address);
+  }
+  if (follows && (flags & MAP_FIXED) == 0 && (c.mapped & Bit(kind)) == 0) {
+    c.mapped |= Bit(kind);
+    return Address(ours);
+  }
+  const auto& service = c.block->server;
+  char* const theirs = header ? service.header(ring) : service.data(ring);
+  return MapAgain(host, theirs + offset, address, size, protection, flags);
+}
+
+ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection, int flags, int fd,
+                  off_t offset) {
+  if (fd < 0) {
+    if (protection == PROT_NONE && address == nullptr) {
+      if (const ssize_t reserved = Reserve(host, size)) return reserved;
+    }
+    return MapReal(host, address, size, protection, flags, -1, 0);
+  }
+  if (!Descriptors::IsVirtual(fd))
+    return MapReal(host, address, size, protection, flags, fd, offset);
+  VirtualFile* const file = host.descriptors().Find(fd);
+  if (file == nullptr) return -EBADF;
+  const auto* const of_service = file->As<ServiceFile>();
+  if (of_service == nullptr) return -ENODEV;
+  return MapFile(host, of_service->entry().connection(), of_service->entry().kind(),
+                 static_cast<char*>(address), size, protection, flags, static_cast<size_t>(offset));
+}
+
+}  // namespace
+
+int Unmap(VirtualHost& host, void* address, size_t size) {
+  char* p = static_cast<char*>(address);
+  VirtualService& service = host.service();
+  if (const int index = service.FindControl(address); index >= 0) {
+    service.connection(index).mapped &= ~Bit(static_cast<int>(FileKind::kControl));
+    return 0;
+  }
+  if (const RingBlock* const block = service.rings().Find(p)) {
+    VirtualConnection& c = service.connection(block->connection);
+    for (int ring = 0; ring < kRingCount; ++ring) {
+      if (p == c.block->client.header(ring)) c.mapped &= ~Bit(ring);
+      if (p == c.block->client.data(ring) && size >= c.block->data_size())
+        c.mapped &= ~Bit(3 + ring);
+    }
+    if ((c.mapped & kRingFiles) == 0) service.rings().NoteUnmapped(c.block);
+    return 0;
+  }
+  auto& mappings = host.client_mappings();
+  const auto at =
+      std::find_if(mappings.begin(), mappings.end(), [p](const auto& m) { return m.begin == p; });
+  if (at != mappings.end() && size >= at->size) mappings.erase(at);
+  return Real().munmap(address, size) == 0 ? 0 : -errno;
+}
+
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t offset) noexcept {
+  if (!InClient()) return Real().mmap(address, size, protection, flags, fd, offset);
+  HostCall call(LibcCall::mmap);
+  const int64_t result = call.UnlessStruck(
+      [&] { return MapMemory(call.host, address, size, protection, flags, fd, offset); });
+  TraceMapping(call.host.lines().Line("mmap"), fd, size, result < 0);
+  return reinterpret_cast<void*>(call.Leave(result));  // MAP_FAILED is -1
+}
+
+}  // extern "C"

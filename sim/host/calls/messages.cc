@@ -1,0 +1,123 @@
+// Sends and receives on sockets, and waits until that is possible.
+#include <algorithm>
+#include <cstring>
+#include <string>
+
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+// Calls `attempt` again while it returns -EAGAIN, whenever the socket is `ready`.
+template <typename Attempt, typename Ready>
+ssize_t Persist(VirtualHost& host, ServiceSocket& socket, int flags, Nanos timeout_ns,
+                const char* what, Attempt attempt, Ready ready) {
+  ssize_t result = attempt();
+  if (result != -EAGAIN || socket.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
+  socket.Hold();
+  Woken woken = Woken::kReady;
+  while (result == -EAGAIN && woken == Woken::kReady) {
+    woken = host.waits().Until(host.time().After(timeout_ns), ready, what, OnSignal::kRestart);
+    if (woken == Woken::kReady) result = attempt();
+  }
+  host.descriptors().Release(socket);
+  return woken == Woken::kInterrupted ? -EINTR : result;
+}
+
+// A call that a fault cuts short uses only its first part.
+ssize_t ReceiveParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts,
+                     int flags) {
+  if (parts.size() == 1 || (call.struck.most >= 0 && !parts.empty())) {
+    return Receive(call, socket, parts[0].iov_base, parts[0].iov_len, flags);
+  }
+  std::string& bytes = call.host.tasks().current().gathered;
+  bytes.clear();
+  for (const iovec& part : parts) bytes.append(part.iov_len, '\0');
+  const ssize_t result = Receive(call, socket, bytes.data(), bytes.size(), flags);
+  std::string_view rest(bytes.data(), static_cast<size_t>(std::max<ssize_t>(result, 0)));
+  for (const iovec& part : parts) {
+    rest.remove_prefix(rest.copy(static_cast<char*>(part.iov_base), part.iov_len));
+  }
+  return result;
+}
+
+// The kernel cannot write to pages that are protected until their first write (target_memory.h).
+ssize_t ReadReal(int fd, void* out, size_t size) {
+  constexpr size_t kMost = size_t{16} << 20;
+  const AsHarness harness;
+  std::string& bytes = g_host->tasks().current().gathered;
+  bytes.resize(std::min(size, kMost));
+  const ssize_t result = Real().read(fd, bytes.data(), bytes.size());
+  if (result > 0) std::memcpy(out, bytes.data(), static_cast<size_t>(result));
+  return result;
+}
+
+}  // namespace
+
+ssize_t Send(HostCall& call, ServiceSocket& socket, const void* bytes, size_t size, int flags) {
+  const std::string_view message(static_cast<const char*>(bytes), call.struck.Most(size));
+  return Persist(
+      call.host, socket, flags, socket.options.send_timeout_ns, "write",
+      [&] { return socket.Write(message); }, [&] { return socket.CanWrite(); });
+}
+
+ssize_t SendParts(HostCall& call, ServiceSocket& socket, std::span<const iovec> parts, int flags) {
+  std::string& bytes = call.host.tasks().current().gathered;
+  bytes.clear();
+  for (const iovec& part : parts)
+    bytes.append(static_cast<const char*>(part.iov_base), part.iov_len);
+  return Send(call, socket, bytes.data(), bytes.size(), flags);
+}
+
+ssize_t Receive(HostCall& call, ServiceSocket& socket, void* out, size_t size, int flags) {
+  const bool peek = (flags & MSG_PEEK) != 0;
+  const ssize_t result = Persist(
+      call.host, socket, flags, socket.options.receive_timeout_ns, "recv",
+      [&] { return socket.Read(static_cast<char*>(out), call.struck.Most(size), peek); },
+      [&] { return (socket.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
+  if (result > 0 && !peek) call.host.time().Progress();
+  return result;
+}
+
+// Adds the sender's credentials (unix(7), SCM_CREDENTIALS) where there is room for them.
+ssize_t ReceiveMessage(HostCall& call, ServiceSocket& socket, msghdr& message, int flags) {
+  const ucred sender = socket.Peer();  // another task may close the socket meanwhile
+  const bool passes = socket.options.pass_credentials;
+  const ssize_t result = ReceiveParts(call, socket, {message.msg_iov, message.msg_iovlen}, flags);
+  if (result < 0) return result;
+  if (message.msg_name != nullptr) message.msg_namelen = 0;
+  message.msg_flags = 0;
+  const bool gives = result > 0 && passes && message.msg_controllen >= CMSG_SPACE(sizeof sender);
+  message.msg_controllen = gives ? CMSG_SPACE(sizeof sender) : 0;
+  if (cmsghdr* const header = CMSG_FIRSTHDR(&message)) {
+    header->cmsg_len = CMSG_LEN(sizeof sender);
+    header->cmsg_level = SOL_SOCKET;
+    header->cmsg_type = SCM_CREDENTIALS;
+    std::memcpy(CMSG_DATA(header), &sender, sizeof sender);
+  }
+  return result;
+}
+
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+// Unlike recv, it takes no message if it has no room.
+ssize_t read(int fd, void* out, size_t size) {
+  if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
+  return OnSocket(LibcCall::read, fd, [&](HostCall& call, ServiceSocket& socket) {
+    return call.struck.Most(size) == 0 ? 0 : Receive(call, socket, out, size, 0);
+  });
+}
+
+ssize_t readv(int fd, const iovec* parts, int count) {
+  if (!InClient()) return Real().readv(fd, parts, count);
+  if (!OnVirtual(fd)) g_host->NeedWorld();
+  return OnSocket(LibcCall::readv, fd, [&](HostCall& call, ServiceSocket& socket) {
+    return ReceiveParts(call, socket, {parts, static_cast<size_t>(count)}, 0);
+  });
+}
+
+}  // extern "C"

@@ -1,0 +1,107 @@
+// Waits for descriptors with poll, select and epoll.
+#include <algorithm>
+#include <array>
+#include <memory>
+
+#include "sim/calls/call_lines.h"
+#include "sim/host/calls/carry_out.h"
+#include "sim/host/files/epoll.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
+  if (call.struck.ready) return call.struck.Pretend(fds);
+  return call.host.waits().WithMask(mask,
+                                    [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
+}
+
+int TakeFromEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
+                  const sigset_t* mask) {
+  VirtualHost& host = call.host;
+  VirtualFile* const file = host.descriptors().Find(fd);
+  if (file == nullptr) return -EBADF;
+  auto* const epoll = file->As<Epoll>();
+  if (epoll == nullptr || most <= 0) return -EINVAL;
+  if (call.struck.ready)
+    return epoll->Pretend(events, most, static_cast<uint16_t>(call.struck.revents));
+  epoll->Hold();
+  const auto ready = [&] { return epoll->Readiness() != 0; };
+  const Woken woken = host.waits().WithMask(mask, [&] {
+    return host.waits().Until(host.time().After(timeout_ns), ready, "epoll_wait",
+                              OnSignal::kInterrupt);
+  });
+  const int count = woken == Woken::kReady ? epoll->Take(events, most) : 0;
+  host.descriptors().Release(*epoll);
+  return woken == Woken::kInterrupted ? -EINTR : count;
+}
+
+}  // namespace
+
+int Poll(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
+  const int failed = call.struck.ready ? 0 : call.struck.error;
+  const int ready = failed != 0 ? -failed : AwaitAny(call, fds, timeout_ns, mask);
+  TracePoll(call.host.lines().Line(LibcCallName(call.id)), fds, timeout_ns, ready);
+  return ready;
+}
+
+int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const sigset_t* mask) {
+  std::array<pollfd, FD_SETSIZE> all;
+  size_t size = 0;
+  for (int fd = 0; fd < std::min(count, FD_SETSIZE); ++fd) {
+    const auto has = [fd](const fd_set* set) { return set != nullptr && FD_ISSET(fd, set); };
+    const int events = (has(sets.read) ? POLLIN : 0) | (has(sets.write) ? POLLOUT : 0);
+    if (events != 0) all[size++] = {fd, static_cast<short>(events), 0};
+  }
+  const std::span fds(all.data(), size);
+  if (AwaitAny(call, fds, timeout_ns, mask) < 0) return -EINTR;
+  if (sets.except != nullptr) FD_ZERO(sets.except);
+  int ready = 0;
+  for (const pollfd& each : fds) {
+    if ((each.revents & POLLNVAL) != 0) return -EBADF;
+    const auto tell = [&](fd_set* set, int asked, int also) {
+      if ((each.events & asked) == 0) return;
+      (each.revents & (asked | also)) != 0 ? void(++ready) : FD_CLR(each.fd, set);
+    };
+    tell(sets.read, POLLIN, POLLHUP | POLLERR);
+    tell(sets.write, POLLOUT, POLLERR);
+  }
+  return ready;
+}
+
+// Linux writes the time that is left into `timeout` (select(2)).
+int Select(HostCall& call, int count, SelectSets sets, timeval* timeout) {
+  if (timeout == nullptr) return Select(call, count, sets, -1, nullptr);
+  if (timeout->tv_sec < 0 || timeout->tv_usec < 0) return -EINVAL;
+  const Nanos timeout_ns = ToNanos({timeout->tv_sec, 0}) + timeout->tv_usec * kMicrosecond;
+  const Nanos end_ns = call.host.Now() + timeout_ns;
+  const int ready = Select(call, count, sets, timeout_ns, nullptr);
+  *timeout = ToTimeval(std::max<Nanos>(end_ns - call.host.Now(), 0));
+  return ready;
+}
+
+int OpenEpoll(VirtualHost& host, int flags) {
+  if ((flags & ~EPOLL_CLOEXEC) != 0) return -EINVAL;
+  return host.descriptors().Open(std::make_unique<Epoll>(), flags);
+}
+
+// Only a world has more in an epoll than sockets, and EPOLLEXCLUSIVE.
+int ControlEpoll(VirtualHost& host, VirtualFile& file, int operation, int fd, epoll_event* event) {
+  auto* const epoll = file.As<Epoll>();
+  if (epoll == nullptr) return -EINVAL;
+  VirtualFile* const watched = host.descriptors().Find(fd);
+  if (watched == nullptr && (fd < 0 || Descriptors::IsVirtual(fd))) return -EBADF;
+  const bool exclusive = event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0;
+  if (watched == nullptr || !watched->IsSocket() || exclusive) host.NeedWorld();
+  return epoll->Control(operation, *watched, event);
+}
+
+int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
+                const sigset_t* mask) {
+  const int failed = call.struck.error;
+  const int count = failed != 0 ? -failed : TakeFromEpoll(call, fd, events, most, timeout_ns, mask);
+  TraceEpoll(call.host.lines().Line(LibcCallName(call.id)), fd, events, timeout_ns, count);
+  return count;
+}
+
+}  // namespace cmapsim::host

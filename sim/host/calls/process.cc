@@ -1,0 +1,56 @@
+// What a library does with its process: random numbers, the log, copies of it, and its end.
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstring>
+
+#include "sim/host/calls/carry_out.h"
+#include "sim/host/memory/stack_memory.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+[[noreturn]] void Exit(int status, void (*real)(int)) {
+  if (!InClient()) real(status);
+  std::array<char, 4> text;
+  g_host->End(EndingKind::kExit,
+              {text.data(), std::to_chars(text.begin(), text.end(), status & 0xff).ptr});
+}
+
+}  // namespace
+
+ssize_t DrawBytes(VirtualHost& host, void* out, size_t size) {
+  for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
+    const uint64_t number = host.client_random().Next();
+    std::memcpy(static_cast<char*>(out) + at, &number, std::min(size - at, sizeof number));
+  }
+  return static_cast<ssize_t>(size);
+}
+
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+// The child is real, and no client: see sim/calls/forked_children.h.
+pid_t fork() noexcept {
+  if (!InClient()) return Real().fork();
+  HostCall call(LibcCall::fork);
+  if (call.struck.error != 0) return static_cast<pid_t>(call.Return(0, -call.struck.error));
+  if (TraceWriter* const line = call.host.lines().Line("fork")) line->End();
+  NoteNearStack();
+  const pid_t child = Real().fork();
+  return child == 0 ? 0 : static_cast<pid_t>(call.Leave(child < 0 ? -errno : child));
+}
+
+void exit(int status) noexcept { Exit(status, Real().exit); }
+void _exit(int status) { Exit(status, Real()._exit); }
+void quick_exit(int status) noexcept { Exit(status, Real().quick_exit); }
+
+// The harness logs nothing either.
+void syslog(int, const char*, ...) {}
+void __syslog_chk(int, int, const char*, ...) {}
+void __vsyslog_chk(int, int, const char*, va_list) {}
+
+}  // extern "C"

@@ -1,0 +1,57 @@
+// Defines the calls that are one row of interposed.inc.
+#include "sim/calls/definitions.h"
+#include "sim/host/calls/carry_out.h"
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+// NOLINTBEGIN(bugprone-macro-parentheses): names, and lists of them
+#define CMAPSIM_IF(condition, name, parameters, ...)                   \
+  CMAPSIM_DEFINE(name, parameters) {                                   \
+    [[maybe_unused]] VirtualPath at;                                   \
+    if (!(condition)) return Real().name parameters;                   \
+    [[maybe_unused]] VirtualHost& host = *g_host;                      \
+    return static_cast<decltype(Real().name parameters)>(__VA_ARGS__); \
+  }
+#define CMAPSIM_BODY(...) [&]([[maybe_unused]] HostCall& call, auto& file) { return (__VA_ARGS__); }
+#define CMAPSIM_CALL(name, ...)      \
+  [&] {                              \
+    HostCall call(counted_as::name); \
+    __VA_ARGS__;                     \
+  }()
+#define CMAPSIM_TRACED(name, traced, ...)                                \
+  CMAPSIM_CALL(name, const auto argument = static_cast<int64_t>(traced); \
+               return call.Return(argument, call.UnlessStruck([&] { return (__VA_ARGS__); })))
+
+#define CMAPSIM_AsClient(name, parameters, ...) \
+  CMAPSIM_IF(InClient(), name, parameters, __VA_ARGS__)
+#define CMAPSIM_OnHost(name, parameters, ...) \
+  CMAPSIM_AsClient(name, parameters, CMAPSIM_TRACED(name, __VA_ARGS__))
+#define CMAPSIM_ErrorOnHost(name, parameters, ...) \
+  CMAPSIM_AsClient(name, parameters, AsError([&] { return CMAPSIM_TRACED(name, __VA_ARGS__); }))
+#define CMAPSIM_ON(On, name, parameters, ...)                       \
+  CMAPSIM_IF(OnVirtual(CMAPSIM_FIRST parameters), name, parameters, \
+             On(counted_as::name, CMAPSIM_FIRST parameters, CMAPSIM_BODY(__VA_ARGS__)))
+#define CMAPSIM_OnFile(...) CMAPSIM_ON(OnFile, __VA_ARGS__)
+#define CMAPSIM_OnSocket(...) CMAPSIM_ON(OnSocket, __VA_ARGS__)
+#define CMAPSIM_OnPath(name, parameters, folder, path, ...) \
+  CMAPSIM_IF(IsVirtual(folder, path, at), name, parameters, \
+             OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
+#define CMAPSIM_OnThreads(name, parameters, ...)                                        \
+  CMAPSIM_AsClient(name, parameters,                                                    \
+                   CMAPSIM_CALL(name, const int struck = call.struck.error;             \
+                                const int error = struck != 0 ? struck : (__VA_ARGS__); \
+                                host.lines().Result(call.id, error); call.Leave(0); return error))
+#define CMAPSIM_OwnLine(name, parameters, ...) \
+  CMAPSIM_AsClient(name, parameters, CMAPSIM_CALL(name, return call.Leave(__VA_ARGS__)))
+#define CMAPSIM_WorldIf(name, parameters, condition)    \
+  CMAPSIM_DEFINE(name, parameters) {                    \
+    if (InClient() && (condition)) g_host->NeedWorld(); \
+    return Real().name parameters;                      \
+  }
+#define CMAPSIM_World(name, parameters) CMAPSIM_WorldIf(name, parameters, true)
+#define CMAPSIM_ByHand(name)
+
+#define INTERPOSED(how, name, ...) CMAPSIM_##how(name __VA_OPT__(, ) __VA_ARGS__)
+#include "sim/host/calls/interposed.inc"
+#undef INTERPOSED
+// NOLINTEND(bugprone-macro-parentheses)

@@ -1,0 +1,54 @@
+// Sets handlers and masks, and sends signals: see tasks/signals.h.
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+
+int SetAction(VirtualHost& host, int signal, const struct sigaction* action,
+              struct sigaction* old) {
+  if (signal < 1 || signal > kSignalMax) return -EINVAL;
+  const struct sigaction before = host.signals().action(signal);
+  if (action != nullptr && (signal == SIGKILL || signal == SIGSTOP)) return -EINVAL;
+  if (action != nullptr) host.signals().SetAction(signal, *action);
+  if (old != nullptr) *old = before;
+  return 0;
+}
+
+sighandler_t SetHandler(int signal, sighandler_t handler) {
+  struct sigaction action = {};
+  action.sa_handler = handler;
+  action.sa_flags = SA_RESTART;
+  struct sigaction old;
+  return sigaction(signal, &action, &old) == 0 ? old.sa_handler : SIG_ERR;
+}
+
+int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old) {
+  uint64_t& blocked = host.tasks().current().blocked_signals;
+  const uint64_t before = blocked;
+  if (set != nullptr) {
+    if (how != SIG_BLOCK && how != SIG_UNBLOCK && how != SIG_SETMASK) return -EINVAL;
+    const uint64_t mask = MaskOf(*set);
+    blocked = how == SIG_BLOCK ? before | mask : how == SIG_UNBLOCK ? before & ~mask : mask;
+  }
+  if (old != nullptr) SetMask(before, *old);
+  return 0;
+}
+
+int SignalThread(VirtualHost& host, pthread_t thread, int signal) {
+  if (signal < 0 || signal > kSignalMax) return -EINVAL;
+  ClientThread* const task = host.tasks().FindThread(thread);
+  if (task == nullptr || task->finished) return -ESRCH;
+  if (signal != 0) host.delivery().RaiseFor(*task, signal);
+  return 0;
+}
+
+// Client code sees only itself, its own group, and the service.
+int SignalProcess(VirtualHost& host, pid_t process, int signal) {
+  if (signal < 0 || signal > kSignalMax) return -EINVAL;
+  if (process == host.service().pid() && host.service().alive()) return signal == 0 ? 0 : -EPERM;
+  const bool is_own = process == 0 || process == -1 || process == kClientPid ||
+                      process == -kClientPid || process == -getpgrp();
+  if (is_own && signal != 0) host.delivery().RaiseHere(signal);
+  return is_own ? 0 : -ESRCH;
+}
+
+}  // namespace cmapsim::host

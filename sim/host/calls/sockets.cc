@@ -1,0 +1,142 @@
+// Makes and names sockets, and sets their options. The answers are the kernel's (socket(7),
+// unix(7)). For the connection to the service they are those observed beside a real corosync 3.1.7.
+#include <sys/un.h>
+
+#include <algorithm>
+#include <cstring>
+#include <memory>
+#include <string>
+
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+constexpr size_t kNameAt = offsetof(sockaddr_un, sun_path);
+// The largest socket buffer that the kernel allows: net.core.wmem_max of the machine where
+// behaviour was observed.
+constexpr int kBufferMax = 4194304;
+
+// The part of a unix address after the family, or nothing.
+std::string_view NameIn(const sockaddr* address, socklen_t size) {
+  if (address == nullptr || size <= kNameAt || size > sizeof(sockaddr_un)) return {};
+  if (address->sa_family != AF_UNIX) return {};
+  return {reinterpret_cast<const sockaddr_un*>(address)->sun_path, size - kNameAt};
+}
+
+// Without libqb's padding of NULs. Empty for any other address.
+std::string_view AbstractName(const sockaddr* address, socklen_t size) {
+  const std::string_view name = NameIn(address, size);
+  return name.starts_with('\0') ? name.substr(1, name.find('\0', 1) - 1) : "";
+}
+
+// Whether a datagram socket of the client has this abstract name.
+bool IsBound(VirtualHost& host, std::string_view name) {
+  if (ServiceDatagrams* const* const held = host.service().FindBound(name)) return *held != nullptr;
+  return std::ranges::any_of(host.descriptors().all(), [name](const auto& file) {
+    const auto* const other = file == nullptr ? nullptr : file->template As<ServiceDatagrams>();
+    return other != nullptr && other->bound() == name;
+  });
+}
+
+// Copies as many bytes of the answer as there is room for.
+template <typename T>
+int Give(const T& answer, void* value, socklen_t* size) {
+  *size = static_cast<socklen_t>(std::min<size_t>(*size, sizeof answer));
+  std::memcpy(value, &answer, *size);
+  return 0;
+}
+
+}  // namespace
+
+int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
+  if (domain != AF_UNIX) return -EAFNOSUPPORT;
+  if (protocol != 0 && protocol != AF_UNIX) return -EPROTONOSUPPORT;
+  switch (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) {
+    case SOCK_STREAM:
+      return host.descriptors().Open(std::make_unique<ServiceStream>(host.service()), type);
+    case SOCK_DGRAM:
+      return host.descriptors().Open(std::make_unique<ServiceDatagrams>(host.service()), type);
+    default:
+      host.NeedWorld();
+  }
+}
+
+int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
+                  socklen_t size) {
+  const std::string_view name = AbstractName(address, size);
+  if (auto* const stream = socket.As<ServiceStream>()) {
+    if (stream->connected()) return -EISCONN;
+    if (name == kServiceName) return stream->Connect();
+  } else if (socket.As<ServiceDatagrams>()->Connect(name)) {
+    return 0;
+  }
+  if (!name.empty() && IsBound(host, name)) host.NeedWorld();
+  // A library that listens is in a world, so here nobody does.
+  const std::string path(NameIn(address, size));
+  if (path.empty()) return -EINVAL;
+  return path[0] != '\0' && access(path.c_str(), F_OK) != 0 ? -errno : -ECONNREFUSED;
+}
+
+// A library may take any name from a broken answer of the service. It needs no world for that.
+int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size) {
+  const std::string_view name = AbstractName(address, size);
+  auto* const datagrams = socket.As<ServiceDatagrams>();
+  if (datagrams != nullptr && !datagrams->bound().empty()) return -EINVAL;
+  if (datagrams == nullptr || name.empty()) host.NeedWorld();
+  if (IsBound(host, name)) return -EADDRINUSE;
+  datagrams->Bind(name);
+  return 0;
+}
+
+// libqb pads abstract names to the end of the address.
+int GetName(ServiceSocket& socket, sockaddr* address, socklen_t* size) {
+  sockaddr_un name = {AF_UNIX, {}};
+  const auto* const datagrams = socket.As<ServiceDatagrams>();
+  const bool has_name = datagrams != nullptr && !datagrams->bound().empty();
+  if (has_name) datagrams->bound().copy(name.sun_path + 1, sizeof name.sun_path - 1);
+  const socklen_t needed = has_name ? sizeof name : kNameAt;
+  std::memcpy(address, &name, std::min(std::exchange(*size, needed), needed));
+  return 0;
+}
+
+int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, void* value,
+              socklen_t* size) {
+  switch (level == SOL_SOCKET && static_cast<int>(*size) >= 0 ? option : -1) {
+    case SO_SNDBUF:
+      return Give(socket.options.send_buffer, value, size);
+    case SO_RCVBUF:
+      return Give(socket.options.receive_buffer, value, size);
+    case SO_ERROR:
+      return Give(socket.TakeError(), value, size);
+    case SO_TYPE:
+      return Give(socket.As<ServiceStream>() != nullptr ? SOCK_STREAM : SOCK_DGRAM, value, size);
+    case SO_PEERCRED:
+      return Give(socket.Peer(), value, size);
+    default:
+      host.NeedWorld();
+  }
+}
+
+int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size) {
+  if (level != SOL_SOCKET) return -EOPNOTSUPP;
+  const bool is_time = option == SO_RCVTIMEO || option == SO_SNDTIMEO;
+  if (size < (is_time ? sizeof(timeval) : sizeof(int))) return -EINVAL;
+  SocketOptions& options = socket.options;
+  if (is_time) {
+    timeval time = {};
+    std::memcpy(&time, value, sizeof time);
+    const Nanos timeout_ns = time.tv_sec * kSecond + time.tv_usec * kMicrosecond;
+    (option == SO_RCVTIMEO ? options.receive_timeout_ns : options.send_timeout_ns) =
+        timeout_ns == 0 ? -1 : timeout_ns;
+  }
+  int number = 0;
+  std::memcpy(&number, value, sizeof number);
+  // The kernel doubles what is asked for, to have room for its own bookkeeping (socket(7)).
+  if (option == SO_SNDBUF) options.send_buffer = 2 * std::min(number, kBufferMax);
+  if (option == SO_RCVBUF) options.receive_buffer = 2 * std::min(number, kBufferMax);
+  if (option == SO_PASSCRED) options.pass_credentials = number != 0;
+  return 0;
+}
+
+}  // namespace cmapsim::host

@@ -1,0 +1,116 @@
+// Threads that a library starts, and their data. Each is a task.
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim::inline host {
+
+// The other attributes of a library's thread, such as its stack, are the C library's defaults.
+int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
+                 void* (*start)(void*), void* argument) {
+  ClientThread* const task = host.StartThread([&host, start, argument] {
+    SetClient(Caller::kClient);
+    void* const result = start(argument);
+    host.tasks().current().result = result;
+  });
+  if (task == nullptr) return EAGAIN;
+  if (attributes != nullptr) {
+    int state = PTHREAD_CREATE_JOINABLE;
+    pthread_attr_getdetachstate(attributes, &state);
+    task->detached = state == PTHREAD_CREATE_DETACHED;
+    sigset_t blocked;
+    if (pthread_attr_getsigmask_np(attributes, &blocked) == 0)
+      task->blocked_signals = MaskOf(blocked);
+  }
+  *out = task->thread;
+  if (TraceWriter* const line = host.lines().Line("task")) line->Int(task->number).End();
+  return 0;
+}
+
+int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until) {
+  ClientThread* const task = host.tasks().FindThread(thread);
+  if (task == nullptr) return ESRCH;
+  if (task->detached) return EINVAL;
+  if (task == &host.tasks().current()) return EDEADLK;
+  const auto over = [task] { return task->finished; };
+  if (host.waits().Until(until.On(host), over, "pthread_join") == Woken::kTimeout) return ETIMEDOUT;
+  task->joined = true;
+  if (result != nullptr) *result = task->result;
+  return 0;
+}
+
+int DetachThread(VirtualHost& host, pthread_t thread) {
+  ClientThread* const task = host.tasks().FindThread(thread);
+  return task == nullptr ? ESRCH : std::exchange(task->detached, true) ? EINVAL : 0;
+}
+
+int YieldTurn(VirtualHost& host) {
+  SetClient(Caller::kHarness);
+  host.waits().Yield();
+  SetClient(Caller::kClient);
+  return 0;
+}
+
+}  // namespace cmapsim::host
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
+
+extern "C" {
+
+void pthread_exit(void* result) {
+  if (InClient() && g_host->RunningTask() == 0) g_host->NeedWorld();
+  if (InClient()) g_host->tasks().current().result = result;
+  Real().pthread_exit(result);
+  __builtin_unreachable();
+}
+
+// A sanitizer calls these functions before any code of cmapsim can run.
+#if !defined(__SANITIZE_ADDRESS__)
+
+// Keys of client code have numbers that the C library never uses. Smaller numbers are keys that
+// client code made while it was loaded.
+constexpr pthread_key_t kFirstKey = 0x10000;
+
+int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
+  if (!InClient()) return Real().pthread_key_create(out, destructor);
+  const AsHarness harness;
+  Tasks& tasks = g_host->tasks();
+  *out = kFirstKey + static_cast<pthread_key_t>(tasks.keys().size());
+  tasks.keys().push_back({true, destructor});
+  for (const auto& task : tasks.all()) task->values.push_back(nullptr);
+  return 0;
+}
+
+int pthread_key_delete(pthread_key_t key) noexcept {
+  if (key < kFirstKey) return Real().pthread_key_delete(key);
+  Tasks& tasks = g_host->tasks();
+  if (key - kFirstKey >= tasks.keys().size() || !tasks.keys()[key - kFirstKey].used) return EINVAL;
+  tasks.keys()[key - kFirstKey] = {};
+  for (const auto& task : tasks.all()) task->values[key - kFirstKey] = nullptr;
+  return 0;
+}
+
+int pthread_setspecific(pthread_key_t key, const void* value) noexcept {
+  if (key < kFirstKey) return Real().pthread_setspecific(key, value);
+  auto& values = g_host->tasks().current().values;
+  if (key - kFirstKey >= values.size()) return EINVAL;
+  values[key - kFirstKey] = const_cast<void*>(value);  // as the C library has it
+  return 0;
+}
+
+void* pthread_getspecific(pthread_key_t key) noexcept {
+  if (key < kFirstKey) return Real().pthread_getspecific(key);
+  const auto& values = g_host->tasks().current().values;
+  return key - kFirstKey < values.size() ? values[key - kFirstKey] : nullptr;
+}
+
+// The C++ library registers the destructor of a thread_local object with this function. The host
+// runs it, because the task ends before the real thread does.
+int __cxa_thread_atexit_impl(void (*run)(void*), void* object, void* library) noexcept {
+  if (!InClient()) return Real().__cxa_thread_atexit_impl(run, object, library);
+  const AsHarness harness;
+  g_host->tasks().current().destructors.push_back({run, object});
+  return 0;
+}
+
+#endif  // !defined(__SANITIZE_ADDRESS__)
+
+}  // extern "C"

@@ -1,0 +1,76 @@
+// What a path names in the virtual /dev/shm, and what client code can do with it.
+//
+//   const ShmEntry entry(service, path);
+//   return entry.error() != 0 ? entry.error() : entry.Unlink();
+//
+// The only list of /dev/shm is that of the service's connections: each has a folder and its files.
+// A library that makes a file there needs a world. The functions return 0 or -errno.
+#pragma once
+
+#include <dirent.h>
+#include <sys/stat.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/calls/virtual_path.h"
+#include "sim/host/files/virtual_file.h"
+
+namespace cmapsim::inline host {
+
+struct VirtualConnection;
+class VirtualService;
+
+// The kind of a file: a ring's header or data, or the socket transport's control file.
+enum class FileKind : int { kHeader = 0, kData = 3, kControl = 6 };  // + ring
+inline constexpr int kFileKinds = 7;
+
+class ShmEntry {
+ public:
+  ShmEntry(VirtualService& service, const VirtualPath& path);
+
+  // If this is not 0, the path names nothing, and no other function may be called.
+  [[nodiscard]] int error() const { return error_; }
+  [[nodiscard]] bool is_folder() const { return kind_ == kFileKinds; }
+  // Of a file.
+  [[nodiscard]] VirtualConnection& connection() const;
+  [[nodiscard]] int kind() const { return kind_; }
+
+  int Stat(struct stat* out) const;
+  [[nodiscard]] int Access(int mode) const;
+  [[nodiscard]] int Truncate(off_t size) const;
+  [[nodiscard]] int Unlink() const;
+  [[nodiscard]] int RemoveFolder() const;
+
+ private:
+  [[nodiscard]] size_t Size() const;
+  // Counts what the client does to files that the living service still uses.
+  void NoteDamage() const;
+
+  VirtualService& service_;
+  int connection_;  // -1: /dev/shm itself
+  int kind_ = kFileKinds;
+  int error_ = 0;
+  bool ends_in_dot_;
+};
+
+// A descriptor of a folder: the begin of other paths, or a stream of its entries.
+class OpenFolder final : public VirtualFile {
+ public:
+  static constexpr Kind kKind = Kind::kFolder;
+  OpenFolder(VirtualService& service, std::string_view path)
+      : VirtualFile(kKind), service_(service), path_(path) {}
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+  // Null at the end. The first call lists the folder.
+  [[nodiscard]] dirent* Next();
+
+ private:
+  VirtualService& service_;
+  std::string path_;
+  std::vector<dirent> entries_;
+  size_t next_ = 0;
+};
+
+}  // namespace cmapsim::host

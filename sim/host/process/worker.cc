@@ -1,0 +1,190 @@
+// The simulated worker: a process that loads one target library and runs plans on it on the virtual
+// host. See worker_protocol.h. It links neither libcmap nor libqb, because the dynamic linker would
+// bind the target's own calls to them.
+#include <dlfcn.h>
+#include <link.h>
+#include <malloc.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/calls/forked_children.h"
+#include "sim/client/client_task.h"
+#include "sim/client/cmap_api.h"
+#include "sim/client/message_channel.h"
+#include "sim/client/worker_protocol.h"
+#include "sim/cmap/store.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/virtual_host.h"
+#include "sim/host/memory/stack_memory.h"
+#include "sim/host/memory/target_memory.h"
+#include "sim/plan/plan_codec.h"
+
+namespace cmapsim::inline host {
+namespace {
+
+// The largest file that client code may write. A case that prints without end gets SIGXFSZ.
+constexpr struct rlimit kMostPrinted = {rlim_t{64} << 20, rlim_t{64} << 20};
+
+std::vector<std::string> LoadedFiles() {
+  std::vector<std::string> files;
+  dl_iterate_phdr(
+      [](struct dl_phdr_info* info, size_t, void* out) {
+        static_cast<std::vector<std::string>*>(out)->emplace_back(info->dlpi_name);
+        return 0;
+      },
+      &files);
+  return files;
+}
+
+std::string Join(const std::vector<std::string>& words) {
+  std::string text;
+  for (const std::string& word : words) text += (text.empty() ? "" : ", ") + word;
+  return text;
+}
+
+class Worker {
+ public:
+  Worker(const MessageChannel& command, char* mapping, StackMemory& stack)
+      : stack_(stack),
+        command_(command),
+        shared_(reinterpret_cast<SharedState*>(mapping)),
+        trace_(shared_, mapping + kTraceTextOffset, kTraceTextCapacity),
+        host_(trace_, shared_),
+        task_(api_, host_, trace_) {}
+
+  // Returns an empty text, or why the library cannot be used.
+  std::string Load(const std::string& library) {
+    std::vector<std::string> before = LoadedFiles();
+    void* handle = dlopen(library.c_str(), RTLD_NOW | RTLD_LOCAL);
+    if (handle == nullptr) return std::string("cannot load the library: ") + dlerror();
+    for (const std::string& file : LoadedFiles()) {
+      if (std::find(before.begin(), before.end(), file) == before.end()) own_files_.push_back(file);
+    }
+    const std::vector<std::string> missing = ResolveCmapApi(handle, api_);
+    if (!missing.empty()) {
+      return "the library " + library + " lacks " + Join(missing) + "; is it a libcmap?";
+    }
+    memory_.Watch(own_files_);
+    return {};
+  }
+
+  [[nodiscard]] std::string Information() const {
+    return "files: " + Join(own_files_) + "\nlacks: " + Join(NotOffered(api_));
+  }
+
+  // Serves until the command goes away.
+  void Serve() {
+    stack_.Watch();
+    std::string message;
+    while (command_.Receive(message)) {
+      RunRequest request = {};
+      if (message.size() < sizeof request) return;
+      std::memcpy(&request, message.data(), sizeof request);
+      const auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
+      if (!plan) {
+        if (!command_.Send(
+                "Ethe plan could not be decoded: command and worker are of different builds"))
+          return;
+        continue;
+      }
+      RunPlan(*plan, request);
+      if (!command_.Send("D")) return;
+    }
+  }
+
+ private:
+  void RunPlan(const Plan& plan, const RunRequest& request) {
+    const cmap::KeyTable table = cmap::FirstKeysOf(plan);
+    const std::function<void()> client = [&] { task_.Run(plan); };
+    for (uint32_t i = 0; i < std::max(1U, request.repeat); ++i) {
+      task_.Reset();
+      stack_.ForgetBelow();
+      host_.Run(plan, table, static_cast<TraceLevel>(request.level), client);
+      memory_.Restore();
+    }
+  }
+
+  StackMemory& stack_;
+  const MessageChannel& command_;
+  SharedState* shared_;
+  TargetMemory memory_;
+  CmapApi api_;
+  std::vector<std::string> own_files_;
+  TraceWriter trace_;
+  VirtualHost host_;
+  ClientTask task_;
+};
+
+// Sends the target's output to the command's log. The buffer is static, because the arena's reset
+// would free an allocated one.
+void RedirectOutput() {
+  static char out_buffer[BUFSIZ];
+  std::setvbuf(stdout, out_buffer, _IOLBF, sizeof out_buffer);
+  dup2(kWorkerLogFd, STDOUT_FILENO);
+  dup2(kWorkerLogFd, STDERR_FILENO);
+}
+
+// Keeps memory that the harness frees. By default the C library returns it to the kernel after each
+// case, and the next case pays for the page faults.
+void KeepFreedMemory() {
+  mallopt(M_ARENA_MAX, 1);
+  mallopt(M_MMAP_THRESHOLD, 32 << 20);
+  mallopt(M_TRIM_THRESHOLD, 64 << 20);
+  mallopt(M_TOP_PAD, 1 << 20);
+}
+
+int Main(int argc, char** argv, StackMemory& stack) {
+  const std::string library = LibraryAmong(argc, argv);
+  if (library.empty()) {
+    std::fputs("cmapsim's worker is started by cmapsim, not by hand\n", stderr);
+    return 2;
+  }
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  const MessageChannel command(kWorkerControlFd);
+  const struct rlimit no_core = {0, 0};
+  setrlimit(RLIMIT_CORE, &no_core);
+  setrlimit(RLIMIT_FSIZE, &kMostPrinted);
+  void* mapping =
+      Real().mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
+  if (mapping == MAP_FAILED) {
+    static_cast<void>(command.Send("Ethe worker cannot map the trace"));
+    return 2;
+  }
+  RedirectOutput();
+  DetachForkedChildren({{mapping, kTraceFileSize}}, kWorkerControlFd);
+  const auto worker = std::make_unique<Worker>(command, static_cast<char*>(mapping), stack);
+  const std::string problem = worker->Load(library);
+  if (!problem.empty()) {
+    static_cast<void>(command.Send("E" + problem));
+    return 2;
+  }
+  if (command.Send("R" + worker->Information())) worker->Serve();
+  std::_Exit(0);  // does not run the target's destructors
+}
+
+}  // namespace
+}  // namespace cmapsim::host
+
+int main(int argc, char** argv) {
+  cmapsim::KeepFreedMemory();
+  // Never freed, because a target may end the process while it runs on this stack.
+  auto& stack = *new cmapsim::StackMemory;
+  int status = 2;
+  const int error = stack.Run([&] { status = cmapsim::Main(argc, argv, stack); });
+  if (error != 0) {
+    std::fprintf(stderr, "cmapsim's worker cannot have a stack of its own: %s\n",
+                 std::strerror(error));
+  }
+  return status;
+}

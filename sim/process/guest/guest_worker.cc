@@ -1,0 +1,35 @@
+// The worker (sim/client/worker_protocol.h) for plans in which a library needs more than the virtual
+// host has. A copy of it runs each plan as the guest of a new world.
+#include <dlfcn.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+
+#include "sim/client/worker_protocol.h"
+#include "sim/host/memory/stack_memory.h"
+#include "sim/process/guest/guest_case.h"
+
+int main(int argc, char** argv) {
+  using namespace cmapsim;  // NOLINT(google-build-using-namespace)
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  const rlimit no_core = {0, 0};
+  setrlimit(RLIMIT_CORE, &no_core);
+  static char printed[BUFSIZ];  // it is no block of the library
+  std::setvbuf(stdout, printed, _IOLBF, sizeof printed);
+  dup2(kWorkerLogFd, STDOUT_FILENO);
+  dup2(kWorkerLogFd, STDERR_FILENO);
+  // A library that returns bytes of its stack returns the same addresses as on the virtual host.
+  return (new StackMemory)->Run([&] {
+    void* const library = dlopen(LibraryAmong(argc, argv), RTLD_NOW | RTLD_LOCAL);
+    CmapApi api;
+    if (library == nullptr || !ResolveCmapApi(library, api).empty()) _exit(2);
+    std::error_code error;
+    const Plan plan = ServeCases(std::filesystem::read_symlink("/proc/self/exe", error),
+                                 "process/libcmapsim_preload.so", {});
+    GuestCase(plan).Run(api, /*counts_blocks=*/true);
+  });
+}
