@@ -3,14 +3,18 @@
 
 #include <sys/mman.h>
 
+#include <algorithm>
 #include <cerrno>
+#include <cstring>
 
 #include "sim/world/calls/calls.h"
 #include "sim/world/kernel.h"
+#include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
 namespace {
 
+constexpr uint64_t kOwn = MAP_PRIVATE | MAP_ANONYMOUS;
 constexpr uint64_t kMostHeap = uint64_t{1} << 36;
 
 // Ranges that sanitizers take for a program's own, below what the kernel uses.
@@ -19,6 +23,17 @@ constexpr uint64_t kHeap = 0x555700000000;
 uint64_t heap = kHeap;  // its end, as the program set it; 0: the kernel has it
 
 uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
+
+// corosync writes 100 MB when it starts. In pages of 4 KiB their faults are most of that start, and
+// of the time that a snapshot takes to go back.
+constexpr uint64_t kLargePage = uint64_t{2} << 20;
+bool IsBesideCorosync() { return HasCorosync() && !Me().of_program; }
+bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && IsBesideCorosync(); }
+
+// The end of the memory that a heap with this end has.
+uint64_t MappedEnd(uint64_t end) {
+  return HasLargeHeap(end) ? (end + kLargePage - 1) & ~(kLargePage - 1) : Pages(end);
+}
 
 }  // namespace
 
@@ -30,7 +45,7 @@ uint64_t TakeAddresses(uint64_t size) {
 
 void LeaveHeapToKernel() { heap = 0; }
 uint64_t NextAddress() { return next_mapping; }
-uint64_t HeapEnd() { return Pages(heap); }
+uint64_t HeapEnd() { return heap == 0 ? 0 : MappedEnd(heap); }
 
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
@@ -43,6 +58,8 @@ long Map(Call& call) {
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();
   if (result > 0) static_cast<void>(TakeAddresses(size));
+  if (result > 0 && flags == (kOwn | MAP_FIXED) && size >= 8 * kLargePage && IsBesideCorosync())
+    Kernel(SYS_madvise, result, size, MADV_HUGEPAGE);
   return result;
 }
 
@@ -73,15 +90,20 @@ long SetHeapEnd(Call& call) {
   if (heap == 0) return call.Pass();
   const uint64_t wanted = call.arguments[0];
   if (wanted < kHeap || wanted > kHeap + kMostHeap) return static_cast<long>(heap);
-  const uint64_t old_end = Pages(heap);
-  const uint64_t end = Pages(wanted);
+  const uint64_t old_end = MappedEnd(heap);
+  const uint64_t end = MappedEnd(wanted);
   if (end > old_end) {
-    const long mapped = Kernel(SYS_mmap, old_end, end - old_end, PROT_READ | PROT_WRITE,
-                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    const long mapped =
+        Kernel(SYS_mmap, old_end, end - old_end, PROT_READ | PROT_WRITE, kOwn | MAP_FIXED, -1, 0);
     if (mapped < 0) return static_cast<long>(heap);
+    if (HasLargeHeap(wanted)) Kernel(SYS_madvise, old_end, end - old_end, MADV_HUGEPAGE);
   } else if (end < old_end) {
     Kernel(SYS_munmap, end, old_end - end);
   }
+  // What the heap gets again must be zeros.
+  const uint64_t kept = std::min(end, Pages(heap));
+  if (Pages(wanted) < kept)
+    std::memset(reinterpret_cast<void*>(Pages(wanted)), 0, kept - Pages(wanted));
   heap = wanted;
   return static_cast<long>(heap);
 }
