@@ -178,19 +178,18 @@ class Judge {
   // Returns the first function that was called with a finalized handle, such as "cmap_finalize".
   static std::string MisuseIn(std::string_view trace) {
     std::set<std::string_view> finalized;
-    std::map<std::string_view, std::pair<std::string_view, std::string_view>> open;
+    std::map<std::string_view, std::string_view> open;  // handles, by the call of finalize
     while (!trace.empty()) {
       const TraceLine line = TakeLine(trace);
+      if (line.mark != '>' && line.mark != '<') continue;
       const std::string_view handle = FieldIn(line.rest, "handle");
       if (line.mark == '>' && !handle.empty()) {
         if (finalized.count(handle) != 0) return "cmap_" + std::string(line.Word(1));
-        open[line.Word(0)] = {line.Word(1), handle};
+        if (line.Word(1) == "finalize") open[line.Word(0)] = handle;
       } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
         finalized.erase(handle);
         const auto call = open.find(line.Word(0));
-        if (call != open.end() && call->second.first == "finalize") {
-          finalized.insert(call->second.second);
-        }
+        if (call != open.end()) finalized.insert(call->second);
       }
     }
     return {};
@@ -233,6 +232,7 @@ class Judge {
   // Tells whether the program printed anything about an error.
   bool Told() {
     if (!Lacking(errors_, baseline_.errors).empty()) return true;
+    if (run_.output == baseline_.run.output && run_.files == baseline_.run.files) return false;
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     // A new line that differs from a usual one only in its numbers is no error message, such as
     // "token timeout: 1000 ms".

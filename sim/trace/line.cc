@@ -10,8 +10,8 @@ namespace {
 // The lines of the summary and the ending.
 constexpr int kLastLines = 5;
 
-std::string_view TakeUpTo(char separator, std::string_view& text) {
-  const size_t end = std::min(text.find(separator), text.size());
+// Takes the first `end` bytes, and the one after them.
+std::string_view Take(size_t end, std::string_view& text) {
   const std::string_view taken = text.substr(0, end);
   text.remove_prefix(std::min(end + 1, text.size()));
   return taken;
@@ -34,7 +34,9 @@ std::string_view TraceLine::Word(size_t index) const {
   return TakeWord(words);
 }
 
-TraceLine TakeLine(std::string_view& trace) { return LineOf(TakeUpTo('\n', trace)); }
+TraceLine TakeLine(std::string_view& trace) {
+  return LineOf(Take(std::min(trace.find('\n'), trace.size()), trace));
+}
 
 TraceLine TakeLastLine(std::string_view& trace) {
   if (trace.ends_with('\n')) trace.remove_suffix(1);
@@ -44,7 +46,12 @@ TraceLine TakeLastLine(std::string_view& trace) {
   return line;
 }
 
-std::string_view TakeWord(std::string_view& rest) { return TakeUpTo(' ', rest); }
+// Words are short, so a call of memchr would take longer than this loop.
+std::string_view TakeWord(std::string_view& rest) {
+  size_t end = 0;
+  while (end < rest.size() && rest[end] != ' ') ++end;
+  return Take(end, rest);
+}
 
 TraceField TakeField(std::string_view& rest) {
   const std::string_view word = TakeWord(rest);

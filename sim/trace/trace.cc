@@ -116,9 +116,11 @@ std::optional<std::vector<TraceEvent>> ParseTrace(std::string_view trace) {
 
 std::vector<size_t> NeverStruck(std::string_view trace, size_t faults) {
   std::vector<bool> struck(faults);
-  for (const TraceEvent& event : ParseTrace(trace).value_or(std::vector<TraceEvent>())) {
-    const auto fault = static_cast<size_t>(event.step);
-    if (event.mark == '*' && fault < faults) struck[fault] = true;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    const size_t fault =
+        line.mark == '*' ? ParseNumber<size_t>(line.Word(0)).value_or(faults) : faults;
+    if (fault < faults) struck[fault] = true;
   }
   std::vector<size_t> rest;
   for (size_t i = 0; i < faults; ++i) {

@@ -1,6 +1,7 @@
 #include "conformance/judge/sequential/callback_match.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "conformance/judge/sequential/rules.h"
 
@@ -58,8 +59,28 @@ struct Candidate {
   bool ambiguous = false;  // user_data points to one tracker and the handle to the other
 };
 
+// Returns the event that a right library's callback is for: that of the oldest change, for the
+// tracker that it names. The events of a queue are in the order of changes, and then of trackers.
+Index<Event> UsualEvent(const Delivery& delivery, const Connection& c, const Callback& cb) {
+  const auto& queue = delivery.QueueOf(c);
+  const auto named = c.trackers_by_name.lower_bound(cb.track);
+  if (queue.empty() || named == c.trackers_by_name.end()) return {};
+  const auto place = [&](Index<Event> index) {
+    return std::pair(delivery.events()[index].change, delivery.events()[index].tracker);
+  };
+  const std::pair wanted(place(queue.front()).first, named->second);
+  const auto at = std::ranges::lower_bound(queue, wanted, {}, place);
+  if (at == queue.end() || place(*at) != wanted) return {};
+  const Event& e = delivery.events()[*at];
+  const bool fits = e.state == Event::State::kWaiting &&
+                    Fit(cb, delivery.ChangeOf(e)) == kFitsWholly &&
+                    TrackerEvidence(cb, delivery.TrackerOf(e)) == kFullEvidence;
+  return fits ? *at : Index<Event>();
+}
+
 // Returns the pending event of this connection that fits best, and the oldest of equal ones.
 Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callback& cb) {
+  if (const auto usual = UsualEvent(delivery, c, cb)) return {usual, kFitsWholly, kFullEvidence};
   Candidate best;
   Index<MapChange> fitted;  // the events of one change stand together
   int fit = 0;

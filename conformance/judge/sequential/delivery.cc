@@ -90,9 +90,7 @@ void Delivery::DeleteTracker(Tracker& tracker) {
 void Delivery::Finalize(Connection& c) {
   for (const Index<Event> index : c.queue_) events_[index].state = Event::State::kGone;
   c.queue_.clear();
-  for (Tracker& t : trackers_) {
-    if (t.connection == &c) t.state = Tracker::State::kDeleted;
-  }
+  for (const auto& [name, t] : c.trackers_by_name) trackers_[t].state = Tracker::State::kDeleted;
 }
 
 void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
@@ -100,8 +98,8 @@ void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
   e.state = Event::State::kDispatched;
   e.dispatched_in = serial;
   c.last_event_ = event;
-  const auto at = std::find(c.queue_.begin(), c.queue_.end(), event);  // mostly the first
-  if (at != c.queue_.end()) c.queue_.erase(at);
+  const auto at = std::ranges::lower_bound(c.queue_, event);
+  if (at != c.queue_.end() && *at == event) c.queue_.erase(at);
   DropGhostsBefore(c, e.change);
 }
 

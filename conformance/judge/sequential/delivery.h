@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <deque>
 #include <limits>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -70,6 +71,9 @@ struct Connection {
   // The change and the tracker of the last event whose order is certain.
   Index<MapChange> last_change;
   Index<Tracker> last_tracker;
+  // All trackers that it has had, oldest first. They spare the judge a look at each one.
+  std::multimap<std::string_view, Index<Tracker>> trackers_by_name;
+  std::map<std::string, std::vector<Index<Tracker>>> trackers_by_key;
 
  private:
   friend class Delivery;

@@ -106,18 +106,17 @@ void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
   const bool by_prefix = t.IsPrefix() && change.name != t.key;
   call.Conforms(by_prefix ? "cmap_track_add.track_type.prefix" : "cmap_track_add.key_name",
                 kCalled);
-  bool same_key = false;
-  bool other_key = false;
-  for (const Tracker& other : state.trackers) {
-    if (&other == &t || other.state != Tracker::State::kLive) continue;
-    if (other.connection != t.connection) continue;
-    (other.key == t.key ? same_key : other_key) = true;
-  }
+  const auto is_beside = [&](Index<Tracker> other) {
+    return &state.trackers[other] != &t && state.trackers[other].state == Tracker::State::kLive;
+  };
+  const auto& by_key = t.connection->trackers_by_key;
+  const bool same_key = std::ranges::any_of(by_key.at(t.key), is_beside);
+  const bool other_key = std::ranges::any_of(by_key, [&](const auto& some) {
+    return some.first != t.key && std::ranges::any_of(some.second, is_beside);
+  });
   if (same_key) call.Conforms("cmap_track_add.several_times", kCalled);
   if (other_key) call.Conforms("cmap_track_add.several_keys", kCalled);
-  const auto live = std::count_if(state.connections.begin(), state.connections.end(),
-                                  [](const Connection& other) { return !other.finalized; });
-  if (live > 1) call.Conforms("cmap_initialize.several", kCalled);
+  if (state.open_by_name.size() > 1) call.Conforms("cmap_initialize.several", kCalled);
 }
 
 // --- order, about which the pages say nothing

@@ -39,13 +39,10 @@ void ForgetSlot(RunState& state, int32_t slot) {
 }
 
 void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
-  const bool taken =
-      std::any_of(state.connections.begin(), state.connections.end(),
-                  [name](const Connection& c) { return !c.finalized && c.name == name; });
   const std::string_view id = call.step->op == Op::kInitializeMap
                                   ? "cmap_initialize_map.handle_identifies"
                                   : "cmap_initialize.handle_identifies";
-  if (!taken) return call.Conforms(id, "a new handle");
+  if (!state.open_by_name.contains(name)) return call.Conforms(id, "a new handle");
   call.Departs(id, "the handle of another connection",
                fmt::format("{} belongs to a connection that is not finalized", name));
   state.derailed = true;
@@ -97,6 +94,8 @@ void JudgeInitialize(RunState& state, const Call& call) {
   Connection& c = state.connections.emplace_back();
   c.slot = step.connection;
   c.name = call.Output("handle");
+  state.last_of_slot[c.slot] = &c;
+  state.open_by_name.insert(c.name);
   c.map = map;
   c.by_map = by_map;
   c.modelled = map == 0;

@@ -20,6 +20,8 @@ void AddTracker(RunState& state, const Call& call, Tracker::State tracker_state)
   t.mask = call.step->track;
   t.state = tracker_state;
   t.since = state.delivery.changes().next();
+  call.connection->trackers_by_name.emplace(t.name, state.trackers.next());
+  call.connection->trackers_by_key[t.key].push_back(state.trackers.next());
   state.trackers.Add(std::move(t));
   state.iterators.NoteTree();
   state.failed_trackers.erase(call.step->tracker);
@@ -28,8 +30,9 @@ void AddTracker(RunState& state, const Call& call, Tracker::State tracker_state)
 // Two live trackers of one connection need different handles, so that each can be deleted alone.
 void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
   const std::string_view name = call.Output("track");
-  const bool taken = std::any_of(trackers.begin(), trackers.end(), [&](const Tracker& t) {
-    return t.connection == call.connection && t.state != Tracker::State::kDeleted && t.name == name;
+  const auto [first, last] = call.connection->trackers_by_name.equal_range(name);
+  const bool taken = std::any_of(first, last, [&](const auto& named) {
+    return trackers[named.second].state != Tracker::State::kDeleted;
   });
   if (!taken) return call.Conforms("cmap_track_add.cmap_track_handle", "a new handle");
   call.Departs("cmap_track_add.cmap_track_handle", "the handle of another tracker",
@@ -39,13 +42,14 @@ void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
 // Judges a call that must return CS_OK. If it fails beside another tracker, the clause about
 // several trackers is broken.
 void JudgeTracked(const Table<Tracker>& trackers, const Call& call) {
+  if (call.Ok()) return JudgeOk(call);
   bool same_key = false;
   bool other_key = false;
   for (const Tracker& t : trackers) {
     if (t.connection != call.connection || t.state != Tracker::State::kLive) continue;
     (t.key == call.step->key ? same_key : other_key) = true;
   }
-  if (call.Ok() || (!same_key && !other_key)) return JudgeOk(call);
+  if (!same_key && !other_key) return JudgeOk(call);
   call.Departs(same_key ? "cmap_track_add.several_times" : "cmap_track_add.several_keys",
                call.result,
                fmt::format("expected CS_OK beside another tracker, got {}", call.result));

@@ -14,20 +14,18 @@ RunState::RunState(const Plan& plan, const JudgeOptions& options)
       lost(delivery) {}
 
 Connection* RunState::FindConnection(const Step& step, bool& finalized) {
-  const auto at = std::find_if(connections.rbegin(), connections.rend(),
-                               [&](const Connection& c) { return c.slot == step.connection; });
-  const bool found = !step.raw_handle && at != connections.rend();
-  finalized = found && at->finalized;
-  return found && !finalized ? &*at : nullptr;
+  const auto at = last_of_slot.find(step.connection);
+  const bool found = !step.raw_handle && at != last_of_slot.end();
+  finalized = found && at->second->finalized;
+  return found && !finalized ? at->second : nullptr;
 }
 
 int32_t RunState::ConnectionsSoFar() const {
-  const auto gone = std::count_if(connections.begin(), connections.end(),
-                                  [](const Connection& c) { return c.finalized; });
-  return static_cast<int32_t>(std::ssize(connections) + gone);
+  return static_cast<int32_t>(2 * connections.size() - open_by_name.size());
 }
 
 void RunState::Finalize(Connection& connection) {
+  if (!connection.finalized) open_by_name.erase(open_by_name.find(connection.name));
   connection.finalized = true;
   delivery.Finalize(connection);
   iterators.Finalize(&connection);

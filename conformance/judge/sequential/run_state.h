@@ -10,7 +10,9 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <set>
+#include <string_view>
 #include <vector>
 
 #include "conformance/judge/judge.h"
@@ -66,6 +68,8 @@ struct RunState {
   StatisticWatches statistic_watches;
   ClearedStatistics cleared_statistics;
   std::deque<Connection> connections;  // a deque, because others point to its elements
+  std::map<int32_t, Connection*> last_of_slot;
+  std::multiset<std::string_view> open_by_name;  // of those that are not finalized
   Table<Tracker> trackers;
   Delivery delivery;
   LostEvents lost;

@@ -385,9 +385,34 @@ void Locks() {
   Print("sem_timedwait", sem_timedwait(&semaphores[0], &until));
 }
 
-}  // namespace
+// A world answers these by shortcuts from here on. Returns whether that has changed getppid.
+bool CallOften() {
+  const auto* const code = reinterpret_cast<const volatile unsigned char*>(&getppid);
+  const unsigned char before = *code;
+  long kept = 0;
+  Handle(SIGUSR1, 0);
+  for (int i = 0; i < 100; ++i) {
+    std::array<int, 2> ends;
+    char byte = 0;
+    kept += pipe(ends.data()) + write(ends[1], "x", 1) - read(ends[0], &byte, 1);
+    kept += poll(nullptr, 0, 0) + close(ends[0]) + close(ends[1]) + usleep(1);
+    caught = 0;
+    kept += kill(getpid(), SIGUSR1) + caught - SIGUSR1;
+    // The kernel changes only rax, rcx and r11.
+    long number = i;
+    double real = i;
+    asm volatile("sub $128, %%rsp; call *%2; add $128, %%rsp"
+                 : "+d"(number), "+x"(real)
+                 : "b"(&getppid)
+                 : "rax", "rcx", "r11", "memory");
+    kept += number == i && real == i ? 1 : 0;
+  }
+  caught = 0;
+  Print("frequent calls that kept all registers", kept);
+  return *code != before;
+}
 
-int main() {
+void CallAll() {
   Pipes();
   HandlerStacks();
   Signals();
@@ -395,5 +420,14 @@ int main() {
   Descriptors();
   Names();
   Locks();
+}
+
+}  // namespace
+
+int main(int argc, char** /*argv*/) {
+  if (argc == 1) CallAll();
+  const bool has_shortcut = CallOften();
+  if (argc > 1) return has_shortcut ? 0 : 1;
+  CallAll();
   return 0;
 }
