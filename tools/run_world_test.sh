@@ -78,6 +78,7 @@ for program in sim/world/{calls,network}_test_program; do
   [[ $out == "$(<"$work/linux")" ]] ||
     fail "$last" 'differs from Linux:' "$(diff "$work/linux" "$work/out")"
 done
+run 0 -- sim/world/calls_test_program shortcut
 
 # cmap_dispatch takes 1 MiB of its thread's stack.
 run 1 -- python3 -c 'import ctypes, threading
