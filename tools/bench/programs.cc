@@ -1,4 +1,4 @@
-// Whole programs and whole checks, on the virtual host and beside a real corosync.
+// Whole programs and whole checks, beside the simulated service and beside a real corosync.
 #include <array>
 #include <cstdio>
 #include <cstdlib>
@@ -42,7 +42,7 @@ Rate Check(const std::string& service, int cases, const std::string& client = ""
 
 Sides AWholeCheck() {
   return {.ours = [] { return Check("sim", 10'000); },
-          .instead = [] { return Check("corosync", 300, "--real-time"); }};
+          .instead = [] { return Check("corosync", 500); }};
 }
 
 Sides ALiveCheck() {
@@ -122,9 +122,7 @@ void ComparePrograms() {
   Compare({.figure = "faults of a sweep --corosync of corosync-quorumtool -s",
            .instead = "runs beside corosync",
            .open = [] { return ASweepInWorlds("--corosync", "corosync-quorumtool -s"); }});
-  Compare({.figure = "cases of a whole check",
-           .instead = "beside corosync, --real-time",
-           .open = AWholeCheck});
+  Compare({.figure = "cases of a whole check", .instead = "beside corosync", .open = AWholeCheck});
   Compare({.figure = "cases of check --service=corosync",
            .instead = "with --real-time",
            .open = ALiveCheck});
