@@ -11,8 +11,8 @@ cc_binary(
     data = [
         "//conformance/targets:live_worker",
         "//sim/driver:libcmapsim_driver.so",
-        "//sim/process:libcmapsim_preload.so",
         "//sim/host:worker",
+        "//sim/process:libcmapsim_preload.so",
         "//sim/server:corosync",
         "//sim/testing:libcmapsim_tests.so",
         "//sim/world:first_process",

@@ -1,5 +1,5 @@
-// The paths on which calls are counted: /dev/shm with libqb's files, and the folder of the file that
-// would make libqb use sockets in the file system. The virtual host has them for itself.
+// The paths on which calls are counted: /dev/shm with libqb's files, and the folder of the file
+// that would make libqb use sockets in the file system. The virtual host has them for itself.
 //
 //   VirtualPath path;
 //   if (path.Append(folder) && path.Append("qb-request-cmap-data") && path.IsVirtual()) ...

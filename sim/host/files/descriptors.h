@@ -4,8 +4,8 @@
 //   VirtualFile* const file = descriptors.Find(fd);
 //   descriptors.Close(fd);
 //
-// The kernel does not know these numbers. Real files that client code opens have lower ones, and are
-// closed at the end of the run. So the plan alone decides which number is given out.
+// The kernel does not know these numbers. Real files that client code opens have lower ones, and
+// are closed at the end of the run. So the plan alone decides which number is given out.
 #pragma once
 
 #include <poll.h>

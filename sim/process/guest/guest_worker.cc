@@ -1,5 +1,5 @@
-// The worker (sim/client/worker_protocol.h) for plans in which a library needs more than the virtual
-// host has. A copy of it runs each plan as the guest of a new world.
+// The worker (sim/client/worker_protocol.h) for plans in which a library needs more than the
+// virtual host has. A copy of it runs each plan as the guest of a new world.
 #include <dlfcn.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>

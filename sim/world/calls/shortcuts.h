@@ -2,7 +2,7 @@
 //
 // If one place of a library has made kOften calls, its `mov $NUMBER, %eax` becomes a jump to the
 // starter. The `syscall` behind it stays. A shortcut goes back there if it needs the frame of a
-// signal: before a call that begins a thread or has a mask, and after a call if a handler is to run.
+// signal: before a call that begins a thread or has a mask, and after a call if a handler is due.
 //
 // A program notices no difference: a shortcut keeps its registers, and leaves its stack alone. So
 // shortcuts stay when a snapshot goes back.
