@@ -104,6 +104,9 @@ getchar: 10, fileno 0
 getline: last
 end: 1'
 says 'cmapsim: exit 0 after 2m'
+# The service outlives an input that nobody can read.
+run 0 --plan="$work/plan.yaml" -- sh -c 'exec <&-; sleep 300; corosync-cmapctl -g totem.version'
+prints_just 'totem.version (u32) = 2'
 run 0 -- $programs/many_connections 700
 prints_just '700 of 700'
 

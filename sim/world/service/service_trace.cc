@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
 #include <string>
 #include <utility>
@@ -109,9 +110,12 @@ void ServiceTrace::Reach(const Step& step) {
     return;
   }
   const std::string& bytes = step.value->bytes;
-  // Nobody reads while this writes, so waiting would not help.
-  if (input_ >= 0 &&
-      write(input_, bytes.data(), bytes.size()) != static_cast<ssize_t>(bytes.size())) {
+  // The program may have closed its input. Nobody reads meanwhile, so waiting would not help.
+  const auto before = signal(SIGPIPE, SIG_IGN);
+  const ssize_t written = write(input_, bytes.data(), bytes.size());
+  const bool is_closed = written < 0 && errno != EAGAIN;
+  signal(SIGPIPE, before);
+  if (!is_closed && written != static_cast<ssize_t>(bytes.size())) {
     std::fprintf(stderr, "cmapsim: standard input holds 64 KiB; some of the plan's is lost\n");
   }
   if (--inputs_left_ > 0 || input_ < 0) return;
