@@ -36,4 +36,12 @@ drawn 3 <"$work/names" | xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge >"$w
 [[ ! -s $work/blamed ]] || fail 'correct programs are blamed' "$(<"$work/blamed")"
 ((names >= 40)) || fail 'correct programs' "there are only $names"
 
+# The service dies of the program's last request, after the program has ended.
+mkdir "$work/late"
+for file in plan trial; do
+  echo '{cmapsim: 1, transport: socket, steps: [], faults: [{fault: service.process.kill, nth: 1},
+    {fault: host.signal, nth: 2, signal: SIGALRM, call: poll}]}' >"$work/late/$file.yaml"
+done
+search 0 'no finding' sweep --again="$work/late" -- $programs/check_members
+
 finish

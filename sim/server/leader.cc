@@ -407,10 +407,11 @@ std::optional<std::vector<FirstKey>> Leader::Keys() {
   // The answers to older questions come first.
   std::optional<std::string> answer;
   for (size_t left = asked_.size() + 1; left > 0; --left) {
-    while (!(answer = service_.Answer())) {
+    for (bool has_ended = false; !(answer = service_.Answer());) {
+      if (has_ended) return std::nullopt;
       pollfd polled = {service_.fd(), POLLIN, 0};
       poll(&polled, 1, -1);
-      if ((polled.revents & POLLIN) == 0) return std::nullopt;
+      has_ended = polled.revents != POLLIN;
     }
   }
   const auto told = DecodePlan(std::string_view(*answer).substr(sizeof(int32_t)));
