@@ -26,6 +26,7 @@ cc_binary(
         "-Wl,--version-script=$(location //sim/process:preload.lds)",
         "-Wl,-soname,libcmapsim_driver.so",
         "-l:libstdc++.a",
+        "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
     ],
     linkshared = 1,
     visibility = ["//visibility:public"],

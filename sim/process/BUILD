@@ -43,6 +43,8 @@ cc_binary(
         # Without it the path of the build is in the file.
         "-Wl,-soname,libcmapsim_preload.so",
         "-l:libstdc++.a",
+        # Its std::random_device, which nothing calls, would ask for glibc 2.36.
+        "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
     ],
     linkshared = 1,
     deps = [
