@@ -18,9 +18,12 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
     HostCall call(counted_as::name); \
     __VA_ARGS__;                     \
   }()
-#define CMAPSIM_TRACED(name, traced, ...)                                \
-  CMAPSIM_CALL(name, const auto argument = static_cast<int64_t>(traced); \
-               return call.Return(argument, call.UnlessStruck([&] { return (__VA_ARGS__); })))
+// `traced` is taken first, because other tasks may run when the call begins.
+#define CMAPSIM_TRACED(name, traced, ...)                                           \
+  [&](int64_t argument) {                                                           \
+    HostCall call(counted_as::name);                                                \
+    return call.Return(argument, call.UnlessStruck([&] { return (__VA_ARGS__); })); \
+  }(static_cast<int64_t>(traced))
 
 #define CMAPSIM_AsClient(name, parameters, ...) \
   CMAPSIM_IF(InClient(), name, parameters, __VA_ARGS__)
