@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "sim/calls/call_lines.h"
 #include "sim/calls/counted/counting.h"
