@@ -6,9 +6,11 @@
 // The names of the parameters are a list in brackets, of at most six.
 #pragma once
 
+#include <cerrno>
 #include <cstdarg>
 #include <cstddef>
 #include <tuple>
+#include <utility>
 
 #include "sim/plan/host_calls.h"
 
@@ -22,6 +24,15 @@ struct Signature {
 };
 template <typename R, typename... P>
 Signature<R, P...> SignatureOf(R (*)(P...));  // only for its type
+
+// For a function that returns its error and leaves errno alone.
+template <typename Call>
+int AsError(Call call) {
+  const int before = errno;
+  const auto result = call();
+  const int error = std::exchange(errno, before);
+  return result < 0 ? error : 0;
+}
 
 // The name under which faults count a function. Some count as another one.
 namespace counted_as {

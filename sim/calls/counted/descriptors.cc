@@ -130,15 +130,13 @@ ssize_t readv(int fd, const iovec* parts, int count) {
   });
 }
 
-// Returns the error and leaves errno alone.
 int posix_fallocate(int fd, off_t offset, off_t size) {
-  const int before = errno;
-  const int result = OnDescriptor(LibcCall::posix_fallocate, fd, [&](size_t) {
-    errno = Real().posix_fallocate(fd, offset, size);
-    return errno == 0 ? 0 : -1;
+  return AsError([&] {
+    return OnDescriptor(LibcCall::posix_fallocate, fd, [&](size_t) {
+      errno = Real().posix_fallocate(fd, offset, size);
+      return errno == 0 ? 0 : -1;
+    });
   });
-  const int error = std::exchange(errno, before);
-  return result == 0 ? 0 : error;
 }
 
 void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t offset) noexcept {

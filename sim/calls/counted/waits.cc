@@ -5,6 +5,7 @@
 
 #include "sim/calls/call_lines.h"
 #include "sim/calls/counted/counting.h"
+#include "sim/calls/definitions.h"
 #include "sim/calls/times.h"
 
 namespace cmapsim::inline calls {
@@ -154,18 +155,16 @@ time_t time(time_t* out) noexcept {
   });
 }
 
-// Returns the error and leaves errno alone.
 int clock_nanosleep(clockid_t clock, int flags, const timespec* when, timespec* left) {
-  const int before = errno;
-  timespec now = {};
-  if (InWorld() && (flags & TIMER_ABSTIME) != 0) Real().clock_gettime(clock, &now);
-  const Nanos duration_ns = std::max<Nanos>(TimeoutOf(when) - ToNanos(now), 0);
-  const int result = Always(LibcCall::clock_nanosleep, duration_ns, [&](size_t) {
-    errno = Real().clock_nanosleep(clock, flags, when, left);
-    return errno == 0 ? 0 : -1;
+  return AsError([&] {
+    timespec now = {};
+    if (InWorld() && (flags & TIMER_ABSTIME) != 0) Real().clock_gettime(clock, &now);
+    const Nanos duration_ns = std::max<Nanos>(TimeoutOf(when) - ToNanos(now), 0);
+    return Always(LibcCall::clock_nanosleep, duration_ns, [&](size_t) {
+      errno = Real().clock_nanosleep(clock, flags, when, left);
+      return errno == 0 ? 0 : -1;
+    });
   });
-  const int error = std::exchange(errno, before);
-  return result == 0 ? 0 : error;
 }
 
 int pthread_create(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),

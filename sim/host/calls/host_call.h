@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "sim/calls/definitions.h"
 #include "sim/calls/virtual_path.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/shm_entry.h"
@@ -49,15 +50,6 @@ struct HostCall {
     return Leave(result);
   }
 };
-
-// For a function that returns its error and leaves errno alone.
-template <typename Call>
-int AsError(Call call) {
-  const int before = errno;
-  const bool failed = call() < 0;
-  const int error = std::exchange(errno, before);
-  return failed ? error : 0;
-}
 
 [[nodiscard]] inline bool OnVirtual(int fd) { return InClient() && Descriptors::IsVirtual(fd); }
 
