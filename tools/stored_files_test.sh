@@ -43,4 +43,27 @@ opens 0 'no finding' sweep "$closed" --expectations="$stored/program-expectation
 cp -r --no-preserve=mode "$stored/corpus" corpus
 opens 0 'no finding' fuzz --runs=20 --corpus=corpus -- corosync-cmapctl -g totem.version
 
+# --- clusters: a plan with every field, its trace, the results of a search and their finding
+cluster=$stored/cluster
+call 0 cluster "$cluster/plan.yaml"
+for line in 'beta | beta is up' 'app.size (u32) = 7' 'gamma not quorate: gamma' 'gamma corosync ends' \
+  '* cut: arbiter, from: [alpha, beta], ring: 0' 'alpha | Quorate:'; do
+  prints "$line"
+done
+call 0 report "$cluster/run.trace"
+for line in arbiter 'cut: gamma' 'stop: gamma' 'class="quorate"' 'class="alone"'; do prints "$line"; done
+call 0 report "$cluster/result.json"
+for line in 'group.leave, corosync 3.1.7' 'which is not in the group' '<svg'; do prints "$line"; done
+opens 0 '0 newly failing, *' compare "$cluster/result.json" "$cluster/result.json"
+if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
+  call 1 cluster "$cluster/finding.yaml"
+  prints '! group.leave:'
+  again=(check --cluster --cases=1 --shrink-runs=0 --clause=group.leave)
+  opens 1 '1 finding in 1 run' "${again[@]}"
+  call 0 "${again[@]}" --baseline="$cluster/result.json"
+  says '0 newly failing, '
+else
+  echo 'SKIPPED the stored finding of a cluster: it needs corosync 3.1.7'
+fi
+
 finish
