@@ -6,6 +6,6 @@
 
 namespace cmapsim::inline tools {
 
-inline constexpr std::string_view kVersion = "0.9.0";
+inline constexpr std::string_view kVersion = "0.10.0";
 
 }  // namespace cmapsim::tools
