@@ -67,11 +67,7 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
       // A child that has crashed says more than where the first process waits in the end.
       if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
     } else if (word == "wrote") {
-      const auto path = ParseTraceKey(TakeWord(line));
-      const auto before = ParseValue(line);
-      if (!path) continue;
-      outcome.wrote.push_back({*path, {}});
-      if (before && before->type == ValueType::kBinary) outcome.wrote.back().before = before->bytes;
+      if (auto path = ParseTraceKey(line)) outcome.wrote.push_back(std::move(*path));
     } else if (word == "edges") {
       while (!line.empty()) outcome.edges.emplace_back(TakeWord(line));
     } else if (word == "handler") {

@@ -23,12 +23,6 @@ struct TrackedKey {
   int32_t mask = 0;
 };
 
-// A file of the machine.
-struct WrittenFile {
-  std::string path;
-  std::optional<std::string> before;  // nothing: there was no file
-};
-
 struct ProgramOutcome {
   std::string ending;  // as after "=" in a trace: "exit 0", "crash SIGSEGV", "deadlock poll"
   Nanos end_ns = 0;
@@ -44,7 +38,7 @@ struct ProgramOutcome {
   std::vector<TrackedKey> tracked;  // at the end
   int64_t blocks = 0;               // blocks of memory that the program has at the end
   std::string keys;                 // the service's map at the end: a line "KEY VALUE" for each
-  std::vector<WrittenFile> wrote;   // files that the program created or rewrote
+  std::vector<std::string> wrote;   // files that the program created or rewrote
   std::string files;                // their content at the end: "NAME: LINE" for each line
   std::string refused;              // the first service of corosync that is not simulated
   std::string corosync_failed;      // how the real corosync has ended by itself: "SIGSEGV"

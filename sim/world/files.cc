@@ -9,12 +9,13 @@
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
+#include "sim/world/turn.h"
 #include "sim/world/world.h"
 
 namespace cmapsim::inline world {
 namespace {
 
-constexpr long kLargestRestored = 64 << 10;
+constexpr long kLargestCompared = 64 << 10;
 
 FileChange* ChangeOf(uint64_t file) {
   ProgramState& state = TheWorld().of_program;
@@ -25,24 +26,13 @@ FileChange* ChangeOf(uint64_t file) {
   return nullptr;
 }
 
-// What the kernel calls the file behind a descriptor.
-void NameOf(long fd, Path& name) {
-  Text<64> link("/proc/self/fd/");
-  link << static_cast<uint64_t>(fd);
-  constexpr size_t kRoom = 4095;
-  const long size = fd == AT_FDCWD ? Kernel(SYS_getcwd, name.data(), kRoom) - 1
-                                   : Kernel(SYS_readlink, link.c_str(), name.data(), kRoom);
-  name.Cut(static_cast<size_t>(std::max(size, 0L)));
-}
-
-// `before` stands in front of each byte.
-void NoteHex(std::string_view bytes, std::string_view before) {
+// As traces write keys, so that a blank does not end it.
+void NoteEscaped(std::string_view bytes) {
   constexpr std::string_view kDigits = "0123456789abcdef";
-  char* at = TheWorld().of_program.TakeRoom(bytes.size() * (before.size() + 2));
-  for (size_t i = 0; i < bytes.size() && at != nullptr; ++i) {
-    at = std::copy(before.begin(), before.end(), at);
-    *at++ = kDigits[static_cast<unsigned char>(bytes[i]) >> 4];
-    *at++ = kDigits[static_cast<unsigned char>(bytes[i]) & 15];
+  for (const char byte : bytes) {
+    const auto value = static_cast<unsigned char>(byte);
+    const std::array<char, 4> escaped = {'\\', 'x', kDigits[value >> 4], kDigits[value & 15]};
+    TheWorld().of_program.Note({escaped.data(), escaped.size()});
   }
 }
 
@@ -57,6 +47,15 @@ bool IsNew(std::string_view name) {
 }
 
 }  // namespace
+
+void NameOfDescriptor(long fd, Path& name) {
+  Text<64> link("/proc/self/fd/");
+  link << static_cast<uint64_t>(fd);
+  constexpr size_t kRoom = 4095;
+  const long size = fd == AT_FDCWD ? Kernel(SYS_getcwd, name.data(), kRoom) - 1
+                                   : Kernel(SYS_readlink, link.c_str(), name.data(), kRoom);
+  name.Cut(static_cast<size_t>(std::max(size, 0L)));
+}
 
 void NoteChange(const struct stat& status, bool by_hand) {
   if (!S_ISREG(status.st_mode)) return;
@@ -76,10 +75,10 @@ timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool writte
 
 void NoteWriting(int folder, const char* name, bool replaces) {
   ProgramState& state = TheWorld().of_program;
-  if (!state.takes_notes || name == nullptr) return;
+  if (!state.takes_notes || !Me().of_program || name == nullptr) return;
   Path whole;
   if (name[0] != '/') {
-    NameOf(folder, whole);
+    NameOfDescriptor(folder, whole);
     whole << "/";
   }
   whole << name;
@@ -89,21 +88,10 @@ void NoteWriting(int folder, const char* name, bool replaces) {
   if (of_machine || !IsNew(path)) return;
   struct stat status = {};
   const bool there = Kernel(SYS_stat, whole.c_str(), &status) == 0;
-  // Others may write to a file to which the program only appends.
-  if (there && (!replaces || !S_ISREG(status.st_mode) || status.st_size > kLargestRestored)) return;
-  const long fd = there ? Kernel(SYS_open, whole.c_str(), O_RDONLY | O_CLOEXEC) : 0;
-  const size_t most = 4 * path.size() + 2 * kLargestRestored + 64;
-  if (fd >= 0 && most < state.notes.size() - state.notes_size) {
-    state.Note("wrote ");
-    NoteHex(path, "\\x");
-    state.Note(there ? " binary:" : " unset");
-    std::array<char, 4096> block;
-    for (long size = 0; there && (size = Kernel(SYS_read, fd, block.data(), block.size())) > 0;) {
-      NoteHex({block.data(), static_cast<size_t>(size)}, {});
-    }
-    state.Note("\n");
-  }
-  if (there) Kernel(SYS_close, fd);
+  if (there && (!replaces || !S_ISREG(status.st_mode) || status.st_size > kLargestCompared)) return;
+  state.Note("wrote ");
+  NoteEscaped(path);
+  state.Note("\n");
 }
 
 bool IsOfMachinesLibqb(int folder, const char* name) {
@@ -111,7 +99,7 @@ bool IsOfMachinesLibqb(int folder, const char* name) {
   const long fd = Kernel(SYS_openat, folder, name, O_PATH | O_CLOEXEC);
   if (fd < 0) return false;
   Path whole;
-  NameOf(fd, whole);
+  NameOfDescriptor(fd, whole);
   Kernel(SYS_close, fd);
   return whole.view().starts_with("/dev/shm/qb-");
 }

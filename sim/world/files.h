@@ -1,11 +1,16 @@
-// The machine's files that programs change: they get virtual times, and a search restores them.
+// The machine's files that programs change: they get virtual times, and a search compares them.
 #pragma once
 
 #include <sys/stat.h>
 
 #include <cstdint>
 
+#include "sim/world/kernel.h"
+
 namespace cmapsim::inline world {
+
+// What the kernel calls the file behind a descriptor, or the working directory for AT_FDCWD.
+void NameOfDescriptor(long fd, Path& name);
 
 // The file changes now. `by_hand`: the program sets its times, and they stay as they are.
 void NoteChange(const struct stat& status, bool by_hand = false);

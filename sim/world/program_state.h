@@ -79,6 +79,7 @@ struct ProgramState {
   Nanos call_cost;
   bool counts_service;  // the calls of the real corosync are counted, too
   bool takes_notes;     // for a search
+  bool runs_alone;      // no other run of the search goes on, so this one may change files
 
   Nanos worked;  // all time that work has taken: what clocks of processor time show
 
@@ -115,13 +116,16 @@ struct ProgramState {
   std::array<FileChange, 1024> changed;  // the last ones
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
+  bool has_saved;                      // a file, for the command to restore (calls/saving.h)
+  size_t saved_paths;
+  std::array<uint64_t, 4096> saved;  // hashes of paths that need not be saved again
 
   // What the trace leaves out, mostly because addresses differ from build to build. Its lines:
   //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault struck here
   //   crashed libc.so.6:strlen app+0x1234        a signal ended the program here
   //   ended libcmap.so.4:cmap_dispatch app+0x12  the world ended it here, as by a deadlock
   //   handler SIGTERM                            it had a handler for this signal
-  //   wrote /run/app.state binary:370a           a file that it replaced, with its old content
+  //   wrote /srv/app.state                       a file that it created or replaced
   //   edges 17.1 18.3                            edges of its code that it took (edges.h)
   //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;

@@ -157,6 +157,7 @@ std::string CountLines(const World& world, Nanos end_ns, bool has_faults) {
 
 ErrorOr<std::string> EndingOf(const World& world, int status, bool stalls,
                               std::string (*name)(int call)) {
+  if (world.reason[0] != '\0') return Error(world.reason.data());
   const WorldEnd end = world.end.load();
   switch (end == WorldEnd::kNone ? world.closing : end) {
     case WorldEnd::kDeadlock:
@@ -179,6 +180,7 @@ ErrorOr<std::string> EndingOf(const World& world, int status, bool stalls,
       return Error(std::string("the kernel refuses to catch system calls: ") +
                    std::strerror(world.detail) +
                    "; expected prctl's syscall user dispatch (Linux 5.11) or seccomp");
+    case WorldEnd::kGivenUp:
     case WorldEnd::kNone:
       break;
   }

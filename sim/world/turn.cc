@@ -470,6 +470,12 @@ void AwaitStopOf(int pid) {
   }
 }
 
+void GiveUp(std::string_view reason) {
+  auto& text = TheWorld().reason;
+  text[reason.copy(text.data(), text.size() - 1)] = '\0';
+  EndWorld(WorldEnd::kGivenUp, TheWorld().turn);
+}
+
 void EndWorld(WorldEnd end, int detail) {
   World& world = TheWorld();
   if (world.closing == WorldEnd::kNone) world.detail = detail;

@@ -10,6 +10,7 @@
 #include <ucontext.h>
 
 #include <cstdint>
+#include <string_view>
 
 #include "sim/world/world.h"
 
@@ -85,5 +86,7 @@ void AwaitStopOf(int pid);
 
 // Ends the world: the command kills all its processes.
 [[noreturn]] void EndWorld(WorldEnd end, int detail);
+// Ends it without a result. The command tells the user the reason, and ends with 2.
+[[noreturn]] void GiveUp(std::string_view reason);
 
 }  // namespace cmapsim::world

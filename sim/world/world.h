@@ -35,6 +35,8 @@ namespace cmapsim::inline world {
 inline constexpr int kMemoryFd = 199;   // of the World
 inline constexpr int kLogFd = 198;      // of LogRecords
 inline constexpr int kPreloadFd = 197;  // the library that counts calls
+inline constexpr int kSavedFd = 196;    // of SavedFiles
+inline constexpr int kFirstOwnFd = kSavedFd;
 
 // The type of an entry of a program's auxiliary vector (getauxval(3)): 1 if its calls are counted.
 inline constexpr uint64_t kIsCounted = 0x636d6170;
@@ -163,6 +165,7 @@ enum class WorldEnd : uint32_t {
   kTrace,        // the trace is full
   kUnknownCall,  // `detail`: the number of the system call
   kRefused,      // the kernel refuses what a world needs; `detail`: errno
+  kGivenUp,      // the run cannot be judged; `reason` says why
 };
 
 // With this signal a process says its last words.
@@ -295,6 +298,7 @@ struct World {
 
   std::atomic<WorldEnd> end;
   int detail;
+  std::array<char, 1024> reason;  // a message for the user
   WorldEnd closing;  // why the world ends while its program runs (closing.h)
   Nanos closed_at;
   int waiting_call;     // of the thread `detail`, then

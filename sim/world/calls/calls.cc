@@ -47,12 +47,6 @@ constexpr std::array<Row, kCalls> kTable = [] {
   return table;
 }();
 
-// The folder from which the name in this argument begins.
-int FolderOf(const Call& call, int argument) {
-  const bool after_folder = argument > 0 && call.number >= SYS_openat;
-  return after_folder ? call.Int(argument - 1) : AT_FDCWD;
-}
-
 // /proc/self/exe stands for the program's file, but lstat(2) must find a link there.
 bool AsksForLinkToProgram(const Call& call, int argument) {
   const int flags = call.number == SYS_newfstatat ? call.Int(3)
@@ -71,7 +65,7 @@ long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
     const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
     call.arguments[i] = reinterpret_cast<uint64_t>(name);
     if (!TheWorld().has_namespaces && Me().of_program &&
-        IsOfMachinesLibqb(FolderOf(call, i), name)) {
+        IsOfMachinesLibqb(call.FolderOf(i), name)) {
       return -EACCES;
     }
   }
@@ -85,6 +79,10 @@ Call CallOf(long number, const greg_t* registers) {
   Own().program_stack = static_cast<uint64_t>(registers[REG_RSP]);
   const auto at = [registers](int name) { return static_cast<uint64_t>(registers[name]); };
   return {number, {at(REG_RDI), at(REG_RSI), at(REG_RDX), at(REG_R10), at(REG_R8), at(REG_R9)}};
+}
+
+int Call::FolderOf(int argument) const {
+  return argument > 0 && number >= SYS_openat ? Int(argument - 1) : AT_FDCWD;
 }
 
 long Call::Pass() const {

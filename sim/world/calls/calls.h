@@ -24,6 +24,8 @@ struct Call {
   [[nodiscard]] T* Pointer(int i) const {
     return reinterpret_cast<T*>(arguments[i]);
   }
+  // The directory from which the name in this argument begins.
+  [[nodiscard]] int FolderOf(int argument) const;
   // The kernel carries it out, with these arguments.
   long Pass() const;
 };

@@ -169,7 +169,7 @@ void RememberOutside() {
   }
 }
 
-bool IsOwnDescriptor(int fd) { return fd >= kPreloadFd && fd <= kMemoryFd; }
+bool IsOwnDescriptor(int fd) { return fd >= kFirstOwnFd && fd <= kMemoryFd; }
 
 long Read(Call& call) {
   if (const long error = AwaitReady(call, call.Int(0), POLLIN); error != 0) return error;
@@ -267,11 +267,11 @@ long CloseRange(Call& call) {
   const uint64_t last = std::min<uint64_t>(call.arguments[1] & 0xffffffff, INT32_MAX);
   uint64_t first = call.arguments[0] & 0xffffffff;
   if (first > last) return -EINVAL;
-  if (first < kPreloadFd && last >= kPreloadFd) {
-    const long result = Kernel(call.number, first, kPreloadFd - 1, call.arguments[2]);
+  if (first < kFirstOwnFd && last >= kFirstOwnFd) {
+    const long result = Kernel(call.number, first, kFirstOwnFd - 1, call.arguments[2]);
     if (result < 0) return result;
   }
-  if (last >= kPreloadFd) first = std::max<uint64_t>(first, kMemoryFd + 1);
+  if (last >= kFirstOwnFd) first = std::max<uint64_t>(first, kMemoryFd + 1);
   const long result = first <= last ? Kernel(call.number, first, last, call.arguments[2]) : 0;
   Notice(kData | kRoom);
   return result;

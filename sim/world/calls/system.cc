@@ -16,6 +16,7 @@
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/proc.h"
+#include "sim/world/calls/saving.h"
 #include "sim/world/clock.h"
 #include "sim/world/files.h"
 #include "sim/world/kernel.h"
@@ -73,8 +74,16 @@ long Open(Call& call) {
   }
   if (const long made_up = OpenMadeUp(text); made_up != 0) return made_up;
   if (const long translated = OpenProcFile(text); translated != 0) return translated;
-  if ((flags & O_ACCMODE) == O_RDONLY || (flags & O_TMPFILE) == O_TMPFILE) return call.Pass();
-  if (Me().of_program) NoteWriting(folder, name, (flags & O_TRUNC) != 0);
+  if ((flags & O_TMPFILE) == O_TMPFILE) return call.Pass();
+  const bool writes = (flags & O_ACCMODE) != O_RDONLY;
+  // Others may write to a file to which the program only appends.
+  if ((flags & O_TRUNC) != 0 || (writes && (flags & O_APPEND) == 0)) {
+    SaveContent(folder, name);
+  } else if ((flags & O_CREAT) != 0) {
+    SaveBeforeCreation(folder, name);
+  }
+  if (!writes) return call.Pass();
+  NoteWriting(folder, name, (flags & O_TRUNC) != 0);
   const long fd = call.Pass();
   const bool empties = fd >= 0 && (flags & (O_CREAT | O_TRUNC)) != 0;
   if (empties && Kernel(SYS_fstat, fd, &status) == 0 && status.st_size == 0) NoteChange(status);
@@ -87,14 +96,6 @@ long Create(Call& call) {
   const long fd = Open(call);
   call.number = SYS_creat;
   return fd;
-}
-
-long Rename(Call& call) {
-  const bool plain = call.number == SYS_rename;
-  if (Me().of_program) {
-    NoteWriting(plain ? AT_FDCWD : call.Int(2), call.Pointer<const char>(plain ? 1 : 3), true);
-  }
-  return call.Pass();
 }
 
 long SetTimes(Call& call) {

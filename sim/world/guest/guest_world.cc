@@ -234,7 +234,7 @@ ErrorOr<GuestEnd> GuestWorld::Leave() {
   world_->closed_at = world_->now;
   (*MapStarter({}))(Visit::kEnds, Vdso());
   auto end = Read(0);
-  for (const int fd : {kPreloadFd, kLogFd, kMemoryFd}) close(fd);
+  for (int fd = kFirstOwnFd; fd <= kMemoryFd; ++fd) close(fd);
   return end;
 }
 

@@ -150,7 +150,7 @@ void EndOtherThreads() {
 
 void KeepWorld() {
   Kernel(SYS_setsid);
-  Kernel(SYS_close_range, STDERR_FILENO + 1, kPreloadFd - 1, 0);
+  Kernel(SYS_close_range, STDERR_FILENO + 1, kFirstOwnFd - 1, 0);
   Kernel(SYS_close_range, kMemoryFd + 1, ~0U, 0);
   Kernel(SYS_prctl, PR_SET_CHILD_SUBREAPER, 1);
   const SignalMask all = ~SignalMask{0};

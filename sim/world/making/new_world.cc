@@ -56,9 +56,12 @@ NewWorld::~NewWorld() {
   CloseDescriptors();
 }
 
-std::vector<std::pair<int, int>> NewWorld::Descriptors(int log) const {
-  // Without a log, another descriptor keeps its number.
-  return {{memory_, kMemoryFd}, {log < 0 ? preload_ : log, kLogFd}, {preload_, kPreloadFd}};
+std::vector<std::pair<int, int>> NewWorld::Descriptors(int log, int saved) const {
+  // Another descriptor keeps the number of one that is missing.
+  return {{memory_, kMemoryFd},
+          {log < 0 ? preload_ : log, kLogFd},
+          {preload_, kPreloadFd},
+          {saved < 0 ? preload_ : saved, kSavedFd}};
 }
 
 void NewWorld::PlaceDescriptors() {

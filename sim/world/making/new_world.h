@@ -45,7 +45,7 @@ class NewWorld {
 
   // This process's descriptors, and the numbers that they have in the world. `log` is for
   // World::logs.
-  [[nodiscard]] std::vector<std::pair<int, int>> Descriptors(int log = -1) const;
+  [[nodiscard]] std::vector<std::pair<int, int>> Descriptors(int log = -1, int saved = -1) const;
   // Gives them these numbers in this process, which is about to enter the world.
   void PlaceDescriptors();
 

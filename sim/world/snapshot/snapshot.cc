@@ -139,7 +139,7 @@ Obstacle ObstacleOfWorld() {
   if (Snapshot().place == SnapshotPlace::kMain && world.gate != Gate::kShut) {
     return Obstacle::kBegun;
   }
-  if (world.of_program.written_files > 0) return Obstacle::kFiles;
+  if (world.of_program.written_files > 0 || world.of_program.has_saved) return Obstacle::kFiles;
   siginfo_t child = {};
   const auto is_another = [](const Thread& thread) {
     return thread.state != State::kFree &&

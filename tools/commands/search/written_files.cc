@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <optional>
 #include <system_error>
 
 namespace cmapsim::inline tools {
@@ -29,13 +30,9 @@ std::string NameOf(const std::string& path) {
 
 }  // namespace
 
-void WrittenFiles::Add(const std::vector<WrittenFile>& wrote) {
-  for (const WrittenFile& file : wrote) before_.try_emplace(file.path, file.before);
-}
-
 std::string WrittenFiles::Lines() const {
   std::string lines;
-  for (const auto& [path, before] : before_) {
+  for (const std::string& path : paths_) {
     const auto content = ContentOf(path);
     if (!content || content->find('\0') != content->npos) continue;
     const std::string name = NameOf(path);
@@ -47,17 +44,6 @@ std::string WrittenFiles::Lines() const {
     }
   }
   return lines;
-}
-
-void WrittenFiles::Restore() const {
-  for (const auto& [path, before] : before_) {
-    std::error_code error;
-    if (!before) {
-      if (std::filesystem::is_regular_file(path, error)) std::filesystem::remove(path, error);
-    } else if (ContentOf(path) != before) {
-      std::ofstream(path, std::ios::binary | std::ios::trunc) << *before;
-    }
-  }
 }
 
 }  // namespace cmapsim::tools

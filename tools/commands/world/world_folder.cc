@@ -11,22 +11,29 @@
 #include <filesystem>
 
 #include "sim/world/making/new_world.h"
+#include "tools/commands/world/saved_files.h"
 
 namespace cmapsim::inline tools {
 namespace {
 
 // Processes of the world may still run and make files.
-[[noreturn]] void RemoveAtEnd(const std::string& path, int link) {
+[[noreturn]] void RemoveAtEnd(const std::string& path, int link, int saved) {
   setsid();
   prctl(PR_SET_NAME, "world-remover");
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) ::signal(signal, SIG_IGN);
   dup2(link, 0);
-  close_range(1, ~0U, 0);
+  saved = dup2(saved, 1);
+  close_range(2, ~0U, 0);
   char byte = 0;
   while (read(0, &byte, 1) < 0 && errno == EINTR) {
   }
   constexpr int kTries = 1000;
   constexpr useconds_t kPauseUs = 10'000;
+  if (HasSavedFiles(saved)) {
+    // The command was killed in the middle of a run. The sandbox is killing the program.
+    usleep(20 * kPauseUs);
+    static_cast<void>(RestoreSavedFiles(saved));
+  }
   std::error_code error;
   for (int i = 0; i < kTries; ++i) {
     std::filesystem::remove_all(path, error);
@@ -38,7 +45,7 @@ namespace {
 
 }  // namespace
 
-ErrorOr<std::unique_ptr<WorldFolder>> WorldFolder::Make() {
+ErrorOr<std::unique_ptr<WorldFolder>> WorldFolder::Make(int saved) {
   std::unique_ptr<WorldFolder> folder(new WorldFolder);
   const auto made = MakeWorldFolder();
   if (!made) return Error(made.error());
@@ -48,7 +55,7 @@ ErrorOr<std::unique_ptr<WorldFolder>> WorldFolder::Make() {
   if (pipe2(pipe.data(), O_CLOEXEC) == 0) folder->remover_ = fork();
   if (folder->remover_ == 0) {
     close(pipe[1]);
-    RemoveAtEnd(path, pipe[0]);
+    RemoveAtEnd(path, pipe[0], saved);
   }
   const int error = errno;
   close(pipe[0]);

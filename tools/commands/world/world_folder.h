@@ -1,5 +1,6 @@
 // The folder in the machine's /dev/shm that is the /dev/shm of a world. It is removed when this
-// object or this process ends, in whatever way.
+// object or this process ends, in whatever way. Files of the machine that a run has left changed
+// are restored then, too.
 #pragma once
 
 #include <sys/types.h>
@@ -13,7 +14,8 @@ namespace cmapsim::inline tools {
 
 class WorldFolder {
  public:
-  [[nodiscard]] static ErrorOr<std::unique_ptr<WorldFolder>> Make();
+  // `saved`: as in saved_files.h; -1: no run saves files.
+  [[nodiscard]] static ErrorOr<std::unique_ptr<WorldFolder>> Make(int saved = -1);
   ~WorldFolder();
   WorldFolder(const WorldFolder&) = delete;
   WorldFolder& operator=(const WorldFolder&) = delete;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <mutex>
 #include <numeric>
 #include <set>
 #include <string>
@@ -14,6 +15,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
+#include "tools/commands/world/saved_files.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -128,12 +130,13 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
                                                                       const ServedBounds& bounds,
                                                                       const std::string& snapshot) {
   std::vector<std::unique_ptr<WorldProgram>> programs;
-  const auto afresh = std::make_shared<std::atomic<bool>>(false);
+  const auto shared = std::make_shared<WorldProgram::Jobs>();
+  shared->change_files = jobs == 1;
   for (int job = 0; job < jobs; ++job) {
     WorldProgram& program = *programs.emplace_back(std::make_unique<WorldProgram>());
     program.prepared_ = prepared;
     program.snapshot_ = snapshot;
-    program.afresh_ = afresh;
+    program.jobs_ = shared;
     WorldStart& start = program.prepared_.start;
     start.traces = start.own_input = start.dump_keys = start.takes_notes = true;
     start.bounds.until_by = UntilBy::kPlan;
@@ -199,8 +202,8 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   if (!ended) return ErrorOf(ended.error(), begin.errors);
   if (!*ended) return {};
   begin.obstacle = (*ended)->obstacle;
-  static_cast<void>(OutcomeOf(std::move(**ended), begin));  // puts its files back
-  return {};
+  static_cast<void>(OutcomeOf(std::move(**ended), begin));  // notes the files that it wrote
+  return RestoreFiles();
 }
 
 ErrorOr<std::optional<WorldRun>> WorldProgram::RunFrom(const Plan& plan, Begin& begin) {
@@ -230,8 +233,43 @@ ErrorOr<std::optional<WorldRun>> WorldProgram::RunFrom(const Plan& plan, Begin& 
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
+  return KeepingFiles(&WorldProgram::RunFromLatest, plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
+  return KeepingFiles(&WorldProgram::RunInNewWorld, plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::KeepingFiles(Runner run, const Plan& plan) {
+  const auto has_saved = [](const Begin& begin) {
+    return begin.worlds && HasSavedFiles(begin.worlds->saved_files());
+  };
+  if (!jobs_->change_files) {
+    const std::shared_lock lock(jobs_->files);
+    prepared_.start.runs_alone = false;
+    auto outcome = (this->*run)(plan);
+    if (std::ranges::none_of(begins_, has_saved)) return outcome;
+    jobs_->change_files = true;
+    if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
+  }
+  const std::unique_lock lock(jobs_->files);
+  prepared_.start.runs_alone = true;
+  auto outcome = (this->*run)(plan);
+  if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
+  return outcome;
+}
+
+ErrorOr<void> WorldProgram::RestoreFiles() {
+  for (const Begin& begin : begins_) {
+    if (!begin.worlds) continue;
+    if (auto restored = RestoreSavedFiles(begin.worlds->saved_files()); !restored) return restored;
+  }
+  return {};
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::RunFromLatest(const Plan& plan) {
   // The calls of corosync are counted from its start.
-  const bool afresh = *afresh_ || std::ranges::any_of(plan.faults, &StrikesCorosync);
+  const bool afresh = jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
     auto ended = RunFrom(plan, begins_[i]);
     if (!ended) return Error(ended.error());
@@ -242,14 +280,15 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
         outcome.ending.starts_with("limit")) {
       return outcome;
     }
-    auto fresh = RunAfresh(plan);
-    if (fresh && fresh->trace != outcome.trace) *afresh_ = true;
+    if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
+    auto fresh = RunInNewWorld(plan);
+    if (fresh && fresh->trace != outcome.trace) jobs_->afresh = true;
     return fresh;
   }
-  return RunAfresh(plan);
+  return RunInNewWorld(plan);
 }
 
-ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
+ErrorOr<ProgramOutcome> WorldProgram::RunInNewWorld(const Plan& plan) {
   Begin& begin = begins_.front();
   ++begin.runs;
   if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
@@ -271,7 +310,6 @@ ProgramOutcome WorldProgram::OutcomeOf(WorldRun ended, const Begin& begin) {
   if (ended.run.keys) outcome.keys = LinesOfKeys(*ended.run.keys);
   files_.Add(outcome.wrote);
   outcome.files = files_.Lines();
-  files_.Restore();
   return outcome;
 }
 
@@ -280,7 +318,7 @@ int64_t WorldProgram::RunsFrom(SnapshotPlace place) const {
 }
 
 std::string WorldProgram::WhySlow() const {
-  if (*afresh_) {
+  if (jobs_->afresh) {
     return "earlier runs change a run from a snapshot, so it was started for each run, which takes "
            "longer";
   }

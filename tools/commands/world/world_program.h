@@ -10,6 +10,9 @@
 //
 // Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
 // earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
+//
+// Files of the machine that a run changes are restored after it. From the first such run on, the
+// runs of all jobs come one at a time.
 #pragma once
 
 #include <array>
@@ -18,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <shared_mutex>
 #include <string>
 #include <vector>
 
@@ -45,7 +49,7 @@ class WorldProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
   [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
   // Also concerns the programs that were made together with this one.
-  [[nodiscard]] bool StartAfresh() override { return !afresh_->exchange(true); }
+  [[nodiscard]] bool StartAfresh() override { return !jobs_->afresh.exchange(true); }
 
   // How many runs began there. kNone: in a new world.
   [[nodiscard]] int64_t RunsFrom(SnapshotPlace place) const;
@@ -70,6 +74,18 @@ class WorldProgram : public ProgramRunner {
     [[nodiscard]] bool IsInVain() const { return losses >= 3 && 2 * losses > runs; }
   };
 
+  // What the programs of all jobs share.
+  struct Jobs {
+    std::atomic<bool> afresh = false;
+    std::atomic<bool> change_files = false;
+    std::shared_mutex files;  // a run that may change them has it alone
+  };
+
+  using Runner = ErrorOr<ProgramOutcome> (WorldProgram::*)(const Plan& plan);
+  [[nodiscard]] ErrorOr<ProgramOutcome> KeepingFiles(Runner run, const Plan& plan);
+  [[nodiscard]] ErrorOr<ProgramOutcome> RunFromLatest(const Plan& plan);
+  [[nodiscard]] ErrorOr<ProgramOutcome> RunInNewWorld(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> RestoreFiles();
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   [[nodiscard]] const WorldStart& StartOf(const Plan& plan, const Begin& begin);
   [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
@@ -80,7 +96,7 @@ class WorldProgram : public ProgramRunner {
   PreparedWorld prepared_;
   std::string snapshot_;         // as the user has named it
   std::array<Begin, 4> begins_;  // by SnapshotPlace
-  std::shared_ptr<std::atomic<bool>> afresh_;
+  std::shared_ptr<Jobs> jobs_;
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often such plans came
   WrittenFiles files_;

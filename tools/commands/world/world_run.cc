@@ -57,6 +57,7 @@ IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
 ErrorOr<void> PutRun(const WorldStart& start, World& world) {
   const Plan& plan = start.plan;
   world.until = start.bounds.until_ns;
+  world.of_program.runs_alone = start.runs_alone;
   world.of_program.call_cost = plan.clock_reading_ns.value_or(kMicrosecond);
   // Else the steps are the same, and the program may have made calls.
   if (world.plans++ == 0 || world.gate == Gate::kShut) {
@@ -98,7 +99,7 @@ ErrorOr<std::unique_ptr<Worlds>> Worlds::Make(int job) {
   if (!starter) return Error(starter.error());
   const auto first = FindPreload(kWorldFirstProcess);
   if (!first) return Error(first.error());
-  auto folder = WorldFolder::Make();
+  auto folder = WorldFolder::Make(worlds->saved_files());
   if (!folder) return Error(folder.error());
   worlds->starter_ = *starter;
   worlds->first_ = *first;
@@ -145,7 +146,7 @@ ErrorOr<void> Worlds::Begin(const WorldStart& start, SnapshotPlace place,
   }
   if (auto put = PutRun(start, world); !put) return put;
   IsolatedStart isolated = StartOf(start, starter_, first_);
-  for (const auto& descriptor : made_->Descriptors(log_->fd())) {
+  for (const auto& descriptor : made_->Descriptors(log_->fd(), saved_.fd())) {
     isolated.descriptors.push_back(descriptor);
   }
   if (const auto first = isolation_->Start(isolated); !first) return Error(first.error());

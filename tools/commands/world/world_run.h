@@ -45,7 +45,8 @@ struct WorldStart {
   bool dump_keys = false;                  // ProgramRun has the service's keys at the end
   bool real_time = false;                  // virtual time passes no faster than real time
   // For searches.
-  bool takes_notes = false;
+  bool takes_notes = false;   // and saves the machine's files before the program changes them
+  bool runs_alone = true;     // false: the run fails before the program changes such a file
   uint64_t idle_limit = 0;    // calls without a wait and without data; 0: none
   uint64_t memory_limit = 0;  // bytes, for each process of the program; 0: none
   int output = -1;            // descriptors for standard output and error; -1: this process's
@@ -82,6 +83,8 @@ class Worlds {
   // Like Run, from the snapshot. Only the plan and its bound of time may be other ones.
   // Returns nothing if the run before has lost the snapshot after all.
   [[nodiscard]] ErrorOr<std::optional<WorldRun>> RunFromSnapshot(const WorldStart& start);
+  // What the last run has saved: saved_files.h.
+  [[nodiscard]] int saved_files() const { return saved_.fd(); }
 
  private:
   Worlds() = default;
@@ -97,6 +100,7 @@ class Worlds {
   bool lives_ = false;  // the world's processes
   std::unique_ptr<NewWorld> made_;
   std::unique_ptr<MemoryFile> log_;
+  MemoryFile saved_{"cmapsim-saved"};
   World* world_ = nullptr;
   std::unique_ptr<WorldSnapshot> snapshot_;
   std::unique_ptr<WorldFolder> folder_;
