@@ -227,6 +227,13 @@ struct SocketOption {
   int value;
 };
 
+// A buffer of a socket that is larger than the kernel's (calls/socket_buffers.h).
+struct ForcedBuffer {
+  uint64_t file;  // the socket's inode
+  int option;     // SO_RCVBUF or SO_SNDBUF
+  int size;
+};
+
 // A socket of the network, and what the Unix socket behind it does not know.
 struct NetworkSocket {
   uint32_t id;  // its name in the kernel; 0: it has none, because it was accepted
@@ -343,6 +350,8 @@ struct World {
   std::array<ProcessName, kRememberedProcesses> names;
   uint32_t sockets;
   std::array<uint64_t, kRememberedSockets> socket_files;  // inodes of sockets that were bound here
+  uint32_t forcings;
+  std::array<ForcedBuffer, 2 * kMostNetworkSockets> forced;  // the last ones
   int nodes;
   std::array<Node, kMostNodes + 1> node;  // the last is nobody's: who leads a cluster is there
   // By sender, receiver, and the index of the receiver's address.

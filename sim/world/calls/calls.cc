@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/world/calls/network_calls.h"
+#include "sim/world/calls/socket_buffers.h"
 #include "sim/world/clock.h"
 #include "sim/world/files.h"
 #include "sim/world/kernel.h"
@@ -140,7 +141,8 @@ long CarryOut(Call& call) {
   World& world = TheWorld();
   const auto number = static_cast<size_t>(call.number);
   // When a program's heap grows depends on what cmapsim has put there: on the plan's faults.
-  const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program);
+  const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&
+                       !ForcesBuffer(call);
   if (call.number != SYS_brk) ++world.calls;
   if (world.gate != Gate::kOpen && Me().of_program &&
       (call.number == SYS_socket || !StopsAtMain())) {
@@ -160,6 +162,7 @@ long CarryOut(Call& call) {
   if (result == 0) {
     NetworkSocket* const socket = NetworkSocketOf(call);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
+    if (result == -EAGAIN && socket == nullptr) result = SendAgainIfForced(call, row.function);
   }
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;

@@ -79,7 +79,7 @@ CMAPSIM_CALL(recvmmsg, 0, ReceiveMessages)
 CMAPSIM_CALL(shutdown, 0, Close)
 CMAPSIM_PASS(socketpair, 0)
 CMAPSIM_PASS(listen, 0)
-CMAPSIM_PASS(setsockopt, 0)
+CMAPSIM_CALL(setsockopt, 0, SetSocketOption)
 
 // Waits.
 CMAPSIM_CALL(poll, 0, Poll)

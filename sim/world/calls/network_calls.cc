@@ -214,11 +214,6 @@ long Listen(Call& call, NetworkSocket& socket) {
 
 // --- streams
 
-bool IsSend(long number) {
-  return number == SYS_write || number == SYS_writev || number == SYS_sendto ||
-         number == SYS_sendmsg;
-}
-
 uint64_t SizeOfParts(const iovec* parts, size_t count) {
   uint64_t size = 0;
   for (size_t i = 0; i < count; ++i) size += parts[i].iov_len;
@@ -447,6 +442,11 @@ long Control(Call& call, const NetworkSocket& socket, CallFunction plain) {
 }
 
 }  // namespace
+
+bool IsSend(long number) {
+  return number == SYS_write || number == SYS_writev || number == SYS_sendto ||
+         number == SYS_sendmsg;
+}
 
 NetworkSocket* NetworkSocketOf(const Call& call) {
   switch (call.number) {

@@ -6,6 +6,9 @@
 
 namespace cmapsim::inline world {
 
+// Whether a call with this number sends one message, or some bytes.
+[[nodiscard]] bool IsSend(long number);
+
 // The socket that this call is about. nullptr: the call is not about the network.
 [[nodiscard]] NetworkSocket* NetworkSocketOf(const Call& call);
 // Carries the call out. `plain` does so for Unix sockets.

@@ -107,7 +107,7 @@ long SetNetworkOption(Call& call, NetworkSocket& socket) {
     if (name == SO_TIMESTAMP || name == SO_TIMESTAMPNS || name == SO_TIMESTAMPING) {
       return -ENOPROTOOPT;
     }
-    return call.Pass();
+    return SetSocketOption(call);
   }
   if (level == SOL_NETLINK) return 0;
   if (FindKept(level, name) == nullptr) return -ENOPROTOOPT;
@@ -126,7 +126,7 @@ long GetNetworkOption(Call& call, NetworkSocket& socket) {
   const int name = call.Int(2);
   int value = 0;
   if (level == SOL_SOCKET) {
-    if (!GetOfSocket(socket, name, value)) return call.Pass();
+    if (!GetOfSocket(socket, name, value)) return GetSocketOption(call);
   } else if ((level == IPPROTO_IP && name == IP_MTU) ||
              (level == IPPROTO_IPV6 && name == IPV6_MTU)) {
     if (!socket.connected) return -ENOTCONN;

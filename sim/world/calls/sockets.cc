@@ -11,6 +11,7 @@
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/exchange.h"
 #include "sim/world/calls/network_calls.h"
+#include "sim/world/calls/socket_buffers.h"
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
@@ -156,7 +157,10 @@ long SocketNameOf(Call& call) {
   return result;
 }
 
+long SetSocketOption(Call& call) { return IsAboutBuffer(call) ? SetBuffer(call) : call.Pass(); }
+
 long GetSocketOption(Call& call) {
+  if (IsAboutBuffer(call)) return GetBuffer(call);
   const long result = call.Pass();
   if (result == 0 && call.Int(1) == SOL_SOCKET && call.Int(2) == SO_PEERCRED) {
     auto& credentials = *call.Pointer<int>(3);
