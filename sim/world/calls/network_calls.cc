@@ -339,7 +339,7 @@ long Receive(const Call& call, NetworkSocket& socket, msghdr& message, int flags
   if ((flags & MSG_PEEK) == 0) NoticeRoomForDatagrams(socket.node);
   WritePlace(socket, head.from, message.msg_name, &message.msg_namelen);
   if (message.msg_name == nullptr) message.msg_namelen = 0;
-  message.msg_controllen = 0;
+  WriteControl(socket, head, message);
   return result;
 }
 

@@ -1,6 +1,8 @@
 // Calls on sockets of the world's network (network.h): TCP, UDP, and the netlink of interfaces.
 #pragma once
 
+#include <sys/socket.h>
+
 #include "sim/world/calls/calls.h"
 #include "sim/world/world.h"
 
@@ -27,5 +29,7 @@ namespace cmapsim::inline world {
 // way (socket_options.cc).
 [[nodiscard]] long SetNetworkOption(Call& call, NetworkSocket& socket);
 [[nodiscard]] long GetNetworkOption(Call& call, NetworkSocket& socket);
+// Gives a datagram that was received the control messages that the socket's options ask for.
+void WriteControl(NetworkSocket& socket, const DatagramHead& head, msghdr& message);
 
 }  // namespace cmapsim::inline world

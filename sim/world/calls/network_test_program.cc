@@ -233,6 +233,29 @@ void Options() {
   Print("no such protocol", socket(AF_INET, SOCK_STREAM, IPPROTO_UDP));
 }
 
+// Which address a datagram was sent to, as knet asks. `room` is that for control messages.
+void Destination(int family, const char* ip, size_t room) {
+  const int fd = socket(family, SOCK_DGRAM, 0);
+  const int on = 1;
+  const int level = family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6;
+  const int option = family == AF_INET ? IP_PKTINFO : IPV6_RECVPKTINFO;
+  Print("ask for it", setsockopt(fd, level, option, &on, sizeof on));
+  Print("it is on", Option(fd, level, option));
+  Address any(family, family == AF_INET ? "0.0.0.0" : "::");
+  Print("bind", bind(fd, any.get(), any.size));
+  Address to(family, ip, NameOf(fd).Port());
+  Print("sendto", sendto(fd, "", 0, 0, to.get(), to.size));
+  alignas(cmsghdr) std::array<unsigned char, 64> control = {};
+  msghdr message = {};
+  message.msg_control = control.data();
+  message.msg_controllen = room;
+  Print("recvmsg", recvmsg(fd, &message, 0));
+  Print("it was cut off", message.msg_flags & MSG_CTRUNC);
+  for (size_t i = 0; i < message.msg_controllen; ++i) std::printf("%02x", control[i]);
+  Print(" bytes", static_cast<long>(message.msg_controllen));
+  close(fd);
+}
+
 // Both families at one port.
 void BothFamilies() {
   const int listener = Listening(AF_INET6, "::");
@@ -335,6 +358,11 @@ int main() {
   Datagrams(AF_INET, "0.0.0.0", "127.0.0.1");
   Datagrams(AF_INET6, "::1", "::1");
   Options();
+  for (const size_t room : {64, 20, 8}) {
+    Destination(AF_INET, "127.0.0.2", room);
+    Destination(AF_INET6, "::1", room);
+  }
+  Destination(AF_INET6, "::ffff:127.0.0.1", 64);
   BothFamilies();
   Processes();
   Interfaces();

@@ -18,10 +18,11 @@ namespace cmapsim::inline world {
 namespace {
 
 // With the values that Linux gives a new socket.
-constexpr std::array<SocketOption, 40> kKept = {{
+constexpr std::array<SocketOption, 31> kKept = {{
     {IPPROTO_IP, IP_TOS, 0},
     {IPPROTO_IP, IP_TTL, 64},
     {IPPROTO_IP, IP_RECVERR, 0},
+    {IPPROTO_IP, IP_PKTINFO, 0},
     {IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_WANT},
     {IPPROTO_IP, IP_MULTICAST_TTL, 1},
     {IPPROTO_IP, IP_MULTICAST_LOOP, 1},
@@ -33,6 +34,9 @@ constexpr std::array<SocketOption, 40> kKept = {{
     {IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 1},
     {IPPROTO_IPV6, IPV6_MTU_DISCOVER, IPV6_PMTUDISC_WANT},
     {IPPROTO_IPV6, IPV6_RECVERR, 0},
+    {IPPROTO_IPV6, IPV6_RECVPKTINFO, 0},
+    {IPPROTO_IPV6, IPV6_DONTFRAG, 0},
+    {IPPROTO_IPV6, IPV6_FREEBIND, 0},
     {IPPROTO_IPV6, IPV6_TCLASS, 0},
     {IPPROTO_TCP, TCP_NODELAY, 0},
     {IPPROTO_TCP, TCP_MAXSEG, 536},
@@ -50,7 +54,7 @@ constexpr std::array<SocketOption, 40> kKept = {{
 
 const SocketOption* FindKept(int level, int name) {
   const auto* const found = std::find_if(kKept.begin(), kKept.end(), [&](const auto& option) {
-    return option.name == name && option.name != 0 && option.level == level;
+    return option.name == name && option.level == level;
   });
   return found == kKept.end() ? nullptr : found;
 }
@@ -93,7 +97,41 @@ int ValueOf(const Call& call) {
   return value;
 }
 
+bool IsOn(NetworkSocket& socket, int level, int name) {
+  const SocketOption* const own = FindOwn(socket, level, name);
+  return own != nullptr && own->name != 0 && own->value != 0;
+}
+
+// Appends a control message as Linux does: what has no room is cut off.
+template <typename Data>
+void AddControl(msghdr& message, size_t room, int level, int type, const Data& data) {
+  const size_t left = message.msg_control == nullptr ? 0 : room - message.msg_controllen;
+  const cmsghdr head = {std::min(CMSG_LEN(sizeof data), left), level, type};
+  if (left < CMSG_LEN(sizeof data)) message.msg_flags |= MSG_CTRUNC;
+  if (left < sizeof head) return;
+  char* const at = static_cast<char*>(message.msg_control) + message.msg_controllen;
+  std::memcpy(at, &head, sizeof head);
+  std::memcpy(at + sizeof head, &data, head.cmsg_len - sizeof head);
+  message.msg_controllen += std::min(CMSG_SPACE(sizeof data), left);
+}
+
 }  // namespace
+
+void WriteControl(NetworkSocket& socket, const DatagramHead& head, msghdr& message) {
+  const size_t room = std::exchange(message.msg_controllen, 0);
+  const Ip& to = head.to.ip;
+  const int interface = IsLoopback(to) ? kLoopback : kOwnInterface;
+  if (socket.family == AF_INET6 && IsOn(socket, IPPROTO_IPV6, IPV6_RECVPKTINFO)) {
+    in6_pktinfo information = {.ipi6_addr = {}, .ipi6_ifindex = static_cast<unsigned>(interface)};
+    std::memcpy(&information.ipi6_addr, to.data(), to.size());
+    AddControl(message, room, IPPROTO_IPV6, IPV6_PKTINFO, information);
+  }
+  if (IsIpv4(to) && IsOn(socket, IPPROTO_IP, IP_PKTINFO)) {
+    in_addr address = {};
+    std::memcpy(&address, to.data() + 12, sizeof address);
+    AddControl(message, room, IPPROTO_IP, IP_PKTINFO, in_pktinfo{interface, address, address});
+  }
+}
 
 long SetNetworkOption(Call& call, NetworkSocket& socket) {
   const int level = call.Int(1);
