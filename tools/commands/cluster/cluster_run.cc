@@ -36,8 +36,7 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
   for (const PlannedNode& node : plan.nodes) {
     if (node.member) names.push_back(node.name);
   }
-  return ConfigurationOf(names, plan.rings).append(builds.runs_unencrypted ? "" : kEncryption) +
-         plan.corosync;
+  return ConfigurationOf(names, plan.rings, !builds.runs_unencrypted) + plan.corosync;
 }
 
 // What the leader waited for, and what the daemons say.

@@ -118,10 +118,11 @@ std::string RealCorosyncOptions::Words() const {
          (configuration.empty() ? "" : " --config=" + word(configuration));
 }
 
-std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings) {
-  std::string text =
-      "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: knet\n"
-      "  crypto_cipher: none\n  crypto_hash: none\n}\nnodelist {\n";
+std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings, bool encrypts) {
+  std::string text = "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: knet\n";
+  text += encrypts ? "  crypto_cipher: aes256\n  crypto_hash: sha256\n"
+                   : "  crypto_cipher: none\n  crypto_hash: none\n";
+  text += "}\nnodelist {\n";
   for (size_t i = 0; i < nodes.size(); ++i) {
     const std::string number = std::to_string(i + 1);
     text += "  node {\n    name: " + nodes[i] + "\n    nodeid: " + number + "\n";
@@ -171,9 +172,8 @@ ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
   const auto shim = FindPreload(kShim);
   if (!shim) return Error(shim.error());
   corosync.shim_ = *shim;
-  corosync.configuration_ = ConfigurationOf({"node1"});
-  if (NeedsEncryption(ReadFile(corosync.daemon_).value_or("")))
-    corosync.configuration_ += kEncryption;
+  corosync.configuration_ = ConfigurationOf(
+      {"node1"}, /*rings=*/1, NeedsEncryption(ReadFile(corosync.daemon_).value_or("")));
   if (!options.configuration.empty()) {
     auto text = ReadFile(options.configuration);
     if (!text) return Error("--config=" + options.configuration + ": " + text.error());

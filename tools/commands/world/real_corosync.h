@@ -30,10 +30,10 @@ struct RealCorosyncOptions {
 };
 
 // The corosync.conf of a cluster of these nodes.
-[[nodiscard]] std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings = 1);
-// Behind that, for a build that runs only with it. `daemon`: the bytes of its file.
-inline constexpr std::string_view kEncryption =
-    "totem {\n  crypto_cipher: aes256\n  crypto_hash: sha256\n}\n";
+[[nodiscard]] std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings,
+                                          bool encrypts);
+// Such a build refuses `crypto_cipher: none`, even if a later line replaces it. `daemon`: the bytes
+// of its file.
 [[nodiscard]] bool NeedsEncryption(std::string_view daemon);
 [[nodiscard]] std::vector<std::string> NamesInNodelist(std::string_view configuration);
 
