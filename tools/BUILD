@@ -207,6 +207,7 @@ TESTS = {
         "//fixtures/wrong/daemon:without_events",
     ],
     "service_command_test": ["//fixtures/services"],
+    "small_machine_test": ["//fixtures/clusters"],
     "stored_files_test": ["//fixtures/stored"],
     "terminal_test": ["//fixtures/wrong:callback_twice.so"],
     "typed_files_test": ["//fixtures/stored"],

@@ -15,6 +15,7 @@
 
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
+#include "sim/world/shortage.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
@@ -491,6 +492,7 @@ bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t c
       world.holds += held->pid == 0 ? 1 : 0;
       held->pid = Me().pid;
       held->fd = static_cast<int>(Kernel(SYS_fcntl, fd, F_DUPFD_CLOEXEC, kHigh));
+      if (held->fd < 0) GiveUpIfShortOfDescriptors();
       held->file = FileOf(socket);
       held->size = 0;
     }

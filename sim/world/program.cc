@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <cstddef>
 #include <cstring>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include "sim/world/calls/memory.h"
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
+#include "sim/world/shortage.h"
 
 namespace cmapsim::inline world {
 namespace {
@@ -60,6 +62,7 @@ void MapSegment(const Elf64_Phdr& segment, uint64_t base, int fd, const char* fi
   if (segment.p_filesz > 0) {
     const long result = Kernel(SYS_mmap, PageOf(begin), segment.p_filesz + before, protection,
                                MAP_PRIVATE | MAP_FIXED, fd, segment.p_offset - before);
+    if (result == -ENOMEM) GiveUpIfShortOfMemory(segment.p_filesz);
     if (result < 0) Fail("cannot be mapped", file);
     mapped = PagesTo(file_end);
     // What comes after the segment in the file's last page.
@@ -68,8 +71,9 @@ void MapSegment(const Elf64_Phdr& segment, uint64_t base, int fd, const char* fi
     }
   }
   if (PagesTo(end) > mapped) {
-    Kernel(SYS_mmap, mapped, PagesTo(end) - mapped, protection,
-           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    const long result = Kernel(SYS_mmap, mapped, PagesTo(end) - mapped, protection,
+                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    if (result == -ENOMEM) GiveUpIfShortOfMemory(PagesTo(end) - mapped);
   }
 }
 
@@ -151,8 +155,9 @@ uint64_t SizeOf(const char* file) {
 class Stack {
  public:
   Stack() {
-    Kernel(SYS_mmap, kStackEnd - kStackSize, kStackSize, PROT_READ | PROT_WRITE,
-           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED | MAP_NORESERVE, -1, 0);
+    const long result = Kernel(SYS_mmap, kStackEnd - kStackSize, kStackSize, PROT_READ | PROT_WRITE,
+                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED | MAP_NORESERVE, -1, 0);
+    if (result == -ENOMEM) GiveUpIfShortOfMemory(kStackSize);
   }
 
   uint64_t Put(const void* bytes, size_t size) {

@@ -16,6 +16,7 @@
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
+#include "sim/world/shortage.h"
 #include "sim/world/snapshot/snapshot.h"
 #include "sim/world/turn.h"
 
@@ -139,6 +140,7 @@ bool IsCrash(int signal) {
 void OnFault(int signal, siginfo_t* information, void* given) {
   auto& context = *static_cast<ucontext_t*>(given);
   if (signal == SIGSEGV && information->si_code == SI_KERNEL && AnswerClockOf(context)) return;
+  if (signal == SIGBUS && information->si_code == BUS_ADRERR) GiveUpIfShmIsFull();
   KernelAction& action = *FaultAction(signal);
   if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
   if (IsDefault(action) || IsIgnored(action)) {

@@ -27,6 +27,7 @@
 #include "sim/world/names.h"
 #include "sim/world/network.h"
 #include "sim/world/program.h"
+#include "sim/world/shortage.h"
 #include "sim/world/signals.h"
 #include "sim/world/turn.h"
 
@@ -183,6 +184,7 @@ void BeginWorld(int pid) {
   Kernel(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   Kernel(SYS_setsid);
   RememberOutside();
+  RememberMachineLimits();
   MakeFirstNode();
   for (int node = 0; node < world.nodes; ++node) MakeOwnFolders(node);
   Thread& thread = world.threads[static_cast<size_t>(NewThread())];

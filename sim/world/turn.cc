@@ -207,6 +207,7 @@ bool TakeFromTheDead() {
   const int pid = world.threads[static_cast<size_t>(turn)].pid;
   if (turn == Own().index || pid == 0 || !IsOver(pid, pid)) return false;
   if (!std::atomic_ref<int>(world.turn).compare_exchange_strong(turn, Own().index)) return false;
+  world.lost_process = true;
   Forget(pid);
   ++world.signals;
   Notice(kAnything);

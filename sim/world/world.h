@@ -306,7 +306,7 @@ struct World {
   std::atomic<WorldEnd> end;
   int detail;
   std::array<char, 1024> reason;  // a message for the user
-  WorldEnd closing;  // why the world ends while its program runs (closing.h)
+  WorldEnd closing;               // why the world ends while its program runs (closing.h)
   Nanos closed_at;
   int waiting_call;     // of the thread `detail`, then
   int stopping_signal;  // that had stopped it, or 0
@@ -324,6 +324,9 @@ struct World {
   bool free_work;
   int suspended;  // a process whose CLOCK_MONOTONIC is behind
   Nanos suspended_for;
+
+  std::array<uint64_t, 16> limits;  // the machine's soft ones, by RLIMIT_*
+  bool lost_process;                // one was killed, and not by a process of the world
 
   Nanos now;
   Nanos jumped;  // how far faults have moved the clock of the date

@@ -291,7 +291,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
                        .processor_limit_ns = options.patience.cpu_limit.count() * kMillisecond,
                        .job = options.job});
   if (!status) {
-    static_cast<void>(control.Send("E" + status.error() + "; expected --real-time"));
+    static_cast<void>(control.Send("E" + status.error()));
     return 1;
   }
   if (WIFSIGNALED(*status)) raise(WTERMSIG(*status));

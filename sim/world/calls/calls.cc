@@ -18,6 +18,7 @@
 #include "sim/world/names.h"
 #include "sim/world/network.h"
 #include "sim/world/program.h"
+#include "sim/world/shortage.h"
 #include "sim/world/snapshot/gate.h"
 #include "sim/world/snapshot/snapshot.h"
 #include "sim/world/turn.h"
@@ -163,6 +164,7 @@ long CarryOut(Call& call) {
     NetworkSocket* const socket = NetworkSocketOf(call);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (result == -EAGAIN && socket == nullptr) result = SendAgainIfForced(call, row.function);
+    if (result < 0) GiveUpIfShort(call, -result);
   }
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;

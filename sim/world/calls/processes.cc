@@ -30,6 +30,7 @@
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
+#include "sim/world/shortage.h"
 #include "sim/world/snapshot/snapshot.h"
 
 namespace cmapsim::inline world {
@@ -64,6 +65,7 @@ uint64_t HandlerStackOf(int index) {
   constexpr uint64_t kBoth = kShortcutStack + kHandlerStack;
   const long mapped = Kernel(SYS_mmap, TakeAddresses(kBoth), kBoth, PROT_READ | PROT_WRITE,
                              MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
+  if (mapped == -ENOMEM) GiveUpIfShortOfMemory(kBoth);
   if (mapped > 0) stack = static_cast<uint64_t>(mapped) + kShortcutStack;
   return stack;
 }
@@ -163,6 +165,8 @@ long Begin(const Call& call, Wanted wanted) {
     return 0;
   }
   if (tid < 0) {
+    if (tid == -EAGAIN) GiveUpIfShortOfProcesses();
+    if (tid == -ENOMEM) GiveUpIfShortOfMemory(0);
     child.state = State::kFree;
     me.state = State::kRuns;
     world.turn = Own().index;
@@ -258,6 +262,11 @@ bool HasThreads(int pid) {
   return std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == pid;
   });
+}
+
+// A parent may hear of a process that was killed from outside before the scheduler does.
+void NoteIfLost(int pid) {
+  if (pid > 0 && HasThreads(pid) && IsOver(pid, pid)) TheWorld().lost_process = true;
 }
 
 bool HasThread(int tid) {
@@ -444,6 +453,7 @@ long WaitForChild(Call& call) {
         Kernel(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
     if (result != 0 || (options & WNOHANG) != 0) {
       if (auto* const usage = call.Pointer<rusage>(3)) *usage = {};  // as getrusage
+      NoteIfLost(static_cast<int>(result));
       return TranslatedNumber(result);
     }
     if (WaitInterrupted(call, kChild, kNever, true)) return -EINTR;
@@ -464,6 +474,7 @@ long WaitForId(Call& call) {
     const long result =
         Kernel(call.number, call.Int(0), pid, &information, options | WNOHANG, call.arguments[4]);
     if (result != 0 || information.si_pid != 0 || (options & WNOHANG) != 0) {
+      NoteIfLost(information.si_pid);
       if (information.si_pid != 0) information.si_pid = NumberOf(information.si_pid);
       if (auto* const usage = call.Pointer<rusage>(4)) *usage = {};
       return result;

@@ -271,7 +271,7 @@ const SharedState& GuestWorld::shared() const { return SharedOf(*world_); }
 
 ErrorOr<GuestEnd> GuestWorld::Read(int status) const {
   const World& world = *world_;
-  if (world.no_service)
+  if (world.no_service && world.reason[0] == '\0')
     return Error("the service did not start, and has said why on standard error");
   const WorldEnd how = world.end == WorldEnd::kNone ? world.closing : world.end.load();
   if (how == WorldEnd::kNone && !world.guest.ended && !world.guest.leaves) {

@@ -127,8 +127,10 @@ ErrorOr<int> RunLastingWorld(const LastingStart& start) {
   ErrorOr<int> status = 0;
   while (status && waitpid(*first, &*status, WNOHANG) != *first) {
     poll(&end, 1, kLookMs);
+    if (world.end.load() == WorldEnd::kGivenUp) return Error(world.reason.data());
     if (world.end.load() != WorldEnd::kNone) status = Error(WhyEnded(world));
     if (!guard.Look()) status = Error("the library computes without end while it is loaded");
+    if (!status) status.error() += "; expected --real-time";
   }
   return status;
 }

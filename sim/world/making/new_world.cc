@@ -5,6 +5,7 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -12,6 +13,26 @@
 #include "sim/core/real_machine.h"
 
 namespace cmapsim::inline world {
+namespace {
+
+// What a world needs before it can notice a shortage itself (sim/world/shortage.h).
+ErrorOr<void> CheckLimitsForWorld() {
+  constexpr rlim_t kLeastDescriptors = 256;
+  rlimit limit = {};
+  if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < kLeastDescriptors) {
+    return Error("this machine is too small: the limit on open files is " +
+                 std::to_string(limit.rlim_cur) + "; raise it with ulimit -n 1024");
+  }
+  if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < kWorldSize) {
+    return Error(
+        "this machine is too small: the limit on the size of files is " +
+        std::to_string(limit.rlim_cur / 1024) +
+        " KiB, and the memory of a world is a sparse file; raise it with ulimit -f 1048576");
+  }
+  return {};
+}
+
+}  // namespace
 
 ErrorOr<std::string> MakeWorldFolder() {
   std::string path = "/dev/shm/cmapsim-XXXXXX";
@@ -35,6 +56,7 @@ int AboveWorld(int fd) {
 
 ErrorOr<std::unique_ptr<NewWorld>> NewWorld::Make(const std::string& folder,
                                                   const std::string& preload) {
+  if (auto enough = CheckLimitsForWorld(); !enough) return Error(enough.error());
   std::unique_ptr<NewWorld> made(new NewWorld);
   made->preload_ = AboveWorld(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
   if (made->preload_ < 0) return SystemError("opening " + preload);
@@ -43,7 +65,9 @@ ErrorOr<std::unique_ptr<NewWorld>> NewWorld::Make(const std::string& folder,
       made->memory_ < 0 || ftruncate(made->memory_, kWorldSize) != 0
           ? MAP_FAILED
           : mmap(nullptr, kWorldSize, PROT_READ | PROT_WRITE, MAP_SHARED, made->memory_, 0);
-  if (memory == MAP_FAILED) return SystemError("no memory for a world");
+  if (memory == MAP_FAILED) {
+    return Error(SystemError("no memory for a world").value() + "; free some, or raise ulimit -v");
+  }
   // The new file is all zeros, as a World begins.
   World& world = *(made->world_ = static_cast<World*>(memory));
   folder.copy(world.folder.data(), world.folder.size() - 1, folder.rfind('/'));

@@ -3,6 +3,7 @@
 #include <linux/futex.h>
 #include <string.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -11,6 +12,7 @@
 #include <memory>
 #include <utility>
 
+#include "conformance/targets/kill_cause.h"
 #include "conformance/targets/memory_file.h"
 #include "sim/core/real_machine.h"
 #include "sim/world/record.h"
@@ -72,12 +74,6 @@ SnapshotNews AwaitNews(SnapshotState& snapshot) {
   return snapshot.news.exchange(SnapshotNews::kNone);
 }
 
-bool IsNearlyFull(const std::string& folder) {
-  constexpr uintmax_t kRoom = uintmax_t{4} << 20;
-  std::error_code error;
-  return std::filesystem::space(folder, error).available < kRoom;
-}
-
 std::string WhyNotBegun(const World& world, const WorldStart& start) {
   if (world.exec_error != 0) {
     return "cannot start " + start.program + ": " + WhyNotExecuted(world.exec_error);
@@ -94,6 +90,7 @@ std::string WhyNotBegun(const World& world, const WorldStart& start) {
 }  // namespace
 
 ErrorOr<std::unique_ptr<Worlds>> Worlds::Make(int job) {
+  NoteOutOfMemoryKills();
   std::unique_ptr<Worlds> worlds(new Worlds);
   const auto starter = FindPreload(kWorldStarter);
   if (!starter) return Error(starter.error());
@@ -204,6 +201,12 @@ ErrorOr<std::optional<WorldRun>> Worlds::Await(const WorldStart& start) {
   if (end.execution_error != 0) {
     return Error("cannot start " + starter_ + ": " + strerror(end.execution_error));
   }
+  if (world.reason[0] != '\0') return Error(world.reason.data());
+  const bool was_killed =
+      end.lost || (WIFSIGNALED(end.status) && world.end == WorldEnd::kNone && !late);
+  if ((world.lost_process || was_killed) && OutOfMemoryKills() > 0) {
+    return Error("this machine is too small: a process was killed; " + CauseOfKill());
+  }
   if (std::string why = WhyNotBegun(world, start); !why.empty()) return Error(std::move(why));
   const bool stopped = world.end.load() == WorldEnd::kNone && (late || end.lost || end.status != 0);
   if (stopped && !late) return Error("the first process of the world was killed from outside");
@@ -211,10 +214,6 @@ ErrorOr<std::optional<WorldRun>> Worlds::Await(const WorldStart& start) {
   if (!run) return Error(run.error());
   run->obstacle = world.snapshot.obstacle;
   if (start.logs) run->log = LogOf(world, *log_);
-  if (IsNearlyFull(folder_->path())) {
-    run->run.told.emplace_back(
-        "/dev/shm is full, or nearly: a connection to CMAP needs 3 MiB there; make room");
-  }
   return std::move(*run);
 }
 

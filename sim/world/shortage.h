@@ -1,0 +1,26 @@
+// A machine that is too small ends the world with a message that says what to give. Otherwise the
+// program would fail or crash, and be blamed for it.
+//
+// Injected faults never reach the kernel. A limit that the program or the command has lowered is
+// not the machine's, and neither is a request that no machine would grant.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/world/calls/calls.h"
+
+namespace cmapsim::inline world {
+
+// Before the first program runs.
+void RememberMachineLimits();
+
+// These return if the machine is not the cause.
+// The kernel has answered the call with this errno.
+void GiveUpIfShort(const Call& call, long error);
+void GiveUpIfShortOfMemory(uint64_t bytes);
+void GiveUpIfShortOfDescriptors();
+void GiveUpIfShortOfProcesses();
+// A process has got SIGBUS.
+void GiveUpIfShmIsFull();
+
+}  // namespace cmapsim::inline world
