@@ -106,6 +106,7 @@ void WritePage(const std::string& folder) {
 int Main(int argc, char** argv) {
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
+  AddSystemDirectoriesToPath();
   const auto bazel = BeginBazelTest();
   if (!bazel) return Trouble(bazel.error());
   auto words = WordsOf(*bazel, argc, argv);

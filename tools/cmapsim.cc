@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "conformance/targets/replay_command.h"
+#include "sim/core/process/process.h"
 #include "sim/core/words.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/command_line.h"
@@ -99,7 +100,11 @@ std::string CommandWord(const std::string& argv0) {
 int Main(int argc, char** argv) {
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
+  AddSystemDirectoriesToPath();
   OwnCommand() = CommandWord(argc > 0 ? argv[0] : "");
+  const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
+  std::vector<char*> pointers = Pointers(arguments);
+  argv = pointers.data();
   CommandLine line(kDescription, "cmapsim");
   line.SetVersion("cmapsim " + std::string(kVersion));
   const std::string findings = FindingsFolder([](const char* name) { return std::getenv(name); });

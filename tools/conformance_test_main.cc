@@ -91,6 +91,7 @@ int Run(CheckOptions& options) {
 int Main(int argc, char** argv) {
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
+  AddSystemDirectoriesToPath();
   CommandLine line("the program behind cmap_conformance_test", "conformance_test");
   CheckOptions options;
   AddCheckOptions(line, options);

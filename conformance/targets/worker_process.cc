@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <utility>
 
@@ -36,6 +37,11 @@ tl::unexpected<std::string> Refusal(const std::string& message) {
 }
 
 }  // namespace
+
+std::string CallersPath() {
+  const char* const path = std::getenv("PATH");
+  return path == nullptr || path[0] == '\0' ? kSystemPath : path;
+}
 
 ErrorOr<std::unique_ptr<WorkerProcess>> WorkerProcess::Start(WorkerOptions options) {
   NoteOutOfMemoryKills();
@@ -96,7 +102,7 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   }
   words.insert(words.end(), options_.arguments.begin(), options_.arguments.end());
   // The worker gets nothing of the caller's environment, because that could reach a trace.
-  std::vector<std::string> variables = {"LC_ALL=C", "TZ=UTC", "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+  std::vector<std::string> variables = {"LC_ALL=C", "TZ=UTC", "PATH=" + options_.path,
                                         "LD_BIND_NOW=1"};
   if (!options_.library_folder.empty()) {
     variables.push_back("LD_LIBRARY_PATH=" + options_.library_folder);

@@ -26,10 +26,15 @@
 
 namespace cmapsim::inline targets {
 
+inline constexpr char kSystemPath[] = "/usr/sbin:/usr/bin:/sbin:/bin";
+// The PATH of this process, for commands that the user has written.
+[[nodiscard]] std::string CallersPath();
+
 struct WorkerOptions {
   std::string executable;
   std::vector<std::string> arguments;       // besides the descriptors
   std::vector<std::string> variables = {};  // of its environment, "NAME=value"
+  std::string path = kSystemPath;           // its PATH
   std::string client = "the library";       // what the worker loads or is, for messages
   bool names_descriptors = true;            // as arguments; false: the worker knows their numbers
   std::string library_folder;               // put first on the worker's library path; empty: none

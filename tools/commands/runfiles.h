@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/core/error_or.h"
 
@@ -23,6 +24,14 @@ inline constexpr std::string_view kServedCorosync = "sim/server/corosync";
 
 // `argv0` is that of main. In a test it leads to the test's runfiles, which are another root.
 void RememberCommand(const char* argv0);
+
+// The tools of corosync and pacemaker are in directories that an ordinary user's PATH lacks. Call
+// this at the start, for all that the command starts.
+void AddSystemDirectoriesToPath();
+
+// The manual names its examples as fixtures/..., which an installation has below its root. Returns
+// the command's arguments with their paths, in the words of a program, a driver and a service.
+[[nodiscard]] std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments);
 [[nodiscard]] ErrorOr<std::string> FindWorker(std::string_view place);
 
 // Finds a file of the repository that is installed with the command, such as "fixtures/plans/...".

@@ -24,6 +24,8 @@ filegroup(
         "//fixtures/example_project",
         "//fixtures/expectations",
         "//fixtures/plans",
+        "//fixtures/plans:run/quorum-device.conf",
+        "//fixtures/programs/scripts",
         "//fixtures/services",
         "//sim/testing:header_files",
         "//testing:cmapsim.pc.in",

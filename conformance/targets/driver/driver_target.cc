@@ -19,6 +19,7 @@ ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(const TargetSpec& spec
   WorkerOptions worker_options;
   worker_options.executable = "/bin/sh";
   worker_options.arguments = {"-c", "exec " + spec.driver};
+  worker_options.path += ":" + CallersPath();
   worker_options.names_descriptors = false;
   worker_options.client = "the driver";
   // Python's hash order would otherwise differ from run to run.

@@ -17,6 +17,11 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
     worker_options.library_folder.clear();
   }
   const bool by_command = spec.service.starts_with(kByCommand);
+  if (by_command) {
+    worker_options.path = CallersPath() + ":" + kSystemPath;
+  } else if (is_driver) {
+    worker_options.path += ":" + CallersPath();
+  }
   worker_options.arguments.push_back(by_command ? "--service-command=" +
                                                       spec.service.substr(kByCommand.size())
                                                 : "--corosync=" + spec.corosync);
