@@ -2,15 +2,21 @@
 # Runs every command in README.md, CONTRIBUTING.md and docs/ that is in a block marked `console`, on
 # a line "$ command". It uses the cmapsim that was built. Of scripts and the campaign it only
 # checks that they exist, because they take long or would run this test. It also follows each link.
+#
+# With documents as arguments, it runs only their cmapsim commands, with the cmapsim in PATH.
 set -euo pipefail
 
-root=$PWD
-command=$root/tools/cmapsim
-work=${TEST_TMPDIR:?}/commands
-mkdir -p "$work"
-ln -sfn "$root/fixtures" "$work/fixtures"
+if (($#)); then
+  root='' command=cmapsim work=$PWD/commands least=4
+  documents=("$@")
+  mkdir "$work"
+else
+  root=$PWD command=$PWD/tools/cmapsim work=${TEST_TMPDIR:?}/commands least=8
+  documents=("$root"/README.md "$root"/CONTRIBUTING.md "$root"/CHANGELOG.md "$root"/docs/*.md)
+  mkdir -p "$work"
+  ln -sfn "$root/fixtures" "$work/fixtures"
+fi
 cd "$work"
-documents=("$root"/README.md "$root"/CONTRIBUTING.md "$root"/CHANGELOG.md "$root"/docs/*.md)
 
 failed=0
 count=0
@@ -32,6 +38,7 @@ run_cmapsim() {
 }
 
 check_command() {
+  [[ -n $root || $1 == "cmapsim "* ]] || return 0
   count=$((count + 1))
   case $1 in
     "cmapsim "*) run_cmapsim "$1" ;;
@@ -61,7 +68,7 @@ anchors() {
 }
 
 # The file of every relative link must exist, and have the link's anchor.
-while IFS=: read -r document link; do
+while [[ -n $root ]] && IFS=: read -r document link; do
   file=$document
   [[ $link == '#'* ]] || file=$(dirname "$document")/${link%%#*}
   if [[ ! -e $file ]]; then
@@ -71,6 +78,6 @@ while IFS=: read -r document link; do
   fi
 done < <(grep -oHE '\]\([^):]+\)' "${documents[@]}" | sed -E 's/\]\(([^)]*)\)/\1/')
 
-((count >= 8)) || fail "only $count commands were found in the documents"
+((count >= least)) || fail "only $count commands were found in the documents"
 echo "$count commands"
 exit "$failed"

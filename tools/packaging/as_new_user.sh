@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# Does in one place of tools/machines what a new user does: as_new_user.sh PLACE DOCUMENTS
+#
+# cmapsim is in PATH, and DOCUMENTS is its share/doc/cmapsim. Traces stay in the current directory.
+set -uo pipefail
+place=$1
+documents=$2
+failed=0
+
+# try WORDS ARGUMENT...: cmapsim must end with 0. Where WORDS is not empty, it may also end with 2
+# and say them.
+try() {
+  local words=$1 status=0
+  shift
+  cmapsim "$@" >said 2>&1 || status=$?
+  if ((status == 2)) && [[ -n $words ]] && grep -qF -- "$words" said; then
+    echo "  $place: cmapsim $*: $(tail -n 1 said)"
+    return 1
+  elif ((status != 0)); then
+    echo "FAILED in $place: cmapsim $*: exit status $status"
+    tail -n 15 said
+    failed=1
+  fi
+}
+
+pages=("$documents/README.md")
+[[ $place != user ]] || pages+=("$documents"/docs/*.md)
+"$(dirname "${BASH_SOURCE[0]}")/commands_test.sh" "${pages[@]}" || failed=1
+
+lacks=
+[[ $place != no-namespaces ]] || lacks='namespaces'
+try "$lacks" check --service=corosync --cases=20 --clause='cmap_get.*'
+try "$lacks" check --service=corosync --cases=5 --clause='cmap_get.*' --transport=socket --real-time
+try '' run --corosync --trace=run.trace -- sh -c 'corosync-quorumtool -s'
+
+for plan in "$documents"/fixtures/clusters/*.yaml; do
+  name=$(basename "$plan" .yaml)
+  lacks=
+  [[ $name != pacemaker || $place != small-shm ]] || lacks='--shm-size='
+  [[ $name != pacemaker || $place != no-namespaces ]] || lacks='namespaces'
+  try "$lacks" cluster --trace="$name.trace" "fixtures/clusters/$name.yaml" || rm -f "$name.trace"
+done
+exit "$failed"
