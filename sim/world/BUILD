@@ -1,4 +1,5 @@
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
+load("//tools/bazel:consumer.bzl", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
 load("//tools/bazel:room.bzl", "cc_binary", "cc_library", "cc_room_tests")
 
@@ -67,7 +68,7 @@ plain_cc_binary(
         ),
         apart = ["kernel.cc"],
     ),
-    copts = [
+    copts = consumer_copts() + [
         "-O2",
         "-U_FORTIFY_SOURCE",
         "-fno-asynchronous-unwind-tables",
@@ -87,10 +88,12 @@ plain_cc_binary(
         "-nostdlib",
         "-static",
         "-Wl,--no-relax",
-        # kStarterAddress of calls/processes.h.
-        "-Wl,-Ttext-segment=0x7e8000000000",
+        "-Wl,-T,$(location :starter.lds)",
     ],
-    deps = [":world"],
+    deps = [
+        ":starter.lds",
+        ":world",
+    ],
 )
 
 [plain_cc_binary(

@@ -1,8 +1,9 @@
 """Compiles the sources of a folder as one, so that what they include is compiled once.
 
 This takes about half of the processor time. Names in unnamed namespaces must therefore differ
-within a folder, but for those of tests. `build --define=precompiled=off` compiles each source by
-itself, which is quicker for somebody who edits one of them.
+within a folder, but for those of tests. In cmapsim's own workspace,
+`build --define=precompiled=off` compiles each source by itself, which is quicker for somebody
+who edits one of them.
 """
 
 # The compiler names the sources as they are.

@@ -8,6 +8,7 @@ include whom.
 """
 
 load("@rules_cc//cc:defs.bzl", _cc_binary = "cc_binary", _cc_library = "cc_library", _cc_test = "cc_test")
+load("//tools/bazel:consumer.bzl", "IN_CONSUMER", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
 load("//tools/bazel:precompiled.bzl", "if_precompiled")
 
@@ -33,10 +34,11 @@ def _quick(rule, name, header, srcs = [], apart = [], copts = [], deps = [], **k
     if [src for src in srcs if src.endswith(".c")]:
         rule(name = name, srcs = srcs, copts = copts, deps = deps, **kwargs)
         return
+    joined_srcs = joined(name, srcs, apart)
     rule(
         name = name,
-        srcs = if_precompiled(joined(name, srcs, apart), srcs),
-        copts = copts + if_precompiled(["-include", "tools/bazel/precompiled/{}.h".format(header)]),
+        srcs = joined_srcs if IN_CONSUMER else if_precompiled(joined_srcs, srcs),
+        copts = consumer_copts() + copts + if_precompiled(["-include", "tools/bazel/precompiled/{}.h".format(header)]),
         deps = deps + if_precompiled([str(Label("//tools/bazel:" + header))]),
         **kwargs
     )
@@ -64,7 +66,7 @@ def cc_room(name, without = [], srcs = [], **kwargs):
         name = name,
         srcs = native.glob(["**/*.cc"], exclude = ["**/*_test.cc"] + without) + srcs,
         hdrs = native.glob(["**/*.h"]),
-        textual_hdrs = native.glob(["**/*.inc"]),
+        textual_hdrs = native.glob(["**/*.inc"], allow_empty = True),
         visibility = ["//visibility:public"],
         **kwargs
     )
@@ -82,6 +84,8 @@ def cc_room_tests(deps, others = {}, **kwargs):
     taken = []
     for name, given in others.items():
         attributes = dict(given, deps = deps + given.get("deps", []))
-        taken += attributes.setdefault("srcs", native.glob(["**/{}.cc".format(name)]))
+        if "srcs" not in attributes:
+            attributes["srcs"] = native.glob(["**/{}.cc".format(name)])
+        taken += attributes["srcs"]
         cc_test(name = name, **attributes)
     cc_test(name = "tests", srcs = native.glob(["**/*_test.cc"], exclude = taken), deps = deps, **kwargs)

@@ -1,0 +1,25 @@
+"""Compiler options for a consumer: a workspace that has cmapsim as an external repository.
+
+Bazel reads only the .bazelrc of the main workspace. So there the targets themselves carry the
+language and the optimisation levels of cmapsim's .bazelrc.
+"""
+
+IN_CONSUMER = Label("//tools/bazel").workspace_root != ""
+
+# Most of the time of a run is spent in these. Other packages gain little above -O1.
+_HOT = ("sim/", "conformance/judge", "conformance/targets")
+_NOT_INTERPOSED = ("sim/client", "sim/cmap", "sim/host", "sim/wire")
+
+def consumer_copts():
+    """The options for C++ sources of the current package; none in cmapsim's own workspace.
+
+    Returns:
+      a list for `copts`.
+    """
+    if not IN_CONSUMER:
+        return []
+    package = native.package_name()
+
+    # With -c opt, Bazel leaves out -fPIC for executables. The starter's address needs it.
+    copts = ["-std=c++20", "-fPIC", "-O2" if package.startswith(_HOT) else "-O1"]
+    return copts + (["-fno-semantic-interposition"] if package.startswith(_NOT_INTERPOSED) else [])
