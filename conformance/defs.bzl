@@ -22,38 +22,9 @@ Plans and traces of failures are in the test's undeclared outputs
 """
 
 load("//conformance/cluster:defs.bzl", _cmap_cluster_test = "cmap_cluster_test")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "test_for_user")
 
 cmap_cluster_test = _cmap_cluster_test
-
-def _quoted(text):
-    return "'" + text.replace("'", "'\\''") + "'"
-
-# What every test needs to write commands that run in the user's workspace.
-_FOR_USER = {
-    "_command": attr.label(default = Label("//tools:cmapsim"), executable = True, cfg = "target"),
-    "_for_user": attr.label(default = Label("//tools:for_user.sh"), allow_single_file = True),
-}
-
-# The path of a built file from the root of the workspace.
-def _in_workspace(file):
-    return "bazel-bin" + file.path[len(file.root.path):]
-
-# A test that runs the command `words`.
-def _test_of(ctx, words, runfiles):
-    launcher = ctx.actions.declare_file(ctx.label.name)
-    words = [
-        ctx.file._for_user.short_path,
-        _in_workspace(launcher) + ".runfiles",
-        _in_workspace(ctx.executable._command),
-    ] + words
-    ctx.actions.write(
-        launcher,
-        "#!/bin/sh\nexec %s \"$@\"\n" % " ".join([_quoted(word) for word in words]),
-        is_executable = True,
-    )
-    runfiles = runfiles.merge(ctx.runfiles(files = [ctx.file._for_user]))
-    runfiles = runfiles.merge(ctx.attr._command[DefaultInfo].default_runfiles)
-    return [DefaultInfo(executable = launcher, runfiles = runfiles)]
 
 # The rule that builds the library may also have other outputs.
 def _shared_object(ctx):
@@ -80,12 +51,12 @@ def _cmap_conformance_test_impl(ctx):
     files = ctx.files.library + ctx.files.expectations + ctx.files.data + ctx.files._installed
     runfiles = ctx.runfiles(files = files)
     runfiles = runfiles.merge(ctx.attr._tool[DefaultInfo].default_runfiles)
-    return _test_of(ctx, words, runfiles)
+    return test_for_user(ctx, words, runfiles)
 
 _cmap_conformance_test = rule(
     implementation = _cmap_conformance_test_impl,
     test = True,
-    attrs = dict(_FOR_USER, **{
+    attrs = dict(FOR_USER, **{
         "library": attr.label(allow_files = True),
         "library_path": attr.string(),
         "service": attr.string(values = ["sim", "corosync", "served", "both"]),
@@ -193,12 +164,12 @@ def _cmap_client_test_impl(ctx):
     runfiles = ctx.runfiles(files = files).merge(ctx.attr._tool[DefaultInfo].default_runfiles)
     if ctx.attr.program:
         runfiles = runfiles.merge(ctx.attr.program[DefaultInfo].default_runfiles)
-    return _test_of(ctx, words, runfiles)
+    return test_for_user(ctx, words, runfiles)
 
 _cmap_client_test = rule(
     implementation = _cmap_client_test_impl,
     test = True,
-    attrs = dict(_FOR_USER, **{
+    attrs = dict(FOR_USER, **{
         "program": attr.label(
             allow_files = True,
             executable = True,

@@ -61,6 +61,12 @@ cc_binary(
     deps = [":for_bazel"],
 )
 
+cc_binary(
+    name = "cluster_runner",
+    srcs = ["cluster_runner_main.cc"],
+    deps = [":for_bazel"],
+)
+
 # The library of this machine, as anybody would check theirs.
 cmap_conformance_test(
     name = "installed_library_test",

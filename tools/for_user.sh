@@ -27,6 +27,8 @@ for word in "${words[@]#--*=}"; do
   [[ $word == *[./]* ]] && lines='' || lines="/$commands/"
   edits+=(-e "${lines}s#(^|[ ='\"])$(literal "$word")([ ,'\"<&]|\$)#\\1$(literal "$runfiles/${here##*/}/${word#./}")\\2#g")
 done
+# A cluster's plan names its corosync.conf from its own directory, cmapsim-findings/SEARCH.
+edits+=(-e "s#^(configuration: ['\"]?)bazel-bin/#\\1../../bazel-bin/#")
 edits+=(-e "s#(^|[ >\"\`])$commands#\\1$(literal "$command") \\2 #g")
 
 "$@" 2>&1 | LC_ALL=C sed -u -E "${edits[@]}"
@@ -39,7 +41,9 @@ if [[ -d $outputs ]]; then
     -exec sed -i -E "${edits[@]}" {} +
   if ((status != 0)) && [[ -d $outputs/cmapsim-findings ]]; then
     echo 'The commands run in the root of your workspace, after:'
-    echo "  unzip -o bazel-testlogs/${outputs#*/testlogs/}/outputs.zip 'cmapsim-findings/*'"
+    # Bazel zips the outputs up to version 7. A test cannot see whether it will.
+    kept=bazel-testlogs/${outputs#*/testlogs/}
+    echo "  unzip -o $kept/outputs.zip 'cmapsim-findings/*' 2>/dev/null || cp -R --no-preserve=mode $kept/cmapsim-findings ."
   fi
 fi
 exit "$status"

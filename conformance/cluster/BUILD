@@ -1,6 +1,8 @@
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
+exports_files(["defs.bzl"])
+
 embed_texts(
     name = "checked_texts",
     srcs = ["//fixtures/clusters:checked"],

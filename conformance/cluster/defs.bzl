@@ -1,40 +1,49 @@
 """cmap_cluster_test: a cluster of real corosync daemons as a test. ../defs.bzl exports it."""
 
-def _word(text):
-    return "'" + text.replace("'", "'\\''") + "'"
+load("//tools/bazel:for_user.bzl", "FOR_USER", "quoted", "test_for_user")
 
-# Each shard takes its part of the runs. The findings of searches go into the test's outputs.
-_LAUNCHER = """#!/bin/sh
-[ -z "${{TEST_SHARD_STATUS_FILE-}}" ] || : >"$TEST_SHARD_STATUS_FILE"
-shard=$((${{TEST_SHARD_INDEX:-0}} + 1))/${{TEST_TOTAL_SHARDS:-1}}
-outputs=${{TEST_UNDECLARED_OUTPUTS_DIR:-.}}
-exec {words} "$@"
+# cmapsim for the commands that a test with `data` prints. It runs in the test's runfiles, where
+# the plan's commands find their programs. New findings still go into the user's directory.
+_IN_RUNFILES = """#!/bin/sh
+for word; do
+  shift
+  case $word in
+    bazel-bin/* | cmapsim-findings/*) word=$PWD/$word ;;
+    --*=bazel-bin/*) word=${{word%%=*}}=$PWD/${{word#*=}} ;;
+  esac
+  set -- "$@" "$word"
+done
+export TEST_UNDECLARED_OUTPUTS_DIR="$PWD"
+cd -P "${{0%.cmapsim}}.runfiles/"{workspace} && exec {command} "$@"
 """
 
+def _command_in_runfiles(ctx):
+    script = ctx.actions.declare_file(ctx.label.name + ".cmapsim")
+    text = _IN_RUNFILES.format(
+        workspace = quoted(ctx.workspace_name),
+        command = quoted(ctx.executable._command.short_path),
+    )
+    ctx.actions.write(script, text, is_executable = True)
+    return script
+
 def _cmap_cluster_test_impl(ctx):
-    words = [_word(ctx.executable._tool.short_path)]
-    if ctx.attr.mode == "run":
-        words += ["cluster", '--trace="$outputs/cluster.trace"']
-    else:
-        words += [ctx.attr.mode, "--cluster", "--jobs=1", '--shard="$shard"', '--output="$outputs"']
+    words = [ctx.executable._tool.short_path, ctx.executable._command.short_path]
+    words.append("cluster" if ctx.attr.mode == "run" else ctx.attr.mode)
     if ctx.attr.mode == "fuzz":
-        words += ["--runs=%d" % ctx.attr.runs, '--seed="${TEST_RANDOM_SEED:-1}"']
+        words.append("--runs=%d" % ctx.attr.runs)
     for option, build in [("--corosync", ctx.attr.corosync), ("--other", ctx.attr.other)]:
         if build:
-            words.append(_word(option + "=" + ctx.expand_location(build, ctx.attr.data)))
-    words += [_word(option) for option in ctx.attr.options]
-    words.append(_word("./" + ctx.file.plan.short_path))
-    launcher = ctx.actions.declare_file(ctx.label.name)
-    ctx.actions.write(launcher, _LAUNCHER.format(words = " ".join(words)), is_executable = True)
+            words.append(option + "=" + ctx.expand_location(build, ctx.attr.data))
+    words += ctx.attr.options + ["./" + ctx.file.plan.short_path]
     runfiles = ctx.runfiles(files = ctx.files.plan + ctx.files.data + ctx.files._installed)
     for target in [ctx.attr._tool] + ctx.attr.data:
         runfiles = runfiles.merge(target[DefaultInfo].default_runfiles)
-    return [DefaultInfo(executable = launcher, runfiles = runfiles)]
+    return test_for_user(ctx, words, runfiles, _command_in_runfiles(ctx) if ctx.attr.data else None)
 
 _cmap_cluster_test = rule(
     implementation = _cmap_cluster_test_impl,
     test = True,
-    attrs = {
+    attrs = dict(FOR_USER, **{
         "plan": attr.label(allow_single_file = True, mandatory = True),
         "mode": attr.string(values = ["run", "sweep", "fuzz"]),
         "runs": attr.int(),
@@ -42,12 +51,12 @@ _cmap_cluster_test = rule(
         "other": attr.string(),
         "options": attr.string_list(),
         "data": attr.label_list(allow_files = True),
-        "_tool": attr.label(default = Label("//tools:cmapsim"), executable = True, cfg = "target"),
+        "_tool": attr.label(default = Label("//tools:cluster_runner"), executable = True, cfg = "target"),
         # Bazel runs the test again after an update of these.
         "_installed": attr.label_list(
             default = [Label("@system//:libcmap"), Label("@system//:corosync_daemon")],
         ),
-    },
+    }),
 )
 
 def cmap_cluster_test(

@@ -2,6 +2,7 @@ load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:precompiled.bzl", "precompiled_header")
 
 exports_files([
+    "for_user.bzl",
     "repositories.bzl",
     "standard.h",
     "system.BUILD",

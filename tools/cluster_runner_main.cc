@@ -1,0 +1,191 @@
+// The program behind cmap_cluster_test (conformance/cluster/defs.bzl): runs cmapsim on a cluster's
+// plan, and writes JUnit XML with a test case for each clause.
+//
+//   cluster_runner tools/cmapsim cluster two-nodes.yaml
+//   cluster_runner tools/cmapsim fuzz --runs=100 two-nodes.yaml
+//
+// Options that follow from Bazel's environment variables are put before the given ones.
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <array>
+#include <exception>
+#include <filesystem>
+#include <map>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/cluster_trace.h"
+#include "conformance/report/junit.h"
+#include "conformance/search/findings/finding.h"
+#include "sim/core/process/process.h"
+#include "sim/core/shell.h"
+#include "tools/bazel_variables.h"
+#include "tools/commands/commands.h"
+#include "tools/commands/exit_status.h"
+#include "tools/commands/output.h"
+#include "tools/commands/read_file.h"
+
+namespace cmapsim::inline tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Runs a command, and copies what it prints to standard output. A command or a path that cmapsim
+// has wrapped gets one line again, because tools/for_user.sh replaces paths line by line.
+ErrorOr<EndedProcess> RunAndShow(const std::vector<std::string>& words) {
+  std::array<int, 2> ends = {};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) return Error("a pipe cannot be made");
+  const auto child =
+      Spawn({.words = words, .descriptors = {{ends[1], STDOUT_FILENO}, {ends[1], STDERR_FILENO}}});
+  close(ends[1]);
+  EndedProcess ended;
+  std::string line;
+  const auto show = [&] {
+    ended.output += line;
+    static_cast<void>(WriteOutput({}, std::exchange(line, {})));  // the XML has it, too
+  };
+  bool in_indent = false;  // of a line that continues the one before
+  for (char c = 0; read(ends[0], &c, 1) == 1;) {
+    if (in_indent && c == ' ') continue;
+    in_indent = c == '\n' && (line.ends_with(" \\") || line.ends_with("/\\"));
+    if (in_indent) {
+      line.pop_back();
+      continue;
+    }
+    line += c;
+    if (c == '\n') show();
+  }
+  show();
+  close(ends[0]);
+  if (!child) return Error(words[0] + ": " + child.error());
+  ended.status = ShellStatus(AwaitEnd(*child));
+  return ended;
+}
+
+class ClusterTest {
+ public:
+  ClusterTest(const BazelTest& bazel, char** argv, char** end)
+      : bazel_(bazel), command_(argv[1]), mode_(argv[2]), given_(argv + 3, end) {}
+
+  ErrorOr<int> Run() {
+    auto ended = RunAndShow(Words());
+    if (!ended) return Error(ended.error());
+    if (!IsSearch() && ended->status != kConforms) {
+      std::string again = "again: cmapsim cluster";
+      for (const std::string& word : given_) again += " " + ShellWord(word);
+      ended->output += again + "\n";
+      if (auto written = WriteOutput({}, again + "\n"); !written) return Error(written.error());
+    }
+    if (bazel_.xml_output_file.empty()) return ended->status;
+    if (ended->status == kFinding) ReadFindings(ended->output);
+    return WriteOutput(bazel_.xml_output_file, Junit(*ended)).map([&] { return ended->status; });
+  }
+
+ private:
+  [[nodiscard]] bool IsSearch() const { return mode_ != "cluster"; }
+
+  [[nodiscard]] std::string TracePath() const {
+    return fs::path(bazel_.FindingsFolder()).replace_filename("cluster.trace");
+  }
+
+  [[nodiscard]] std::vector<std::string> Words() const {
+    std::vector<std::string> words = {command_, mode_};
+    if (IsSearch()) {
+      words.insert(words.end(), {"--cluster", "--jobs=1", "--output=" + bazel_.FindingsFolder(),
+                                 "--shard=" + std::to_string(bazel_.shard_index + 1) + "/" +
+                                     std::to_string(bazel_.shard_total)});
+    } else {
+      words.push_back("--trace=" + TracePath());
+    }
+    if (mode_ == "fuzz") words.push_back("--seed=" + std::to_string(bazel_.seed.value_or(1)));
+    words.insert(words.end(), given_.begin(), given_.end());
+    return words;
+  }
+
+  // The value of --clause.
+  [[nodiscard]] std::string Glob() const {
+    constexpr std::string_view kOption = "--clause=";
+    std::string glob = "*";
+    for (size_t i = 0; i < given_.size(); ++i) {
+      if (given_[i].starts_with(kOption)) glob = given_[i].substr(kOption.size());
+      if (i > 0 && given_[i - 1] == "--clause") glob = given_[i];
+    }
+    return glob;
+  }
+
+  void ReadTrace(const std::string& path, const std::string& evidence, bool only_own_id) {
+    const auto trace = ParseClusterTrace(ReadFile(path).value_or(""));
+    if (!trace) return;
+    for (const ClusterFinding& finding : trace->findings()) {
+      if (!MatchesId(Glob(), finding.id)) continue;
+      if (only_own_id && fs::path(path).stem() != FileNameOf(finding.id)) continue;
+      const std::string message = finding.id + ": " + finding.text;
+      failures_.try_emplace(
+          finding.id,
+          JunitElement("failure", {{"message", message}, {"type", "finding"}}, evidence));
+    }
+  }
+
+  // A search has left a plan and a trace for each id. The plan begins with its command.
+  void ReadFindings(const std::string& output) {
+    if (!IsSearch()) return ReadTrace(TracePath(), output, /*only_own_id=*/false);
+    std::error_code error;
+    for (fs::path path : fs::recursive_directory_iterator(bazel_.FindingsFolder(), error)) {
+      if (path.extension() != ".trace") continue;
+      const std::string trace = path;
+      ReadTrace(trace, ReadFile(path.replace_extension(".yaml")).value_or(""), true);
+    }
+  }
+
+  [[nodiscard]] std::string Junit(const EndedProcess& ended) const {
+    const bool judged = ended.status == kConforms || !failures_.empty();
+    const std::string glob(ClauseOfId(Glob()));
+    JunitSuite suite("cluster", "cluster");
+    for (const std::string_view clause : kClusterClauses) {
+      if (!MatchesId(glob, clause)) continue;
+      std::string elements = judged ? "" : JunitElement("skipped", {{"message", "not judged"}});
+      for (const auto& [id, failure] : failures_) {
+        if (ClauseOfId(id) == clause) elements += failure;
+      }
+      suite.AddCase(std::string(clause), elements);
+    }
+    const std::string message = "cmapsim ended with status " + std::to_string(ended.status);
+    const std::string error =
+        JunitElement("error", {{"message", message}, {"type", "not complete"}}, ended.output);
+    suite.AddCase("complete", judged ? "" : error);
+    return JunitDocument(suite.Text());
+  }
+
+  const BazelTest& bazel_;
+  std::string command_;
+  std::string mode_;  // cluster, sweep or fuzz
+  std::vector<std::string> given_;
+  std::map<std::string, std::string> failures_;  // elements, by id
+};
+
+int Main(int argc, char** argv) {
+  TakeSigpipe();
+  if (argc < 4) return Trouble("expected CMAPSIM cluster|sweep|fuzz [OPTION]... PLAN");
+  const auto bazel = BeginBazelTest();
+  if (!bazel) return Trouble(bazel.error());
+  const auto status = ClusterTest(*bazel, argv, argv + argc).Run();
+  return status ? *status : Trouble(status.error());
+}
+
+}  // namespace
+}  // namespace cmapsim::tools
+
+int main(int argc, char** argv) {
+  cmapsim::g_speaker = "cmap_cluster_test";
+  try {
+    return cmapsim::Main(argc, argv);
+  } catch (const std::exception& e) {
+    return cmapsim::Trouble(std::string("an internal error: ") + e.what());
+  }
+}
