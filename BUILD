@@ -2,7 +2,9 @@ exports_files([
     "CHANGELOG.md",
     "CONTRIBUTING.md",
     "LICENSE",
+    "MODULE.bazel",
     "README.md",
+    "WORKSPACE",
     ".clang-format",
     ".clang-tidy",
     # A workspace of its own, so that Bazel sees no package in it.

@@ -1,0 +1,83 @@
+#!/usr/bin/env bash
+# Makes the archive's directory a Bazel module in which nothing is compiled: module.sh PREFIX
+#
+# It has the rules of the sources, and their public labels (docs/bazel.md). It also serves as a
+# repository of a WORKSPACE.
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+cd "$1"
+
+for file in MODULE.bazel WORKSPACE conformance/{,cluster/}defs.bzl tools/bazel/{for_user.bzl,repositories.bzl,system.BUILD}; do
+  install -D -m 644 "$root/$file" "$file"
+done
+install -m 755 "$root/tools/for_user.sh" tools/
+
+package() { # DIRECTORY: reads its BUILD file from standard input
+  mkdir -p "$1"
+  cat >"$1/BUILD"
+}
+package conformance </dev/null
+package conformance/cluster </dev/null
+package tools/bazel <<<'exports_files(["system.BUILD"])'
+
+package . <<'END'
+load("@rules_cc//cc:defs.bzl", "cc_library")
+
+package(default_visibility = ["//:__subpackages__"])
+
+filegroup(
+    name = "files",
+    srcs = glob(["lib/cmapsim/**"]),
+)
+
+cc_library(
+    name = "cmapsim_test",
+    srcs = ["lib/libcmapsim_test.a"],
+    hdrs = glob(["include/cmapsim/*"]),
+    data = ["//tools:cmapsim"],
+    includes = ["include"],
+    linkopts = ["-ldl"],
+)
+END
+
+package testing <<'END'
+[alias(
+    name = name,
+    actual = "//:cmapsim_test",
+    visibility = ["//visibility:public"],
+) for name in ["testing", "cmapsim_test"]]
+END
+
+# Each program starts through a launcher, so that it finds its files where Bazel has copied them.
+for program in lib/cmapsim/tools/*; do
+  sed "s/^program=.*/program=${program##*/}/" bin/cmapsim >"tools/${program##*/}.sh"
+  chmod 755 "tools/${program##*/}.sh"
+done
+package tools <<'END'
+load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
+
+package(default_visibility = ["//visibility:public"])
+
+exports_files(["for_user.sh"])
+
+[sh_binary(
+    name = launcher[:-len(".sh")],
+    srcs = [launcher],
+    data = ["//:files"],
+) for launcher in glob(["*.sh"], exclude = ["for_user.sh"])]
+END
+
+for name in clusters expectations plans services; do
+  package "fixtures/$name" <<END
+FILES = glob(["**"], exclude = ["BUILD"])
+
+exports_files(FILES)
+
+filegroup(
+    name = "$name",
+    srcs = FILES,
+    visibility = ["//visibility:public"],
+)
+END
+  ln --symbolic --relative "share/cmapsim/fixtures/$name"/* "fixtures/$name/"
+done
