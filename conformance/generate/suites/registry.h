@@ -72,6 +72,7 @@ void AddTrackerSituations(std::vector<Property>& out);
 void AddCallbackSituations(std::vector<Property>& out);
 void AddServiceSituations(std::vector<Property>& out);
 void AddDelaySituations(std::vector<Property>& out);
+void AddErrorSituations(std::vector<Property>& out);
 void AddBacklogSituations(std::vector<Property>& out);
 void AddInvalidSituations(std::vector<Property>& out);
 void AddLifecycleProperties(std::vector<Property>& out);

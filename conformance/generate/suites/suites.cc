@@ -62,6 +62,7 @@ const std::vector<Property>& AllProperties() {
     suite::AddDelaySituations(all);
     suite::AddBacklogSituations(all);
     suite::AddInvalidSituations(all);
+    suite::AddErrorSituations(all);
     suite::AddLifecycleProperties(all);
     suite::AddHandleProperties(all);
     suite::AddTrackingProperties(all);

@@ -1,0 +1,33 @@
+#include "conformance/spec/dispatch_errors.h"
+
+#include "sim/plan/plan.h"
+
+namespace cmapsim::inline spec {
+
+std::string_view DispatchErrorIn(std::string_view outcome) {
+  if (!outcome.starts_with("CS_ERR_")) return {};
+  const std::string_view result = outcome.substr(0, outcome.find_first_of(", "));
+  for (const std::string_view code : kDispatchErrorCodes) {
+    if (code == result) return code;
+  }
+  return {};
+}
+
+std::string_view WhyImpossible(int32_t mode, std::string_view code) {
+  if (code != "CS_ERR_TRY_AGAIN") return {};
+  switch (mode) {
+    case kDispatchOne:
+      return "The call must block until a callback has run. If no event can be received now, "
+             "libcmap waits again.";
+    case kDispatchAll:
+      return "The call is done when no event can be received now, so libcmap returns CS_OK in "
+             "place of this code.";
+    case kDispatchBlocking:
+      return "The call must block while the connection lasts. If no event can be received now, "
+             "libcmap waits again.";
+    default:
+      return {};
+  }
+}
+
+}  // namespace cmapsim::inline spec
