@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/fixed/dispatch_matrix.h"
 #include "conformance/judge/judge.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
@@ -62,6 +63,7 @@ struct FixedCases {
   std::vector<FixedCase> cases;
   std::vector<std::string> tables;  // for people; shown for every verdict
   std::vector<PlanTrace> traces;    // of a simulated target, if every clause was asked for
+  std::vector<DispatchCell> dispatch_cells = {};  // of the errno matrix, if it was run
 };
 
 struct FixedCaseOptions {

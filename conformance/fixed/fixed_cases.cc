@@ -105,10 +105,11 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
     all.cases.push_back(matrix.Skipped(kOnlyWhereAsked));
   }
   if (!show && (options.live || !compare)) return all;
-  const auto cells = DispatchMatrix(target);
+  auto cells = DispatchMatrix(target);
   if (!cells) return Error(cells.error());
   if (compare) std::ranges::move(CompareDispatchCells(*cells), std::back_inserter(all.cases));
   if (show) all.tables = {FormatDispatchTable(*cells)};
+  all.dispatch_cells = std::move(*cells);
   return all;
 }
 

@@ -6,6 +6,7 @@
 
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -71,6 +72,18 @@ std::string Witnessed(const ErrorPair& pair) {
   return out;
 }
 
+// Says for an error code of cmap_dispatch which modes return it, and why the others cannot.
+std::string ByDispatchMode(std::string_view code) {
+  std::string out = "\nin each dispatch mode:\n";
+  for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
+    const std::string_view why = WhyImpossible(mode, code);
+    out += "  " + DispatchModeName(mode) + ": ";
+    out += why.empty() ? "possible; generated cases and the errno matrix inject its errno\n"
+                       : "impossible\n" + Wrapped(why, 4);
+  }
+  return out;
+}
+
 // Says what tests a clause that no property exercises. Empty: properties exercise it.
 std::string JudgedOtherwise(const Clause& clause, const ClauseKnowledge& knowledge) {
   if (!clause.not_judged.empty()) return "\nnot judged:\n" + Wrapped(clause.not_judged);
@@ -89,6 +102,9 @@ std::string JudgedOtherwise(const Clause& clause, const ClauseKnowledge& knowled
 std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
   std::string out = JudgedOtherwise(clause, knowledge) + Exercised(clause, knowledge.properties);
   if (const ErrorPair* pair = PairOf(clause, knowledge.pairs)) out += Witnessed(*pair);
+  if (clause.id.starts_with(kDispatchErrorClauses)) {
+    out += ByDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));
+  }
   if (clause.id == "undocumented.dispatch_errno") {
     out +=
         "\nevery errno in every mode: fixtures/expectations/dispatch_matrix_corosync_3_1_7.csv\n";

@@ -31,6 +31,17 @@ TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
   }
 }
 
+TEST(ExplainTest, AnErrorOfDispatchSaysWhyAModeCannotReturnIt) {
+  const auto text = ExplainClause("cmap_dispatch.errors.CS_ERR_TRY_AGAIN", Knowledge());
+  ASSERT_TRUE(text.has_value()) << text.error();
+  for (const char* part : {"\n  ONE: impossible\n    The call must block until",
+                           "\n  ALL: impossible\n    The call is done when",
+                           "\n  BLOCKING: impossible\n    The call must block while",
+                           "\n  ONE_NONBLOCKING: possible"}) {
+    EXPECT_NE(text->find(part), std::string::npos) << part << "\n" << *text;
+  }
+}
+
 TEST(ExplainTest, AClauseThatNothingTestsSaysSo) {
   const auto text = ExplainClause("cmap_dispatch.all", Knowledge());
   ASSERT_TRUE(text.has_value()) << text.error();

@@ -9,7 +9,9 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/fixed/dispatch_errnos.h"
 #include "conformance/report/error_codes.h"
+#include "conformance/report/error_codes_by_mode.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 
@@ -67,6 +69,15 @@ std::string PageOf(const std::string& clause) {
   return clause.starts_with("cmap.h") ? "cmap.h" : clause.substr(0, clause.find('.'));
 }
 
+// The verdict of the errno matrix as a whole.
+Verdict ErrnoVerdict(const TargetReport& report) {
+  Verdict worst = Verdict::kSkipped;
+  for (const Result& result : report.results) {
+    if (result.clause == kDispatchErrnoClause) worst = Worse(worst, VerdictFor(report, result));
+  }
+  return worst;
+}
+
 class Summary {
  public:
   Summary(const CheckResults& check, const TextOptions& options)
@@ -118,8 +129,8 @@ class Summary {
     }
   }
 
-  // Writes one row for each group of situations. If the targets differ, writes a row for each
-  // target.
+  // Writes one row for each group of situations, and below them one for each error code. If the
+  // targets differ in a group, writes a row for each target.
   void WriteModes() {
     using Row = std::array<Verdict, kModes.size()>;
     // The widest word is "unexpected pass". A narrow terminal has a title of 16 columns beside it,
@@ -127,7 +138,7 @@ class Summary {
     const bool narrow = options_.width > 0 && options_.width < kWideTable;
     const size_t cell = narrow ? 16 : 17;
     std::vector<std::pair<std::string, Row>> rows;
-    size_t width = std::string_view("cmap_dispatch").size();
+    size_t width = std::string_view("returns CS_ERR_").size();
     for (size_t group = 0; group < kGroups.size(); ++group) {
       std::vector<std::pair<std::string, Row>> of_group;
       for (const TargetReport& report : reports_) {
@@ -147,8 +158,12 @@ class Summary {
         if (alike) break;
       }
     }
-    if (rows.empty()) return;
     width = narrow ? cell + 1 : width + 2;
+    const std::string codes = FormatCodesSeen(reports_, {.title = width, .cell = cell}, options_);
+    if (rows.empty()) {
+      out_ += codes.empty() ? "" : "\n" + codes;
+      return;
+    }
     out_ += fmt::format("\n{:<{}}", "cmap_dispatch", width);
     for (const Mode& mode : kModes) out_ += fmt::format("{:<{}}", mode.name, cell);
     EndLine();
@@ -159,6 +174,7 @@ class Summary {
       for (const Verdict verdict : row) out_ += Coloured(verdict, cell);
       EndLine();
     }
+    out_ += codes;
   }
 
   void EndLine() {
@@ -178,6 +194,14 @@ class Summary {
         row[i] = Worse(row[i], VerdictFor(report, met));
         met_any = true;
       }
+    }
+    if (group != GroupOf("fault")) return met_any;
+    for (const DispatchModeMet& met : report.dispatch_modes) {
+      const auto* const mode = std::ranges::find(kModes, met.mode, &Mode::name);
+      if (met.errnos == 0 || mode == kModes.end()) continue;
+      Verdict& verdict = row[static_cast<size_t>(mode - kModes.begin())];
+      verdict = Worse(verdict, met.errnos_differing > 0 ? ErrnoVerdict(report) : Verdict::kPass);
+      met_any = true;
     }
     return met_any;
   }

@@ -3,9 +3,10 @@
 //
 //   std::cout << FormatSummary(check, {.width = 80});
 //
-// It shows the identity, the targets, the dispatch types by groups of situations, the functions,
-// and the failures by cause (conformance/search/tally/causes.h). The last line sums up the check
-// (outcome.h). If nothing fails, it has at most 40 lines. FormatTable shows every clause.
+// It shows the identity, the targets, the dispatch types by groups of situations and by error
+// codes, the functions, and the failures by cause (conformance/search/tally/causes.h). The last
+// line sums up the check (outcome.h). If nothing fails, it has at most 40 lines. FormatTable shows
+// every clause.
 #pragma once
 
 #include <string>

@@ -33,6 +33,37 @@ TEST(Summary, ShowsDispatchTypesByGroupsOfSituations) {
   EXPECT_TRUE(text.ends_with("\nconforms\n"));
 }
 
+TEST(Summary, ShowsAsSeenOnlyTheErrorCodesThatATargetReturned) {
+  TargetReport simulated = Named("libcmap, simulated, shm");
+  TargetReport live = Named("libcmap, live, shm");
+  EXPECT_FALSE(Has(SummaryOf({simulated}), "TRY_AGAIN"));
+  simulated.dispatch_modes = {{.mode = "ONE", .generated = {{"CS_ERR_ACCESS", 3}}},
+                              {.mode = "ALL", .fixed = {{"CS_ERR_TRY_AGAIN", 1}}}};
+  live.dispatch_modes = {{.mode = "BLOCKING", .generated = {{"CS_ERR_ACCESS", 1}}}};
+  const std::string text = SummaryOf({simulated, live});
+  for (const char* line :
+       {"\nreturns CS_ERR_   ONE              ALL              BLOCKING         ONE_NONBLOCKING\n",
+        "\nTRY_AGAIN         impossible       seen             impossible       not seen\n",
+        "\nACCESS            seen             not seen         seen             not seen\n",
+        "\nNO_MEMORY         not seen         not seen         not seen         not seen\n",
+        " cmapsim explain cmap_dispatch.errors.CS_ERR_TRY_AGAIN\n"}) {
+    EXPECT_TRUE(Has(text, line)) << line << text;
+  }
+}
+
+TEST(Summary, CountsTheErrnoMatrixAmongTheFaultsOfEachMode) {
+  TargetReport report = Named("libcmap, simulated, shm");
+  report.results.push_back(
+      Of("undocumented.dispatch_errno", "dispatch-errno/poll/1", kPass, kFail));
+  report.dispatch_modes = {{.mode = "ONE", .errnos = 90},
+                           {.mode = "ALL"},
+                           {.mode = "BLOCKING", .errnos = 90, .errnos_differing = 1}};
+  const std::string text = SummaryOf({report});
+  EXPECT_TRUE(
+      Has(text, "\nfaults, errors    pass             -                fail             -\n"))
+      << text;
+}
+
 TEST(Summary, SaysHowManyCasesWereLeftOut) {
   TargetReport report = Named("t, live, shm");
   EXPECT_FALSE(Has(SummaryOf({report}), "left out"));

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "conformance/report/error_codes.h"
+#include "conformance/report/error_codes_by_mode.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
@@ -145,6 +146,8 @@ class Table {
   void WriteErrorCodes() {
     const std::string codes = FormatErrorCodes(report_.results, options_.error_details);
     if (!codes.empty()) out_ += codes + "\n";
+    const std::string by_mode = FormatCodesCounted(report_);
+    if (!by_mode.empty()) out_ += by_mode + "\n";
     for (const std::string& table : report_.tables) out_ += table + "\n";
   }
 

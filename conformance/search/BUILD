@@ -19,6 +19,10 @@ cc_room_tests(
             "data": SIMULATED,
             "tags": NO_SANITIZER,
         },
+        "dispatch_modes_test": {
+            "data": SIMULATED,
+            "tags": NO_SANITIZER,
+        },
         "evidence_live_test": {
             "data": LIVE,
             "shard_count": 2,

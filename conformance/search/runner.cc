@@ -16,6 +16,7 @@
 #include "conformance/search/lists.h"
 #include "conformance/search/real_time/repeat.h"
 #include "conformance/search/tally/causes.h"
+#include "conformance/search/tally/dispatch_modes.h"
 #include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/daemon/service_offer.h"
@@ -101,6 +102,7 @@ class CheckRun {
       failing.push_back(&result);
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
+    report.dispatch_modes = DispatchModesMet(jobs_, fixed, options_.clause_glob);
     report.tables = std::move(fixed.tables);
     report.traces = std::move(fixed.traces);
     report.trouble = trouble_.empty() ? unwritten_ : trouble_;

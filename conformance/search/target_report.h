@@ -94,6 +94,15 @@ struct Lacking {
   std::vector<std::string> parts;  // parts with too few observations; empty: the clause lacks cases
 };
 
+// What the dispatches of one mode returned (conformance/spec/dispatch_errors.h).
+struct DispatchModeMet {
+  std::string mode;            // "ONE"
+  NamedCounts generated = {};  // cases, for each listed error code that was returned
+  NamedCounts fixed = {};      // the same for the errno matrix and the plans of error codes
+  int64_t errnos = 0;          // cells of the errno matrix that were compared with corosync's
+  int64_t errnos_differing = 0;
+};
+
 struct TargetReport {
   TargetInfo target;
   uint64_t seed = 0;
@@ -108,6 +117,8 @@ struct TargetReport {
   bool evidence_owed = true;             // false: fewer cases were asked for than are usual
   std::vector<std::string> tables;       // of fixed cases, for people
   std::vector<PlanTrace> traces;         // of the project's plans; simulated targets only
+  // For each of the four modes. Empty: the check did not ask for errors of cmap_dispatch.
+  std::vector<DispatchModeMet> dispatch_modes;
   // Why the check is not complete: what was missing or in the way. Empty: it is.
   std::string trouble;
   std::chrono::milliseconds search_time{0};

@@ -101,6 +101,14 @@ void Fields(auto& field, search::Lacking& lacking) {
   field("parts", lacking.parts, Key::kSpare);
 }
 
+void Fields(auto& field, DispatchModeMet& met) {
+  field("mode", met.mode);
+  field("generated", met.generated);
+  field("fixed", met.fixed);
+  field("errnos", met.errnos);
+  field("errnos_differing", met.errnos_differing);
+}
+
 void Fields(auto& field, PlanTrace& trace) {
   field("plan", trace.plan);
   field("digest", trace.digest);
@@ -152,6 +160,7 @@ void Fields(auto& field, RecordedTarget& report) {
   if (whole) field("causes", report.causes);
   field("traces", report.traces, Key::kSpare);
   if (!whole) return;
+  field("dispatch_modes", report.dispatch_modes, Key::kLater);
   field("plans", report.plans);
   field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);
   field("compatible_counts", CountsOf(report.results, &Result::compatible), Key::kSpare);

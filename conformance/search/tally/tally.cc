@@ -5,6 +5,7 @@
 
 #include "conformance/judge/evidence_kind.h"
 #include "conformance/judge/parts.h"
+#include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
 
 namespace cmapsim::inline search {
@@ -147,6 +148,10 @@ bool Tally::Add(int64_t case_index, const Observation& seen, const Weighing& wei
   ClauseTally& tally = clauses_[seen.clause];
   ++tally.result.cases;
   AddEvidence(case_index, seen, step, tally);
+  if (step != nullptr && step->op == Op::kDispatch) {
+    const std::string_view code = DispatchErrorIn(seen.outcome);
+    if (!code.empty()) dispatch_errors_[{step->mode, code}].Add(case_index);
+  }
   const Judgement judgement = weighing.Of(seen);
   SituationTally& situation = TallyOf(seen.situation, tally.situations);
   if (weighing.MustRepeat(seen, judgement)) {
@@ -200,6 +205,8 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
     }
   }
   for (const CauseTally& cause : later.causes_) AddCause(cause, causes_);
+  for (const auto& [key, cases] : later.dispatch_errors_)
+    dispatch_errors_[key].count += cases.count;
   return first_failures;
 }
 

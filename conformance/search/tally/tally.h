@@ -139,6 +139,9 @@ struct ClauseTally {
   std::vector<SituationTally> situations;  // in the order in which they were first met
 };
 
+// The cases in which a dispatch returned a listed error code, by mode and code.
+using DispatchErrorTally = std::map<std::pair<int32_t, std::string_view>, CaseCount>;
+
 class Tally {
  public:
   // `step` is the judged step of the plan, or null. Returns true for a finding that counts at once,
@@ -159,10 +162,12 @@ class Tally {
   void AddNote(std::string_view clause, const std::string& note);
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
   [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }
+  [[nodiscard]] const DispatchErrorTally& dispatch_errors() const { return dispatch_errors_; }
 
  private:
   std::map<std::string_view, ClauseTally> clauses_;
   std::vector<CauseTally> causes_;
+  DispatchErrorTally dispatch_errors_;
 };
 
 // What was seen, in words.

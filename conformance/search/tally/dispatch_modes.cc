@@ -1,0 +1,76 @@
+#include "conformance/search/tally/dispatch_modes.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/fixed/dispatch_errnos.h"
+#include "conformance/fixed/error_codes.h"
+#include "conformance/spec/clause.h"
+#include "conformance/spec/dispatch_errors.h"
+
+namespace cmapsim::inline search {
+namespace {
+
+bool AsksForDispatchErrors(std::string_view clause_glob) {
+  return std::ranges::any_of(ClauseRegister::Get().Match(clause_glob), [](const Clause* clause) {
+    return clause->id.starts_with(kDispatchErrorClauses) || clause->id == kDispatchErrnoClause;
+  });
+}
+
+// The plan of an error code is judged by its last dispatch.
+void AddWitnessed(const std::vector<FixedCase>& cases, DispatchErrorTally& tally) {
+  for (const ErrorPair& pair : ErrorPairs()) {
+    if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
+    for (const ErrorWitness& witness : pair.witnesses) {
+      const auto one = std::ranges::find(cases, witness.path, &FixedCase::plan);
+      if (one == cases.end() || !one->seen) continue;
+      int32_t mode = 0;
+      for (const Step& step : witness.plan.steps)
+        mode = step.op == Op::kDispatch ? step.mode : mode;
+      ++tally[{mode, DispatchErrorIn(one->seen->outcome)}].count;
+    }
+  }
+}
+
+NamedCounts CountsOfMode(int32_t mode, const DispatchErrorTally& tally) {
+  NamedCounts counts;
+  for (const std::string_view code : kDispatchErrorCodes) {
+    const auto at = tally.find({mode, code});
+    if (at != tally.end()) counts.emplace_back(code, at->second.count);
+  }
+  return counts;
+}
+
+}  // namespace
+
+std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
+                                              const FixedCases& fixed,
+                                              std::string_view clause_glob) {
+  if (!AsksForDispatchErrors(clause_glob)) return {};
+  DispatchErrorTally of_generated;
+  for (const SearchJob& job : jobs) {
+    for (const auto& [key, cases] : job.tally.dispatch_errors()) {
+      of_generated[key].count += cases.count;
+    }
+  }
+  DispatchErrorTally of_fixed;
+  AddWitnessed(fixed.cases, of_fixed);
+  for (const DispatchCell& cell : fixed.dispatch_cells) {
+    ++of_fixed[{cell.mode, DispatchErrorIn(cell.outcome.result)}].count;
+  }
+  std::vector<DispatchModeMet> modes;
+  for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
+    DispatchModeMet met = {.mode = DispatchModeName(mode),
+                           .generated = CountsOfMode(mode, of_generated),
+                           .fixed = CountsOfMode(mode, of_fixed)};
+    for (const DispatchCell& cell : fixed.dispatch_cells) {
+      if (cell.mode != mode || cell.of_corosync == nullptr) continue;
+      ++met.errnos;
+      if (*cell.of_corosync != cell.outcome) ++met.errnos_differing;
+    }
+    modes.push_back(std::move(met));
+  }
+  return modes;
+}
+
+}  // namespace cmapsim::inline search

@@ -1,0 +1,20 @@
+// Sums up which error codes cmap_dispatch returned in each mode, in generated and in fixed cases.
+//
+//   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*");
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "conformance/fixed/fixed_case.h"
+#include "conformance/search/search.h"
+#include "conformance/search/target_report.h"
+
+namespace cmapsim::inline search {
+
+// Empty: the glob selects neither an error code of cmap_dispatch nor the errno matrix.
+[[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
+                                                            const FixedCases& fixed,
+                                                            std::string_view clause_glob);
+
+}  // namespace cmapsim::inline search
