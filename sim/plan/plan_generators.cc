@@ -123,8 +123,12 @@ Gen<Fault> GenFault() {
 Gen<FirstKey> GenFirstKey() {
   return gen::exec([] {
     FirstKey first;
-    first.key = *GenKey();
-    first.value = *GenValue();
+    // Only what corosync can hold is a first key.
+    first.key = *gen::container<std::string>(*gen::inRange<size_t>(3, 9),
+                                             gen::elementOf(std::string("aZ09._-/:")));
+    first.value =
+        *gen::element(Value::String("a: \"b\", #\n"), Value::String(""),
+                      Value::Binary({"\0\xff", 2}), Value::Integer(ValueType::kInt16, 0xfffe));
     first.read_only = *gen::arbitrary<bool>();
     first.map = *gen::inRange(0, 2);
     return first;

@@ -234,7 +234,10 @@ Json FaultSchema() {
 }
 
 Json FirstKeys() {
-  return ArrayOf(Object({{"key", Ref("key")},
+  // A byte may be written as \xNN.
+  const Json name = {{"type", {"string", "number"}},
+                     {"pattern", R"(^([-A-Za-z0-9._/:]|\\x[0-9A-Fa-f]{2}){1,255}$)"}};
+  return ArrayOf(Object({{"key", name},
                          {"value", Ref("value")},
                          {"read_only", {{"type", "boolean"}}},
                          {"map", {{"enum", {"ICMAP", "STATS"}}}}},

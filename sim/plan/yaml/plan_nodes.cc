@@ -11,6 +11,9 @@ namespace {
 
 constexpr std::string_view kDurationHelp = "a number and one of ns us ms s m h d, such as 250us";
 
+constexpr std::string_view kKeyNameCharacters =
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:";
+
 // If nothing stands behind these fields, for example because their items are comments, they are as
 // if they were not there.
 constexpr std::string_view kMayBeEmpty[] = {"steps",       "faults",    "tasks",   "added_keys",
@@ -85,6 +88,32 @@ std::string ReadKey(const YamlNode& node) {
     FailExpected(node, "a key of at most " + std::to_string(kMaxKeySize) + " bytes");
   }
   return *std::move(key);
+}
+
+std::string ReadFirstKeyName(const YamlNode& node, size_t shortest) {
+  constexpr size_t kLongest = 255;
+  std::string key = ReadKey(node);
+  if (key.size() < shortest || key.size() > kLongest ||
+      key.find_first_not_of(kKeyNameCharacters) != key.npos) {
+    Fail(node, "corosync cannot hold a key with the name " + Quoted(key) +
+                   "; expected 3 to 255 of the characters a-z A-Z 0-9 . _ - / :");
+  }
+  return key;
+}
+
+void CheckFirstValue(const YamlNode& node, const Value& value) {
+  constexpr size_t kLongest = 16384;
+  const size_t size = value.bytes.size();
+  const char* expected = nullptr;
+  if (size > kLongest) {
+    expected = "at most 16384 bytes";
+  } else if (value.type == ValueType::kString) {
+    if (value.bytes.find('\0') < size - 1 && size > 0) expected = "a string without zero bytes";
+  } else if (value.type != ValueType::kBinary && size != FixedValueSize(value.type)) {
+    expected = "as many bytes as its type has";
+  }
+  if (expected != nullptr)
+    Fail(node, std::string("corosync cannot hold this value; expected ") + expected);
 }
 
 Fields::Fields(const YamlNode& map, std::span<const std::string_view> names, std::string_view what)

@@ -48,6 +48,9 @@ struct Mistake {
 [[nodiscard]] bool ReadBool(const YamlNode& node);
 [[nodiscard]] Nanos ReadDuration(const YamlNode& node);
 [[nodiscard]] std::string ReadKey(const YamlNode& node);
+// A first key is in the service's map, so it must be one that corosync can hold.
+[[nodiscard]] std::string ReadFirstKeyName(const YamlNode& node, size_t shortest = 3);
+void CheckFirstValue(const YamlNode& node, const Value& value);
 
 // Decimal, or hexadecimal behind 0x.
 template <typename T>

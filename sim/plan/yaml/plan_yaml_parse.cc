@@ -93,8 +93,10 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"key", "value", "read_only", "map"};
   const Fields fields(node, kNames, "a first key");
   FirstKey first;
-  first.key = ReadKey(fields.Needed(0));
+  // Stored plans have names of one letter, which the simulated service holds.
+  first.key = ReadFirstKeyName(fields.Needed(0), 1);
   first.value = ReadValue(fields.Needed(1));
+  CheckFirstValue(fields.Needed(1), first.value);
   if (const YamlNode* read_only = fields.Value(2)) first.read_only = ReadBool(*read_only);
   const YamlNode* const map = fields.Value(3);
   first.map = map != nullptr ? form::kKnownMap.Read(*map) : MapOfKey(first.key);

@@ -368,5 +368,20 @@ TEST(PlanLimits, RefuseTextsThatAreTooLong) {
   EXPECT_NE(ErrorOf(values + "]").find("too long together"), std::string::npos);
 }
 
+TEST(PlanYaml, RefusesFirstKeysThatNoCorosyncCouldHold) {
+  for (const std::string list : {"keys", "added_keys"}) {
+    for (const std::string& key : std::vector<std::string>{
+             "größe, value: uint8:1", "a b, value: uint8:1", "'', value: uint8:1",
+             std::string(256, 'a') + ", value: uint8:1", "a.b, value: binary:61*16385",
+             "a.b, value: uint32!0a0b", "a.b, value: 'string:\"a\\x00b\"'"}) {
+      const auto plan = ParsePlan("cmapsim: 1\n" + list + ":\n  - {key: " + key + "}", "p");
+      ASSERT_FALSE(plan) << key;
+      EXPECT_TRUE(plan.error().starts_with("p:3:")) << plan.error();
+      EXPECT_NE(plan.error().find("corosync cannot hold"), std::string::npos) << plan.error();
+    }
+  }
+  EXPECT_TRUE(ParsePlan("cmapsim: 1\nkeys: [{key: 'aZ0._-/:', value: binary:61*16384}]", "p"));
+}
+
 }  // namespace
 }  // namespace cmapsim::plan
