@@ -3,6 +3,10 @@
 #include <signal.h>
 
 #include <atomic>
+#include <csignal>
+
+#include "sim/core/real_machine.h"
+#include "sim/core/time.h"
 
 namespace cmapsim::inline tools {
 namespace {
@@ -10,7 +14,16 @@ namespace {
 std::atomic<bool> g_interrupted{false};
 static_assert(std::atomic<bool>::is_always_lock_free);
 
-void Note(int /*signal*/) { g_interrupted = true; }
+// timeout(1) sends its signal twice: to the command, and to the process group.
+constexpr Nanos kSameInterrupt = 200 * kMillisecond;
+std::atomic<Nanos> g_interrupted_at{0};
+
+void Note(int signal) {
+  if (!g_interrupted.exchange(true)) g_interrupted_at = RealNow();
+  if (g_interrupted_at == 0 || RealNow() - g_interrupted_at < kSameInterrupt) return;
+  std::signal(signal, SIG_DFL);
+  raise(signal);
+}
 
 }  // namespace
 
@@ -20,8 +33,7 @@ void TakeInterrupt() {
   if (sigaction(SIGINT, nullptr, &action) == 0 && action.sa_handler == SIG_IGN) return;
   action = {};
   action.sa_handler = &Note;
-  // System calls are restarted. After the first SIGINT the default action is back.
-  action.sa_flags = SA_RESTART | static_cast<int>(SA_RESETHAND);
+  action.sa_flags = SA_RESTART;
   sigaction(SIGINT, &action, nullptr);
 }
 
