@@ -27,9 +27,12 @@ namespace cmapsim::inline targets {
   return options;
 }
 
-// Returns the absolute path, quoted for a shell.
+// Returns the absolute path, quoted for a shell. A shipped file below fixtures/ keeps its name, by
+// which the command finds it from any directory.
 [[nodiscard]] inline std::string AbsoluteWord(const std::string& path) {
   std::error_code error;
+  if (path.starts_with("fixtures/") && !std::filesystem::exists(path, error))
+    return ShellWord(path);
   const std::filesystem::path whole = std::filesystem::absolute(path, error);
   return ShellWord(error ? path : whole.string());
 }
