@@ -44,6 +44,9 @@ inline constexpr uint64_t kIsCounted = 0x636d6170;
 // As its first word, it makes the first process lead a cluster (cluster/leader.h).
 inline constexpr char kClusterLeader[] = "cmapsim-cluster";
 
+// Bytes of a line in the trace of a cluster.
+inline constexpr size_t kLongestEvent = 1 << 16;
+
 inline constexpr Nanos kNever = INT64_MAX;
 // 2027-01-15 08:00:00 UTC: the date at which each world begins.
 inline constexpr Nanos kEpoch = 1'800'000'000 * kSecond;
@@ -82,6 +85,21 @@ enum Awaited : uint32_t {
 
 inline constexpr uint32_t kHasTurn = 1;
 
+// The command of a cluster's plan from which a process descends (cluster/events.h).
+struct PlannedCommand {
+  bool exists;
+  int source;
+  int index;
+
+  bool operator==(const PlannedCommand&) const = default;
+};
+
+// Of a user or a group (calls/users.h).
+struct CredentialIds {
+  uint32_t real;
+  uint32_t effective;
+};
+
 struct Thread {
   std::atomic<uint32_t> go;  // kHasTurn, or an order (snapshot/snapshot.h)
   State state;
@@ -111,6 +129,9 @@ struct Thread {
   // A new thread or process has these from the thread that begins it.
   bool of_program;      // and not of the service
   uint64_t last_words;  // a handler for a crash and for kCloseSignal, or 0
+  PlannedCommand command;
+  CredentialIds user;
+  CredentialIds group;
 
   bool aside;        // its descriptors lead only to threads that have this too (lasting_world.h)
   bool unconnected;  // what the program sends cannot reach it, so it need not look then
@@ -362,9 +383,10 @@ struct World {
   uint64_t carried;  // datagrams between nodes
   int holds;         // how many of `held` are used
   std::array<HeldBytes, 64> held;
-  bool is_cluster;  // it has a leader (cluster/leader.h)
-  uint32_t turns;   // calls of a million after which a thread gives the turn away
-  int network_top;  // sockets from here on were never used
+  bool is_cluster;       // it has a leader (cluster/leader.h)
+  bool simulates_users;  // calls/users.h
+  uint32_t turns;        // calls of a million after which a thread gives the turn away
+  int network_top;       // sockets from here on were never used
   uint32_t network_ids;
   uint16_t last_port;
   std::array<uint64_t, kMostNetworkSockets> network_files;  // their inodes; 0: free

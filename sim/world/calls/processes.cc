@@ -147,6 +147,9 @@ long Begin(const Call& call, Wanted wanted) {
   child.node = me.node;
   child.of_program = me.of_program;
   child.last_words = me.last_words;
+  child.command = me.command;
+  child.user = me.user;
+  child.group = me.group;
   child.state = State::kReady;
   if ((wanted.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = wanted.child_tid;
   const uint64_t flags = wanted.flags;

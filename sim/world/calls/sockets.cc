@@ -12,6 +12,7 @@
 #include "sim/world/calls/exchange.h"
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/calls/socket_buffers.h"
+#include "sim/world/calls/users.h"
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
@@ -27,15 +28,24 @@ int OptionOf(int fd, int option) {
   return value;
 }
 
+void ForKernel(ucred& credentials) {
+  credentials.pid = PidOf(credentials.pid);
+  RestoreCredentials(credentials);
+}
+
+void ForProgram(ucred& credentials) {
+  credentials.pid = NumberOf(credentials.pid);
+  SimulateCredentials(credentials);
+}
+
 // Processes tell each other their numbers: the kernel checks and translates them.
-void TranslateCredentials(const msghdr& message, int (*translate)(int)) {
+void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
   auto* const begin = static_cast<char*>(message.msg_control);
   for (size_t at = 0; at + sizeof(cmsghdr) <= message.msg_controllen;) {
     auto& header = *reinterpret_cast<cmsghdr*>(begin + at);
     if (header.cmsg_len < sizeof header) return;
     if (header.cmsg_level == SOL_SOCKET && header.cmsg_type == SCM_CREDENTIALS) {
-      int& number = *reinterpret_cast<int*>(CMSG_DATA(&header));
-      number = translate(number);
+      translate(*reinterpret_cast<ucred*>(CMSG_DATA(&header)));
     }
     at += CMSG_ALIGN(header.cmsg_len);
   }
@@ -76,12 +86,12 @@ long SendHeader(const Call& call, const msghdr& given) {
     message.msg_name = &name.address;
     message.msg_namelen = name.size;
   }
-  TranslateCredentials(message, &PidOf);
+  TranslateCredentials(message, &ForKernel);
   const int flags = call.Int(call.number == SYS_sendmmsg ? 3 : 2);
   const long result = Exchange(call, flags, true, [&] {
     return Kernel(SYS_sendmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
-  TranslateCredentials(message, &NumberOf);
+  TranslateCredentials(message, &ForProgram);
   if (result == -EPIPE) ++TheWorld().signals;
   Notice(kData);
   return result;
@@ -96,7 +106,7 @@ long ReceiveHeader(const Call& call, msghdr& message, int flags) {
     return Kernel(SYS_recvmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
   if (result < 0) return result;
-  TranslateCredentials(message, &NumberOf);
+  TranslateCredentials(message, &ForProgram);
   ProgramsSocketName(message.msg_name, &message.msg_namelen, room);
   Notice(kRoom);
   return result;
@@ -163,8 +173,11 @@ long GetSocketOption(Call& call) {
   if (IsAboutBuffer(call)) return GetBuffer(call);
   const long result = call.Pass();
   if (result == 0 && call.Int(1) == SOL_SOCKET && call.Int(2) == SO_PEERCRED) {
-    auto& credentials = *call.Pointer<int>(3);
-    credentials = NumberOf(credentials);
+    ucred credentials = {};
+    const size_t size = std::min<size_t>(*call.Pointer<socklen_t>(4), sizeof credentials);
+    std::memcpy(&credentials, call.Pointer<void>(3), size);
+    ForProgram(credentials);
+    std::memcpy(call.Pointer<void>(3), &credentials, size);
   }
   return result;
 }

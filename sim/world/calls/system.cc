@@ -17,6 +17,7 @@
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/proc.h"
 #include "sim/world/calls/saving.h"
+#include "sim/world/calls/users.h"
 #include "sim/world/clock.h"
 #include "sim/world/files.h"
 #include "sim/world/kernel.h"
@@ -114,6 +115,7 @@ long Stat(Call& call) {
   const long result = call.Pass();
   if (result != 0) return result;
   auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
+  SimulateOwner(status.st_uid, status.st_gid);
   for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
     *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
   }
@@ -124,6 +126,7 @@ long StatExtended(Call& call) {
   const long result = call.Pass();
   if (result != 0) return result;
   auto& status = *call.Pointer<struct statx>(4);
+  SimulateOwner(status.stx_uid, status.stx_gid);
   for (auto* const time :
        {&status.stx_atime, &status.stx_btime, &status.stx_mtime, &status.stx_ctime}) {
     MakeVirtual(status, *time, time == &status.stx_mtime);
