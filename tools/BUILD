@@ -157,7 +157,20 @@ TESTS = {
         "//fixtures/wrong:same_handle.so",
     ],
     "build_by_path_test": [],
-    "cluster_test": ["//fixtures/clusters"],
+    "cluster_input_test": [
+        "cluster_testing.sh",
+        "//docs:cluster.md",
+        "//fixtures/clusters",
+    ],
+    "cluster_test": [
+        "cluster_testing.sh",
+        "//docs:findings.md",
+        "//fixtures/clusters",
+    ],
+    "cluster_verdicts_test": [
+        "cluster_testing.sh",
+        "//fixtures/clusters/daemon:defects.so",
+    ],
     "cmapsim_test": [
         "//:CHANGELOG.md",
         "//fixtures/wrong:crashes.so",

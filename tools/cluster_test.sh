@@ -3,24 +3,8 @@
 # conformance/cluster tests the reader of plans and the judge without daemons.
 set -uo pipefail
 
-# shellcheck source=tools/run_testing.sh
-source tools/run_testing.sh
-
-# cluster STATUS PLAN OPTION...: with the plan's text behind its first line.
-cluster() {
-  printf 'cmapsim: 1\n%s\n' "$2" >"$work/plan.yaml"
-  call "$1" cluster "$work/plan.yaml" "${@:3}"
-}
-
-in_order() {
-  local rest=$out line
-  for line in "$@"; do
-    [[ $rest == *"$line"* ]] || fail "$last" "expected next: $line" "$out"
-    rest=${rest#*"$line"}
-  done
-}
-
-quick='corosync: "totem {\ntransport: udpu\ntoken: 1000\ntoken_coefficient: 0\n}"'
+# shellcheck source=tools/cluster_testing.sh
+source tools/cluster_testing.sh
 
 # --- trouble of nodes, over knet: each time the same
 
@@ -126,9 +110,16 @@ in_order 'command.expected/step' '<svg'
 # --- the defects of docs/findings.md
 
 if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
+  # Each row of the page's table has a command and the id that it prints.
+  mapfile -t rows < <(grep -E '^\| .cmapsim cluster ' docs/findings.md)
+  for row in "${rows[@]}"; do
+    IFS='`' read -r _ command _ id _ <<<"$row"
+    eval "call 1 ${command#cmapsim }"
+    prints "! $id:"
+  done
   for plan in fixtures/clusters/findings/*.yaml; do
-    call 1 cluster "$plan"
-    prints "! $(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan"):"
+    [[ ${rows[*]} == *"$plan\` | \`$(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan")\`"* ]] ||
+      fail "docs/findings.md has no row with $plan and its id"
   done
 else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
@@ -138,9 +129,7 @@ fi
 
 for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_resource:pacemaker; do
   programs=${example%:*}
-  if [[ $example == pacemaker* ]] && ! setpriv --reuid=hacluster true 2>/dev/null; then
-    echo 'SKIPPED pacemaker.yaml: needs pacemaker, and the right to become its user'
-  elif command -v "${programs%+*}" >/dev/null && command -v "${programs#*+}" >/dev/null; then
+  if command -v "${programs%+*}" >/dev/null && command -v "${programs#*+}" >/dev/null; then
     call 0 cluster "fixtures/clusters/${example#*:}.yaml"
   else
     echo "SKIPPED ${example#*:}.yaml: needs ${programs/+/ and }"

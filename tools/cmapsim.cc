@@ -97,7 +97,17 @@ std::string CommandWord(const std::string& argv0) {
   return WordFor(argv0, path == nullptr ? "" : path);
 }
 
+// `help fuzz --cluster` is `fuzz --cluster --help`.
+void TurnHelpOfClusters(int argc, char** argv) {
+  static char help[] = "--help";
+  if (argc != 4 || argv[1] != std::string_view("help") || argv[3] != std::string_view("--cluster"))
+    return;
+  std::rotate(argv + 1, argv + 2, argv + argc);
+  argv[3] = help;
+}
+
 int Main(int argc, char** argv) {
+  TurnHelpOfClusters(argc, argv);
   TakeSigpipe();
   RememberCommand(argc > 0 ? argv[0] : "");
   AddSystemDirectoriesToPath();
@@ -130,7 +140,9 @@ int Main(int argc, char** argv) {
   std::vector<Command> commands;
   const auto of_clusters = AddForClusters(line, {argv + 1, argv + std::max(argc, 1)}, findings);
   for (const auto& [name, add] : all) {
-    if (!named || name == word) commands.push_back(of_clusters ? *of_clusters : add());
+    if (named && name != word) continue;
+    commands.push_back(of_clusters ? *of_clusters : add());
+    if (!of_clusters) MentionClusters(*commands.back().line);
   }
   std::string overview;
   if (!named) commands.push_back(AddHelp(line, commands, overview));

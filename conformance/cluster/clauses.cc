@@ -1,23 +1,78 @@
 #include "conformance/cluster/clauses.h"
 
-#include <algorithm>
-
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 
 namespace cmapsim::inline cluster {
+
+std::span<const ClusterClause> ClusterClauses() {
+  using enum JudgedWhen;
+  static constexpr ClusterClause kClauses[] = {
+      {"quorum.split", kAlways,
+       "Two parts are never quorate at once. A part that cannot yet know of its trouble does not "
+       "count."},
+      {"quorum.agreed", kAtEnd, "All members of a part are quorate, or none is."},
+      {"quorum.majority", kAtEnd,
+       "The whole cluster is quorate. Without options of votequorum, just a majority is."},
+      {"members.return", kAtEnd,
+       "After the trouble, all nodes that reach each other are members, and no others."},
+      {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
+      {"group.ghost", kAlways, "The group has no process that has ended or is on no member."},
+      {"group.absent", kAtEnd, "The group has the process of each member."},
+      {"group.whole", kAlways, "Each message arrives as it was sent."},
+      {"group.once", kAlways, "Each message arrives once, and after earlier ones of its sender."},
+      {"group.order", kAlways, "All processes get the messages in one order."},
+      {"group.gap", kAlways,
+       "No message is missing, unless the group was told that its sender had left."},
+      {"group.same", kAlways,
+       "Processes that go through the same memberships get the same messages in them."},
+      {"group.leave", kAlways, "No process leaves that is not in the group."},
+      {"group.flow", kAtEnd, "A message of each member reaches each member."},
+      {"daemon.crash", kAlways, "No corosync crashes."},
+      {"daemon.exit", kAlways, "No corosync exits without a reason in the plan."},
+      {"daemon.sanitizer", kAlways, "No sanitizer reports an error in a corosync."},
+      {"daemon.hang", kAtEnd, "Each corosync answers, and has stopped if it was told to."},
+      {"daemon.spin", kAtEnd, "Each corosync waits when it is idle."},
+      {"daemon.storm", kAlways,
+       "The nodes send at most some 20,000 datagrams a second each, beyond the token and `say`."},
+      {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},
+      {"program.exit", kAlways,
+       "No program of the plan ends with an error, unless its corosync has gone or another command "
+       "has told it to end."},
+      {"program.sanitizer", kAlways,
+       "No sanitizer reports an error in the plan's programs and commands."},
+      {"resource.once", kAlways,
+       "No two nodes have one of the files below /run that the plan's `once` names, at looks 50 ms "
+       "apart."},
+      {"command.expected", kAlways,
+       "Each `run` does what its step says, and corosync accepts each `reload` and first key. The "
+       "plan's `oracles` end with 0 when the cluster has come back."},
+      {"run.ends", kAlways, "The world reaches none of its bounds."}};
+  return kClauses;
+}
 
 bool MatchesId(const std::string& glob, std::string_view id) {
   const Glob checked = Glob::Checked(glob);
   return checked.Matches(id) || checked.Matches(ClauseOfId(id));
 }
 
+std::vector<ClusterClause> ClausesMatching(const std::string& glob) {
+  std::vector<ClusterClause> clauses;
+  for (const ClusterClause& clause : ClusterClauses()) {
+    if (MatchesId(std::string(ClauseOfId(glob)), clause.id)) clauses.push_back(clause);
+  }
+  return clauses;
+}
+
 ErrorOr<void> CheckClauseGlob(const std::string& glob) {
-  if (const auto parsed = Glob::Parse(glob); !parsed) return Error(parsed.error());
-  const std::string clause(ClauseOfId(glob));
-  const auto matches = [&](std::string_view known) { return MatchesId(clause, known); };
-  if (std::ranges::any_of(kClusterClauses, matches)) return {};
-  return Error("unknown clause " + Quoted(clause) + "; " + Suggestion(clause, kClusterClauses));
+  const std::string_view clause = ClauseOfId(glob);
+  for (const std::string_view part : {std::string_view(glob), clause}) {
+    if (const auto parsed = Glob::Parse(part); !parsed) return Error(parsed.error());
+  }
+  if (!ClausesMatching(glob).empty()) return {};
+  std::vector<std::string_view> ids;
+  for (const ClusterClause& known : ClusterClauses()) ids.push_back(known.id);
+  return Error("unknown clause " + Quoted(clause) + "; " + Suggestion(clause, ids));
 }
 
 }  // namespace cmapsim::inline cluster

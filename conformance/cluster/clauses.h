@@ -1,20 +1,23 @@
-// What a cluster promises. docs/cluster.md has the same table.
+// What a cluster promises. docs/cluster.md has the same clauses.
 #pragma once
 
-#include <array>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/core/error_or.h"
 
 namespace cmapsim::inline cluster {
 
-inline constexpr auto kClusterClauses = std::to_array<std::string_view>(
-    {"quorum.split", "quorum.agreed", "quorum.majority", "members.return", "members.cmap",
-     "group.ghost",  "group.absent",  "group.whole",     "group.once",     "group.order",
-     "group.gap",    "group.same",    "group.leave",     "group.flow",     "daemon.crash",
-     "daemon.hang",  "daemon.spin",   "daemon.storm",    "resource.once",  "command.expected",
-     "run.ends"});
+enum class JudgedWhen : bool { kAlways, kAtEnd };
+
+struct ClusterClause {
+  std::string_view id;
+  JudgedWhen when;
+  std::string_view promise;
+};
+[[nodiscard]] std::span<const ClusterClause> ClusterClauses();
 
 // A finding's id is its clause, and often a slash and the circumstances: "group.gap/were-apart".
 [[nodiscard]] inline std::string_view ClauseOfId(std::string_view id) {
@@ -22,6 +25,8 @@ inline constexpr auto kClusterClauses = std::to_array<std::string_view>(
 }
 // Whether the glob matches the id, or its clause.
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
+// The clauses whose findings a right glob can match.
+[[nodiscard]] std::vector<ClusterClause> ClausesMatching(const std::string& glob);
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
 

@@ -14,33 +14,70 @@ namespace {
 
 using Ids = std::vector<std::string>;
 
-// Events stand between semicolons, with their times in seconds. The nodes a, b and c have formed a
-// cluster, and the processes 1, 1000002 and 2000003 are in its group.
-Ids Found(const std::string& events, const std::string& more_plan = "",
-          const std::string& ending = "exit 0") {
-  const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: [a, b, c]\n" + more_plan, "a.yaml", {});
+struct Judged {
+  Ids ids;
+  std::string trouble;
+  Ids unjudged;
+};
+
+// Events stand between semicolons, with their times in seconds. The nodes are a, b and c.
+Judged JudgeEvents(const std::string& events, const std::string& more_plan = "",
+                   const std::string& ending = "exit 0") {
+  PlanSource source;
+  const auto plan =
+      ParseClusterPlan("cmapsim: 1\nnodes: [a, b, c]\n" + more_plan, "a.yaml", {}, &source);
   EXPECT_TRUE(plan) << plan.error();
-  std::string all;
-  for (int i = 0; i < 3; ++i) {
-    for (const std::string& event :
-         Ids{"start", "reach 7", "phase 9", "watch " + std::to_string(ProcessId(i, i + 1)),
-             "quorum 1 7", "view 1 1000002 2000003", "ring 1 4 7"}) {
-      all += "0 " + std::to_string(i) + " " + event + ";";
-    }
-  }
-  all += "0 -1 formed;" + events;
   std::string text;
-  for (std::string_view rest = all; !rest.empty();) {
+  for (std::string_view rest = events; !rest.empty();) {
     std::string_view line = TakeTo(rest, ";");
     text += std::string(TakeTo(line, " ")) + "000000000 ";
     text += std::string(line) + "\n";
     EXPECT_TRUE(ParseEvent("0 " + std::string(line))) << line;
   }
-  ClusterTrace trace = ReadEvents(*plan, text);
-  JudgeCluster(*plan, RulesOf(*plan, plan->corosync), ending, trace);
-  Ids ids;
-  for (const ClusterFinding& finding : trace.findings()) ids.push_back(finding.id);
-  return ids;
+  ClusterJudge judge({*plan, RulesOf(*plan, plan->corosync), source});
+  judge.Read(text);
+  const auto has = [&](Happening kind) { return judge.trace().First(kind) != nullptr; };
+  if (!has(Happening::kCalm) && !has(Happening::kRestless) && !has(Happening::kStorm)) {
+    judge.Read(FormatEvent({judge.trace().events.back().at, kNoNode, Happening::kUnjudged}));
+  }
+  judge.Finish(ending);
+  Judged judged = {{}, judge.trouble() ? judge.trouble()->line : "", judge.trace().unjudged()};
+  for (const ClusterFinding& finding : judge.trace().findings()) judged.ids.push_back(finding.id);
+  return judged;
+}
+
+// The nodes have formed a cluster, and the processes 1, 1000002 and 2000003 are in its group. With
+// `ring`, they have seen a membership since they joined.
+std::string Formed(bool ring = true) {
+  std::string all;
+  for (int i = 0; i < 3; ++i) {
+    Ids events = {"start",
+                  "reach 7",
+                  "phase 3",
+                  "phase 9",
+                  "watch " + std::to_string(ProcessId(i, i + 1)),
+                  "quorum 1 7"};
+    for (int later = i; later < 3 && !ring; ++later) {
+      events.push_back("joins " + std::to_string(ProcessId(later, later + 1)));
+    }
+    events.push_back("view 1 1000002 2000003");
+    if (ring) events.push_back("ring 1 4 7");
+    for (const std::string& event : events) all += "0 " + std::to_string(i) + " " + event + ";";
+  }
+  return all + "0 -1 formed;";
+}
+
+Ids Found(const std::string& events, const std::string& more_plan = "",
+          const std::string& ending = "exit 0") {
+  const Judged judged = JudgeEvents(Formed() + events, more_plan, ending);
+  EXPECT_EQ(judged.trouble, "") << events;
+  return judged.ids;
+}
+
+std::string TroubleOf(const std::string& events, const std::string& more_plan = "") {
+  const Judged judged = JudgeEvents(Formed() + events, more_plan);
+  EXPECT_EQ(judged.ids, Ids{}) << events;
+  return judged.trouble;
 }
 
 // The look at a cluster that has come back, up to the answers of b and c.
@@ -137,8 +174,133 @@ TEST(ClusterJudge, FollowsWhoIsInTheGroup) {
   EXPECT_EQ(Found("1 0 left 2000003;2 0 left 2000003"), Ids{"group.leave"});
 }
 
-TEST(ClusterJudge, TellsCrashesButNoOtherEnds) {
-  EXPECT_EQ(Found("1 0 end 256;1 1 end 9"), Ids{});
+TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
+  const auto ring = [](int number) {
+    std::string events;
+    for (const char* node : {"0", "1", "2"}) {
+      events += std::string("1 ") + node + " ring 1 " + std::to_string(number) + " 7;";
+    }
+    return events;
+  };
+  std::string end = kLook + kAnswer + kCalm;
+  for (size_t at = 0; (at = end.find(" 1;", at)) != end.npos;) end.replace(at, 3, " 9;");
+  // A process that another one has not heard of yet can lose its first messages without a gap.
+  const std::string all = "1 0 got 7 1;1 0 got 7 2;1 2 got 7 1;1 2 got 7 2;";
+  const std::pair<std::string, Ids> cases[] = {
+      {all + "1 1 got 7 1;1 1 got 7 2;", {}},
+      {all + "1 1 got 7 2;", {"group.same/together"}},
+      {all + "1 1 got 7 1;1 1 got 7 2;1 1 got 7 2;", {"group.once"}},
+      {"1 1 broken 1;", {"group.whole"}},
+      {"1 1 left 8;", {"group.leave"}},
+      {"1 0 got 7 1;1 0 got 8 1;1 1 got 8 1;1 1 got 7 1;1 2 got 7 1;1 2 got 8 1;", {"group.order"}},
+      {"1 1 got 2000003 1;1 1 got 2000003 3;", {"group.gap/nobody-got-it"}}};
+  // All hear messages up to the last one of each, so that no gap is left.
+  const auto talk = [](int64_t first_of_c) {
+    std::string events;
+    for (int node = 0; node < 3; ++node) {
+      for (const int64_t sender : {1, 1000002, 2000003}) {
+        for (int64_t n = node == 1 && sender == 2000003 ? first_of_c : 1; n < 9; ++n) {
+          events += "2 " + std::to_string(node) + " got " + std::to_string(sender) + " " +
+                    std::to_string(n) + ";";
+        }
+      }
+    }
+    return events;
+  };
+  for (const auto& [events, ids] : cases) {
+    const std::string rest = talk(events.starts_with("1 1 got 2000003") ? 4 : 1) + end;
+    for (const std::string& whole : {events + rest, events + ring(8) + rest,
+                                     ring(8) + events + ring(12) + rest, ring(8) + events + rest}) {
+      EXPECT_EQ(JudgeEvents(Formed(/*ring=*/false) + whole).ids, ids) << whole;
+    }
+  }
+}
+
+TEST(ClusterJudge, WantsNoMessageFromBeforeAJoin) {
+  const std::string joins = "2 0 joins 9;2 1 watch 9;2 1 joins 9;2 1 view 1 9;";
+  const std::string rings = "4 0 ring 1 8 7;4 1 ring 1 8 7";
+  EXPECT_EQ(Found("1 0 got 7 1;" + joins + "3 0 got 7 2;3 1 got 7 2;" + rings), Ids{});
+  EXPECT_EQ(Found(joins + "3 0 got 7 1;3 0 got 7 2;3 1 got 7 2;" + rings),
+            Ids{"group.same/together"});
+}
+
+TEST(ClusterJudge, TellsExitsOfDaemonsWithoutAReasonInThePlan) {
+  EXPECT_EQ(Found("1 0 end 256"), Ids{"daemon.exit/status-1"});
+  EXPECT_EQ(Found("1 0 end 0"), Ids{"daemon.exit/status-0"});
+  EXPECT_EQ(Found("1 0 end 13"), Ids{"daemon.exit/SIGPIPE"});
+  EXPECT_EQ(Found("1 0 stop;1 0 end 256"), Ids{"daemon.exit/status-1-at-stop"});
+  EXPECT_EQ(Found("1 0 stop;1 0 end 0"), Ids{});
+  EXPECT_EQ(Found("1 0 log : Killed by node 2: x;1 0 end 65280"), Ids{});
+  EXPECT_EQ(Found("1 -1 step 0;1 0 end 9", "steps: [{run: pkill -9 corosync}]"), Ids{});
+  EXPECT_EQ(Found("1 -1 step 0;1 0 end 256", "steps: [{run: date}]"), Ids{"daemon.exit/status-1"});
+  const std::string again = "2 0 kill;2 0 start;2 0 end 3840";
+  EXPECT_EQ(Found("1 -1 step 0;" + again, "steps: [{down: a}]"), Ids{});
+  EXPECT_EQ(Found("1 -1 step 0;" + again, "steps: [{down: b}]"), Ids{"daemon.exit/status-15"});
+}
+
+TEST(ClusterJudge, TellsReportsOfSanitizers) {
+  const std::string report =
+      "1 0 log : ==7==ERROR: AddressSanitizer: heap-use-after-free on address 0x1;"
+      "1 0 log :     #0 0x2 in __interceptor_memcpy ../libsanitizer/a.inc:1;"
+      "1 0 log :     #1 0x3 in deliver exec/cpg.c:7;";
+  const Ids ids = {"daemon.sanitizer/heap-use-after-free-in-deliver"};
+  EXPECT_EQ(Found(report + "1 0 log : SUMMARY: AddressSanitizer: x;1 0 end 256"), ids);
+  EXPECT_EQ(Found(report + "1 0 kill"), ids);
+  EXPECT_EQ(Found("1 0 log : exec/a.c:7:3: runtime error: signed integer overflow"),
+            Ids{"daemon.sanitizer/undefined-in-a.c"});
+  EXPECT_EQ(Found("1 0 runs 1 0;1 0 output 1 0 : ==7==ERROR: LeakSanitizer: detected memory leaks;"
+                  "1 0 status 1 0 23",
+                  "programs: x"),
+            Ids{"program.sanitizer/leak"});
+  EXPECT_EQ(Found("1 0 log : ERROR: no word of a Sanitizer: here"), Ids{});
+}
+
+TEST(ClusterJudge, GivesUpOnAMissingLinkUnlessTheInterfaceIsDown) {
+  const std::string line = "2 0 log : error   [TOTEM ] knet_link_set_config failed: No (92)";
+  EXPECT_EQ(TroubleOf(line + ";3 1 end 11"),
+            "corosync on a could not create a link: knet_link_set_config failed: No (92)");
+  EXPECT_EQ(TroubleOf("1 -1 step 0;" + line, "steps: [{down: a}]"), "");
+}
+
+TEST(ClusterJudge, BlamesAProgramOnlyForItsOwnErrors) {
+  const auto found = [](const std::string& events) {
+    return Found("0 0 runs 1 0;" + events, "programs: X=1 ./app -f");
+  };
+  EXPECT_EQ(found("1 0 status 1 0 0"), Ids{});
+  EXPECT_EQ(found("1 0 status 1 0 3"), Ids{"program.exit/app"});
+  EXPECT_EQ(found("1 0 status 1 0 3;1 0 stop"), Ids{"program.exit/app"});
+  EXPECT_EQ(found("1 0 stop;1 0 status 1 0 3"), Ids{});
+  EXPECT_EQ(found("1 0 status 1 0 3;1 0 end 11"), Ids{"daemon.crash/SIGSEGV"});
+  EXPECT_EQ(found("1 1 stop;1 0 status 1 0 3"), Ids{"program.exit/app"});
+  EXPECT_EQ(found("1 0 signal 1 0 15;1 0 status 1 0 3"), Ids{});
+  EXPECT_EQ(found("1 0 runs 1 0;1 0 status 1 0 3"), Ids{});
+  EXPECT_EQ(found("1 0 kill;2 0 runs 1 0;3 0 status 1 0 3"), Ids{"program.exit/app"});
+  EXPECT_EQ(found("1 0 stop;1 0 crash 1 0 11 : app;1 0 status 1 0 139"), Ids{"program.crash/app"});
+}
+
+TEST(ClusterJudge, GivesUpOnACommandThatIsMissing) {
+  const std::string missing = "1 -1 step 0;1 0 output 0 0 : sh: 1: crm_mon: not found;";
+  EXPECT_EQ(TroubleOf(missing + "1 0 status 0 0 1", "steps: [{run: crm_mon | grep x, prints: x}]"),
+            "\"crm_mon\" is not found on a; install the package pacemaker-cli-utils");
+  EXPECT_EQ(TroubleOf(missing + "1 0 status 0 0 127", "steps: [{run: crm_mon, status: 127}]"), "");
+  EXPECT_EQ(TroubleOf(missing + "1 0 status 0 0 0", "steps: [{run: crm_mon || true}]"), "");
+  EXPECT_EQ(TroubleOf("1 -1 step 0;1 0 status 0 0 126", "steps: [{run: x}]"),
+            "\"x\" cannot start on a");
+}
+
+TEST(ClusterJudge, CountsWhatADaemonRefuses) {
+  const std::string reload = "steps: [{reload: {totem.token: 9}}]";
+  const std::string refused = "1 -1 step 0;1 0 refused 0 0 : CS_ERR_LIBRARY";
+  EXPECT_EQ(Found(refused, reload), Ids{"command.expected/reload"});
+  EXPECT_EQ(Found(refused + ";1 0 kill", reload), Ids{});
+  EXPECT_EQ(Found("1 -1 step 0;1 2 log : Configuration is not valid: x", reload),
+            Ids{"command.expected/reload"});
+  const std::string key = "keys: [{key: a.b, value: 'uint8:1'}]";
+  EXPECT_EQ(Found("1 0 refused 3 0 : CS_ERR_NO_MEMORY", key), Ids{"command.expected/key"});
+  EXPECT_TRUE(TroubleOf("1 0 refused 3 0 : CS_ERR_ACCESS", key).starts_with("a.yaml:3: "));
+}
+
+TEST(ClusterJudge, TellsCrashesAndBounds) {
   EXPECT_EQ(Found("1 0 end 11"), Ids{"daemon.crash/SIGSEGV"});
   EXPECT_EQ(Found("1 0 log : corosync: a.c:7: deliver: Assertion `x' failed.;1 0 end 6"),
             Ids{"daemon.crash/deliver"});
@@ -153,7 +315,10 @@ TEST(ClusterJudge, HoldsCommandsToWhatTheyMustPrint) {
             Ids{"command.expected/step"});
   EXPECT_EQ(Found("1 -1 step 0", plan), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 -1 step 0;2 0 kill", plan), Ids{});
-  EXPECT_EQ(Found("1 0 status 2 0 1", "oracles: x"), Ids{"command.expected/oracle"});
+  EXPECT_EQ(JudgeEvents(Formed() + "1 -1 step 0;2 0 kill", plan).unjudged.at(0),
+            "\"x\" is not judged: its node is killed before it ends");
+  EXPECT_EQ(Found("1 0 runs 2 0", "oracles: x"), Ids{"command.expected/ends"});
+  EXPECT_EQ(Found("1 0 runs 2 0;1 0 status 2 0 1", "oracles: x"), Ids{"command.expected/oracle"});
 }
 
 }  // namespace

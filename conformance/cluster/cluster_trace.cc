@@ -1,7 +1,6 @@
 #include "conformance/cluster/cluster_trace.h"
 
 #include <fmt/format.h>
-#include <sys/wait.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -10,60 +9,19 @@
 
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
-#include "sim/plan/host_calls.h"
 
 namespace cmapsim::inline cluster {
 namespace {
 
 constexpr std::string_view kTraceHead = "cmapsim: trace of a cluster, format 1";
 
+}  // namespace
+
 ClusterFinding FindingIn(const ClusterEvent& event) {
   std::string_view text = event.text;
   const std::string id(TakeTo(text, " "));
   return {id, std::string(text), event.at, static_cast<NodeSet>(event.number(0))};
 }
-
-std::string EndText(int status) {
-  if (WIFSIGNALED(status)) return "corosync ends by " + SignalName(WTERMSIG(status));
-  if (WEXITSTATUS(status) == 0) return "corosync ends";
-  return fmt::format("corosync ends with status {}", WEXITSTATUS(status));
-}
-
-// Empty: people need not read it.
-std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool verbose) {
-  switch (event.kind) {
-    case Happening::kQuorum:
-      return (event.number(0) != 0 ? "quorate: " : "not quorate: ") +
-             trace.NamesOf(static_cast<NodeSet>(event.number(1)));
-    case Happening::kStep:
-    case Happening::kRemark:
-      return event.text;
-    case Happening::kMissed:
-      return "the next step has waited for its phase in vain";
-    case Happening::kEnd:
-      return EndText(static_cast<int>(event.number(0)));
-    case Happening::kOutput:
-      return "| " + event.text;
-    case Happening::kStatus:
-      return event.number(2) == 0 ? "" : fmt::format("| exit status {}", event.number(2));
-    case Happening::kFinding:
-      return fmt::format("! {}: {}", FindingIn(event).id, FindingIn(event).text);
-    case Happening::kLog:
-      return verbose ? "> " + event.text : "";
-    case Happening::kView: {
-      std::string text = "group:";
-      for (const int64_t process : event.numbers) {
-        text +=
-            fmt::format(" {}/{}", trace.NameOf(NodeOfProcess(process)), process % kProcessesOfNode);
-      }
-      return verbose ? text : "";
-    }
-    default:
-      return {};
-  }
-}
-
-}  // namespace
 
 const ClusterEvent* ClusterTrace::First(Happening kind) const {
   const auto found = std::ranges::find(events, kind, &ClusterEvent::kind);
@@ -83,6 +41,16 @@ std::vector<ClusterFinding> ClusterTrace::findings() const {
   return found;
 }
 
+std::vector<std::string> ClusterTrace::unjudged() const {
+  std::vector<std::string> sentences;
+  for (const ClusterEvent& event : events) {
+    if (event.kind == Happening::kRemark && event.text.find(kNotJudged) != std::string::npos) {
+      sentences.push_back(event.text);
+    }
+  }
+  return sentences;
+}
+
 std::string ClusterTrace::NameOf(int node) const {
   if (node == kNoNode) return "*";
   return node >= 0 && node < std::ssize(names) ? names[static_cast<size_t>(node)] : "?";
@@ -96,22 +64,23 @@ std::string ClusterTrace::NamesOf(NodeSet nodes) const {
   return text.empty() ? "nobody" : text;
 }
 
+std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line) {
+  auto event = ParseEvent(line);
+  if (!event || event->kind != Happening::kStep) return event;
+  ClusterStep step = plan.steps.at(static_cast<size_t>(event->number(0)));
+  event->numbers.push_back(step.nodes != 0 ? step.nodes | step.others : plan.all());
+  if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
+    step.text = step.text.substr(0, step.text.find('\n')) + " ...";
+  }
+  event->text = FormatAction(plan, step);
+  return event;
+}
+
 ClusterTrace ReadEvents(const ClusterPlan& plan, std::string_view text) {
   ClusterTrace trace;
   for (const PlannedNode& node : plan.nodes) trace.names.push_back(node.name);
   while (!text.empty()) {
-    auto event = ParseEvent(TakeTo(text, "\n"));
-    if (!event) continue;
-    if (event->kind == Happening::kStep) {
-      const ClusterStep& step = plan.steps.at(static_cast<size_t>(event->number(0)));
-      event->numbers.push_back(step.nodes != 0 ? step.nodes | step.others : plan.all());
-      ClusterStep brief = step;
-      if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
-        brief.text = step.text.substr(0, step.text.find('\n')) + " ...";
-      }
-      event->text = FormatAction(plan, brief);
-    }
-    trace.events.push_back(std::move(*event));
+    if (auto event = ReadEvent(plan, TakeTo(text, "\n"))) trace.events.push_back(std::move(*event));
   }
   return trace;
 }
@@ -156,31 +125,6 @@ std::string FormatSeconds(Nanos duration) {
   const Nanos size = std::abs(duration);
   return fmt::format("{}{}.{:06}", duration < 0 ? "-" : "", size / kSecond,
                      size % kSecond / kMicrosecond);
-}
-
-std::string FormatStory(const ClusterTrace& trace, bool verbose,
-                        std::string (*fit)(const std::string&)) {
-  const Nanos formed = trace.formed();
-  std::string text;
-  std::map<int, std::string> quorum;  // the last line of each node about it
-  const auto whole = [&](Nanos at, int node, const std::string& line) {
-    return fmt::format("{} {} {}\n", FormatSeconds(at - formed), trace.NameOf(node), line);
-  };
-  for (const ClusterEvent& event : trace.events) {
-    if (event.kind == Happening::kFormed) {
-      for (const auto& [node, line] : quorum) text += fit(whole(formed, node, line));
-    }
-    if (event.kind == Happening::kStart) quorum.erase(event.node);
-    const std::string line = StoryOf(trace, event, verbose);
-    if (line.empty()) continue;
-    if (event.kind == Happening::kQuorum) {
-      if (std::exchange(quorum[event.node], line) == line) continue;
-      if (event.at <= formed && !verbose) continue;
-    }
-    const bool foreign = event.kind == Happening::kOutput || event.kind == Happening::kLog;
-    text += foreign ? whole(event.at, event.node, line) : fit(whole(event.at, event.node, line));
-  }
-  return text;
 }
 
 }  // namespace cmapsim::inline cluster

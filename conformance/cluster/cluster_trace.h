@@ -1,8 +1,6 @@
 // The events of one run of a cluster, with what the judge has found among them.
 //
-//   ClusterTrace trace = ReadEvents(text_of_the_world);
-//   Judge(plan, rules, trace);
-//   FormatStory(trace, false, &Fitted);             // for people
+//   const ClusterTrace trace = ReadEvents(plan, text_of_the_world);
 //   ParseClusterTrace(FormatClusterTrace(trace));   // for `report`
 #pragma once
 
@@ -23,6 +21,13 @@ struct ClusterFinding {
   NodeSet nodes = 0;
 };
 
+[[nodiscard]] ClusterFinding FindingIn(const ClusterEvent& event);
+
+// A remark tells what was left out as WHAT, this, and WHY.
+inline constexpr std::string_view kNotJudged = " is not judged: ";
+inline constexpr std::string_view kEndOfRun = "the end";
+inline constexpr std::string_view kRestOfRun = "the rest";
+
 struct ClusterTrace {
   std::vector<std::string> names;
   std::vector<ClusterEvent> events;  // by time
@@ -32,11 +37,14 @@ struct ClusterTrace {
   // The instant at which the plan's time begins.
   [[nodiscard]] Nanos formed() const;
   [[nodiscard]] std::vector<ClusterFinding> findings() const;
+  // The remarks with kNotJudged.
+  [[nodiscard]] std::vector<std::string> unjudged() const;
   [[nodiscard]] std::string NameOf(int node) const;
   [[nodiscard]] std::string NamesOf(NodeSet nodes) const;  // "alpha beta"
 };
 
 // From the trace of the world. The steps get their words and nodes.
+[[nodiscard]] std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line);
 [[nodiscard]] ClusterTrace ReadEvents(const ClusterPlan& plan, std::string_view text);
 
 // Has no lines of the daemons' logs, and at most ten messages a second for each node.
@@ -44,10 +52,6 @@ struct ClusterTrace {
 // Nothing: the text is something else.
 [[nodiscard]] std::optional<ClusterTrace> ParseClusterTrace(std::string_view text);
 
-// A line for each step, change of quorum, line of a command and finding. `verbose`: the daemons'
-// logs and the changes of the group, too. `fit` wraps a line; what others have printed stays whole.
-[[nodiscard]] std::string FormatStory(const ClusterTrace& trace, bool verbose,
-                                      std::string (*fit)(const std::string&));
 // "12.750905"
 [[nodiscard]] std::string FormatSeconds(Nanos duration);
 

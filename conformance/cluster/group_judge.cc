@@ -4,6 +4,7 @@
 #include <deque>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -21,11 +22,13 @@ using Process = int64_t;
 using Message = std::pair<Process, int64_t>;  // sender and number
 using Ring = std::pair<int64_t, int64_t>;
 
-// What a process hears from one synchronisation of the group to the next.
+// What a process hears from one synchronisation of the group to the next. The first stretch of a
+// process begins with its own join, and has no ring.
 struct Stretch {
-  Ring ring;
+  std::optional<Ring> ring;
   const ClusterEvent* begin;
-  std::set<Message> got = {};
+  std::vector<Message> got = {};
+  std::map<Process, size_t> joins = {};  // by their own calls, after so many messages
   std::set<Process> left = {};
 };
 
@@ -38,9 +41,10 @@ struct Hearer {
   std::map<Process, int64_t> highest = {};
   std::vector<const ClusterEvent*> got = {};
   std::vector<Stretch> stretches = {};
-  NodeSet members = 0;    // as quorum tells it
-  int64_t last_said = 0;  // at the last look
-  bool listened = false;  // it was in the group then
+  NodeSet members = 0;                 // as quorum tells it
+  int64_t last_said = 0;               // at the last look
+  bool listened = false;               // it was in the group then
+  const ClusterEvent* calm = nullptr;  // it has lived to see the cluster come back
 };
 
 Message MessageIn(const ClusterEvent& event) { return {event.number(0), event.number(1)}; }
@@ -109,8 +113,7 @@ class GroupJudge {
       case Happening::kRing:
         return OnRing(hearer, event);
       case Happening::kJoins:
-        hearer.last[sender] = {0, event.at};
-        return;
+        return OnJoin(hearer, event);
       case Happening::kView:
         hearer.view = {event.numbers.begin(), event.numbers.end()};
         return;
@@ -126,15 +129,24 @@ class GroupJudge {
     }
   }
 
+  static void OnJoin(Hearer& hearer, const ClusterEvent& event) {
+    const Process process = event.number(0);
+    hearer.last[process] = {0, event.at};
+    if (process == hearer.self) hearer.stretches.push_back({std::nullopt, &event});
+    if (hearer.stretches.empty()) return;
+    hearer.stretches.back().joins[process] = hearer.stretches.back().got.size();
+  }
+
   void OnRing(Hearer& hearer, const ClusterEvent& event) {
     // A process hears of rings before it has joined.
     if (!hearer.view.contains(hearer.self)) return;
-    hearer.stretches.push_back({{event.number(0), event.number(1)}, &event});
+    hearer.stretches.push_back({Ring(event.number(0), event.number(1)), &event});
     LookForGhosts(event, hearer, static_cast<NodeSet>(event.number(2)));
   }
 
   void LookForGhosts(const ClusterEvent& at, const Hearer& hearer, NodeSet members) {
-    const Ring ring = hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring;
+    const Ring ring =
+        hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring.value_or(Ring());
     // Two defects leave such a process. Only one needs an interrupted synchronisation of cpg.
     const bool aborted =
         after_abort_.contains({at.node, fmt::format("{:x}.{:x}", ring.first, ring.second)});
@@ -187,7 +199,7 @@ class GroupJudge {
     }
     highest = number;
     hearer.got.push_back(&event);
-    if (!hearer.stretches.empty()) hearer.stretches.back().got.insert({sender, number});
+    if (!hearer.stretches.empty()) hearer.stretches.back().got.emplace_back(sender, number);
     if (!hearer.view.contains(sender)) return;
     const auto last = hearer.last.find(sender);
     if (last != hearer.last.end() && number != last->second.first + 1) {
@@ -220,28 +232,67 @@ class GroupJudge {
     }
   }
 
+  // How many messages of each stretch came before the two processes were together in it. Nothing:
+  // they did not begin it together.
+  static std::optional<std::pair<size_t, size_t>> CommonBegin(const Stretch& mine, Process me,
+                                                              const Stretch& theirs, Process they) {
+    if (mine.ring && theirs.ring) {
+      return mine.ring == theirs.ring ? std::optional(std::pair<size_t, size_t>()) : std::nullopt;
+    }
+    for (const Process later : {me, they}) {
+      if (mine.joins.contains(later) && theirs.joins.contains(later)) {
+        return std::pair(mine.joins.at(later), theirs.joins.at(later));
+      }
+    }
+    return std::nullopt;
+  }
+
+  // The event with which two stretches end in the same way: the same next ring, or the end of the
+  // run. Null: they do not.
+  static const ClusterEvent* CommonEnd(const Hearer& one, size_t i, const Hearer& other, size_t j) {
+    const bool is_last = i + 1 == one.stretches.size();
+    if (is_last != (j + 1 == other.stretches.size())) return nullptr;
+    if (is_last) return one.members == other.members && other.calm != nullptr ? one.calm : nullptr;
+    const Stretch& next = one.stretches[i + 1];
+    return next.ring && next.ring == other.stretches[j + 1].ring ? next.begin : nullptr;
+  }
+
   void CompareStretches(const Hearer& one, const Hearer& other) {
-    for (size_t i = 0; i + 1 < one.stretches.size(); ++i) {
-      for (size_t j = 0; j + 1 < other.stretches.size(); ++j) {
+    for (size_t i = 0; i < one.stretches.size(); ++i) {
+      for (size_t j = 0; j < other.stretches.size(); ++j) {
         const Stretch& mine = one.stretches[i];
         const Stretch& theirs = other.stretches[j];
-        const bool same_way = mine.ring == theirs.ring &&
-                              one.stretches[i + 1].ring == other.stretches[j + 1].ring &&
-                              !mine.left.contains(other.self) && !theirs.left.contains(one.self);
-        if (!same_way || mine.got == theirs.got) continue;
+        const auto begin = CommonBegin(mine, one.self, theirs, other.self);
+        const ClusterEvent* const end = CommonEnd(one, i, other, j);
+        if (!begin || end == nullptr || mine.left.contains(other.self) ||
+            theirs.left.contains(one.self)) {
+          continue;
+        }
+        const auto since = [](const Stretch& stretch, size_t first) {
+          return std::set(stretch.got.begin() + static_cast<ptrdiff_t>(first), stretch.got.end());
+        };
+        const std::set<Message> my_messages = since(mine, begin->first);
         std::vector<Message> odd;
-        std::ranges::set_symmetric_difference(mine.got, theirs.got, std::back_inserter(odd));
-        const ClusterEvent& end = *one.stretches[i + 1].begin;
-        const bool got = mine.got.contains(odd[0]);
-        const Process with = got ? one.self : other.self;
-        const Process without = got ? other.self : one.self;
-        Find(end,
-             "group.same/" + HowLost(odd[0], NodeOfProcess(without), NodeOfProcess(with),
-                                     std::min(mine.begin->at, theirs.begin->at), end.at),
-             fmt::format("went through the same memberships as {}, but only {} got message {} of "
-                         "{} in between",
-                         NameOf(other.self), NameOf(with), odd[0].second, NameOf(odd[0].first)),
-             other.self);
+        std::ranges::set_symmetric_difference(my_messages, since(theirs, begin->second),
+                                              std::back_inserter(odd));
+        for (const Message& message : odd) {
+          const Hearer& with = my_messages.contains(message) ? one : other;
+          const Hearer& without = my_messages.contains(message) ? other : one;
+          // The newest messages of a sender may be under way at the end. group.flow judges those.
+          const auto newest = without.highest.find(message.first);
+          const bool overtaken = newest != without.highest.end() && newest->second > message.second;
+          if (end == one.calm && !overtaken) continue;
+          Find({end->at, NodeOfProcess(one.self)},
+               "group.same/" + HowLost(message, NodeOfProcess(without.self),
+                                       NodeOfProcess(with.self),
+                                       std::min(mine.begin->at, theirs.begin->at), end->at),
+               fmt::format("went through the same memberships as {}, but only {} got message {} of "
+                           "{} in between",
+                           NameOf(other.self), NameOf(with.self), message.second,
+                           NameOf(message.first)),
+               other.self);
+          break;
+        }
       }
     }
   }
@@ -249,6 +300,7 @@ class GroupJudge {
   void JudgeEnd(const ClusterEvent& calm) {
     for (const auto& [node, hearer] : living_) {
       const ClusterEvent at = {calm.at, node};
+      hearer->calm = &calm;
       LookForGhosts(at, *hearer, hearer->members);
       for (const Process process : hearer->view) {
         const int home = NodeOfProcess(process);

@@ -40,13 +40,25 @@ std::string Scalars(std::vector<std::string> texts) {
   return Flow(texts);
 }
 
-std::string SetText(const ClusterPlan& plan, NodeSet set) {
-  if (set == 0) return "all";
+std::vector<std::string> NamesInSet(const ClusterPlan& plan, NodeSet set) {
   std::vector<std::string> names;
   for (int i = 0; i < plan.size(); ++i) {
     if (Has(set, i)) names.push_back(Scalar(plan.nodes[static_cast<size_t>(i)].name));
   }
+  return names;
+}
+
+std::string SetText(const ClusterPlan& plan, NodeSet set) {
+  if (set == 0) return "all";
+  const std::vector<std::string> names = NamesInSet(plan, set);
   return names.size() == 1 ? names[0] : Flow(names);
+}
+
+std::string PartsText(const ClusterPlan& plan, const std::vector<NodeSet>& parts) {
+  std::vector<std::string> lists;
+  lists.reserve(parts.size());
+  for (const NodeSet part : parts) lists.push_back(Flow(NamesInSet(plan, part)));
+  return Flow(lists);
 }
 
 std::string ShareText(int64_t share) {
@@ -98,7 +110,9 @@ std::string NodesText(const ClusterPlan& plan, bool members) {
     if (!node.programs.empty()) more += ", programs: " + Scalars(node.programs);
     if (node.later) more += ", later: true";
     if (node.build != 0) more += ", build: other";
-    nodes.push_back(more.empty() ? Scalar(node.name) : "{name: " + Scalar(node.name) + more + "}");
+    // `nodes: [3]` would be refused.
+    const bool plain = more.empty() && !ParseNumber<uint32_t>(node.name);
+    nodes.push_back(plain ? Scalar(node.name) : "{name: " + Scalar(node.name) + more + "}");
   }
   return Flow(nodes);
 }
@@ -115,7 +129,8 @@ std::string SectionsText(std::string_view sections) {
 
 std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step) {
   const std::string value = ValueText(step);
-  const std::string nodes = SetText(plan, step.nodes);
+  const std::string nodes =
+      step.parts.empty() ? SetText(plan, step.nodes) : PartsText(plan, step.parts);
   std::string text = fmt::format("{}: {}", kVerbNames[static_cast<size_t>(step.verb)],
                                  value.empty() ? nodes : value);
   if (!value.empty() && step.nodes != 0) text += ", on: " + nodes;

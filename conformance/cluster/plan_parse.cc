@@ -5,6 +5,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/sections_parse.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
@@ -15,7 +16,7 @@
 namespace cmapsim::inline cluster {
 namespace {
 
-constexpr size_t kDeepest = 8;
+constexpr size_t kDeepest = 12;
 // Longer texts do not fit into a command line.
 constexpr size_t kLongestText = 65536;
 constexpr size_t kMostSteps = 2000;
@@ -74,30 +75,6 @@ std::vector<std::string> ReadTexts(const YamlNode* node, std::string_view what) 
   return texts;
 }
 
-// corosync reads one item a line, and so would refuse `totem { token: 1 }` with a riddle.
-std::string ReadSections(const YamlNode& node) {
-  constexpr std::string_view kForm = R"(sections of corosync.conf, as "totem {\ntoken: 5000\n}")";
-  std::string text = ReadText(node, kForm);
-  int depth = 0;
-  for (std::string_view rest = text; !rest.empty() && depth >= 0;) {
-    std::string_view line = TakeTo(rest, "\n");
-    line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
-    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-    if (line.empty() || line.starts_with('#')) continue;
-    if (line.ends_with('{') && line.find('{') == line.size() - 1) {
-      ++depth;
-    } else if (line == "}") {
-      --depth;
-    } else if (line.find_first_of("{}") != line.npos || line.find(':') == line.npos) {
-      Fail(node, "has the line " + Quoted(line) +
-                     "; expected `section {`, `key: value` or `}`, each on a line of its own");
-    }
-  }
-  if (depth != 0) Fail(node, "has braces that do not match; expected a `}` for each `{`");
-  if (!text.ends_with('\n')) text += '\n';
-  return text;
-}
-
 Nanos ReadTime(const YamlNode& node) {
   const Nanos duration = ReadDuration(node);
   if (duration > kLongestTime) FailExpected(node, "at most 3650d");
@@ -142,8 +119,8 @@ Nanos ReadJump(const YamlNode& node) {
 
 class ClusterReader {
  public:
-  ClusterReader(const std::string& file, const NamesIn& names_in)
-      : file_(file), names_in_(names_in) {}
+  ClusterReader(std::string_view text, const NamesIn& names_in, PlanSource& source)
+      : text_(text), names_in_(names_in), source_(source) {}
 
   ClusterPlan Read(const YamlNode& root) {
     static constexpr std::string_view kNames[] = {
@@ -160,7 +137,7 @@ class ClusterReader {
     if (const YamlNode* node = map["hosts"]) {
       for (const YamlNode& child : ReadList(*node, "a list of names")) ReadNode(child, false);
     }
-    if (const YamlNode* node = map["corosync"]) plan_.corosync = ReadSections(*node);
+    if (const YamlNode* node = map["corosync"]) plan_.corosync = Sections(*node);
     if (const YamlNode* node = map["rings"]) {
       if (map["nodes"] == nullptr) Fail(*node, "the rings are those of `configuration`");
       plan_.rings = ReadNumber<int>(*node, 1, kMostRings);
@@ -188,6 +165,8 @@ class ClusterReader {
  private:
   static constexpr int kMostRings = 8;
 
+  std::string Sections(const YamlNode& node) { return ReadSections(node, text_, source_.settings); }
+
   void Add(const YamlNode& place, PlannedNode node) {
     constexpr std::string_view kLetters =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
@@ -213,7 +192,7 @@ class ClusterReader {
     PlannedNode planned = {.name = ReadText(map.Needed("name"), "a name"), .member = member};
     planned.programs = ReadTexts(map["programs"], "a command");
     if (const YamlNode* later = map["later"]) planned.later = ReadBool(*later);
-    if (member && map["corosync"] != nullptr) planned.corosync = ReadSections(*map["corosync"]);
+    if (member && map["corosync"] != nullptr) planned.corosync = Sections(*map["corosync"]);
     if (member && map["build"] != nullptr) planned.build = ReadBuild(*map["build"]);
     Add(map.Needed("name"), std::move(planned));
   }
@@ -224,9 +203,12 @@ class ClusterReader {
       for (int i = 1; i <= count; ++i) Add(node, {"node" + std::to_string(i)});
       return;
     }
-    for (const YamlNode& child : ReadList(node, "a number, or a list of names")) {
-      ReadNode(child, true);
+    const std::vector<YamlNode>& names = ReadList(node, "a number, or a list of names");
+    if (names.size() == 1 && ParseNumber<uint32_t>(names[0].text)) {
+      Fail(node, "is one node with the name " + names[0].text + "; expected `nodes: " +
+                     names[0].text + "` for so many nodes, or a list of names");
     }
+    for (const YamlNode& child : names) ReadNode(child, true);
     if (std::ranges::all_of(plan_.nodes, &PlannedNode::later)) {
       Fail(node, "no node starts at once; expected one without `later`");
     }
@@ -234,7 +216,7 @@ class ClusterReader {
 
   void ReadConfiguration(const YamlNode& node) {
     const std::string name = ReadText(node, "the path of a corosync.conf");
-    const auto path = std::filesystem::path(file_).parent_path() / name;
+    const auto path = std::filesystem::path(source_.file).parent_path() / name;
     plan_.configuration = std::filesystem::absolute(path).lexically_normal();
     const auto names = names_in_(plan_.configuration);
     if (!names) Fail(node, path.string() + ": " + names.error());
@@ -247,8 +229,11 @@ class ClusterReader {
       const Map map(child, kNames, "a first key");
       constexpr std::string_view kForm = "a value with its type, such as uint32:7";
       const std::string value = ReadText(map.Needed("value"), kForm);
-      if (!ParseValue(value)) FailExpected(map.Needed("value"), kForm);
-      plan_.keys.push_back({ReadKey(map.Needed("key")), value});
+      const auto parsed = ParseValue(value);
+      if (!parsed) FailExpected(map.Needed("value"), kForm);
+      CheckFirstValue(map.Needed("value"), *parsed);
+      plan_.keys.push_back({ReadFirstKeyName(map.Needed("key")), value});
+      source_.keys.push_back(child.line);
     }
   }
 
@@ -339,7 +324,7 @@ class ClusterReader {
     last_ = std::min(last_ + step.wait, kLongestTime);
   }
 
-  void ReadAction(const YamlNode& value, const Map& map, ClusterStep& step) const {
+  void ReadAction(const YamlNode& value, const Map& map, ClusterStep& step) {
     const Verb verb = step.verb;
     const bool of_daemon = verb == Verb::kStop || verb == Verb::kPause || verb == Verb::kReload ||
                            verb == Verb::kRejoin || verb == Verb::kSay;
@@ -352,7 +337,7 @@ class ClusterReader {
     if (verb == Verb::kRate) step.value = ReadRate(value);
     if (verb == Verb::kFreeze || verb == Verb::kPause) step.value = ReadTime(map.Needed("for"));
     if (verb == Verb::kClock) step.value = ReadJump(map.Needed("by"));
-    if (verb == Verb::kReload) step.text = ReadSections(value);
+    if (verb == Verb::kReload) step.text = Sections(value);
     if (verb == Verb::kSay) step.value = ReadNumber<int>(value, 1, 100'000);
     if (verb == Verb::kRun) step.text = ReadText(value, "a command");
     if (verb == Verb::kRun && step.nodes == 0) step.nodes = Only(0);
@@ -360,10 +345,18 @@ class ClusterReader {
       Fail(value, "nobody is in the group; expected no `talk: none`");
     }
     if (const YamlNode* size = map["size"]) step.size = ReadNumber<int>(*size, 12, 8 << 20);
-    if (const YamlNode* sections = map["corosync"]) step.text = ReadSections(*sections);
+    if (const YamlNode* sections = map["corosync"]) step.text = Sections(*sections);
     if (const YamlNode* build = map["build"]) step.build = ReadBuild(*build);
     if (const YamlNode* prints = map["prints"]) step.prints = ReadText(*prints, "a text");
     if (const YamlNode* status = map["status"]) step.status = ReadNumber<int>(*status, 0, 255);
+  }
+
+  // A list that has a list is a list of parts.
+  void ReadParts(const YamlNode& value, ClusterStep& step) const {
+    const bool nests =
+        std::ranges::count(value.children, YamlNode::Kind::kList, &YamlNode::kind) != 0;
+    if (!nests || value.children.size() < 2) return;
+    for (const YamlNode& part : value.children) step.parts.push_back(ReadSet(part, plan_.all()));
   }
 
   void ReadEnds(const YamlNode& value, const Map& map, ClusterStep& step) const {
@@ -379,9 +372,12 @@ class ClusterReader {
       step.ring =
           ReadNumber<int>(*ring, 0, (plan_.configuration.empty() ? plan_.rings : kMostRings) - 1);
     }
-    if (step.nodes != plan_.all() || step.others != 0) return;
+    if (step.is_partition()) ReadParts(value, step);
+    if (step.nodes != plan_.all() || step.others != 0 || !step.parts.empty()) return;
     if (step.verb == Verb::kCut && step.ring < 0 && value.text != "all") {
-      Fail(value, "leaves no node on the other side; expected fewer nodes, or all for every link");
+      Fail(value,
+           "leaves no node on the other side; expected fewer nodes, a list of parts such as [[a], "
+           "[b]], or all for every link");
     }
     step.nodes = 0;
   }
@@ -401,10 +397,12 @@ class ClusterReader {
     ReadAction(value, map, step);
     if (step.verb <= Verb::kRate) ReadEnds(value, map, step);
     plan_.steps.push_back(std::move(step));
+    source_.steps.push_back(node.line);
   }
 
-  const std::string& file_;
+  std::string_view text_;
   const NamesIn& names_in_;
+  PlanSource& source_;
   ClusterPlan plan_;
   Nanos last_ = 0;  // no later step can come before this
 };
@@ -412,11 +410,14 @@ class ClusterReader {
 }  // namespace
 
 ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& file,
-                                      const NamesIn& names_in) {
+                                      const NamesIn& names_in, PlanSource* source) {
+  PlanSource own;
+  if (source == nullptr) source = &own;
+  source->file = file;
   try {
     const auto root = ReadYaml(text, file, kDeepest);
     if (!root) return Error(root.error());
-    return ClusterReader(file, names_in).Read(*root);
+    return ClusterReader(text, names_in, *source).Read(*root);
   } catch (const Mistake& mistake) {
     return Error(AtPlace(file, mistake.line, mistake.column, mistake.message));
   }

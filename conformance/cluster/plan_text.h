@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/cluster/plan_source.h"
 #include "sim/core/error_or.h"
 #include "sim/world/cluster/cluster_plan.h"
 
@@ -20,7 +21,8 @@ inline constexpr int kMostPlannedNodes = 16;
 using NamesIn = std::function<ErrorOr<std::vector<std::string>>(const std::string& path)>;
 
 [[nodiscard]] ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& file,
-                                                    const NamesIn& names_in);
+                                                    const NamesIn& names_in,
+                                                    PlanSource* source = nullptr);
 // Whether the text is meant as one, however wrong it may be.
 [[nodiscard]] bool IsClusterPlan(std::string_view text);
 

@@ -14,24 +14,8 @@ namespace {
 // All values that a key ever has: "totem.token".
 using AllValues = std::multimap<std::string, std::string>;
 
-std::string Bare(std::string_view text) {
-  text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
-  return std::string(text.substr(std::min(text.find_first_not_of(" \t"), text.size())));
-}
-
 void AddValues(std::string_view text, AllValues& values) {
-  std::vector<std::string> path = {""};
-  while (!text.empty()) {
-    const std::string line = Bare(TakeTo(text, "\n"));
-    if (line.starts_with('#')) continue;
-    if (line.ends_with('{')) {
-      path.push_back(path.back() + Bare(line.substr(0, line.size() - 1)) + ".");
-    } else if (line == "}" && path.size() > 1) {
-      path.pop_back();
-    } else if (const size_t colon = line.find(':'); colon != line.npos) {
-      values.emplace(path.back() + Bare(line.substr(0, colon)), Bare(line.substr(colon + 1)));
-    }
-  }
+  for (const Setting& setting : SettingsIn(text)) values.emplace(setting.key, setting.value);
 }
 
 int64_t Greatest(const AllValues& values, const std::string& key, int64_t least) {
@@ -59,6 +43,30 @@ bool ChangesVotes(std::string_view command) {
 }
 
 }  // namespace
+
+std::string_view WithoutEndBlanks(std::string_view text) {
+  text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
+  return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
+}
+
+std::vector<Setting> SettingsIn(std::string_view text) {
+  std::vector<Setting> settings;
+  std::vector<std::string> path = {""};
+  for (int number = 1; !text.empty(); ++number) {
+    const std::string_view line = WithoutEndBlanks(TakeTo(text, "\n"));
+    const size_t end = line.find_first_of(":{");
+    const std::string name = path.back() + std::string(WithoutEndBlanks(line.substr(0, end)));
+    if (line.starts_with('#')) continue;
+    if (line.ends_with('{')) {
+      path.push_back(name + ".");
+    } else if (line == "}" && path.size() > 1) {
+      path.pop_back();
+    } else if (end != line.npos) {
+      settings.push_back({name, std::string(WithoutEndBlanks(line.substr(end + 1))), number});
+    }
+  }
+  return settings;
+}
 
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;

@@ -5,11 +5,27 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/world/cluster/cluster_plan.h"
 #include "sim/world/cluster/orders.h"
 
 namespace cmapsim::inline cluster {
+
+struct Setting {
+  std::string key;  // its sections and its name: "totem.interface.linknumber"
+  std::string value;
+  int line = 0;  // from 1
+};
+[[nodiscard]] std::vector<Setting> SettingsIn(std::string_view text);
+[[nodiscard]] inline std::string_view NameOfSetting(std::string_view key) {
+  return key.substr(key.rfind('.') + 1);
+}
+[[nodiscard]] inline std::string_view SectionOfSetting(std::string_view key) {
+  const size_t dot = key.rfind('.');
+  return key.substr(0, dot == key.npos ? 0 : dot);
+}
+[[nodiscard]] std::string_view WithoutEndBlanks(std::string_view text);
 
 struct ClusterRules {
   Timing timing;

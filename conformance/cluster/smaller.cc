@@ -36,7 +36,10 @@ void RemoveLastNode(ClusterPlan& plan) {
     for (NodeSet* const set : {&step.nodes, &step.others, &step.at}) {
       if (*set != 0 && (*set &= fewer.all()) == 0) return;
     }
-    if (step.verb <= Verb::kRate && step.nodes == fewer.all()) return;
+    for (NodeSet& part : step.parts) {
+      if ((part &= fewer.all()) == 0) return;
+    }
+    if (step.verb <= Verb::kRate && step.nodes == fewer.all() && step.parts.empty()) return;
   }
   plan = std::move(fewer);
 }

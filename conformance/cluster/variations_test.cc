@@ -25,12 +25,13 @@ nodes: [Alpha, {name: "null", later: true, build: other, programs: "a: 'b', #c"}
 hosts: [{name: h, programs: [x, "y\n\"z\"\\ \t ä"]}]
 corosync: "  totem {\n\ttoken: 9\n}"
 loss: 0.25%
-keys: [{key: "a b", value: "uint8:7"}]
+keys: [{key: "a:b", value: "uint8:7"}]
 oracles: "true"
 once: /run/a
 allow: group.gap/*
 steps:
   - {after: 1s, when: cpg, at: Alpha, nth: 2, wait: 1us, rate: 2Mbit, on: Alpha, from: h}
+  - {cut: [[Alpha], ["null"], h]}
   - {clock: all, by: -1h}
   - {run: "~", prints: "null", status: 3}
 until: 9s)");
@@ -57,6 +58,10 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
       {"once: /tmp/a", "expected a file below /run"},
       {"hosts: [h]\nsteps: [{stop: h}]", R"(4:16: "h" has no corosync)"},
+      {"corosync: |\n  # x\n  token: 9", "5:1: the setting \"token\" stands outside every section"},
+      {"corosync: {two_node: 1}", "expected such as `quorum.two_node: 1`"},
+      {"keys: [{key: größe, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
+      {"keys: [{key: ab, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
       {"hosts: [beta]", R"(3:9: there is already a node "beta")"}};
   for (const auto& [text, message] : mistakes) {
     const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: [beta, gamma]\n" + text, "a.yaml", {});

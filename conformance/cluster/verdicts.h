@@ -1,39 +1,106 @@
-// Collects what the judges find in one trace: each id once.
+// What the judges of a cluster share. Each takes the events one by one, and adds to the verdicts.
 #pragma once
 
+#include <algorithm>
+#include <cctype>
+#include <memory>
+#include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/plan_source.h"
+#include "conformance/cluster/settings.h"
 
 namespace cmapsim::inline cluster {
 
+// Why the rest of a run cannot be judged: a mistake in the plan, or a missing piece.
+struct ClusterTrouble {
+  std::string line;
+  std::string details = {};  // whole lines, such as those of a daemon's log
+};
+
+// Collects what the judges find in one trace: each id once.
 class Verdicts {
  public:
-  // `at`: the event that shows it.
+  // `at`: the event that shows it. `report`: lines of the daemon that belong to it.
   void Find(const ClusterEvent& at, const std::string& id, const std::string& text,
-            NodeSet nodes = 0) {
+            NodeSet nodes = 0, const std::vector<std::string>& report = {}) {
     if (!ids_.insert(id).second) return;
     if (at.node != kNoNode) nodes |= Only(at.node);
     events_.push_back({at.at, at.node, Happening::kFinding, {nodes}, id + " " + text});
+    for (const std::string& line : report) {
+      events_.push_back({at.at, at.node, Happening::kReport, {}, line});
+    }
   }
   void Remark(const ClusterEvent& at, const std::string& text) {
     if (ids_.insert(text).second) events_.push_back({at.at, at.node, Happening::kRemark, {}, text});
   }
+  void LeaveOut(const ClusterEvent& at, std::string_view what, const std::string& why) {
+    Remark(at, std::string(what).append(kNotJudged).append(why));
+  }
+  // The run ends here.
+  void GiveUp(ClusterTrouble trouble) {
+    if (!trouble_) trouble_ = std::move(trouble);
+  }
+
   [[nodiscard]] bool HasClause(const std::string& clause) const {
     const auto found = ids_.lower_bound(clause);
     return found != ids_.end() && found->starts_with(clause);
   }
-  [[nodiscard]] std::vector<ClusterEvent> Take() { return std::move(events_); }
+  [[nodiscard]] const std::optional<ClusterTrouble>& trouble() const { return trouble_; }
+  // Those since the last call.
+  [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
  private:
   std::set<std::string> ids_;
   std::vector<ClusterEvent> events_;
+  std::optional<ClusterTrouble> trouble_;
 };
 
-// Judges what the processes of the group have heard: the clauses `group.*` (group_judge.cc).
+// What a run is judged by.
+struct ClusterCase {
+  ClusterPlan plan;
+  ClusterRules rules;
+  PlanSource source = {};
+  std::vector<std::string> files = {};  // the corosync.conf with which each node begins
+  int own_lines = 0;                    // of those, how many are from the plan's `configuration`
+};
+
+class EventJudge {
+ public:
+  virtual ~EventJudge() = default;
+  virtual void Take(const ClusterEvent& event) = 0;
+  // No more events come. `whole`: the leader has come to the end of the plan.
+  virtual void Finish(Nanos now, bool whole) = 0;
+};
+
+// Quorum and members (members_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged,
+                                                           const ClusterTrace& trace,
+                                                           Verdicts& verdicts);
+// What the daemons log and refuse, and how they end (daemon_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged,
+                                                          Verdicts& verdicts);
+// Programs, oracles and `run` (command_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeCommandJudge(const ClusterCase& judged,
+                                                           Verdicts& verdicts);
+// What the processes of the group have heard (group_judge.cc). It needs the whole trace.
 void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts);
+
+// A client can notice what a daemon does before the leader has read it in the log. So the verdict
+// on the client waits this long.
+inline constexpr Nanos kLogDelay = 100 * kMillisecond;
+
+// The text as a part of an id, which also names files.
+[[nodiscard]] inline std::string WordForId(std::string_view text) {
+  std::string word(text);
+  std::ranges::replace_if(
+      word, [](unsigned char c) { return std::isalnum(c) == 0 && c != '_' && c != '.'; }, '-');
+  return word;
+}
 
 }  // namespace cmapsim::inline cluster

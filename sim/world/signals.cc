@@ -14,6 +14,7 @@
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/processes.h"
 #include "sim/world/clock.h"
+#include "sim/world/command_events.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/shortage.h"
@@ -75,9 +76,14 @@ ByDefault DefaultOf(int signal) {
   }
 }
 
+bool IsCrash(int signal) {
+  return signal == SIGABRT || (FaultAction(signal) != nullptr && signal != kCallSignal);
+}
+
 // The kernel ends the process by this signal, which is pending.
 [[noreturn]] void EndBy(int signal) {
   const KernelAction standard = {};
+  if (IsCrash(signal)) RecordCrash(signal);
   Leave(true, signal);
   if (FaultAction(signal) != nullptr) {
     Kernel(SYS_rt_sigaction, signal, &standard, nullptr, kMaskSize);
@@ -129,10 +135,6 @@ SignalMask MaskIn(const ucontext_t& context) {
   SignalMask mask = 0;
   std::memcpy(&mask, &context.uc_sigmask, sizeof mask);
   return mask;
-}
-
-bool IsCrash(int signal) {
-  return signal == SIGABRT || (FaultAction(signal) != nullptr && signal != kCallSignal);
 }
 
 }  // namespace
@@ -330,6 +332,7 @@ void CatchFaults() {
 long SendSignal(int pid, int signal) {
   World& world = TheWorld();
   const bool own = pid == Me().pid;
+  RecordSignal(pid, signal);
   if (signal == SIGSTOP && own) {
     StopHere(signal);
     return 0;

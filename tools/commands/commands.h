@@ -39,6 +39,8 @@ struct Command {
 // program's name. Nothing: they name none of these.
 [[nodiscard]] std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> words,
                                                     const std::string& findings_folder);
+// Lets the help of these four name --cluster. Other commands stay as they are.
+void MentionClusters(CommandLine& command);
 
 // Reads the results of an earlier check. The error names the file.
 [[nodiscard]] ErrorOr<std::vector<RecordedTarget>> ReadResultFile(const std::string& path);

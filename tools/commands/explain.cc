@@ -10,8 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/situations.h"
@@ -80,6 +82,25 @@ std::string ListFaults(const Glob& glob) {
   return text;
 }
 
+// `word`: a glob of clauses, their first part such as "quorum", or the id of a finding.
+std::string ListClusterClauses(const std::string& word) {
+  constexpr size_t kWidth = 80;
+  if (!Glob::Parse(ClauseOfId(word))) return {};
+  std::vector<ClusterClause> clauses = ClausesMatching(word);
+  if (clauses.empty()) clauses = ClausesMatching(word + ".*");
+  std::string text;
+  for (const ClusterClause& clause : clauses) {
+    text += std::string(clause.id) + ", of clusters\n  " + std::string(clause.promise) + "\n";
+    if (clauses.size() > 1) continue;
+    text += clause.when == JudgedWhen::kAtEnd
+                ? "  It is judged at the end, when the cluster has had time to come back.\n"
+                : "  It is judged during the whole run.\n";
+    text += "\nto count only its findings:\n  cmapsim cluster --clause=" + std::string(clause.id) +
+            " PLAN\nto accept them, in a plan:\n  allow: " + std::string(clause.id) + "\n";
+  }
+  return WrapLines(text, kWidth);
+}
+
 // The message for an unknown word: similar words, and what can be explained.
 std::string Unknown(const std::string& word) {
   std::vector<std::string_view> known;
@@ -90,6 +111,7 @@ std::string Unknown(const std::string& word) {
     if (page.find('(') != page.npos) known.push_back(page.substr(0, page.find('(')));
   }
   for (const Clause& clause : clauses) known.push_back(clause.id);
+  for (const ClusterClause& clause : ClusterClauses()) known.push_back(clause.id);
   for (const FaultRow& row : FaultTable()) {
     if (row.OfCall()) known.push_back(row.name);
   }
@@ -132,7 +154,8 @@ int Run(const std::string& word) {
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return Trouble("explain " + word + ": " + glob.error());
-  } else if (text = ListClauses(word) + ListFaults(*glob); text.empty()) {
+  } else if (text = ListClauses(word) + ListClusterClauses(word) + ListFaults(*glob);
+             text.empty()) {
     return Trouble(Unknown(word));
   }
   if (auto written = WriteText(text); !written) return Trouble(written.error());
@@ -156,6 +179,7 @@ Command AddExplain(CommandLine& line) {
       "  cmapsim explain cmap_set\n"
       "  cmapsim explain 'cmap_get.shortcuts.*'\n"
       "  cmapsim explain deleted_tracker.only\n"
+      "  cmapsim explain quorum.split\n"
       "  cmapsim explain service.reply.delay");
   return {&explain, [word] { return Run(*word); }};
 }

@@ -18,7 +18,9 @@ using Json = nlohmann::ordered_json;
 std::string OutcomeLine(const ClusterResults& results) {
   const std::string found =
       results.causes.empty() ? "nothing found" : Count(std::ssize(results.causes), "finding");
-  return found + " in " + Count(results.runs, "run") +
+  const std::string partial =
+      fmt::format("; the end of {} is not judged", Count(results.partial, "run"));
+  return found + " in " + Count(results.runs, "run") + (results.partial == 0 ? "" : partial) +
          (results.trouble.empty() ? "" : "; not complete: " + results.trouble);
 }
 
@@ -55,8 +57,9 @@ void AddClause(const ClusterResults& results, const std::string& clause, Json& t
 std::string FormatClusterResults(const ClusterResults& results) {
   std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
   for (const ClusterCause& cause : results.causes) {
-    text += fmt::format("\n{}, in {}\n  {}\n  replay: {}\n", cause.id, Count(cause.runs, "run"),
-                        cause.detail, cause.replay);
+    text += fmt::format("\n{}, in {}\n  {}\n", cause.id, Count(cause.runs, "run"), cause.detail);
+    for (const std::string& line : cause.report) text += "  > " + line + "\n";
+    text += "  replay: " + cause.replay + "\n";
   }
   return text + "\nagain: " + results.command + "\n" + OutcomeLine(results) + "\n";
 }

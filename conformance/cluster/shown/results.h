@@ -14,7 +14,8 @@ namespace cmapsim::inline cluster {
 struct ClusterCause : Finding {
   std::string plan;  // its text
   std::string trace;
-  std::string replay;  // a command
+  std::vector<std::string> report;  // lines of the daemon
+  std::string replay;               // a command
 };
 
 struct ClusterResults {
@@ -28,6 +29,7 @@ struct ClusterResults {
   int64_t runs = 0;
   std::map<std::string, int64_t> failing = {};  // runs, by clause
   std::vector<ClusterCause> causes = {};        // by id
+  int64_t partial = 0;                          // runs whose end was not judged
   std::string trouble = {};                     // why it is not complete
   int status = 0;
 };

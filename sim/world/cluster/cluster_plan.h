@@ -1,6 +1,7 @@
 // A cluster's plan as a value. docs/cluster.md explains each field.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string>
@@ -82,8 +83,9 @@ struct ClusterStep {
   int nth = 1;
   Nanos wait = 0;
 
-  NodeSet nodes = 0;   // 0: all
-  NodeSet others = 0;  // at the other end of the links; 0: all others
+  NodeSet nodes = 0;                // 0: all
+  NodeSet others = 0;               // at the other end of the links; 0: all others
+  std::vector<NodeSet> parts = {};  // of a cut into several; `nodes` has all of them
   bool one_way = false;
   int ring = -1;          // -1: all
   int64_t value = 0;      // nanoseconds, a share of a million, bytes, bits a second, or messages
@@ -93,6 +95,19 @@ struct ClusterStep {
   std::string prints = {};
   int status = -1;  // -1: any
 
+  // For a step that changes links: whether it is about this one.
+  [[nodiscard]] bool Concerns(int from, int to) const {
+    if (!parts.empty()) {
+      const auto has_both = [&](NodeSet part) { return Has(part, from) && Has(part, to); };
+      return !has_both(~nodes) && std::ranges::none_of(parts, has_both);
+    }
+    if (nodes == 0) return true;
+    const NodeSet ends = others != 0 ? others : ~nodes;
+    return (Has(ends, from) && Has(nodes, to)) || (!one_way && Has(nodes, from) && Has(ends, to));
+  }
+  // A cut from all others, which ends earlier cuts.
+  [[nodiscard]] bool is_partition() const { return verb == Verb::kCut && others == 0; }
+  [[nodiscard]] bool is_on(int node) const { return nodes == 0 || Has(nodes, node); }
   bool operator==(const ClusterStep&) const = default;
 };
 
@@ -142,6 +157,13 @@ struct ClusterPlan {
     NodeSet found = 0;
     for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].member ? Only(i) : 0;
     return found;
+  }
+  // The commands that start on a node.
+  [[nodiscard]] std::vector<std::string> ProgramsOf(int node) const {
+    const PlannedNode& planned = nodes.at(static_cast<size_t>(node));
+    std::vector<std::string> all = planned.member ? programs : std::vector<std::string>();
+    all.insert(all.end(), planned.programs.begin(), planned.programs.end());
+    return all;
   }
   bool operator==(const ClusterPlan&) const = default;
 };

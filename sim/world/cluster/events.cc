@@ -9,11 +9,12 @@ namespace cmapsim::inline world {
 namespace {
 
 constexpr auto kWords = std::to_array<std::string_view>(
-    {"formed", "unformed", "step",     "missed", "reach",  "held",   "start",   "stop",  "kill",
-     "end",    "log",      "phase",    "output", "status", "twice",  "storm",   "spins", "look",
-     "calm",   "restless", "unjudged", "watch",  "blind",  "quorum", "ring",    "left",  "joins",
-     "view",   "got",      "broken",   "last",   "cmap",   "name",   "finding", "remark"});
-static_assert(kWords.size() == static_cast<size_t>(Happening::kRemark) + 1);
+    {"formed", "unformed", "step",   "missed",   "reach",    "held",   "start",  "stop",
+     "kill",   "end",      "log",    "phase",    "output",   "status", "twice",  "storm",
+     "spins",  "look",     "calm",   "restless", "unjudged", "watch",  "blind",  "quorum",
+     "ring",   "left",     "joins",  "view",     "got",      "broken", "last",   "cmap",
+     "name",   "finding",  "remark", "report",   "runs",     "crash",  "signal", "refused"});
+static_assert(kWords.size() == static_cast<size_t>(Happening::kRefused) + 1);
 
 }  // namespace
 

@@ -55,10 +55,22 @@ enum class Happening : uint8_t {
   kName,     // of the node
   kFinding,  // nodes; its id and its sentence
   kRemark,   // what is no finding, but worth a line
+  kReport,   // a line of the daemon that belongs to the finding before it
+  // Of the plan's commands and requests.
+  kRuns,     // Source, index: a program or an oracle begins
+  kCrash,    // Source, index, signal; the name of a process of the command
+  kSignal,   // the same: another command sends it a signal
+  kRefused,  // Source, index; the error of a reload or a first key
 };
 
-// Why a command runs.
-enum class Source : uint8_t { kStep, kProgram, kOracle };
+// The list of the plan that an index is about. A node's own programs follow those of all nodes.
+enum class Source : uint8_t { kStep, kProgram, kOracle, kKey };
+
+// The exit statuses of a shell whose command does not run.
+inline constexpr int kCannotStart = 126;
+inline constexpr int kNotFound = 127;
+// It adds this to the number of a signal that has ended the command.
+inline constexpr int kBySignal = 128;
 
 inline constexpr int kNoNode = -1;
 // The index of a node id that is not in the plan.

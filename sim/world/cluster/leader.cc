@@ -171,7 +171,7 @@ class Leader {
       if (Has(nodes, i)) At(i).Take(step, number);
     }
     if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
-      At(std::countr_zero(nodes & Running())).Reload();
+      At(std::countr_zero(nodes & Running())).Reload(number);
     }
   }
 
@@ -274,7 +274,9 @@ int LeadCluster(World& world, std::span<const std::string> words) {
   for (const char* const name : {"libquorum.so.5", "libcpg.so.4", "libcmap.so.4"}) {
     static_cast<void>(CorosyncLibrary(name));
   }
-  Leader(world, DecodeOrders(words), static_cast<Seat*>(seats)).Lead();
+  Orders orders = DecodeOrders(words);
+  world.simulates_users = orders.simulates_users;
+  Leader(world, std::move(orders), static_cast<Seat*>(seats)).Lead();
   return 0;
 }
 

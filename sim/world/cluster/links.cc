@@ -18,16 +18,8 @@ Link& LinkAt(int from, int to, int ring) {
       .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
 }
 
-bool Concerns(const ClusterStep& step, int from, int to) {
-  if (step.nodes == 0) return true;
-  const NodeSet others = step.others != 0 ? step.others : ~step.nodes;
-  return (Has(others, from) && Has(step.nodes, to)) ||
-         (!step.one_way && Has(step.nodes, from) && Has(others, to));
-}
-
 void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Link& link) {
-  // A cut from all others is a new partition.
-  if (step.verb == Verb::kCut && step.others == 0) link.cut = false;
+  if (step.is_partition()) link.cut = false;
   if (!concerned) return;
   if (step.verb == Verb::kCut) link.cut = true;
   if (step.verb == Verb::kLatency) link.latency = step.value;
@@ -52,14 +44,14 @@ int RingsOf(int one, int other) { return std::min(NodeAt(one).addresses, NodeAt(
 
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   for (int from = 0; from < plan.size(); ++from) {
-    if (step.nodes == 0 || Has(step.nodes, from)) {
+    if (step.is_on(from)) {
       if (step.verb == Verb::kDown) NodeAt(from).down = true;
       if (step.verb == Verb::kHeal) NodeAt(from).down = false;
     }
     for (int to = 0; to < plan.size(); ++to) {
       for (int ring = 0; ring < NodeAt(to).addresses; ++ring) {
         if (step.ring >= 0 && step.ring != ring) continue;
-        Change(plan, step, Concerns(step, from, to), LinkAt(from, to, ring));
+        Change(plan, step, step.Concerns(from, to), LinkAt(from, to, ring));
       }
     }
   }

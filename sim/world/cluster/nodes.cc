@@ -7,12 +7,13 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <filesystem>
 #include <string_view>
 #include <utility>
 
 #include "sim/core/value.h"
+#include "sim/trace/trace.h"
+#include "sim/world/cluster/command.h"
 #include "sim/world/cluster/recorder.h"
 #include "sim/world/service/corosync_client.h"
 #include "sim/world/service/corosync_service.h"
@@ -161,12 +162,10 @@ void ClusterNode::EndWatch() {
 }
 
 void ClusterNode::StartPrograms() {
-  if (planned_.member) {
-    for (const std::string& program : orders_.plan.programs) {
-      Run(program, Source::kProgram, 0, false);
-    }
+  int number = 0;
+  for (const std::string& program : orders_.plan.ProgramsOf(index_)) {
+    Run(program, Source::kProgram, number++, false);
   }
-  for (const std::string& program : planned_.programs) Run(program, Source::kProgram, 0, false);
 }
 
 void ClusterNode::Kill() {
@@ -186,11 +185,11 @@ void ClusterNode::Kill() {
   MoveTo(TheWorld(), kLeadersNode);
 }
 
-void ClusterNode::Reload() {
+void ClusterNode::Reload(int number) {
   if (Fork() != 0) return;
   if (const cs_error_t result = CorosyncClient::Reload(); result != CS_OK) {
-    Note(index_, Happening::kOutput, {static_cast<int>(Source::kProgram)},
-         "reload: error " + std::to_string(result));
+    Note(index_, Happening::kRefused, {static_cast<int>(Source::kStep), number},
+         CsErrorName(result));
   }
   _exit(0);
 }
@@ -201,39 +200,27 @@ void ClusterNode::SetKeys() {
   if (awaited_.back() != 0) return;
   CorosyncClient client;
   if (!client.Load()) _exit(1);
-  for (const PlannedKey& key : orders_.plan.keys) {
+  for (int number = 0; number < std::ssize(orders_.plan.keys); ++number) {
+    const PlannedKey& key = orders_.plan.keys[static_cast<size_t>(number)];
     Step step;
     step.op = Op::kSet;
     step.key = key.key;
     step.value = ParseValue(key.value);
     const std::string result = client.CarryOut(step);
     if (result == "CS_OK") continue;
-    Note(index_, Happening::kOutput, {static_cast<int>(Source::kProgram)},
-         "first key " + key.key + ": " + result);
+    Note(index_, Happening::kRefused, {static_cast<int>(Source::kKey), number}, result);
   }
   client.Disconnect();
   _exit(0);
 }
 
 void ClusterNode::Run(const std::string& command, Source source, int number, bool awaited) {
+  if (source != Source::kStep) Note(index_, Happening::kRuns, {static_cast<int>(source), number});
   if (const pid_t pid = Fork(); pid != 0) {
     if (awaited) awaited_.push_back(pid);
     return;
   }
-  dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
-  // NOLINTNEXTLINE(cert-env33-c): the user's own command
-  FILE* const output = popen(("exec 2>&1; " + command).c_str(), "r");
-  if (output == nullptr) _exit(1);
-  std::array<char, 4096> line;
-  while (std::fgets(line.data(), line.size(), output) != nullptr) {
-    const std::string_view text = line.data();
-    Note(index_, Happening::kOutput, {static_cast<int>(source), number},
-         std::string(text.substr(0, text.find('\n'))));
-  }
-  const int status = pclose(output);
-  const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-  Note(index_, Happening::kStatus, {static_cast<int>(source), number, code});
-  _exit(0);
+  BecomeCommand(index_, command, source, number);
 }
 
 void ClusterNode::Look(int look) {

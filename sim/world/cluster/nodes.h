@@ -26,7 +26,7 @@ class ClusterNode {
   // `number`: the step's index in the plan.
   void Take(const ClusterStep& step, int number);
   // Lets its daemon read corosync.conf again, and so all daemons of its membership.
-  void Reload();
+  void Reload(int number);
   void SetKeys();
   // `awaited`: the run does not end before the command does.
   void Run(const std::string& command, Source source, int number, bool awaited);

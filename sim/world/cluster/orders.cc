@@ -45,14 +45,15 @@ class Words {
   void Visit(PlannedNode& node) { (*this)(node.programs, node.later, node.build, node.member); }
   void Visit(ClusterStep& step) {
     (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,
-            step.one_way, step.ring, step.value, step.size, step.build, step.text, step.prints,
-            step.status);
+            step.parts, step.one_way, step.ring, step.value, step.size, step.build, step.text,
+            step.prints, step.status);
   }
   void Visit(Orders& orders) {
     ClusterPlan& plan = orders.plan;
     (*this)(plan.nodes, plan.rings, plan.latency, plan.jitter, plan.loss, plan.turns, plan.talk,
             plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until);
-    (*this)(orders.timing.token, orders.timing.detect, orders.timing.patience);
+    (*this)(orders.timing.token, orders.timing.detect, orders.timing.patience,
+            orders.simulates_users);
     (*this)(orders.daemons[0], orders.daemons[1], orders.libraries[0], orders.libraries[1]);
   }
 

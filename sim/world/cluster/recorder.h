@@ -18,13 +18,12 @@ namespace cmapsim::inline world {
 // From the first event that does not fit, none is written: a gap would look like a defect.
 inline void Note(int node, Happening kind, std::vector<int64_t> numbers = {},
                  std::string text = {}) {
-  constexpr size_t kLongestLine = 1 << 16;
   char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
   auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
-  if (size + kLongestLine > kTraceTextCapacity) return;
+  if (size + kLongestEvent > kTraceTextCapacity) return;
   const std::string line =
       FormatEvent({TheWorld().now, node, kind, std::move(numbers), std::move(text)});
-  size += line.copy(trace + kTraceTextOffset + size, kLongestLine);
+  size += line.copy(trace + kTraceTextOffset + size, kLongestEvent);
 }
 
 }  // namespace cmapsim::inline world

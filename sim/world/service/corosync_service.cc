@@ -10,6 +10,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <string>
@@ -138,6 +139,15 @@ void BecomeDaemon(const char* program, const char* libraries, int log, const cha
     variables.insert(variables.end(), {preload.c_str(), serves.c_str(),
                                        "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"});
   }
+  // Every corosync leaks when it exits, so only the caller can ask for a report of that.
+  const auto options = [](const std::string& name, const std::string& usual) {
+    const char* const given = std::getenv(name.c_str());
+    return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
+  };
+  const std::array sanitizers = {options("ASAN_OPTIONS", "detect_leaks=0"),
+                                 options("UBSAN_OPTIONS", "")};
+  if (shim == nullptr)
+    variables.insert(variables.end(), {sanitizers[0].c_str(), sanitizers[1].c_str()});
   variables.push_back(nullptr);
   execle(program, "corosync", "-f", "-c", "/etc/corosync/corosync.conf", nullptr, variables.data());
   std::fprintf(stderr, "%s: %s\n", program, std::strerror(errno));

@@ -1,6 +1,5 @@
 // cmapsim cluster: takes a cluster of real corosync daemons through trouble, on one virtual clock.
 
-#include <algorithm>
 #include <cstdint>
 #include <cstdio>
 #include <memory>
@@ -8,9 +7,13 @@
 #include <string>
 #include <utility>
 
+#include "conformance/cluster/story.h"
+#include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_search.h"
+#include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/run_bounds.h"
 
@@ -28,55 +31,95 @@ struct ClusterOptions {
   bool verbose = false;
 };
 
-void Say(const std::string& line) { std::fputs(Fitted("cmapsim: " + line + "\n").c_str(), stderr); }
-
-bool NeedsOtherBuild(const ClusterPlan& plan) {
-  return std::ranges::count(plan.nodes, 1, &PlannedNode::build) > 0 ||
-         std::ranges::count(plan.steps, 1, &ClusterStep::build) > 0;
+// "; the end is not judged: ..."
+std::string LeftOutOf(const ClusterTrace& trace) {
+  std::string text;
+  for (const std::string& sentence : trace.unjudged()) text += "; " + sentence;
+  return text;
 }
 
-ErrorOr<int> Show(const ClusterOptions& options, const ClusterTrace& trace) {
-  if (auto written = WriteOutput({}, FormatStory(trace, options.verbose, &Fitted)); !written) {
-    return Error(written.error());
-  }
+// Writes the trace and the last line, and returns the exit status.
+ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run) {
+  const ClusterTrace& trace = run.trace;
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, FormatClusterTrace(trace)); !written) {
       return Error(written.error());
     }
   }
+  if (run.trouble && !run.trouble->details.empty()) {
+    std::fputs(("cmapsim: " + run.trouble->details).c_str(), stderr);
+  }
   const bool found = !Counting(options.verdict, trace).empty();
-  Say(std::string("finished, with ") + (found ? "findings" : "nothing found") + ", after " +
-      RoundedDuration(trace.events.back().at - trace.formed()) + " of virtual time");
-  return found ? kFinding : kConforms;
+  if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
+  const std::string outcome = found ? "with findings" : "with nothing found";
+  if (run.trouble) {
+    Inform("cmapsim: stopped, " + outcome + LeftOutOf(trace));
+  } else {
+    const Nanos end = trace.events.empty() ? 0 : trace.events.back().at;
+    Inform("cmapsim: finished, " + outcome + ", after " + RoundedDuration(end - trace.formed()) +
+           " of virtual time" + LeftOutOf(trace));
+  }
+  if (Interrupted()) return kInterruptedStatus;
+  return found ? kFinding : MissesWhatWasAsked(options.verdict, trace) ? kTrouble : kConforms;
+}
+
+ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
+                     const Builds& builds) {
+  ClusterStory story(options.verbose, &Fitted);
+  ErrorOr<void> written;
+  const auto print = [&](const std::string& lines) {
+    if (written && !lines.empty()) written = WriteOutput({}, lines);
+  };
+  const auto follow = [&](const ClusterTrace& trace) { print(story.Continue(trace)); };
+  const auto run = RunCluster(file.plan, builds, {file.source, options.log, follow});
+  if (!run) return Error(run.error());
+  if (run->trace.First(Happening::kFormed) == nullptr) print(story.Finish(run->trace));
+  if (!written) return Error(written.error());
+  return Conclude(options, *run);
+}
+
+// Shows only a run with a finding or a trouble.
+ErrorOr<int> RunSeveral(const ClusterOptions& options, ClusterPlanFile file, const Builds& builds) {
+  int64_t partial = 0;
+  int64_t missed = 0;
+  std::string left_out;
+  for (int64_t number = 1; number <= options.runs; ++number, ++file.plan.seed) {
+    const auto run = RunCluster(file.plan, builds, {file.source, options.log});
+    if (!run) return Error(run.error());
+    const bool found = !Counting(options.verdict, run->trace).empty();
+    if (found || run->trouble) {
+      Inform(std::string("cmapsim: ") + (found ? "found" : "stopped") + " in run " +
+             std::to_string(number) + "; --seed=" + std::to_string(file.plan.seed) + " repeats it");
+      const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run->trace);
+      if (auto written = WriteOutput({}, story); !written) return Error(written.error());
+      return Conclude(options, *run);
+    }
+    if (run->trace.unjudged().empty()) continue;
+    ++partial;
+    missed += MissesWhatWasAsked(options.verdict, run->trace) ? 1 : 0;
+    left_out = LeftOutOf(run->trace).replace(0, 1, "; in " + std::to_string(partial) + " of them");
+  }
+  Inform("cmapsim: nothing found in " + std::to_string(options.runs) + " runs" + left_out);
+  return missed == options.runs ? kTrouble : kConforms;
 }
 
 ErrorOr<int> Cluster(const ClusterOptions& options) {
   if (auto right = CheckVerdictOptions(options.verdict); !right) return Error(right.error());
-  auto plan = ReadClusterPlan(options.plan);
-  if (!plan) return Error(plan.error());
+  auto file = ReadClusterPlan(options.plan);
+  if (!file) return Error(file.error());
+  ClusterPlan& plan = file->plan;
   for (const auto& [option, path] :
        {std::pair("--trace", options.trace), std::pair("--world-log", options.log)}) {
-    if (auto ready = CheckOutput(option, path, {options.plan, plan->configuration}); !ready) {
+    if (auto ready = CheckOutput(option, path, {options.plan, plan.configuration}); !ready) {
       return Error(ready.error());
     }
   }
   const auto builds = FindBuilds(options.builds);
   if (!builds) return Error(builds.error());
-  if (NeedsOtherBuild(*plan) && !builds->has_other) {
-    Say("note: without --other=BUILD, the other build is the first one");
-  }
-  plan->seed = options.seed.value_or(plan->seed);
-  for (int64_t run = 1; run <= options.runs; ++run, ++plan->seed) {
-    const auto trace = RunCluster(*plan, *builds, options.log);
-    if (!trace) return Error(trace.error());
-    if (options.runs == 1) return Show(options, *trace);
-    if (Counting(options.verdict, *trace).empty()) continue;
-    Say("found in run " + std::to_string(run) + "; --seed=" + std::to_string(plan->seed) +
-        " repeats it");
-    return Show(options, *trace);
-  }
-  Say("nothing found in " + std::to_string(options.runs) + " runs");
-  return kConforms;
+  SayNotes(*file, *builds);
+  plan.seed = options.seed.value_or(plan.seed);
+  TakeInterrupt();
+  return options.runs == 1 ? RunOnce(options, *file, *builds) : RunSeveral(options, *file, *builds);
 }
 
 }  // namespace

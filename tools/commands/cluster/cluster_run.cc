@@ -1,15 +1,19 @@
 #include "tools/commands/cluster/cluster_run.h"
 
+#include <unistd.h>
+
 #include <algorithm>
-#include <array>
+#include <cstdlib>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "conformance/cluster/cluster_judge.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/targets/memory_file.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
 #include "sim/world/cluster/orders.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/environment.h"
 #include "tools/commands/program/run_bounds.h"
@@ -39,40 +43,31 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
   return ConfigurationOf(names, plan.rings, !builds.runs_unencrypted) + plan.corosync;
 }
 
-// What the leader waited for, and what the daemons say.
-std::string WhyUnformed(const ClusterTrace& trace, const Timing& timing) {
-  constexpr size_t kMostLines = 6;
-  if (const ClusterEvent* const end = trace.First(Happening::kEnd)) {
-    std::vector<std::string> lines;
-    for (const ClusterEvent& event : trace.events) {
-      if (event.kind == Happening::kLog && event.node == end->node) lines.push_back(event.text);
-    }
-    std::string text =
-        "corosync on " + trace.NameOf(end->node) + " ended before the cluster formed; it said:";
-    for (size_t i = lines.size() - std::min(lines.size(), kMostLines); i < lines.size(); ++i) {
-      text += "\n  " + lines[i];
-    }
-    return text;
+// The tools of corosync and pacemaker are in directories that an ordinary user's PATH lacks.
+std::vector<std::string> VariablesOfNodes(const RealCorosync& corosync) {
+  const char* const given = std::getenv("PATH");
+  std::string path = given == nullptr ? "" : given;
+  for (const std::string directory :
+       {"/usr/local/sbin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"}) {
+    if ((":" + path + ":").find(":" + directory + ":") != std::string::npos) continue;
+    path += (path.empty() ? "" : ":") + directory;
   }
-  std::vector<std::string> states(trace.names.size());
-  for (const ClusterEvent& event : trace.events) {
-    if (event.node == kNoNode) continue;
-    std::string& state = states.at(static_cast<size_t>(event.node));
-    if (event.kind == Happening::kStart) state = "tells nothing of quorum";
-    if (event.kind != Happening::kQuorum) continue;
-    state = (event.number(0) != 0 ? "is quorate with " : "is not quorate with ") +
-            trace.NamesOf(static_cast<NodeSet>(event.number(1)));
-  }
-  std::string text = "the cluster has not formed after " +
-                     FormatDuration(timing.patience / kSecond * kSecond) +
-                     "; waited for all nodes\nthat start at once to be members, and quorate:";
-  for (size_t i = 0; i < states.size(); ++i) {
-    if (!states[i].empty()) text += "\n  " + trace.names[i] + " " + states[i];
-  }
-  return text;
+  std::vector<std::string> variables = ProgramEnvironment({"PATH=" + path});
+  std::erase_if(variables, [](const std::string& variable) {
+    return variable.starts_with("LD_LIBRARY_PATH=");
+  });
+  if (!corosync.libraries().empty()) variables.push_back("LD_LIBRARY_PATH=" + corosync.libraries());
+  return variables;
 }
 
-ErrorOr<WorldRun> Lead(Orders orders, const RealCorosync& corosync, bool logs) {
+// Root can, unless its user namespace has no others.
+bool CanBecomeOtherUsers() {
+  const MemoryFile file("cmapsim-owner");
+  return geteuid() == 0 && fchown(file.fd(), 1, 1) == 0;
+}
+
+ErrorOr<WorldRun> Lead(Orders orders, const RealCorosync& corosync, bool logs,
+                       std::function<bool(std::string_view)> follows) {
   const auto leader = FindPreload(kWorldFirstProcess);
   if (!leader) return Error(leader.error());
   Plan plan;
@@ -80,21 +75,17 @@ ErrorOr<WorldRun> Lead(Orders orders, const RealCorosync& corosync, bool logs) {
   auto bounds = BoundsOf({.cpu_limit = "20s"}, plan, /*real_time=*/false);
   if (!bounds) return Error(bounds.error());
   bounds->until_ns = 36'500 * kDay;  // the leader has its own bounds
-  std::vector<std::string> variables = ProgramEnvironment({});
-  std::erase_if(variables, [](const std::string& variable) {
-    return variable.starts_with("LD_LIBRARY_PATH=");
-  });
-  if (!corosync.libraries().empty()) variables.push_back("LD_LIBRARY_PATH=" + corosync.libraries());
   std::vector<std::string> arguments = EncodeOrders(std::move(orders));
   arguments.insert(arguments.begin(), kClusterLeader);
   return RunInWorld({.plan = plan,
                      .program = *leader,
                      .arguments = std::move(arguments),
-                     .variables = std::move(variables),
+                     .variables = VariablesOfNodes(corosync),
                      .bounds = *bounds,
                      .logs = logs,
                      .corosync = &corosync,
-                     .is_client = false});
+                     .is_client = false,
+                     .follows = std::move(follows)});
 }
 
 }  // namespace
@@ -132,52 +123,56 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   return builds;
 }
 
-ErrorOr<ClusterPlan> ReadClusterPlan(const std::string& path) {
-  const auto text = ReadFile(path);
-  if (!text) return Error("plan " + path + ": " + text.error());
-  return ParseClusterPlan(*text, path, [](const std::string& file) {
-    return ReadFile(file).map([](const std::string& all) { return NamesInNodelist(all); });
-  });
-}
-
 ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds) {
   return ConfigurationFor(plan, builds).map([&](const auto& text) { return RulesOf(plan, text); });
 }
 
-ErrorOr<ClusterTrace> RunCluster(const ClusterPlan& plan, const Builds& builds,
-                                 const std::string& log) {
+ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
+                               const ClusterRunOptions& options) {
   const auto configuration = ConfigurationFor(plan, builds);
   if (!configuration) return Error(configuration.error());
-  const ClusterRules rules = RulesOf(plan, *configuration);
   std::vector<std::string> own;
   std::vector<std::string> hosts;
   for (const PlannedNode& node : plan.nodes) {
     own.push_back(node.corosync);
     if (!node.member) hosts.push_back(node.name);
   }
-  const auto world = Lead(
-      {.plan = plan,
-       .timing = rules.timing,
-       .daemons = {builds.first.daemon(), builds.other.daemon()},
-       .libraries = {builds.first.libraries(), builds.other.libraries()}},
-      builds.first.ForLeader(*configuration + std::string(kLogging), own, hosts), !log.empty());
-  if (!world) return Error(world.error());
-  if (!log.empty()) {
-    if (auto written = WriteOutput(log, world->log); !written) return Error(written.error());
+  const RealCorosync corosync =
+      builds.first.ForLeader(*configuration + std::string(kLogging), own, hosts);
+  ClusterCase judged = {plan, RulesOf(plan, *configuration), options.source};
+  for (size_t i = 0; i < own.size(); ++i) judged.files.push_back(corosync.FileOf(i));
+  if (!plan.configuration.empty()) {
+    judged.own_lines = static_cast<int>(std::ranges::count(*configuration, '\n') -
+                                        std::ranges::count(plan.corosync, '\n'));
   }
-  const std::string& ending = world->run.ending;
-  if (ending == "limit real-time") return Error("the run takes more than ten minutes of real time");
-  ClusterTrace trace = ReadEvents(plan, world->run.trace);
-  const auto ends = [&](Happening kind) { return trace.First(kind) != nullptr; };
-  using enum Happening;
-  if (ending == "exit 0" &&
-      std::ranges::none_of(std::array{kUnformed, kCalm, kRestless, kUnjudged, kStorm}, ends)) {
-    return Error(
-        "the run has more events than a trace holds; expected a shorter plan, or less talk");
+  ClusterJudge judge(judged);
+  size_t read = 0;
+  const auto follow = [&](std::string_view events) {
+    const std::string_view lines = events.substr(0, events.rfind('\n') + 1);
+    judge.Read(lines.substr(std::exchange(read, lines.size())));
+    if (options.follows) options.follows(judge.trace());
+    return !judge.trouble() && !Interrupted();
+  };
+  const auto world = Lead({.plan = plan,
+                           .timing = judged.rules.timing,
+                           .daemons = {builds.first.daemon(), builds.other.daemon()},
+                           .libraries = {builds.first.libraries(), builds.other.libraries()},
+                           .simulates_users = !CanBecomeOtherUsers()},
+                          corosync, !options.log.empty(), follow);
+  if (Interrupted()) judge.GiveUp("interrupted");
+  if (!world && !judge.trouble()) return Error(world.error());
+  if (world && !options.log.empty()) {
+    if (auto written = WriteOutput(options.log, world->log); !written)
+      return Error(written.error());
   }
-  JudgeCluster(plan, rules, ending, trace);
-  if (ends(kUnformed) && trace.findings().empty()) return Error(WhyUnformed(trace, rules.timing));
-  return trace;
+  if (world) follow(world->run.trace);
+  const std::string ending = world ? world->run.ending : "";
+  if (ending == "limit real-time") judge.GiveUp("the run takes more than ten minutes of real time");
+  judge.Finish(ending);
+  if (options.follows) options.follows(judge.trace());
+  ClusterRun run = {judge.trace(), judge.trouble()};
+  std::ranges::stable_sort(run.trace.events, {}, &ClusterEvent::at);
+  return run;
 }
 
 }  // namespace cmapsim::tools

@@ -1,14 +1,16 @@
 // One run of a cluster's plan: in a world, and judged.
 //
 //   const auto builds = FindBuilds({});                  // the machine's corosync
-//   const auto plan = ReadClusterPlan("a.yaml");
-//   RunCluster(*plan, *builds)->findings();
+//   RunCluster(plan, *builds)->trace.findings();
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/settings.h"
+#include "conformance/cluster/verdicts.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/world/real_corosync.h"
@@ -33,11 +35,22 @@ struct Builds {
 };
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
 
-[[nodiscard]] ErrorOr<ClusterPlan> ReadClusterPlan(const std::string& path);
 [[nodiscard]] ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds);
 
-// Fails if the cluster does not form, and says what was waited for. `log`: a path for the world's.
-[[nodiscard]] ErrorOr<ClusterTrace> RunCluster(const ClusterPlan& plan, const Builds& builds,
-                                               const std::string& log = {});
+struct ClusterRunOptions {
+  PlanSource source = {};
+  std::string log = {};  // a path for the world's
+  // Gets the trace whenever it may have grown. Its verdicts are not yet in the order of time.
+  std::function<void(const ClusterTrace&)> follows = {};
+};
+
+struct ClusterRun {
+  ClusterTrace trace;
+  std::optional<ClusterTrouble> trouble;
+};
+
+// After Ctrl-C, the run has what is known.
+[[nodiscard]] ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
+                                             const ClusterRunOptions& options = {});
 
 }  // namespace cmapsim::tools

@@ -30,10 +30,8 @@
 namespace cmapsim::inline tools {
 namespace {
 
-// A trace, or why there is none.
-std::string ResultOfRun(const ClusterPlan& plan, const Builds& builds) {
-  const auto trace = RunCluster(plan, builds);
-  return trace ? FormatClusterTrace(*trace) : trace.error();
+bool IsAboutEnd(const std::string& unjudged) {
+  return unjudged.starts_with(kEndOfRun) || unjudged.starts_with(kRestOfRun);
 }
 
 class Searcher {
@@ -45,6 +43,7 @@ class Searcher {
     if (auto ready = Prepare(); !ready) return Error(ready.error());
     TakeInterrupt();
     if (auto done = RunAll(); !done) results_.trouble = done.error();
+    if (missed_ > 0 && missed_ == results_.runs) results_.trouble = "in each run, " + last_missed_;
     if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
     if (Interrupted()) results_.trouble = "interrupted";
     for (auto& [id, found] : found_) {
@@ -58,6 +57,16 @@ class Searcher {
   struct Found : ClusterCause {
     ClusterPlan smallest;  // of the runs that have shown it
   };
+
+  // A trace, or why there is none.
+  [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan) const {
+    const auto run = RunCluster(plan, builds_, {search_.source});
+    if (!run) return run.error() + "\n";
+    if (run->trouble && Counting(options_.verdict, run->trace).empty()) {
+      return run->trouble->line + "\n" + run->trouble->details;
+    }
+    return FormatClusterTrace(run->trace);
+  }
 
   ErrorOr<void> Prepare() {
     if (!options_.shard.empty()) {
@@ -94,12 +103,12 @@ class Searcher {
     const bool endless = !options_.duration.empty() && !search_.runs_option.empty();
     progress_.Begin("clusters");
     auto done = InProcesses(
-        count, options_.jobs, [&](int64_t i) { return ResultOfRun(PlanOf(i), builds_); },
+        count, options_.jobs, [&](int64_t i) { return ResultOfRun(PlanOf(i)); },
         [&](int64_t i, const std::string& result) {
           const bool goes_on = Take(i, result);
           last_ = i * shards_ + shard_;
           progress_.Update(i + 1, endless ? i + 1 : count);
-          if (std::chrono::steady_clock::now() < deadline_) return goes_on && !Interrupted();
+          if (std::chrono::steady_clock::now() < deadline_) return goes_on;
           if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
           return false;
         });
@@ -111,13 +120,21 @@ class Searcher {
   bool Take(int64_t index, const std::string& result) {
     const auto trace = ParseClusterTrace(result);
     if (!trace) {
-      progress_.Say(Fitted("run " + std::to_string(index + 1) + ": " + result));
-      results_.trouble = std::to_string(++unjudged_) + " more could not be judged";
+      progress_.Say("run " + std::to_string(index + 1) + ": " +
+                    result.substr(0, result.size() - 1));
+      results_.trouble = std::to_string(++unjudged_) +
+                         " more could not be judged: " + result.substr(0, result.find('\n'));
       // A build or a plan that never works.
       constexpr int64_t kEnough = 3;
       return results_.runs > 0 || unjudged_ < kEnough;
     }
     ++results_.runs;
+    const std::vector<std::string> left_out = trace->unjudged();
+    results_.partial += std::ranges::any_of(left_out, &IsAboutEnd) ? 1 : 0;
+    if (MissesWhatWasAsked(options_.verdict, *trace)) {
+      ++missed_;
+      last_missed_ = left_out.back();
+    }
     std::set<std::string_view> clauses;
     const std::vector<ClusterFinding> findings = Counting(options_.verdict, *trace);
     for (const ClusterFinding& finding : findings) {
@@ -146,7 +163,7 @@ class Searcher {
     const auto shrink = [&](int64_t i) {
       const Found& found = *all[static_cast<size_t>(i)];
       const ClusterPlan plan = ShrinkFor(found.id, found.smallest, builds_, options_.shrink_runs);
-      return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan, builds_);
+      return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
     };
     auto done = InProcesses(std::ssize(all), options_.jobs, shrink,
                             [&](int64_t i, const std::string& both) {
@@ -154,7 +171,7 @@ class Searcher {
                               cause.plan = both.substr(0, both.find('\0'));
                               cause.trace = both.substr(cause.plan.size() + 1);
                               progress_.Update(i + 1, std::ssize(all));
-                              return !Interrupted();
+                              return true;
                             });
     progress_.End();
     return done;
@@ -162,8 +179,14 @@ class Searcher {
 
   ErrorOr<void> Write(ClusterCause& cause) {
     const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
+    bool is_its = false;  // the event is the finding, or of its report
     for (const ClusterEvent& event : trace.events) {
-      if (event.kind != Happening::kFinding || !event.text.starts_with(cause.id + " ")) continue;
+      if (event.kind == Happening::kReport) {
+        if (is_its) cause.report.push_back(event.text);
+        continue;
+      }
+      is_its = event.kind == Happening::kFinding && event.text.starts_with(cause.id + " ");
+      if (!is_its) continue;
       cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
                      event.text.substr(cause.id.size() + 1);
     }
@@ -196,9 +219,8 @@ class Searcher {
     if (!options_.shard.empty()) results_.command += " --shard=" + options_.shard;
     const std::string& glob = options_.verdict.clause;
     if (glob != "*") results_.command += " --clause=" + ShellWord(glob);
-    for (const std::string_view clause : kClusterClauses) {
-      if (MatchesId(std::string(ClauseOfId(glob)), clause)) results_.clauses.emplace_back(clause);
-    }
+    for (const ClusterClause& clause : ClausesMatching(glob))
+      results_.clauses.emplace_back(clause.id);
     results_.status = !found_.empty() ? kFinding : results_.trouble.empty() ? kConforms : kTrouble;
     if (Interrupted()) results_.status = kInterruptedStatus;
   }
@@ -206,8 +228,10 @@ class Searcher {
   ErrorOr<int> Tell() {
     Describe();
     const std::string json = FormatClusterJson(results_);
-    const std::string text =
-        options_.format == "json" ? json : Fitted(FormatClusterResults(results_));
+    const std::string text = options_.format == "json"
+                                 ? json
+                                 : WrapLines(FormatClusterResults(results_),
+                                             options_.output.empty() ? OutputWidth() : 0);
     if (auto written = WriteOutput(options_.output, text); !written) return Error(written.error());
     if (options_.baseline.empty() || Interrupted()) return results_.status;
     const auto now = ReadResults(json, "this check");
@@ -229,6 +253,8 @@ class Searcher {
   Progress progress_{stderr};
   std::map<std::string, Found> found_;
   int64_t unjudged_ = 0;
+  int64_t missed_ = 0;  // runs that left out what was asked
+  std::string last_missed_;
   int64_t last_ = 0;  // the number of the last run among those of all shards
   ClusterResults results_;
 };
@@ -257,6 +283,17 @@ std::vector<ClusterFinding> Counting(const VerdictOptions& options, const Cluste
   std::vector<ClusterFinding> findings = trace.findings();
   std::erase_if(findings, [&](const auto& one) { return !MatchesId(options.clause, one.id); });
   return findings;
+}
+
+bool MissesWhatWasAsked(const VerdictOptions& options, const ClusterTrace& trace) {
+  const std::vector<ClusterClause> asked = ClausesMatching(options.clause);
+  const bool asks_commands = std::ranges::count(asked, "command.expected", &ClusterClause::id) != 0;
+  const bool asks_only_end =
+      std::ranges::count(asked, JudgedWhen::kAlways, &ClusterClause::when) == 0;
+  return std::ranges::any_of(trace.unjudged(), [&](const std::string& unjudged) {
+    if (unjudged.starts_with(kRestOfRun)) return true;
+    return unjudged.starts_with(kEndOfRun) ? asks_only_end : asks_commands;
+  });
 }
 
 int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status) {
@@ -293,8 +330,9 @@ ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Buil
                       int runs) {
   return ShrinkClusterPlan(plan, runs, [&](const ClusterPlan& smaller) {
     if (Interrupted()) return false;
-    const auto trace = RunCluster(smaller, builds);
-    return trace && std::ranges::count(trace->findings(), id, &ClusterFinding::id) > 0;
+    const auto run = RunCluster(smaller, builds);
+    return run && !Interrupted() &&
+           std::ranges::count(run->trace.findings(), id, &ClusterFinding::id) > 0;
   });
 }
 

@@ -22,6 +22,8 @@ void AddVerdictOptions(CommandLine& line, VerdictOptions& options);
 [[nodiscard]] ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options);
 [[nodiscard]] std::vector<ClusterFinding> Counting(const VerdictOptions& options,
                                                    const ClusterTrace& trace);
+// Whether the run left out a command's expectation, the oracles, or all clauses that count.
+[[nodiscard]] bool MissesWhatWasAsked(const VerdictOptions& options, const ClusterTrace& trace);
 // The exit status of a command that would otherwise have this one. Says why it failed.
 [[nodiscard]] int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status);
 
@@ -44,6 +46,7 @@ struct ClusterSearch {
   std::string runs_option = {};  // the option that gets the number of runs; empty: none
   uint64_t seed = 1;
   int64_t runs = 0;
+  PlanSource source = {};  // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
 };
 

@@ -13,7 +13,7 @@
 
 namespace cmapsim::inline tools {
 
-// The caller must have no threads, and no other children.
+// The caller must have no threads, and no other children. After Ctrl-C it returns at once.
 [[nodiscard]] ErrorOr<void> InProcesses(
     int64_t count, int jobs, const std::function<std::string(int64_t)>& work,
     const std::function<bool(int64_t, const std::string&)>& take);

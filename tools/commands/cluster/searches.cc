@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <cstdio>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,11 +12,15 @@
 
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/variations.h"
+#include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/random.h"
+#include "sim/core/sha256.h"
 #include "tools/commands/cluster/cluster_search.h"
+#include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
+#include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim::inline tools {
@@ -36,18 +42,52 @@ ClusterPlan NthDrawn(uint64_t seed, int64_t run, const DrawOptions& options) {
   return DrawClusterPlan(Random(Random(seed).Next() + static_cast<uint64_t>(run)).Next(), options);
 }
 
+ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchLine& line, const Builds& builds) {
+  auto file = ReadClusterPlan(line.plan);
+  if (file) SayNotes(*file, builds);
+  return file;
+}
+
+// The plan as a word of the command that repeats the search. A pipe cannot be read again, so its
+// plan is kept beside the findings.
+ErrorOr<std::string> WordForPlan(const SearchLine& line, const ClusterPlan& plan) {
+  std::error_code error;
+  const auto status = std::filesystem::status(line.plan, error);
+  const bool is_stream = line.plan == "-" || line.plan.starts_with("/dev/fd/") ||
+                         line.plan == "/dev/stdin" || std::filesystem::is_other(status);
+  if (!is_stream) return AbsoluteWord(line.plan);
+  const std::string text = FormatClusterPlan(plan);
+  const std::string path = line.common.folder + "/plan-" + Sha256Hex(text).substr(0, 8) + ".yaml";
+  return WriteFindingFile(path, text).map([&] { return AbsoluteWord(path); });
+}
+
+// The run of the plan as it is. It fails if it has nothing to tell but a trouble.
+ErrorOr<ClusterTrace> FirstRun(const SearchLine& line, const ClusterPlanFile& file,
+                               const Builds& builds) {
+  auto run = RunCluster(file.plan, builds, {file.source});
+  if (!run) return Error(run.error());
+  if (!run->trouble || !Counting(line.common.verdict, run->trace).empty()) return run->trace;
+  if (!run->trouble->details.empty())
+    std::fputs(("cmapsim: " + run->trouble->details).c_str(), stderr);
+  return Error("not judged: " + run->trouble->line);
+}
+
 ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
   const uint64_t seed = line.seed.value_or(1);
   DrawOptions draw = {.has_udpu = builds.has_udpu, .has_other = builds.has_other};
   std::string words = "fuzz --cluster --seed=" + std::to_string(seed);
+  PlanSource source;
   if (!line.plan.empty()) {
-    const auto plan = ReadClusterPlan(line.plan);
-    if (!plan) return Error(plan.error());
-    const auto rules = RulesOfPlan(*plan, builds);
+    const auto file = ReadWithNotes(line, builds);
+    if (!file) return Error(file.error());
+    const auto rules = RulesOfPlan(file->plan, builds);
     if (!rules) return Error(rules.error());
-    draw.base = *plan;
+    const auto word = WordForPlan(line, file->plan);
+    if (!word) return Error(word.error());
+    draw.base = file->plan;
     draw.timing = rules->timing;
-    words += " " + AbsoluteWord(line.plan);
+    source = file->source;
+    words += " " + *word;
   }
   if (line.runs == 0 && line.common.duration.empty()) line.common.duration = "1m";
   return SearchClusters(line.common, builds,
@@ -55,23 +95,28 @@ ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
                          .runs_option = "--runs",
                          .seed = seed,
                          .runs = line.runs == 0 ? kMostRuns : line.runs,
+                         .source = source,
                          .plan_of = [&](int64_t run) { return NthDrawn(seed, run, draw); }});
 }
 
 ErrorOr<int> SweepCluster(SearchLine& line, const Builds& builds) {
-  const auto plan = ReadClusterPlan(line.plan);
-  if (!plan) return Error(plan.error());
-  const auto baseline = RunCluster(*plan, builds);
+  const auto file = ReadWithNotes(line, builds);
+  if (!file) return Error(file.error());
+  const ClusterPlan& plan = file->plan;
+  const auto baseline = FirstRun(line, *file, builds);
   if (!baseline) return Error(baseline.error());
-  std::vector<ClusterPlan> plans = SweptPlans(*plan, *baseline);
+  std::vector<ClusterPlan> plans = SweptPlans(plan, *baseline);
   if (plans.empty()) {
     return Error(line.plan + ": the membership never changes; expected a step such as cut or kill");
   }
-  plans.insert(plans.begin(), *plan);
+  plans.insert(plans.begin(), plan);
+  const auto word = WordForPlan(line, plan);
+  if (!word) return Error(word.error());
   return SearchClusters(line.common, builds,
-                        {.words = "sweep --cluster " + AbsoluteWord(line.plan),
-                         .seed = plan->seed,
+                        {.words = "sweep --cluster " + *word,
+                         .seed = plan.seed,
                          .runs = std::ssize(plans),
+                         .source = file->source,
                          .plan_of = [&](int64_t run) { return plans[static_cast<size_t>(run)]; }});
 }
 
@@ -97,20 +142,21 @@ ErrorOr<int> CheckClusters(SearchLine& line, const Builds& builds) {
 }
 
 ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {
-  const auto plan = ReadClusterPlan(line.plan);
-  if (!plan) return Error(plan.error());
+  const auto file = ReadWithNotes(line, builds);
+  if (!file) return Error(file.error());
   if (auto ready = CheckOutput("--output", line.common.output, {line.plan}); !ready) {
     return Error(ready.error());
   }
-  const auto trace = RunCluster(*plan, builds);
+  const auto trace = FirstRun(line, *file, builds);
   if (!trace) return Error(trace.error());
   const std::vector<ClusterFinding> findings = Counting(line.common.verdict, *trace);
   if (findings.empty()) return Error(line.plan + ": shows no finding; there is nothing to shrink");
   const std::string& id = findings.front().id;
-  const ClusterPlan small = ShrinkFor(id, *plan, builds, static_cast<int>(line.runs));
+  TakeInterrupt();
+  const ClusterPlan small = ShrinkFor(id, file->plan, builds, static_cast<int>(line.runs));
   const auto written = WriteOutput(line.common.output, "# " + id + "\n" + FormatClusterPlan(small));
   if (!written) return Error(written.error());
-  return kConforms;
+  return Interrupted() ? kInterruptedStatus : kConforms;
 }
 
 void AddRuns(CommandLine& command, const std::string& name, SearchLine& line,
@@ -182,6 +228,17 @@ constexpr ClusterCommand kClusterCommands[] = {
      &AddClusterShrink, &ShrinkCluster}};
 
 }  // namespace
+
+void MentionClusters(CommandLine& command) {
+  const auto* const found =
+      std::ranges::find(kClusterCommands, command.name(), &ClusterCommand::name);
+  if (found == std::end(kClusterCommands)) return;
+  // AddForClusters takes each line that has the flag.
+  static bool unused = false;
+  command.AddFlag("--cluster", unused,
+                  std::string(found->description) + "; `cmapsim help " + command.name() +
+                      " --cluster` has the options for that");
+}
 
 std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> words,
                                       const std::string& findings_folder) {

@@ -198,13 +198,13 @@ RealCorosync RealCorosync::ForLeader(const std::string& configuration, std::vect
   RealCorosync led = *this;
   led.configuration_ = configuration + OwnSections();
   led.nodes_ = NodesOf(configuration);
+  led.nodes_.resize(own.size() - hosts.size());  // a later nodelist changes the nodes of the first
   for (const std::string& host : hosts) {
     constexpr size_t kFirstHost = 200;  // of its address
     Node& node = led.nodes_.emplace_back();
     Put(host, node.name);
     AddAddress(node, host, 0, kFirstHost + led.nodes_.size());
   }
-  led.nodes_.resize(own.size());
   for (Node& node : led.nodes_) node.later = true;
   led.own_ = std::move(own);
   return led;
@@ -223,8 +223,7 @@ ErrorOr<void> RealCorosync::PutInto(World& world, const std::string& folder) con
     const std::string etc = folder + "/" + std::to_string(i) + "/etc/corosync/";
     std::error_code error;
     std::filesystem::create_directories(etc, error);
-    if (auto written = Write(etc + "corosync.conf", configuration_ + own_[i]); !written)
-      return written;
+    if (auto written = Write(etc + "corosync.conf", FileOf(i)); !written) return written;
     if (auto written = Write(etc + "authkey", key); !written) return written;
   }
   return {};

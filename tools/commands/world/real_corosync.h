@@ -49,6 +49,8 @@ class RealCorosync {
   // Why it cannot carry out this plan. `file` is the plan's, for the message. From now on its
   // clients have the plan's transport.
   [[nodiscard]] ErrorOr<void> TakePlan(const Plan& plan, const std::string& file);
+  // The corosync.conf with which a node begins.
+  [[nodiscard]] std::string FileOf(size_t node) const { return configuration_ + own_.at(node); }
   [[nodiscard]] const std::string& daemon() const { return daemon_; }
   // The folder of its own libraries. Empty: the machine's.
   [[nodiscard]] const std::string& libraries() const { return libraries_; }

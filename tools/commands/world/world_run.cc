@@ -195,6 +195,7 @@ ErrorOr<std::optional<WorldRun>> Worlds::Await(const WorldStart& start) {
     lives_ = !isolation_->Ended(end, tells ? 0 : kLookMs);
     late = late ||
            (start.bounds.real_limit_ns != 0 && RealNow() - begin_ns > start.bounds.real_limit_ns);
+    late = late || (start.follows && !start.follows(TraceOf(world)));
     if (lives_ && (late || world.end.load() != WorldEnd::kNone)) isolation_->Kill();
   }
   if (!lives_) snapshot_.reset();

@@ -7,6 +7,7 @@
 // /dev/shm are removed.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -44,6 +45,8 @@ struct WorldStart {
   bool own_input = false;                  // the plan's `input` steps are the standard input
   bool dump_keys = false;                  // ProgramRun has the service's keys at the end
   bool real_time = false;                  // virtual time passes no faster than real time
+  // Gets the trace so far, many times a second. If it returns false, the run is stopped.
+  std::function<bool(std::string_view)> follows = {};
   // For searches.
   bool takes_notes = false;   // and saves the machine's files before the program changes them
   bool runs_alone = true;     // false: the run fails before the program changes such a file

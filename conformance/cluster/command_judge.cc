@@ -1,0 +1,284 @@
+#include <fmt/format.h>
+#include <signal.h>
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "conformance/cluster/daemon_log.h"
+#include "conformance/cluster/sanitizer_lines.h"
+#include "conformance/cluster/verdicts.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+#include "sim/plan/host_calls.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+// The first word that names a program, without its directory.
+std::string ProgramIn(std::string_view command) {
+  while (!command.empty()) {
+    const std::string_view word = TakeTo(command, " \t\n;&|()");
+    if (word.empty() || word == "exec" || word.find('=') != word.npos) continue;
+    return std::string(word.substr(word.rfind('/') + 1));
+  }
+  return "sh";
+}
+
+// What the shell could not execute, if the line is "sh: 1: NAME: not found" or the like.
+std::string MissingProgramIn(std::string_view line) {
+  if (!line.starts_with("sh: ") || HasAnyOf(line, {": cannot ", ": can't "})) return {};
+  for (const std::string_view end : {": not found", ": command not found", ": Permission denied"}) {
+    if (!line.ends_with(end)) continue;
+    line.remove_suffix(end.size());
+    return std::string(line.substr(line.rfind(' ') + 1));
+  }
+  return {};
+}
+
+// Debian's package of a program that clusters often run. Empty: it is none of these.
+std::string_view PackageOf(std::string_view program) {
+  constexpr std::pair<std::string_view, std::string_view> kPackages[] = {
+      {"pacemakerd", "pacemaker"},
+      {"cibadmin", "pacemaker-cli-utils"},
+      {"stonith_admin", "pacemaker-cli-utils"},
+      {"attrd_updater", "pacemaker-cli-utils"},
+      {"crmadmin", "pacemaker-cli-utils"},
+      {"crm_attribute", "pacemaker-cli-utils"},
+      {"crm_mon", "pacemaker-cli-utils"},
+      {"crm_node", "pacemaker-cli-utils"},
+      {"crm_resource", "pacemaker-cli-utils"},
+      {"crm", "crmsh"},
+      {"pcs", "pcs"},
+      {"sbd", "sbd"},
+      {"corosync-qdevice", "corosync-qdevice"},
+      {"corosync-qdevice-tool", "corosync-qdevice"},
+      {"corosync-qnetd", "corosync-qnetd"},
+      {"corosync-qnetd-tool", "corosync-qnetd"},
+      {"corosync-notifyd", "corosync-notifyd"},
+      {"corosync-cfgtool", "corosync"},
+      {"corosync-cmapctl", "corosync"},
+      {"corosync-cpgtool", "corosync"},
+      {"corosync-quorumtool", "corosync"}};
+  for (const auto& [name, package] : kPackages) {
+    if (name == program) return package;
+  }
+  return {};
+}
+
+class CommandJudge : public EventJudge {
+ public:
+  CommandJudge(const ClusterCase& judged, Verdicts& verdicts)
+      : plan_(judged.plan), verdicts_(verdicts) {}
+
+  void Take(const ClusterEvent& event) override {
+    JudgeErrors(event.at - kLogDelay);
+    switch (event.kind) {
+      case Happening::kStep:
+        return OnStep(static_cast<size_t>(event.number(0)));
+      case Happening::kRuns:
+        return Begin(KeyOf(event));
+      case Happening::kOutput:
+        return OnOutput(event, commands_[KeyOf(event)]);
+      case Happening::kStatus:
+        return OnStatus(event, commands_[KeyOf(event)]);
+      case Happening::kCrash:
+        return OnCrash(event, commands_[KeyOf(event)]);
+      case Happening::kSignal:
+        commands_[KeyOf(event)].signals.insert(static_cast<int>(event.number(2)));
+        return;
+      case Happening::kKill:
+        return OnKill(event);
+      case Happening::kLog:
+        if (TellsShutdown(event.text)) LoseDaemon(event.node, /*unnoticed=*/true);
+        return;
+      case Happening::kStop:
+      case Happening::kEnd:
+        return LoseDaemon(event.node, event.kind == Happening::kEnd);
+      default:
+        return;
+    }
+  }
+
+  void Finish(Nanos now, bool whole) override {
+    JudgeErrors(now);
+    for (auto& [key, command] : commands_) {
+      Report(key, command.sanitizer.Finish(), command);
+      if (!whole || command.running == 0 || !HasExpectation(key)) continue;
+      verdicts_.Find({now, key.node}, "command.expected/ends",
+                     Quoted(TextOf(key)) + " does not end");
+    }
+    if (whole && !plan_.oracles.empty() && !has_oracles_) {
+      verdicts_.LeaveOut({now}, "what the oracles say",
+                         "they run beside each corosync of a cluster that has come back");
+    }
+  }
+
+ private:
+  struct Key {
+    int node;
+    Source source;
+    size_t index;
+
+    auto operator<=>(const Key&) const = default;
+  };
+  struct Command {
+    int running = 0;       // a program may still run when its corosync starts again
+    bool excused = false;  // its corosync has gone, or it found itself running already
+    bool blamed = false;   // for a crash or a sanitizer's report
+    std::set<int> signals = {};
+    std::string output = {};
+    std::string missing = {};  // a program that the shell could not execute
+    SanitizerLines sanitizer = {};
+  };
+
+  static Key KeyOf(const ClusterEvent& event) {
+    return {event.node, static_cast<Source>(event.number(0)), static_cast<size_t>(event.number(1))};
+  }
+  [[nodiscard]] std::string TextOf(const Key& key) const {
+    if (key.source == Source::kProgram) return plan_.ProgramsOf(key.node).at(key.index);
+    return key.source == Source::kOracle ? plan_.oracles.at(key.index)
+                                         : plan_.steps.at(key.index).text;
+  }
+  // With `prints` and `status`.
+  [[nodiscard]] ClusterStep WantedOf(const Key& key) const {
+    if (key.source == Source::kStep) return plan_.steps.at(key.index);
+    return {.status = key.source == Source::kOracle ? 0 : -1};
+  }
+  [[nodiscard]] bool HasExpectation(const Key& key) const {
+    const ClusterStep wanted = WantedOf(key);
+    return !wanted.prints.empty() || wanted.status >= 0;
+  }
+
+  void OnStep(size_t index) {
+    const ClusterStep& step = plan_.steps.at(index);
+    for (int i = 0; i < plan_.size() && step.verb == Verb::kRun; ++i) {
+      if (step.is_on(i)) Begin({i, Source::kStep, index});
+    }
+  }
+
+  void Begin(const Key& key) {
+    Command& command = commands_[key];
+    command = {.running = command.running + 1, .excused = command.running > 0};
+    has_oracles_ = has_oracles_ || key.source == Source::kOracle;
+  }
+
+  // `unnoticed`: programs may have noticed it before the leader did.
+  void LoseDaemon(int node, bool unnoticed) {
+    for (auto& [key, command] : commands_) command.excused = command.excused || key.node == node;
+    if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });
+  }
+
+  void OnKill(const ClusterEvent& event) {
+    for (auto& [key, command] : commands_) {
+      if (key.node != event.node) continue;
+      Report(key, command.sanitizer.Finish(), command);
+      command.excused = true;
+      if (std::exchange(command.running, 0) == 0 || !HasExpectation(key)) continue;
+      verdicts_.LeaveOut(event, Quoted(TextOf(key)), "its node is killed before it ends");
+    }
+  }
+
+  void OnOutput(const ClusterEvent& event, Command& command) {
+    const Key key = KeyOf(event);
+    Report(key, command.sanitizer.Take(event), command);
+    const std::string missing = MissingProgramIn(event.text);
+    // In a pipe or in the background, the status does not show it. `||` is a plan for that case.
+    if (!missing.empty()) {
+      command.missing = missing;
+      if (!HasAnyOf(TextOf(key), {"||"}) && !ExpectsMissing(key)) {
+        GiveUp(key, missing, event.text.ends_with("found"));
+      }
+    }
+    if (!WantedOf(key).prints.empty()) command.output += event.text + "\n";
+  }
+
+  [[nodiscard]] bool ExpectsMissing(const Key& key) const {
+    const int status = WantedOf(key).status;
+    return status == kCannotStart || status == kNotFound;
+  }
+
+  void GiveUp(const Key& key, const std::string& program, bool not_found) {
+    const std::string_view package = PackageOf(program);
+    verdicts_.GiveUp({fmt::format(
+        "{} {} on {}{}", Quoted(program), not_found ? "is not found" : "cannot start",
+        plan_.nodes.at(static_cast<size_t>(key.node)).name,
+        not_found && !package.empty() ? fmt::format("; install the package {}", package) : "")});
+  }
+
+  void Report(const Key& key, const std::optional<SanitizerFinding>& report, Command& command) {
+    if (!report) return;
+    command.blamed = true;
+    verdicts_.Find(report->begin, "program.sanitizer/" + report->kind,
+                   Quoted(TextOf(key)) + ": " + report->summary);
+  }
+
+  void OnCrash(const ClusterEvent& event, Command& command) {
+    const Key key = KeyOf(event);
+    const auto signal = static_cast<int>(event.number(2));
+    if (WantedOf(key).status == kBySignal + signal) return;
+    command.blamed = true;
+    verdicts_.Find(event, "program.crash/" + WordForId(event.text),
+                   fmt::format("{} crashes with {}, in {}", event.text, SignalName(signal),
+                               Quoted(TextOf(key))));
+  }
+
+  void OnStatus(const ClusterEvent& event, Command& command) {
+    const Key key = KeyOf(event);
+    const auto status = static_cast<int>(event.number(2));
+    Report(key, command.sanitizer.Finish(), command);
+    if (command.running == 0) return;
+    --command.running;
+    if ((status == kCannotStart || status == kNotFound) && !ExpectsMissing(key)) {
+      return GiveUp(key, command.missing.empty() ? TextOf(key) : command.missing,
+                    status == kNotFound && !command.missing.empty());
+    }
+    if (key.source != Source::kProgram) return JudgeExpected(event, command);
+    const bool told = std::ranges::any_of(command.signals, [&](int signal) {
+      return signal == SIGTERM || signal == SIGINT || signal == SIGQUIT || signal == SIGKILL ||
+             status == kBySignal + signal;
+    });
+    if (status != 0 && !command.excused && !command.blamed && !told) errors_.push_back(event);
+  }
+
+  void JudgeExpected(const ClusterEvent& event, const Command& command) {
+    const Key key = KeyOf(event);
+    const ClusterStep wanted = WantedOf(key);
+    const std::string text = Quoted(TextOf(key));
+    const std::string id =
+        key.source == Source::kStep ? "command.expected/step" : "command.expected/oracle";
+    if (command.output.find(wanted.prints) == std::string::npos) {
+      verdicts_.Find(event, id, text + " does not print " + Quoted(wanted.prints));
+    } else if (wanted.status >= 0 && event.number(2) != wanted.status) {
+      verdicts_.Find(
+          event, id,
+          fmt::format("{} ends with status {}, not {}", text, event.number(2), wanted.status));
+    }
+  }
+
+  void JudgeErrors(Nanos until) {
+    for (; !errors_.empty() && errors_.front().at <= until; errors_.pop_front()) {
+      const ClusterEvent& event = errors_.front();
+      const std::string text = TextOf(KeyOf(event));
+      verdicts_.Find(event, "program.exit/" + WordForId(ProgramIn(text)),
+                     fmt::format("{} ends with status {}", Quoted(text), event.number(2)));
+    }
+  }
+
+  const ClusterPlan& plan_;
+  Verdicts& verdicts_;
+  std::map<Key, Command> commands_;
+  std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay
+  bool has_oracles_ = false;         // one has begun
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeCommandJudge(const ClusterCase& judged, Verdicts& verdicts) {
+  return std::make_unique<CommandJudge>(judged, verdicts);
+}
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,241 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "conformance/cluster/verdicts.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+struct NodeState {
+  bool runs = false;
+  bool stops = false;
+  NodeSet reach = 0;
+  Nanos held_until = 0;
+  Phase phase = Phase::kNone;
+  Nanos phase_at = 0;
+  // What it tells its clients. 0: nothing is known.
+  NodeSet members = 0;
+  bool quorate = false;
+  Nanos since = 0;
+  std::optional<NodeSet> cmap = {};
+};
+
+class MembersJudge : public EventJudge {
+ public:
+  MembersJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
+      : plan_(judged.plan), rules_(judged.rules), trace_(trace), verdicts_(verdicts) {}
+
+  void Take(const ClusterEvent& event) override {
+    LookForSplit(event.at);
+    if (event.node == kNoNode) {
+      OfCluster(event);
+    } else {
+      OfNode(event, At(event.node));
+    }
+    if (event.kind == Happening::kQuorum) LookForSplit(event.at);
+  }
+  void Finish(Nanos /*now*/, bool /*whole*/) override {}
+
+ private:
+  NodeState& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
+  [[nodiscard]] NodeSet Running() const {
+    NodeSet running = 0;
+    for (int i = 0; i < plan_.size(); ++i) {
+      running |= nodes_[static_cast<size_t>(i)].runs ? Only(i) : 0;
+    }
+    return running;
+  }
+  [[nodiscard]] std::string WithOptions(const std::string& clause) const {
+    return rules_.options.empty() ? clause : clause + "/" + rules_.options;
+  }
+
+  // A node that was cut off or stood still needs time to notice it. So a part counts when it is
+  // just what its node reaches, or when it has lasted longer than noticing takes.
+  void LookForSplit(Nanos now) {
+    const NodeSet running = Running();
+    for (int i = 0; i < plan_.size(); ++i) {
+      for (int j = i + 1; j < plan_.size(); ++j) {
+        const NodeState& one = At(i);
+        const NodeState& other = At(j);
+        if (!one.quorate || !other.quorate || (one.members & other.members) != 0) continue;
+        const Nanos begin = std::max({one.since, other.since, one.held_until, other.held_until});
+        const bool real =
+            one.members == (one.reach & running) && other.members == (other.reach & running);
+        if (now < begin + (real ? 0 : 2 * rules_.timing.detect)) continue;
+        const std::string text = "two parts are quorate: " + trace_.NamesOf(one.members) + " | " +
+                                 trace_.NamesOf(other.members);
+        if (rules_.may_split.empty()) {
+          verdicts_.Find({now}, WithOptions("quorum.split"), text, one.members | other.members);
+        } else {
+          verdicts_.Remark({now}, text + "; " + rules_.may_split);
+        }
+      }
+    }
+  }
+
+  void OfCluster(const ClusterEvent& event) {
+    switch (event.kind) {
+      case Happening::kUnformed:
+        return TellUnformed();
+      case Happening::kLook:
+        for (NodeState& node : nodes_) node.cmap.reset();
+        return;
+      case Happening::kTwice: {
+        const auto nodes = static_cast<NodeSet>(event.number(1));
+        return verdicts_.Find(event, "resource.once",
+                              plan_.once.at(static_cast<size_t>(event.number(0))) +
+                                  " is on several nodes: " + trace_.NamesOf(nodes),
+                              nodes);
+      }
+      case Happening::kStorm:
+        return verdicts_.Find(event, "daemon.storm",
+                              fmt::format("{} datagrams in one second", event.number(0)));
+      case Happening::kUnjudged:
+        return verdicts_.LeaveOut(event, kEndOfRun, event.text);
+      case Happening::kRestless:
+        return JudgeUnrest(event);
+      case Happening::kCalm:
+        for (int i = 0; i < plan_.size(); ++i) {
+          if (At(i).runs) JudgeCalm({event.at, i}, At(i));
+        }
+        return;
+      default:
+        return;
+    }
+  }
+
+  void OfNode(const ClusterEvent& event, NodeState& node) {
+    switch (event.kind) {
+      case Happening::kStart:
+        node = {.runs = true, .reach = node.reach, .held_until = node.held_until};
+        return;
+      case Happening::kStop:
+        node.stops = true;
+        return;
+      case Happening::kKill:
+        node = {.reach = node.reach};
+        return;
+      case Happening::kEnd:
+        node = {.reach = node.reach, .held_until = node.held_until};
+        return;
+      case Happening::kReach:
+        node.reach = static_cast<NodeSet>(event.number(0));
+        return;
+      case Happening::kHeld:
+        node.held_until = std::max(node.held_until, event.number(0));
+        return;
+      case Happening::kPhase:
+        node.phase = static_cast<Phase>(event.number(0));
+        node.phase_at = event.at;
+        return;
+      case Happening::kBlind:
+      case Happening::kQuorum: {
+        const std::pair view(event.number(0) != 0, static_cast<NodeSet>(event.number(1)));
+        if (view != std::pair(node.quorate, node.members)) node.since = event.at;
+        std::tie(node.quorate, node.members) = view;
+        return;
+      }
+      case Happening::kCmap:
+        node.cmap = static_cast<NodeSet>(event.number(0));
+        return;
+      case Happening::kSpins:
+        return verdicts_.Find(event, "daemon.spin", "corosync never waits, though nothing happens");
+      default:
+        return;
+    }
+  }
+
+  void TellUnformed() {
+    std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
+    for (int i = 0; i < plan_.size(); ++i) {
+      const NodeState& node = At(i);
+      if (!node.runs) continue;
+      states += fmt::format("  {} {}\n", trace_.NameOf(i),
+                            node.members == 0
+                                ? "tells nothing of quorum"
+                                : (node.quorate ? "is quorate with " : "is not quorate with ") +
+                                      trace_.NamesOf(node.members));
+    }
+    verdicts_.GiveUp({"the cluster has not formed after " +
+                          FormatDuration(rules_.timing.patience / kSecond * kSecond),
+                      states});
+  }
+
+  void JudgeUnrest(const ClusterEvent& event) {
+    if (!rules_.must_merge) {
+      return verdicts_.LeaveOut(event, kEndOfRun, "the nodes have different settings");
+    }
+    const NodeSet running = Running();
+    const std::string late =
+        FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last trouble it ";
+    // The first reason that any node has is the likely cause of the others.
+    for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
+      for (int i = 0; i < plan_.size(); ++i) {
+        const NodeState& node = At(i);
+        const ClusterEvent at = {event.at, i};
+        const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
+        if (!node.runs) continue;
+        if (reason == "stop" && node.stops) {
+          return verdicts_.Find(at, "daemon.hang/at-stop", late + "has not ended after SIGTERM");
+        }
+        if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
+          const bool alone = (node.reach & running) == Only(i);
+          return verdicts_.Find(at,
+                                alone ? "members.return/forming-alone" : "members.return/forming",
+                                late + "still forms memberships");
+        }
+        if (reason == "sync" && node.phase != Phase::kReady) {
+          return verdicts_.Find(at, "members.return/synchronising", late + "still synchronises");
+        }
+        if (reason == "apart" && node.members != (node.reach & running)) {
+          const bool more = (node.members & ~(node.reach & running)) != 0;
+          return verdicts_.Find(at, more ? "members.return/stale" : "members.return/apart",
+                                late + "has the members " + trace_.NamesOf(node.members) +
+                                    ", but reaches " + trace_.NamesOf(node.reach & running));
+        }
+      }
+    }
+  }
+
+  void JudgeCalm(const ClusterEvent& at, const NodeState& node) {
+    const std::string members = trace_.NamesOf(node.members);
+    if (!node.cmap) {
+      verdicts_.Find(at, "daemon.hang/no-answer", "corosync does not answer a client of CMAP");
+    } else if (*node.cmap != node.members) {
+      verdicts_.Find(
+          at, "members.cmap",
+          "runtime.members has " + trace_.NamesOf(*node.cmap) + ", quorum has " + members);
+    }
+    const int first = std::countr_zero(node.members);
+    if (rules_.one_verdict && first < plan_.size() && At(first).quorate != node.quorate) {
+      return verdicts_.Find(at, WithOptions("quorum.agreed"),
+                            "only some members of one part are quorate: " + members, node.members);
+    }
+    const bool most = 2 * std::popcount(node.members) > std::popcount(plan_.members());
+    const bool whole = rules_.whole_quorate && node.members == plan_.members();
+    if ((rules_.by_majority || whole) && node.quorate != most) {
+      verdicts_.Find(at, WithOptions("quorum.majority"),
+                     (node.quorate ? "is quorate with " : "is not quorate with ") + members);
+    }
+  }
+
+  const ClusterPlan& plan_;
+  const ClusterRules& rules_;
+  const ClusterTrace& trace_;
+  Verdicts& verdicts_;
+  std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged, const ClusterTrace& trace,
+                                             Verdicts& verdicts) {
+  return std::make_unique<MembersJudge>(judged, trace, verdicts);
+}
+
+}  // namespace cmapsim::inline cluster

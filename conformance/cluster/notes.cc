@@ -1,0 +1,104 @@
+#include "conformance/cluster/notes.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "conformance/cluster/known_settings.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+// Follows which links are cut, as sim/world/cluster/links.cc does.
+class CutFollower {
+ public:
+  CutFollower(const ClusterPlan& plan, int rings) : plan_(plan), rings_(rings) {}
+
+  // By the index of the step.
+  std::map<size_t, std::string> Notes() {
+    Nanos earliest = 0;
+    for (size_t i = 0; i < plan_.steps.size(); ++i) {
+      const ClusterStep& step = plan_.steps[i];
+      if (step.after > earliest || step.when != Phase::kNone || step.wait > 0) fresh_.clear();
+      earliest = std::max(earliest, step.after) + step.wait;
+      if (step.verb == Verb::kCut || step.verb == Verb::kHeal) Take(step, i);
+    }
+    return notes_;
+  }
+
+ private:
+  using Way = std::tuple<int, int, int>;  // from, to, ring
+
+  void Take(const ClusterStep& step, size_t index) {
+    const std::set<Way> before = cut_;
+    bool has_links = false;
+    for (int from = 0; from < plan_.size(); ++from) {
+      for (int to = 0; to < plan_.size(); ++to) {
+        for (int ring = 0; ring < rings_ && from != to; ++ring) {
+          if (step.ring >= 0 && step.ring != ring) continue;
+          const Way way(from, to, ring);
+          const bool concerned = step.Concerns(from, to);
+          has_links = has_links || concerned;
+          if (concerned && step.verb == Verb::kCut) {
+            if (cut_.insert(way).second) fresh_[index].insert(way);
+          } else if (concerned || step.is_partition()) {
+            cut_.erase(way);
+          }
+        }
+      }
+    }
+    if (step.verb == Verb::kCut && cut_ == before) {
+      notes_[index] = has_links ? "this cut cuts nothing: its links are cut already"
+                                : "this cut cuts nothing: it names no link between two nodes";
+    }
+    for (const auto& [earlier, ways] : fresh_) {
+      const auto left = std::ranges::count_if(ways, [&](auto& way) { return cut_.contains(way); });
+      // A heal of some of its links is a way to say which ones are meant.
+      if (step.is_partition() && left < std::ssize(ways)) {
+        notes_.try_emplace(earlier,
+                           "this cut lasts no time, because the next partition ends it at once; "
+                           "three parts are `cut: [[a], [b], [c]]`");
+      } else if (left == 0) {
+        notes_.try_emplace(earlier,
+                           "this cut lasts no time, because the heal comes at once; `after` counts "
+                           "from the forming of the cluster, and `wait` from the step before");
+      }
+    }
+  }
+
+  const ClusterPlan& plan_;
+  const int rings_;
+  std::set<Way> cut_;
+  std::map<size_t, std::set<Way>> fresh_;  // what each step of this instant has cut
+  std::map<size_t, std::string> notes_;
+};
+
+}  // namespace
+
+std::vector<std::string> NotesOnSettings(
+    const PlanSource& source, const std::function<bool(const std::string&)>& build_knows) {
+  std::vector<std::string> notes;
+  for (const Setting& setting : source.settings) {
+    if (IsKnownSetting(setting.key) || build_knows(setting.key)) continue;
+    const std::string meant = SettingMeantBy(setting.key);
+    std::string& note = notes.emplace_back(source.Place(setting.line));
+    if (NameOfSetting(meant) == NameOfSetting(setting.key)) {
+      note += setting.key + " is in the wrong section, and has no effect; expected " + meant;
+    } else {
+      note += "corosync does not know the setting " + setting.key;
+      if (!meant.empty()) note += "; did you mean " + meant + "?";
+    }
+  }
+  return notes;
+}
+
+std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& source, int rings) {
+  std::vector<std::string> notes;
+  for (const auto& [step, note] : CutFollower(plan, rings).Notes()) {
+    notes.push_back(source.Place(source.steps.at(step)) + note);
+  }
+  return notes;
+}
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,22 @@
+// What a cluster's plan says that will not have the effect that its author likely meant.
+//
+//   NotesOnCuts(plan, source, 1)      // "a.yaml:7: this cut lasts no time, because ..."
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/plan_source.h"
+#include "sim/world/cluster/cluster_plan.h"
+
+namespace cmapsim::inline cluster {
+
+// `build_knows`: whether the daemon reads a key, which may be newer than cmapsim.
+[[nodiscard]] std::vector<std::string> NotesOnSettings(
+    const PlanSource& source, const std::function<bool(const std::string&)>& build_knows);
+// `rings`: how many the nodes have.
+[[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
+                                                   const PlanSource& source, int rings);
+
+}  // namespace cmapsim::inline cluster

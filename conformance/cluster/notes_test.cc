@@ -1,0 +1,99 @@
+// Settings and cuts as people write them: their effect, and the notes on them.
+#include "conformance/cluster/notes.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/plan_text.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+using Lines = std::vector<std::string>;
+
+ClusterPlan PlanOf(const std::string& text, PlanSource* source = nullptr) {
+  const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: [a, b, c, d]\n" + text, "p", {}, source);
+  EXPECT_TRUE(plan) << plan.error() << "\n" << text;
+  return plan.value_or(ClusterPlan());
+}
+
+// All of them, with a line end behind each.
+std::string NotesOn(const std::string& text) {
+  PlanSource source;
+  const ClusterPlan plan = PlanOf(text, &source);
+  std::string all;
+  const auto is_new = [](const std::string& key) { return key == "totem.newer"; };
+  for (const Lines& notes :
+       {NotesOnSettings(source, is_new), NotesOnCuts(plan, source, plan.rings)}) {
+    for (const std::string& note : notes) all += note + "\n";
+  }
+  return all;
+}
+
+TEST(ClusterSettings, MayBeTextsMapsOrDotted) {
+  for (const std::string form :
+       {R"("totem {\ntoken: 9\n}")", "{totem: {token: 9}}", "{totem.token: 9}", "'totem.token: 9'",
+        "[totem.token: 9]", "\n  totem:\n    token: 9"}) {
+    EXPECT_EQ(PlanOf("corosync: " + form).corosync, "totem {\ntoken: 9\n}\n") << form;
+    EXPECT_EQ(NotesOn("corosync: " + form), "");
+  }
+  const auto text = [](const std::string& form) { return PlanOf("corosync: " + form).corosync; };
+  EXPECT_EQ(text("{quorum: {two_node: true, auto_tie_breaker_node: [1, 2]}}"),
+            "quorum {\ntwo_node: 1\nauto_tie_breaker_node: 1 2\n}\n");
+  const std::string link = "totem {\ninterface {\nlinknumber: 1\nttl: 2\n}\n}\n";
+  EXPECT_EQ(text("{totem.interface.1.ttl: 2}"), link);
+  EXPECT_EQ(text("{totem: {interface: [{linknumber: 1, ttl: 2}]}}"), link);
+  EXPECT_EQ(text("{nodelist.node.1.quorum_votes: 2}"),
+            "nodelist {\nnode {\n}\nnode {\nquorum_votes: 2\n}\n}\n");
+}
+
+TEST(ClusterSettings, GetANoteIfCorosyncWillIgnoreThem) {
+  EXPECT_EQ(NotesOn("corosync: |\n  totem {\n    newer: 1\n    tokn: 1\n    two_node: 1\n  }"),
+            "p:6: corosync does not know the setting totem.tokn; did you mean totem.token?\n"
+            "p:7: totem.two_node is in the wrong section, and has no effect; expected "
+            "quorum.two_node\n");
+  EXPECT_EQ(NotesOn("steps:\n  - reload: {totm.token: 1}"),
+            "p:4: totm.token is in the wrong section, and has no effect; expected totem.token\n");
+}
+
+TEST(ClusterCuts, AListOfListsIsAPartition) {
+  const auto cut_links = [](const std::string& parts) {
+    const ClusterStep step = PlanOf("steps: [{cut: " + parts + "}]").steps.at(0);
+    std::string links;
+    for (int from = 0; from < 4; ++from) {
+      for (int to = from + 1; to < 4; ++to) {
+        EXPECT_EQ(step.Concerns(from, to), step.Concerns(to, from));
+        if (step.Concerns(from, to)) links += {"abcd"[from], "abcd"[to], ' '};
+      }
+    }
+    return links;
+  };
+  EXPECT_EQ(cut_links("[[a], [b]]"), "ab ac ad bc bd ");
+  EXPECT_EQ(cut_links("[[a, b], [c, d]]"), "ac ad bc bd ");
+  EXPECT_EQ(cut_links("[[a, b], c, d]"), "ac ad bc bd cd ");
+  EXPECT_EQ(cut_links("[[a, b], [b, c, d]]"), "ac ad ");
+  EXPECT_EQ(cut_links("[[a, b]]"), cut_links("[a, b]"));
+}
+
+TEST(ClusterCuts, GetANoteIfTheyHaveNoEffect) {
+  const std::pair<std::string, std::string> cases[] = {
+      {"{cut: a, and: a}", "cuts nothing: it names no link"},
+      {"{cut: a}, {wait: 1s, cut: a, and: b}", "cuts nothing: its links are cut already"},
+      {"{after: 2s, cut: a}, {after: 2s, heal: all}", "lasts no time, because the heal"},
+      {"{wait: 2s, cut: a}, {kill: b}, {after: 2s, heal: a}", "lasts no time, because the heal"},
+      {"{cut: a}, {cut: b}", "lasts no time, because the next partition"}};
+  for (const auto& [steps, note] : cases) {
+    const std::string notes = NotesOn("steps: [" + steps + "]");
+    EXPECT_TRUE(notes.starts_with("p:3: this cut " + note)) << steps << "\n" << notes;
+  }
+  for (const std::string steps :
+       {"{cut: a}, {wait: 1ms, heal: all}", "{cut: a}, {when: gather, heal: all}",
+        "{cut: all}, {heal: a}", "{cut: a}, {cut: b, and: c}", "{cut: a}, {wait: 1s, cut: b}"}) {
+    EXPECT_EQ(NotesOn("steps: [" + steps + "]"), "") << steps;
+  }
+}
+
+}  // namespace
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,25 @@
+// Where the parts of a cluster's plan stand in its file, for messages.
+//
+//   source.Place(source.steps[2]) == "a.yaml:7: "
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/settings.h"
+
+namespace cmapsim::inline cluster {
+
+// A search changes the steps of a plan, so settings and keys are looked up by what they say.
+struct PlanSource {
+  std::string file = {};               // empty: the plan is generated
+  std::vector<Setting> settings = {};  // of all sections in the plan
+  std::vector<int> keys = {};          // lines
+  std::vector<int> steps = {};
+
+  [[nodiscard]] std::string Place(int line) const {
+    return file + ":" + std::to_string(line) + ": ";
+  }
+};
+
+}  // namespace cmapsim::inline cluster

@@ -1,0 +1,73 @@
+#include "conformance/cluster/sanitizer_lines.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "conformance/cluster/verdicts.h"
+#include "sim/core/text.h"
+
+namespace cmapsim::inline cluster {
+namespace {
+
+constexpr std::string_view kSanitizer = "Sanitizer: ";
+constexpr std::string_view kUndefined = ": runtime error: ";
+constexpr std::string_view kSummaryHead = "SUMMARY: ";
+constexpr size_t kMostReportLines = 100;
+
+// "==7==ERROR: AddressSanitizer: heap-use-after-free on address ..." has "heap-use-after-free".
+std::string KindIn(std::string_view line) {
+  if (line.find("LeakSanitizer") != line.npos) return "leak";
+  std::string_view kind = line.substr(line.find(kSanitizer) + kSanitizer.size());
+  for (const std::string_view end : {" on ", " (", ":"}) kind = kind.substr(0, kind.find(end));
+  return WordForId(kind);
+}
+
+// The first function of the stack that is not the sanitizer's own. Its frames are like
+// "#1 0x4005d4 in deliver exec/cpg.c:7".
+std::string FunctionIn(const std::vector<std::string>& lines) {
+  for (const std::string_view line : lines) {
+    const size_t in = line.find(" in ");
+    if (!WithoutEndBlanks(line).starts_with('#') || in == line.npos) continue;
+    if (line.find("sanitizer") != line.npos || line.find("san.so") != line.npos) continue;
+    std::string_view rest = line.substr(in + 4);
+    return "-in-" + WordForId(TakeTo(rest, " ("));
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<SanitizerFinding> SanitizerLines::Take(const ClusterEvent& line) {
+  const std::string& text = line.text;
+  if (open_) {
+    const bool ends = text.starts_with(kSummaryHead);
+    if (ends || open_->lines.size() < kMostReportLines) open_->lines.push_back(text);
+    if (!ends) return std::nullopt;
+    open_->summary = text.substr(kSummaryHead.size());
+    return Finish();
+  }
+  // "exec/cpg.c:7:3: runtime error: ..." stands alone. Builds differ in the line.
+  if (const size_t at = text.find(kUndefined);
+      at != text.npos && at > 0 && text[at - 1] >= '0' && text[at - 1] <= '9') {
+    const std::string file = text.substr(0, text.find(':'));
+    return SanitizerFinding{line,
+                            "undefined-in-" + WordForId(file.substr(file.rfind('/') + 1)),
+                            "UndefinedBehaviorSanitizer: " + text,
+                            {}};
+  }
+  const size_t name = text.find(kSanitizer);
+  for (const std::string_view head : {"ERROR: ", "WARNING: "}) {
+    const size_t at = text.find(head);
+    if (name == text.npos || at > name || text.find(' ', at + head.size()) < name) continue;
+    open_ = {line, KindIn(text), text.substr(at + head.size()), {text}};
+  }
+  return std::nullopt;
+}
+
+std::optional<SanitizerFinding> SanitizerLines::Finish() {
+  if (open_) open_->kind += FunctionIn(open_->lines);
+  return std::exchange(open_, std::nullopt);
+}
+
+}  // namespace cmapsim::inline cluster

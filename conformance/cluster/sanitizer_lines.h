@@ -1,0 +1,32 @@
+// Finds the reports of the sanitizers of gcc and clang among the lines that a process prints.
+//
+//   if (const auto report = lines.Take(event)) verdicts.Find(report->begin, report->kind, ...);
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/world/cluster/events.h"
+
+namespace cmapsim::inline cluster {
+
+struct SanitizerFinding {
+  ClusterEvent begin;
+  std::string kind;     // for an id: "heap-use-after-free-in-deliver"
+  std::string summary;  // one line
+  std::vector<std::string> lines;
+};
+
+class SanitizerLines {
+ public:
+  // Returns the report that ends with this line.
+  [[nodiscard]] std::optional<SanitizerFinding> Take(const ClusterEvent& line);
+  // No more lines come. Returns a report that has begun.
+  [[nodiscard]] std::optional<SanitizerFinding> Finish();
+
+ private:
+  std::optional<SanitizerFinding> open_;
+};
+
+}  // namespace cmapsim::inline cluster
