@@ -78,9 +78,9 @@ while read -r clause; do
   prints "$clause, of clusters"
 done < <(sed -n '/^| clause/,/^$/p' docs/cluster.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z]+')
 call 0 explain '*'
-for clause in $(sed -n 's/, of clusters$//p' "$work/out"); do
+while read -r clause; do
   grep -qF "\`$clause\`" docs/cluster.md || fail "$last" "docs/cluster.md lacks $clause"
-done
+done < <(sed -n 's/, of clusters$//p' "$work/out")
 call 0 explain group.gap/were-apart
 prints 'No message is missing'
 for command in check fuzz sweep shrink; do

@@ -193,22 +193,19 @@ TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
       {"1 1 broken 1;", {"group.whole"}},
       {"1 1 left 8;", {"group.leave"}},
       {"1 0 got 7 1;1 0 got 8 1;1 1 got 8 1;1 1 got 7 1;1 2 got 7 1;1 2 got 8 1;", {"group.order"}},
-      {"1 1 got 2000003 1;1 1 got 2000003 3;", {"group.gap/nobody-got-it"}}};
+      {"1 1 joins 7;1 1 view 1 7 1000002 2000003;1 1 got 7 2;1 1 left 7;",
+       {"group.gap/nobody-got-it"}}};
   // All hear messages up to the last one of each, so that no gap is left.
-  const auto talk = [](int64_t first_of_c) {
-    std::string events;
-    for (int node = 0; node < 3; ++node) {
-      for (const int64_t sender : {1, 1000002, 2000003}) {
-        for (int64_t n = node == 1 && sender == 2000003 ? first_of_c : 1; n < 9; ++n) {
-          events += "2 " + std::to_string(node) + " got " + std::to_string(sender) + " " +
-                    std::to_string(n) + ";";
-        }
+  std::string rest;
+  for (const std::string node : {"0", "1", "2"}) {
+    for (const std::string sender : {"1", "1000002", "2000003"}) {
+      for (const char n : std::string_view("12345678")) {
+        rest.append("2 ").append(node).append(" got ").append(sender).append({' ', n, ';'});
       }
     }
-    return events;
-  };
+  }
+  rest += end;
   for (const auto& [events, ids] : cases) {
-    const std::string rest = talk(events.starts_with("1 1 got 2000003") ? 4 : 1) + end;
     for (const std::string& whole : {events + rest, events + ring(8) + rest,
                                      ring(8) + events + ring(12) + rest, ring(8) + events + rest}) {
       EXPECT_EQ(JudgeEvents(Formed(/*ring=*/false) + whole).ids, ids) << whole;
@@ -232,6 +229,7 @@ TEST(ClusterJudge, TellsExitsOfDaemonsWithoutAReasonInThePlan) {
   EXPECT_EQ(Found("1 0 stop;1 0 end 0"), Ids{});
   EXPECT_EQ(Found("1 0 log : Killed by node 2: x;1 0 end 65280"), Ids{});
   EXPECT_EQ(Found("1 -1 step 0;1 0 end 9", "steps: [{run: pkill -9 corosync}]"), Ids{});
+  EXPECT_EQ(Found("1 -1 step 0;1 0 end 13", "steps: [{run: date}]"), Ids{"daemon.exit/SIGPIPE"});
   EXPECT_EQ(Found("1 -1 step 0;1 0 end 256", "steps: [{run: date}]"), Ids{"daemon.exit/status-1"});
   const std::string again = "2 0 kill;2 0 start;2 0 end 3840";
   EXPECT_EQ(Found("1 -1 step 0;" + again, "steps: [{down: a}]"), Ids{});

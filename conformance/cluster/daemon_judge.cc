@@ -222,7 +222,11 @@ class DaemonJudge : public EventJudge {
       return true;
     // With udpu, corosync refuses to start without its address.
     if (daemon.was_down && !daemon.served) return true;
-    if (WIFSIGNALED(status)) return has_commands_ || (daemon.stops && WTERMSIG(status) == SIGTERM);
+    if (WIFSIGNALED(status)) {
+      constexpr int kOfUsers[] = {SIGTERM, SIGKILL, SIGINT, SIGQUIT, SIGHUP, SIGUSR1, SIGUSR2};
+      return (has_commands_ && std::ranges::count(kOfUsers, WTERMSIG(status)) != 0) ||
+             (daemon.stops && WTERMSIG(status) == SIGTERM);
+    }
     if (WEXITSTATUS(status) == 0) return has_commands_ || daemon.stops;
     return has_commands_ && WEXITSTATUS(status) == kAlreadyRunning;
   }
