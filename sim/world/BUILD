@@ -62,6 +62,7 @@ plain_cc_binary(
                 "*.cc",
                 "calls/*.cc",
                 "guest/*.cc",
+                "nodes/*.cc",
                 "snapshot/*.cc",
             ],
             exclude = OUTSIDE + TEST_PROGRAMS + ["first_process.cc"],

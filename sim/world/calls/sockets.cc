@@ -12,10 +12,10 @@
 #include "sim/world/calls/exchange.h"
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/calls/socket_buffers.h"
-#include "sim/world/calls/users.h"
 #include "sim/world/clock.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
+#include "sim/world/nodes/users.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {

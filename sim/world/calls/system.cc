@@ -17,11 +17,11 @@
 #include "sim/world/calls/descriptors.h"
 #include "sim/world/calls/proc.h"
 #include "sim/world/calls/saving.h"
-#include "sim/world/calls/users.h"
 #include "sim/world/clock.h"
 #include "sim/world/files.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
+#include "sim/world/nodes/users.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {

@@ -26,7 +26,7 @@ struct Orders {
   // The first build, and the other one.
   std::array<std::string, 2> daemons;
   std::array<std::string, 2> libraries;
-  bool simulates_users = false;  // sim/world/calls/users.h
+  bool simulates_users = false;  // sim/world/nodes/users.h
 };
 
 [[nodiscard]] std::vector<std::string> EncodeOrders(Orders orders);

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/cluster/cluster_judge.h"
+#include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/targets/memory_file.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"

@@ -9,8 +9,8 @@
 #include <string>
 
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/settings.h"
-#include "conformance/cluster/verdicts.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/world/real_corosync.h"

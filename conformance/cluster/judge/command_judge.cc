@@ -8,9 +8,9 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/daemon_log.h"
-#include "conformance/cluster/sanitizer_lines.h"
-#include "conformance/cluster/verdicts.h"
+#include "conformance/cluster/judge/daemon_log.h"
+#include "conformance/cluster/judge/sanitizer_lines.h"
+#include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"

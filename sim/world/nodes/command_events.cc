@@ -1,4 +1,4 @@
-#include "sim/world/command_events.h"
+#include "sim/world/nodes/command_events.h"
 
 #include <algorithm>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "conformance/cluster/configuration_errors.h"
+#include "conformance/cluster/judge/configuration_errors.h"
 
 #include <algorithm>
 #include <cctype>

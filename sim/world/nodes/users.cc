@@ -1,5 +1,5 @@
 // Calls on the ids of users and groups.
-#include "sim/world/calls/users.h"
+#include "sim/world/nodes/users.h"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
-#include "conformance/cluster/sanitizer_lines.h"
+#include "conformance/cluster/judge/sanitizer_lines.h"
 
 #include <algorithm>
 #include <string_view>
 #include <utility>
 
-#include "conformance/cluster/verdicts.h"
+#include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 
 namespace cmapsim::inline cluster {

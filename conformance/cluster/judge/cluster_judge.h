@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
-#include "conformance/cluster/verdicts.h"
+#include "conformance/cluster/judge/verdicts.h"
 
 namespace cmapsim::inline cluster {
 

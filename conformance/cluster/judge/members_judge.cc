@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/verdicts.h"
+#include "conformance/cluster/judge/verdicts.h"
 
 namespace cmapsim::inline cluster {
 namespace {

@@ -1,5 +1,5 @@
 // Each rule of the judge, on a trace that breaks it and on a similar one that does not.
-#include "conformance/cluster/cluster_judge.h"
+#include "conformance/cluster/judge/cluster_judge.h"
 
 #include <gtest/gtest.h>
 

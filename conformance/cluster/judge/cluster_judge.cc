@@ -1,4 +1,4 @@
-#include "conformance/cluster/cluster_judge.h"
+#include "conformance/cluster/judge/cluster_judge.h"
 
 #include <algorithm>
 #include <array>

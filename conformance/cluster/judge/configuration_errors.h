@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "conformance/cluster/verdicts.h"
+#include "conformance/cluster/judge/verdicts.h"
 
 namespace cmapsim::inline cluster {
 

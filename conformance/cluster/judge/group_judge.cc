@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/cluster/verdicts.h"
+#include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 
 namespace cmapsim::inline cluster {
