@@ -145,10 +145,9 @@ class ClusterTest {
 
   [[nodiscard]] std::string Junit(const EndedProcess& ended) const {
     const bool judged = ended.status == kConforms || !failures_.empty();
-    const std::string glob(ClauseOfId(Glob()));
     JunitSuite suite("cluster", "cluster");
-    for (const std::string_view clause : kClusterClauses) {
-      if (!MatchesId(glob, clause)) continue;
+    for (const ClusterClause& known : ClausesMatching(Glob())) {
+      const std::string_view clause = known.id;
       std::string elements = judged ? "" : JunitElement("skipped", {{"message", "not judged"}});
       for (const auto& [id, failure] : failures_) {
         if (ClauseOfId(id) == clause) elements += failure;

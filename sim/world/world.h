@@ -94,7 +94,7 @@ struct PlannedCommand {
   bool operator==(const PlannedCommand&) const = default;
 };
 
-// Of a user or a group (calls/users.h).
+// Of a user or a group (nodes/users.h).
 struct CredentialIds {
   uint32_t real;
   uint32_t effective;
@@ -384,7 +384,7 @@ struct World {
   int holds;         // how many of `held` are used
   std::array<HeldBytes, 64> held;
   bool is_cluster;       // it has a leader (cluster/leader.h)
-  bool simulates_users;  // calls/users.h
+  bool simulates_users;  // nodes/users.h
   uint32_t turns;        // calls of a million after which a thread gives the turn away
   int network_top;       // sockets from here on were never used
   uint32_t network_ids;

@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -43,16 +42,8 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
   return ConfigurationOf(names, plan.rings, !builds.runs_unencrypted) + plan.corosync;
 }
 
-// The tools of corosync and pacemaker are in directories that an ordinary user's PATH lacks.
 std::vector<std::string> VariablesOfNodes(const RealCorosync& corosync) {
-  const char* const given = std::getenv("PATH");
-  std::string path = given == nullptr ? "" : given;
-  for (const std::string directory :
-       {"/usr/local/sbin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"}) {
-    if ((":" + path + ":").find(":" + directory + ":") != std::string::npos) continue;
-    path += (path.empty() ? "" : ":") + directory;
-  }
-  std::vector<std::string> variables = ProgramEnvironment({"PATH=" + path});
+  std::vector<std::string> variables = ProgramEnvironment({});
   std::erase_if(variables, [](const std::string& variable) {
     return variable.starts_with("LD_LIBRARY_PATH=");
   });
