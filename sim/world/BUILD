@@ -61,6 +61,7 @@ plain_cc_binary(
             [
                 "*.cc",
                 "calls/*.cc",
+                "files/*.cc",
                 "guest/*.cc",
                 "nodes/*.cc",
                 "snapshot/*.cc",

@@ -116,7 +116,7 @@ struct ProgramState {
   std::array<FileChange, 1024> changed;  // the last ones
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
-  bool has_saved;                      // a file, for the command to restore (calls/saving.h)
+  bool has_saved;                      // a file, for the command to restore (files/saving.h)
   size_t saved_paths;
   std::array<uint64_t, 4096> saved;  // hashes of paths that need not be saved again
 

@@ -24,7 +24,7 @@
 #include "sim/world/calls/calls.h"
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/clock.h"
-#include "sim/world/files.h"
+#include "sim/world/files/files.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/network.h"

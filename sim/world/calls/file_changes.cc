@@ -3,8 +3,8 @@
 #include <fcntl.h>
 
 #include "sim/world/calls/calls.h"
-#include "sim/world/calls/saving.h"
-#include "sim/world/files.h"
+#include "sim/world/files/files.h"
+#include "sim/world/files/saving.h"
 #include "sim/world/kernel.h"
 
 namespace cmapsim::inline world {

@@ -1,5 +1,5 @@
 // What a search needs to undo the changes that a run makes to the machine's files. Before each
-// change the starter appends a record to the descriptor kSavedFd (calls/saving.h). After the
+// change the starter appends a record to the descriptor kSavedFd (saving.h). After the
 // run the command applies the records, from the last to the first.
 #pragma once
 

@@ -1,4 +1,4 @@
-#include "sim/world/files.h"
+#include "sim/world/files/files.h"
 
 #include <fcntl.h>
 

@@ -1,4 +1,4 @@
-#include "sim/world/calls/saving.h"
+#include "sim/world/files/saving.h"
 
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -8,11 +8,11 @@
 #include <cerrno>
 #include <string_view>
 
-#include "sim/world/files.h"
+#include "sim/world/files/files.h"
+#include "sim/world/files/saved_file.h"
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"
-#include "sim/world/saved_file.h"
 #include "sim/world/turn.h"
 #include "sim/world/world.h"
 
