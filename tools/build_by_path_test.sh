@@ -94,6 +94,21 @@ exec /usr/sbin/corosync "$@"
 SCRIPT
 chmod +x "$work/encrypted"
 call 0 "${live[@]}" --corosync="$work/encrypted"
+# Worlds know such a build by a word in its file, and ask which crypto models its knet has.
+cat >"$work/demanding" <<'SCRIPT'
+#!/bin/sh
+if [ "$1" = -v ]; then
+  printf 'Built-in features: enforce_encryption\nAvailable crypto models: openssl\n'
+  exit
+fi
+grep -q 'crypto_cipher: none' /etc/corosync/corosync.conf && exit 8
+exec /usr/sbin/corosync "$@"
+SCRIPT
+chmod +x "$work/demanding"
+run 0 --corosync="$work/demanding" -- corosync-cmapctl -g totem.crypto_model
+prints openssl
+printf 'cmapsim: 1\nnodes: 2\n' >"$work/two.yaml"
+call 0 cluster --corosync="$work/demanding" "$work/two.yaml"
 # Without a crypto plugin, the message says what to install.
 sed 's/crypto_cipher: none/crypto_cipher:/; s/Invalid cipher type.*aes128/Invalid cipher type: crypto model not there/' \
   "$work/encrypted" >"$work/no-crypto"

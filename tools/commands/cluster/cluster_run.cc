@@ -39,7 +39,8 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
   for (const PlannedNode& node : plan.nodes) {
     if (node.member) names.push_back(node.name);
   }
-  return ConfigurationOf(names, plan.rings, !builds.runs_unencrypted) + plan.corosync;
+  const RealCorosync& strictest = builds.first.encryption().empty() ? builds.other : builds.first;
+  return ConfigurationOf(names, plan.rings, strictest.encryption()) + plan.corosync;
 }
 
 std::vector<std::string> VariablesOfNodes(const RealCorosync& corosync) {
@@ -103,7 +104,6 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
     if (!bytes) return Error(build->daemon() + ": " + bytes.error());
     // `corosync -v` prints these words among its features.
     if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
-    if (NeedsEncryption(*bytes)) builds.runs_unencrypted = false;
     builds.sha256 = Sha256Hex(*bytes);
   }
   const auto word = [](const std::string& build) {

@@ -29,7 +29,6 @@ struct Builds {
   bool has_other = false;
   // corosync can be built without these.
   bool has_udpu = true;
-  bool runs_unencrypted = true;
   std::string sha256 = {};  // of the first daemon
   std::string words = {};   // the options that name them, each after a space
 };

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/operations.h"
@@ -99,6 +100,21 @@ std::vector<Node> NodesOf(std::string_view configuration) {
   return nodes;
 }
 
+std::string EncryptionFor(const std::string& daemon, const std::string& libraries) {
+  // `corosync -v` prints this word among its features.
+  if (ReadFile(daemon).value_or("").find(" enforce_encryption") == std::string::npos) return {};
+  std::string lines = "  crypto_cipher: aes256\n  crypto_hash: sha256\n";
+  // corosync's default is nss, which its knet may lack.
+  const std::string said = OutputOf({daemon, "-v"}, {"LD_LIBRARY_PATH=" + libraries}).value_or("");
+  constexpr std::string_view kModels = "Available crypto models: ";
+  const size_t at = said.find(kModels);
+  if (at == said.npos) return lines;
+  std::string_view rest = std::string_view(said).substr(at + kModels.size());
+  std::string_view models = TakeTo(rest, "\n");
+  if (models.empty() || models.find("nss") != models.npos) return lines;
+  return lines.append("  crypto_model: ").append(TakeTo(models, " ")).append("\n");
+}
+
 ErrorOr<void> Write(const std::string& path, std::string_view text) {
   std::ofstream file(path, std::ios::binary);
   file << text;
@@ -118,10 +134,10 @@ std::string RealCorosyncOptions::Words() const {
          (configuration.empty() ? "" : " --config=" + word(configuration));
 }
 
-std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings, bool encrypts) {
+std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings,
+                            std::string_view encryption) {
   std::string text = "totem {\n  version: 2\n  cluster_name: cmapsim\n  transport: knet\n";
-  text += encrypts ? "  crypto_cipher: aes256\n  crypto_hash: sha256\n"
-                   : "  crypto_cipher: none\n  crypto_hash: none\n";
+  text += encryption.empty() ? "  crypto_cipher: none\n  crypto_hash: none\n" : encryption;
   text += "}\nnodelist {\n";
   for (size_t i = 0; i < nodes.size(); ++i) {
     const std::string number = std::to_string(i + 1);
@@ -133,11 +149,6 @@ std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings, bo
     text += "  }\n";
   }
   return text + "}\nquorum {\n  provider: corosync_votequorum\n}\n";
-}
-
-// `corosync -v` prints this word among its features.
-bool NeedsEncryption(std::string_view daemon) {
-  return daemon.find(" enforce_encryption") != daemon.npos;
 }
 
 std::vector<std::string> NamesInNodelist(std::string_view configuration) {
@@ -172,8 +183,8 @@ ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options) {
   const auto shim = FindPreload(kShim);
   if (!shim) return Error(shim.error());
   corosync.shim_ = *shim;
-  corosync.configuration_ = ConfigurationOf(
-      {"node1"}, /*rings=*/1, NeedsEncryption(ReadFile(corosync.daemon_).value_or("")));
+  corosync.encryption_ = EncryptionFor(corosync.daemon_, corosync.libraries_);
+  corosync.configuration_ = ConfigurationOf({"node1"}, /*rings=*/1, corosync.encryption_);
   if (!options.configuration.empty()) {
     auto text = ReadFile(options.configuration);
     if (!text) return Error("--config=" + options.configuration + ": " + text.error());

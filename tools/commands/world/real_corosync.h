@@ -29,12 +29,9 @@ struct RealCorosyncOptions {
   [[nodiscard]] std::string Words() const;
 };
 
-// The corosync.conf of a cluster of these nodes.
+// The corosync.conf of a cluster of these nodes. `encryption`: that of a RealCorosync.
 [[nodiscard]] std::string ConfigurationOf(const std::vector<std::string>& nodes, int rings,
-                                          bool encrypts);
-// Such a build refuses `crypto_cipher: none`, even if a later line replaces it. `daemon`: the bytes
-// of its file.
-[[nodiscard]] bool NeedsEncryption(std::string_view daemon);
+                                          std::string_view encryption);
 [[nodiscard]] std::vector<std::string> NamesInNodelist(std::string_view configuration);
 
 class RealCorosync {
@@ -54,12 +51,16 @@ class RealCorosync {
   [[nodiscard]] const std::string& daemon() const { return daemon_; }
   // The folder of its own libraries. Empty: the machine's.
   [[nodiscard]] const std::string& libraries() const { return libraries_; }
+  // Lines for `totem`, if the build refuses `crypto_cipher: none`. It does so even if a later line
+  // replaces that one. Empty: it runs without encryption.
+  [[nodiscard]] const std::string& encryption() const { return encryption_; }
 
  private:
   friend ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options);
 
   std::string daemon_;
   std::string libraries_;
+  std::string encryption_;
   std::string shim_;
   std::string configuration_;
   std::vector<Node> nodes_;
