@@ -345,6 +345,27 @@ cases:
       = finished
     departs: cmap_set.returns [fault.request_cut_off] no order explains it
     unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+  - name: the next request still gets a reply
+    plan: INTERRUPTED
+    steps: ONE_TASK
+    trace: |
+      CUT_OFF
+      > 2 get connection=0 key=test.a buffer=1
+      = stall
+    departs: cmap_get.returns [fault.request_cut_off] blocked
+    unknown: cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+  - name: unless the reply is delayed, because the service then waits for the missing byte
+    plan: |
+      faults: [{fault: host.send.errno, errno: EINTR, nth: 2}, {fault: service.reply.delay, nth: 1, delay: 3s}]
+    steps: ONE_TASK
+    trace: |
+      CUT_OFF
+      > 2 get connection=0 key=test.a buffer=1
+      * 1 service.reply.delay nth=1
+      = stall
+    unknown:
+      - cmap_set.returns [fault.in_call] CS_ERR_INTERRUPT
+      - cmap_get.returns [fault.in_call] blocked
   - name: what another client finds decides too
     plan: INTERRUPTED
     steps: ONE_TASK

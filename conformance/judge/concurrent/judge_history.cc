@@ -403,11 +403,27 @@ class HistoryJudge {
             "the run ended in it: " + outcome + " " + std::string(history_.ending_detail));
   }
 
+  // Over shared memory a byte announces each request. If a fault cut off that byte, libqb's server
+  // waits for it after the next request of this connection. Meanwhile it serves no other
+  // connection, and sends no reply that a fault has delayed.
+  bool MayWaitForBlockedService(const Operation& operation) const {
+    const Plan& plan = *history_.plan;
+    if (plan.transport != Transport::kShm) return false;
+    const bool delays = std::ranges::any_of(plan.faults, [](const Fault& fault) {
+      return fault.kind == FaultKind::kServiceReplyDelay;
+    });
+    return std::any_of(history_.operations.begin(), history_.operations.end(),
+                       [&](const Operation& other) {
+                         return other.confused == SituationId::kAfterCutOffRequest &&
+                                (delays || other.connection != operation.connection);
+                       });
+  }
+
   void OnBlocked(const Operation& operation) {
     const Step& step = *operation.step;
     if (lost_ || step.op == Op::kSleep || step.op == Op::kJoin || step.op == Op::kPoll) return;
     if (ClauseOf(*operation.step).empty()) return;
-    if (operation.struck) {
+    if (operation.struck || (step.op != Op::kDispatch && MayWaitForBlockedService(operation))) {
       return Unknown(operation, "blocked", "a fault made several outcomes right", kStruck);
     }
     if (step.op == Op::kDispatch) return OnBlockedDispatch(operation);

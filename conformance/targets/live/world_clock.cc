@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <utility>
@@ -106,6 +107,7 @@ class WorldClock final : public CaseClock {
     case_.state.begin_ns = quiet_since_ns_ = pending_at_ns_ = MonotonicNow();
     seen_trace_size_ = 0;
     rounds_ = 0;
+    overdue_since_ns_.reset();
   }
 
   std::unique_ptr<LiveEnvironment> EnvironmentFor(const Plan& /*plan*/,
@@ -134,11 +136,13 @@ class WorldClock final : public CaseClock {
   }
 
   bool DaemonHoldsUpPeer() override {
+    GiveUpOverdueMessage();
     const bool delays = case_.orders != nullptr && case_.orders->next_due_ns != 0;
     return !delays && TimeUntilRoundEnds() <= 0;
   }
 
   ErrorOr<std::string> Ending() override {
+    GiveUpOverdueMessage();
     if (std::exchange(seen_trace_size_, case_.shared.trace_size) != case_.shared.trace_size)
       rounds_ = 0;
     if (case_.OthersPending() || case_.state.wakes_ns != 0) pending_at_ns_ = MonotonicNow();
@@ -170,12 +174,27 @@ class WorldClock final : public CaseClock {
   Nanos TimeUntilNextLook() const override {
     const Nanos tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
     // The shim sends what is due within a millisecond, and does not tell.
-    const bool sends = case_.orders != nullptr && !case_.daemon.stopped();
-    const Nanos due_ns = sends ? case_.orders->next_due_ns.load() : 0;
+    const Nanos due_ns = NextMessageDue();
     return due_ns != 0 && due_ns <= MonotonicNow() ? std::min(tick_ns, kMillisecond) : tick_ns;
   }
 
  private:
+  // The daemon's main loop sends a message that a fault has delayed. If that loop is blocked, the
+  // message never comes, and the case must not wait for it.
+  void GiveUpOverdueMessage() {
+    const Nanos due_ns = NextMessageDue();
+    const Nanos now_ns = MonotonicNow();
+    if (due_ns == 0 || due_ns > now_ns) return overdue_since_ns_.reset();
+    if (!overdue_since_ns_) overdue_since_ns_ = now_ns;
+    if (now_ns - std::max(*overdue_since_ns_, due_ns) >= kRound) case_.orders->next_due_ns = 0;
+  }
+
+  // 0: no message is delayed, or the daemon is stopped.
+  [[nodiscard]] Nanos NextMessageDue() const {
+    return case_.orders != nullptr && !case_.daemon.stopped() ? case_.orders->next_due_ns.load()
+                                                              : 0;
+  }
+
   [[nodiscard]] Nanos TimeUntilRoundEnds() const {
     const Nanos last_line_ns = case_.state.begin_ns + case_.shared.now_ns.load();
     return std::max(quiet_since_ns_, last_line_ns) + kRound - MonotonicNow();
@@ -183,10 +202,11 @@ class WorldClock final : public CaseClock {
 
   const RunningCase& case_;
   uint64_t seen_trace_size_ = 0;
-  Nanos quiet_since_ns_ = 0;  // the last step of others, or the end of the last round
-  Nanos pending_at_ns_ = 0;   // when something of the plan was last seen to be to come
-  int64_t rounds_ = 0;        // without a line, in one call
-  Nanos stopped_at_ns_ = 0;   // of the daemon, and what was skipped since
+  Nanos quiet_since_ns_ = 0;               // the last step of others, or the end of the last round
+  Nanos pending_at_ns_ = 0;                // when something of the plan was last seen to be to come
+  int64_t rounds_ = 0;                     // without a line, in one call
+  Nanos stopped_at_ns_ = 0;                // of the daemon, and what was skipped since
+  std::optional<Nanos> overdue_since_ns_;  // when a delayed message was first seen to be due
 };
 
 }  // namespace
