@@ -116,6 +116,9 @@ ErrorOr<int> RunLastingWorld(const LastingStart& start) {
   World& world = (*made)->world();
   world.has_namespaces = true;
   world.processor = ProcessorOf(start.job) + 1;
+  // The guard keeps the real limit. With any limit the first process watches the one that has the
+  // turn, and so notices its crash after 50 ms, not after a second.
+  world.processor_limit = kNever;
   world.corosync = {'-'};  // the first process starts it
   fcntl(start.link, F_SETFD, FD_CLOEXEC);
   const auto first = (*made)->Spawn(start.starter, StarterWords(start.words[0], start.words),
