@@ -69,6 +69,7 @@ class Script : public Choices {
   explicit Script(const GenerateOptions& options, int32_t mode = 0, Choices choices = Choices());
 
   [[nodiscard]] bool live() const { return options_.live; }
+  [[nodiscard]] bool real_time() const { return live() && !options_.in_world; }
   [[nodiscard]] int32_t mode() const { return mode_; }
   // Tells whether a dispatch of this mode waits if nothing is pending.
   [[nodiscard]] bool waits() const { return mode_ == kDispatchOne || mode_ == kDispatchBlocking; }

@@ -90,13 +90,18 @@ void Told(Script& s) {
   s.Add(InitializeMap(kStatsMap, 1));
   s.Track(s.Pick(kPrefixes), kTrackAdd | kTrackDelete | kTrackPrefix, 0);
   s.Track(kClosedConnections, kTrackModify, 1);
-  s.Add(Initialize(2));
-  s.Add(Finalize(2));
-  // Simulated time costs nothing, so wait long enough to notice missing callbacks too.
-  if (!s.live()) s.Add(Sleep(kLongEnough));
-  for (const int32_t connection : {1, 0}) {
-    if (s.live()) s.Add(Poll(kLongEnough, connection));
+  // The wait is long enough for the judge to miss a callback. In real time it ends with the event.
+  const auto dispatch = [&s](int32_t connection) {
+    if (s.real_time()) s.Add(Poll(kLongEnough, connection));
     s.Add(Dispatch(kDispatchAll, connection));
+  };
+  for (int round = 0; round < (s.real_time() ? 1 : 2); ++round) {
+    s.Add(Initialize(2));
+    if (s.real_time()) dispatch(0);
+    s.Add(Finalize(2));
+    if (!s.real_time()) s.Add(Sleep(kLongEnough));
+    dispatch(1);
+    dispatch(0);
   }
   s.Add(Finalize(0));
   s.Add(Finalize(1));

@@ -145,6 +145,32 @@ cases:
     departs:  # ADD, and DELETE
       - cmap_keys.stats.tracked_prefix [] not called
       - cmap_keys.stats.tracked_prefix [] not called
+  - name: not told that one key of a connection went
+    steps: |
+      TOLD
+    trace: |
+      CAME
+      5000000000 ! 1 handle=h1 track=k1 event=ADD key=stats.ipcs.service0.p1.c1.sent new=uint32:0 old=uint32:0
+      5000000000 ~ 1
+      5000000000 ! 1 handle=h1 track=k1 event=ADD key=stats.ipcs.service0.p1.c1.queued new=uint32:0 old=uint32:0
+      5000000000 ~ 1
+      5000000000 ! 1 handle=h1 track=k1 event=DELETE key=stats.ipcs.service0.p1.c1.sent new=uint32:0 old=uint32:0
+      5000000000 ~ 1
+      5000000000 < 5 CS_OK
+      5000000000 = finished
+    departs: cmap_keys.stats.tracked_prefix [] not called
+  - name: told of a count that did not change
+    steps: |
+      COUNTED
+    trace: |
+      CAME
+      5000000000 ! 1 handle=h1 track=k1 event=MODIFY key=stats.ipcs.global.closed new=uint64:1 old=uint64:1
+      5000000000 ~ 1
+      5000000000 ! 1 handle=h1 track=k1 event=MODIFY key=stats.ipcs.global.closed new=uint64:1 old=uint64:1
+      5000000000 ~ 1
+      5000000000 < 5 CS_OK
+      5000000000 = finished
+    departs: cmap_keys.stats.tracked_key [] called without a change
   - name: told of a count
     steps: |
       COUNTED

@@ -25,6 +25,9 @@ constexpr auto kSteadyCounts = std::to_array<SteadyCount>({
     {"ipc", kClosedConnections, 3},
 });
 
+// Returns the prefix of the connection that has this statistic.
+std::string OwnerOf(std::string_view key) { return std::string(key.substr(0, key.rfind('.'))); }
+
 }  // namespace
 
 void ClearedStatistics::Clear(std::string_view what) {
@@ -56,6 +59,7 @@ void StatisticWatches::Track(const Connection* connection, Index<Tracker> tracke
 }
 
 void StatisticWatches::Untrack(Index<Tracker> tracker) {
+  heard_.clear();
   std::erase_if(watches_, [tracker](const Watch& watch) { return watch.tracker == tracker; });
 }
 
@@ -70,6 +74,7 @@ void StatisticWatches::Owe(News news, Nanos now_ns) {
 void StatisticWatches::ConnectionCame(Nanos now_ns) { Owe(News::kCame, now_ns); }
 
 void StatisticWatches::ConnectionWent(Nanos now_ns) {
+  last_went_ns_ = now_ns;
   Owe(News::kWent, now_ns);
   Owe(News::kChanged, now_ns);
 }
@@ -85,7 +90,33 @@ bool StatisticWatches::Told(const Connection* connection, News news) {
   return owed;
 }
 
+void StatisticWatches::ToldKey(const Connection* connection, News news, std::string_view key) {
+  Heard& heard = heard_[connection];
+  if (news == News::kCame) {
+    heard.present.emplace(key);
+    heard.gone.erase(OwnerOf(key));
+  } else {
+    heard.present.erase(std::string(key));
+    heard.gone.insert(OwnerOf(key));
+  }
+}
+
+bool StatisticWatches::ToldCount(const Connection* connection, std::string_view tracker,
+                                 std::string_view value) {
+  return std::exchange(heard_[connection].counts[std::string(tracker)], value) != value;
+}
+
+std::string StatisticWatches::TakeKeyLeft(const Connection* connection, Nanos now_ns) {
+  if (!last_went_ns_ || now_ns - *last_went_ns_ < kLongestDelay) return {};
+  Heard& heard = heard_[connection];
+  const auto left = std::ranges::find_if(heard.present, [&heard](const std::string& key) {
+    return heard.gone.contains(OwnerOf(key));
+  });
+  return left == heard.present.end() ? "" : std::move(heard.present.extract(left).value());
+}
+
 void StatisticWatches::Forget() {
+  heard_.clear();
   for (Watch& watch : watches_) {
     for (std::optional<Nanos>& since : watch.since) since.reset();
   }

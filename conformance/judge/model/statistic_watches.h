@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -55,6 +56,13 @@ class StatisticWatches {
   void ConnectionWent(Nanos now_ns);
   // A callback reported the news. Returns false if no tracker of the connection had to get it.
   bool Told(const Connection* connection, News news);
+  // A callback reported that the key of a connection came or went.
+  void ToldKey(const Connection* connection, News news, std::string_view key);
+  // A callback reported the count's value. Returns false if the one before had the same value.
+  bool ToldCount(const Connection* connection, std::string_view tracker, std::string_view value);
+  // Returns and forgets a key that came and did not go, although other keys of its connection went.
+  // Empty: there is none, or its callback may still come.
+  [[nodiscard]] std::string TakeKeyLeft(const Connection* connection, Nanos now_ns);
   // Drops all expected callbacks, because they are no longer certain.
   void Forget();
   // Returns and removes the news that the connection should have got before `now_ns`.
@@ -70,7 +78,16 @@ class StatisticWatches {
   };
   void Owe(News news, Nanos now_ns);
 
+  // What the trackers of one connection were told.
+  struct Heard {
+    std::set<std::string> present;              // keys that came and did not go
+    std::set<std::string> gone;                 // prefixes of connections of which a key went
+    std::map<std::string, std::string> counts;  // the last value, by the tracker's handle
+  };
+
   std::vector<Watch> watches_;
+  std::map<const Connection*, Heard> heard_;
+  std::optional<Nanos> last_went_ns_;
 };
 
 }  // namespace cmapsim::judge

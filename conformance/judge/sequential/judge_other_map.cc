@@ -196,13 +196,19 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
     call.Departs("cmap_track_add.callback.event", "another event", std::string(word));
   }
   if (key == kClosedConnections) {
+    if (!watches.ToldCount(call.connection, event.Field("track"), event.Field("new"))) {
+      return call.Departs("cmap_keys.stats.tracked_key", "called without a change",
+                          fmt::format("{} is still {}", key, event.Field("new")));
+    }
     if (!watches.Told(call.connection, News::kChanged)) return;
     if (word == "MODIFY") return call.Conforms("cmap_keys.stats.tracked_key", "called");
     return call.Departs("cmap_keys.stats.tracked_key", fmt::format("{} for MODIFY", word),
                         std::string(key));
   }
   if (!key.starts_with(kConnectionStatistics) || (word != "ADD" && word != "DELETE")) return;
-  if (!watches.Told(call.connection, word == "ADD" ? News::kCame : News::kWent)) return;
+  const News news = word == "ADD" ? News::kCame : News::kWent;
+  watches.ToldKey(call.connection, news, key);
+  if (!watches.Told(call.connection, news)) return;
   const About about(call, word);
   call.Conforms("cmap_keys.stats.tracked_prefix", "called");
 }
@@ -219,6 +225,11 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
                  key ? "a connection was closed, and the tracker of the count was not told"
                      : "a connection came or went, and the tracker of the prefix was not told");
   }
+  const std::string left = watches.TakeKeyLeft(call.connection, call.begun_ns);
+  if (left.empty()) return;
+  const About about(call, "DELETE");
+  call.Departs("cmap_keys.stats.tracked_prefix", "not called",
+               "a connection went, and the tracker of the prefix was not told of " + left);
 }
 
 }  // namespace cmapsim::judge
