@@ -77,6 +77,8 @@ void AddBacklogSituations(std::vector<Property>& out);
 void AddInvalidSituations(std::vector<Property>& out);
 void AddLifecycleProperties(std::vector<Property>& out);
 void AddHandleProperties(std::vector<Property>& out);
+void AddReusedSlotProperties(std::vector<Property>& out);
+void AddFullRingProperties(std::vector<Property>& out);
 void AddTrackingProperties(std::vector<Property>& out);
 void AddValueProperties(std::vector<Property>& out);
 void AddPartProperties(std::vector<Property>& out);

@@ -65,6 +65,8 @@ const std::vector<Property>& AllProperties() {
     suite::AddErrorSituations(all);
     suite::AddLifecycleProperties(all);
     suite::AddHandleProperties(all);
+    suite::AddReusedSlotProperties(all);
+    suite::AddFullRingProperties(all);
     suite::AddTrackingProperties(all);
     suite::AddValueProperties(all);
     suite::AddTypedProperties(all);

@@ -1,0 +1,95 @@
+// Tests backlogs that are larger than a connection's ring of 1 MiB, or than its socket's buffer.
+// The daemon then queues the events, and sends them when there is room again.
+//
+// It is unknown when a queued event is due. So the client waits for each with a dispatch of ONE,
+// which blocks if the event is lost.
+
+#include <string>
+
+#include "conformance/generate/suites/registry.h"
+
+namespace cmapsim::inline generate::suite {
+namespace {
+
+// With the old and the new value, such an event has 32 KiB.
+Step LargeChange(Script& s) {
+  std::string bytes(kLongestValue, static_cast<char>(s.NextNumber()));
+  return ByPeer(Set("test.a", {ValueType::kBinary, std::move(bytes)}));
+}
+
+Step SmallChange(Script& s) {
+  return ByPeer(Set("test.b", Value::Integer(ValueType::kUInt32, s.NextNumber())));
+}
+
+// Makes events of about 1.5 MiB for one tracker, and returns how many. A small event still fits
+// where a large one does not, and must not overtake it.
+size_t Overfill(Script& s) {
+  const size_t large = s.Between(46, 50);
+  for (size_t i = 0; i < large; ++i) {
+    s.Add(LargeChange(s));
+    s.Add(SmallChange(s));
+  }
+  return 2 * large;
+}
+
+void Receive(Script& s, size_t events, int32_t connection = 0) {
+  s.AddTimes(events, Dispatch(kDispatchOne, connection));
+}
+
+// The queue gets more while it drains, runs empty, and is needed again.
+void LargeEvents(Script& s) {
+  s.Connect();
+  s.TrackAll();
+  const size_t first = Overfill(s);
+  const size_t taken = s.Between(4, 12);
+  Receive(s, taken);
+  s.Add(SmallChange(s));
+  s.Add(Get("test.b", 16));
+  Receive(s, first + 1 - taken);
+  s.Add(SmallChange(s));
+  Receive(s, 1);
+  Receive(s, Overfill(s));
+}
+
+// The ring holds about 3,000 small events. Several trackers multiply the changes.
+void ManyEvents(Script& s) {
+  constexpr size_t kTrackers = 40;
+  s.Connect();
+  for (size_t i = 0; i < kTrackers; ++i) s.TrackAll();
+  const size_t changes = s.Between(106, 110);
+  for (size_t i = 0; i < changes; ++i) s.Add(SmallChange(s));
+  Receive(s, kTrackers * changes);
+}
+
+// One connection ends with a queue. Another one has its own, and a later one begins without.
+void Abandoned(Script& s) {
+  s.Connect(0);
+  s.Add(Initialize(1));
+  s.TrackAll(1);
+  s.TrackAll(0);
+  const size_t events = Overfill(s);
+  s.Add(Finalize(1));
+  s.Connect(2);
+  s.TrackAll(2);
+  s.Add(SmallChange(s));
+  Receive(s, 1, 2);
+  Receive(s, events + 1);
+}
+
+}  // namespace
+
+void AddFullRingProperties(std::vector<Property>& out) {
+  const Adder add(out, "full-ring", /*real_time=*/false);
+  const Clauses clauses = CallbackClauses({"cmap_dispatch.one"});
+  add("large-events", "no event is lost if more bytes are pending than the ring holds", clauses,
+      &LargeEvents)
+      .table = 1;
+  add("many-events", "no event is lost if more events are pending than the ring holds", clauses,
+      &ManyEvents)
+      .table = 1;
+  add("abandoned", "a connection with more events than its ring holds is finalized beside others",
+      clauses, &Abandoned)
+      .table = 1;
+}
+
+}  // namespace cmapsim::generate::suite
