@@ -261,6 +261,7 @@ TESTS = {
         "//fixtures/programs:threads",
         "//fixtures/programs:waiting",
     ],
+    "wrong_daemons_test": ["//conformance/targets:wrong_daemon.so"],
     "run_told_test": [
         "//fixtures/programs:others",
         "//fixtures/programs:sampler",

@@ -247,7 +247,7 @@ prints 'libcmap, simulated, shm: conforms'
 # shellcheck disable=SC2053  # $1 is a pattern
 ends_with() { [[ $(tail -n 1 "$work/out") == $1 ]] || fail "$last" "expected as the last line: $1" "$(tail -n 3 "$work/out")"; }
 ends_with 'conforms in what was asked: 1 of 1 clause judged, * left out (--clause=cmap_initialize.several --cases=200)'
-call 0 check --service=sim --transport=shm --clause=cmap_overview.name
+call 2 check --service=sim --transport=shm --clause=cmap_overview.name
 ends_with 'nothing was judged (--clause=cmap_overview.name): cmap_overview.name (It is a title and promises nothing.)'
 call 0 check --service=sim --transport=shm --cases=5
 ends_with 'no difference in 5 cases; * clauses need more for evidence'

@@ -25,8 +25,9 @@ class Breakdowns {
   // `trace`: of a live case.
   void CountService(std::string_view trace) {
     const auto ending = EndingOf(trace);
-    if (ending && !ending->service_ended.empty()) ++crashes_;
+    if (ending && !ending->service_ended.empty()) CountDaemon();
   }
+  void CountDaemon() { ++crashes_; }
   [[nodiscard]] bool Enough() const {
     return hangs_ >= kMostHangs || crashes_ >= kMostCrashes || loops_ >= kMostLoops;
   }

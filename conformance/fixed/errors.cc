@@ -70,12 +70,18 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
   const auto run = [&](size_t job, size_t i) -> ErrorOr<std::string> {
     const ErrorWitness& witness = *runs[i].witness;
     const auto trace = (job == 0 ? target : *others[job - 1]).Run(witness.plan, TraceLevel::kApi);
+    if (!trace && IsUnprepared(trace.error())) return trace.error();
     if (!trace) return Error(witness.path + ": " + trace.error());
     return std::string(*trace);
   };
   Breakdowns breakdowns;
   return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const std::string& trace) {
     FixedCase& shown = cases[runs[i].place];
+    if (IsUnprepared(trace)) {
+      shown = shown.Skipped(trace);
+      breakdowns.CountDaemon();
+      return !breakdowns.Enough();
+    }
     shown = JudgeErrorWitness(*runs[i].pair, *runs[i].witness, trace);
     breakdowns.CountService(trace);
     if (shown.seen) breakdowns.Count(shown.seen->outcome);

@@ -100,6 +100,11 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target) {
     if (breakdowns.Enough()) break;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
     const auto trace = target.Run(plan, TraceLevel::kApi);
+    if (!trace && IsUnprepared(trace.error())) {
+      const FixedCase one = {.clause = kRecordedRunsClause, .property = "recorded/" + file.stem()};
+      cases.push_back(one.Skipped(trace.error()));
+      continue;
+    }
     if (!trace) return Error(file.path + ": " + trace.error());
     if (const auto ending = EndingOf(*trace)) breakdowns.Count(ending->words);
     cases.push_back(CompareWithRecording(file, FindRecording(file.stem(), info.transport), *trace));

@@ -110,4 +110,18 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
   return state.observations.Take();
 }
 
+Observation JudgeLostService(const Plan& plan, std::string_view how) {
+  const auto last = std::find_if(plan.steps.rbegin(), plan.steps.rend(), [](const Step& step) {
+    return !IsOtherStep(step) && !ClauseOf(step).empty();
+  });
+  const bool found = last != plan.steps.rend();
+  return {found ? ClauseOf(*last) : FunctionClauses(Op::kInitialize).returns,
+          {},
+          fmt::format("{}{}", kServiceEnded.substr(1), how),
+          Conformity::kDeparts,
+          found ? last->id : -1,
+          "the service broke down directly before or after the plan's steps, while another client "
+          "set or restored the keys"};
+}
+
 }  // namespace cmapsim::judge

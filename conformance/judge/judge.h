@@ -60,4 +60,8 @@ struct JudgeOptions {
 [[nodiscard]] std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
                                              const JudgeOptions& options);
 
+// Judges a service that broke down around the run, while another client set or restored the keys.
+// `how`: "signal SIGABRT", or "hang". No client may cause that, so the plan's last call is blamed.
+[[nodiscard]] Observation JudgeLostService(const Plan& plan, std::string_view how);
+
 }  // namespace cmapsim::judge

@@ -100,11 +100,17 @@ std::string CasesLeftOut(Reports reports) {
   return cases == 0 ? "" : fmt::format("; {} cases {}", cases, kLeftOut);
 }
 
-// The result of a check that did not come to its end. Its failures count, but not its silence.
-Outcome NotComplete(const std::vector<std::string>& failing) {
-  if (failing.empty()) return {2, "not complete: nothing failed until the check ended"};
-  return {2, fmt::format("not complete: {} failed until the check ended: {}",
-                         Count(failing.size(), "clause"), Few(failing, kClausesNamed))};
+// Returns the first line of why the check is not complete. Empty: it is.
+std::string Undone(Reports reports, const Asking& asking) {
+  std::string why;
+  for (const TargetReport& report : reports) {
+    if (why.empty()) why = report.trouble;
+  }
+  if (why.empty()) why = asking.undone;
+  for (const TargetReport& report : reports) {
+    if (why.empty() && !report.unprepared.empty()) why = "not prepared: " + report.unprepared;
+  }
+  return why.substr(0, why.find('\n'));
 }
 
 // The result of a check with fewer cases than evidence needs, because the user asked for few.
@@ -118,14 +124,13 @@ Outcome NoDifference(Reports reports, const Asking& asking, size_t lacking) {
 
 Outcome ResultOf(Reports reports, const Asking& asking) {
   const std::vector<std::string> failing = FailingClauses(reports);
-  if (std::any_of(reports.begin(), reports.end(),
-                  [](const TargetReport& report) { return !report.trouble.empty(); })) {
-    return NotComplete(failing);
-  }
+  const std::string undone = Undone(reports, asking);
   if (!failing.empty()) {
-    return {1, fmt::format("does not conform: {}: {}", Count(failing.size(), "clause"),
-                           Few(failing, kClausesNamed))};
+    return {1, fmt::format("does not conform: {}: {}{}", Count(failing.size(), "clause"),
+                           Few(failing, kClausesNamed),
+                           undone.empty() ? "" : "; not complete: " + undone)};
   }
+  if (!undone.empty()) return {2, "not complete: nothing failed in what was run; " + undone};
   if (const size_t flaky = ClausesWith(reports, IsFlaky).size(); flaky > 0) {
     return {
         2, fmt::format("flaky: {} did not fail again: {}", Count(flaky, "clause"), kNotTheTargets)};
@@ -134,7 +139,7 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
   const std::string few = HowLittle(asking);
   if (judged == 0 && asking.shard.index == 0 && !few.empty()) {
     // For example, a clause needs a real daemon, or promises nothing.
-    return {0, "nothing was judged (" + few + ")" + LeftOut(": ", reports, {})};
+    return {2, "nothing was judged (" + few + ")" + LeftOut(": ", reports, {})};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/true); lacking > 0) {
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};

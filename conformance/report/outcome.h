@@ -8,11 +8,11 @@
 //   conforms          0  no clause fails, and each that can be judged has enough evidence
 //                        (conformance/search/evidence.h)
 //   no difference     0  the user asked for too few cases for evidence, and none fails
-//   nothing           0  no run can judge what the user asked for
-//   does not conform  1  a clause fails
+//   does not conform  1  a clause fails, whatever else could not be done
+//   nothing           2  no run can judge what the user asked for
 //   inconclusive      2  evidence is lacking
 //   flaky             2  a failure was not seen again
-//   not complete      2  the check ended early
+//   not complete      2  the check ended early, or a target or a case could not be run
 #pragma once
 
 #include <cstdint>
@@ -34,6 +34,9 @@ struct Asking {
   int64_t few_cases = 0;
   // Only the first shard reports lacking evidence.
   Shard shard = {};
+  // What could not be done outside of the reports, such as a target that did not start. Empty:
+  // nothing.
+  std::string undone = {};
 };
 
 // A whole check, as the reports get it.
@@ -46,8 +49,8 @@ struct CheckResults {
 };
 
 struct Outcome {
-  // 0: the target conforms, at least in what was asked for. 1: it does not. 2: evidence is lacking,
-  // a clause is flaky, or the check is not complete.
+  // 0: the target conforms, at least in what was asked for. 1: it does not. 2: nothing was judged,
+  // evidence is lacking, a clause is flaky, or the check is not complete.
   int status = 0;
   std::string line;
 };

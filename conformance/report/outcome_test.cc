@@ -81,15 +81,27 @@ TEST(Outcome, IsInconclusiveOnlyForTargetsThatOweEvidence) {
   EXPECT_EQ(outcome.status, 2);
 }
 
-// The exit status of a check that ended early is 2, whatever it found until then.
-TEST(Outcome, SaysFirstThatACheckIsNotComplete) {
+TEST(Outcome, NamesFailuresAlsoIfACheckIsNotComplete) {
   TargetReport report = Judged(kFail, 9);
-  report.trouble = "no space left";
+  report.trouble = "no space left\nthe log";
   const Outcome failing = Sum({report});
-  EXPECT_EQ(failing.line, "not complete: 1 clause failed until the check ended: cmap_set.stores");
-  EXPECT_EQ(failing.status, 2);
+  EXPECT_EQ(failing.line,
+            "does not conform: 1 clause: cmap_set.stores; not complete: no space left");
+  EXPECT_EQ(failing.status, 1);
   report.results[0].verdict = report.results[0].compatible = kPass;
-  EXPECT_EQ(Sum({report}).line, "not complete: nothing failed until the check ended");
+  EXPECT_EQ(Sum({report}).line, "not complete: nothing failed in what was run; no space left");
+  EXPECT_EQ(Sum({report}).status, 2);
+}
+
+TEST(Outcome, NeverSaysConformsIfATargetOrACaseDidNotRun) {
+  TargetReport report = Judged(kPass, 9);
+  const Outcome target = Sum({report}, {.undone = "no daemon"});
+  EXPECT_EQ(target.line, "not complete: nothing failed in what was run; no daemon");
+  EXPECT_EQ(target.status, 2);
+  report.unprepared = "p/a, case 1: refused";
+  const Outcome one_case = Sum({report});
+  EXPECT_TRUE(one_case.line.ends_with("; not prepared: p/a, case 1: refused")) << one_case.line;
+  EXPECT_EQ(one_case.status, 2);
 }
 
 TEST(Outcome, CountsClausesThatWereNotAskedFor) {
@@ -111,7 +123,7 @@ TEST(Outcome, NeverSaysConformsIfNothingWasJudged) {
   EXPECT_EQ(outcome.line,
             "nothing was judged (--clause=cmap_overview.name): "
             "cmap_overview.name (needs a real daemon)");
-  EXPECT_EQ(outcome.status, 0);
+  EXPECT_EQ(outcome.status, 2);
 }
 
 TEST(Outcome, OfALaterShardNeedsNoEvidence) {

@@ -54,6 +54,7 @@ struct Cost {
       lost_daemons += lost;
       ++costly;
     }
+    ms += upkeep.daemons_spoilt * kDaemon;
     const auto ending = EndingOf(trace);
     if (!ending) return;
     const auto is = [&ending](EndingKind kind) { return ending->kind == kind; };

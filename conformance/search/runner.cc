@@ -13,6 +13,7 @@
 #include "conformance/search/findings/c_program.h"
 #include "conformance/search/findings/finding_folder.h"
 #include "conformance/search/findings/shrink_findings.h"
+#include "conformance/search/judged_case.h"
 #include "conformance/search/lists.h"
 #include "conformance/search/real_time/repeat.h"
 #include "conformance/search/tally/causes.h"
@@ -75,6 +76,7 @@ class CheckRun {
     report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
     for (const SearchJob& job : jobs_) {
       report.cases += job.cases_run;
+      if (report.unprepared.empty()) report.unprepared = job.unprepared;
       if (trouble_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }
     report.cases_steered = cases_steered_;
@@ -88,6 +90,10 @@ class CheckRun {
       flaky_fixed_ = std::move(*flaky);
       return {};
     });
+    for (const FixedCase& one : fixed.cases) {
+      if (!report.unprepared.empty() || !IsUnprepared(one.detail)) continue;
+      report.unprepared = one.property + ": " + one.detail.substr(kUnprepared.size());
+    }
     if (IsFirstShard() && trouble_.empty()) {
       report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);
     }
@@ -139,7 +145,8 @@ class CheckRun {
   void Attempt(Phase phase) {
     if (trouble_.empty() && options_.interrupted()) trouble_ = kInterrupted;
     if (!trouble_.empty()) return;
-    if (auto done = phase(); !done) trouble_ = std::move(done.error());
+    auto done = phase();
+    if (!done) trouble_ = options_.interrupted() ? kInterrupted : done.error();
   }
 
   // Says if a file could not be written. The check then has no answer.
@@ -185,6 +192,8 @@ class CheckRun {
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
   ErrorOr<void> DrawMore() {
     if (options_.steered_cases == 0 || !IsFirstShard() || IsBeyondHelp()) return {};
+    // A wrong daemon withholds evidence, and more of it would not change the result.
+    if (options_.generate.in_world && AnythingFails()) return {};
     // A live case mostly waits, and each thread has a daemon: a batch is small, so that all threads
     // have something to do.
     const int64_t batch = live() ? 2 : 8;
@@ -247,14 +256,14 @@ class CheckRun {
 
   [[nodiscard]] ErrorOr<Rerun> RunAgain(const SearchJob& job, int64_t index) {
     const Plan plan = CaseOf(job, index);
-    const auto trace = targets_[0]->Run(plan, TraceLevel::kApi);
-    if (!trace) return Error(trace.error());
+    auto ran = RunCase(*targets_[0], plan, TraceLevel::kApi, options_, weighing_);
+    if (!ran) return Error(ran.error());
     Rerun rerun;
-    for (Observation& seen : options_.judge(plan, *trace, judging())) {
+    for (Observation& seen : ran->observations) {
       if (weighing_.Fails(weighing_.Of(seen))) rerun.failing.push_back(std::move(seen));
     }
     Cost cost;
-    cost.Add(*trace, targets_[0]->AwaitUpkeep(), options_.generate);
+    cost.Add(ran->trace, ran->upkeep, options_.generate);
     rerun.costly = cost.ms > 0 || cost.EndsRun();
     return rerun;
   }
@@ -374,7 +383,8 @@ class CheckRun {
       const bool late = live() && shown_ >= kFindingsShown && Clock::now() > shrunk.deadline;
       // The words about a finding must be those of the plan that is shown.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
-        if (auto seen = SeenAgain(shrunk.plan.plan, *trace, failing.seen)) failing.seen = *seen;
+        const auto observations = options_.judge(shrunk.plan.plan, *trace, judging());
+        if (auto seen = SeenAgain(observations, failing.seen)) failing.seen = *seen;
       }
       CaseFinding small(job.property->name, failing);
       small.rank = CountSteps(shrunk.plan.plan);
@@ -386,13 +396,14 @@ class CheckRun {
   }
 
   [[nodiscard]] bool FailsAgain(const Plan& plan, const Observation& seen) {
-    const auto trace = targets_[0]->Run(plan, live() ? TraceLevel::kApi : TraceLevel::kHost);
-    return trace && SeenAgain(plan, *trace, seen);
+    const auto ran = RunCase(*targets_[0], plan, live() ? TraceLevel::kApi : TraceLevel::kHost,
+                             options_, weighing_);
+    return ran && SeenAgain(ran->observations, seen);
   }
 
-  [[nodiscard]] std::optional<Observation> SeenAgain(const Plan& plan, std::string_view trace,
+  [[nodiscard]] std::optional<Observation> SeenAgain(const std::vector<Observation>& observations,
                                                      const Observation& seen) const {
-    for (Observation& other : options_.judge(plan, trace, judging())) {
+    for (const Observation& other : observations) {
       if (FailsInTheSameWay(seen, other) && weighing_.Fails(weighing_.Of(other))) return other;
     }
     return std::nullopt;
@@ -458,6 +469,7 @@ class CheckRun {
 
   [[nodiscard]] std::string WhyNotSeen(const SearchJob& job) const {
     if (!trouble_.empty()) return "the check did not complete";
+    if (job.cases_run == 0 && !job.unprepared.empty()) return "not prepared: " + job.unprepared;
     if (job.cases_run == 0 && CasesOfShard(job) > 0) return kLeftOut;
     return "the situation did not arise in " + Count(job.cases_run, "case");
   }

@@ -514,6 +514,22 @@ TEST_F(Runs, StopTryingADaemonThatIsLostBetweenCases) {
   EXPECT_EQ(report.cases_steered, 0);
 }
 
+TEST_F(Runs, FailADaemonThatBreaksDownBetweenCases) {
+  options_.judge = &JudgeLeniently;
+  options_.clause_glob = "*";
+  options_.shrink_limit = milliseconds{0};
+  options_.generate.live = true;
+  behaviour_->upkeep = {.daemons_stuck = 1};
+  EXPECT_FALSE(IsBad(Check())) << "in real time it may only be slow";
+  options_.generate.in_world = true;
+  EXPECT_TRUE(IsBad(Check()));
+  behaviour_->upkeep = {.daemons_ended = 1};
+  EXPECT_FALSE(IsBad(Check())) << "somebody killed it";
+  behaviour_->upkeep.ended_by = {"signal SIGABRT"};
+  const TargetReport report = Check();
+  EXPECT_EQ(Find(report, "cmap_initialize.returns", "sleeps/a").verdict, Verdict::kFail);
+}
+
 // On a loaded machine a genuine daemon is slow too, and skipped cases would be missing as evidence.
 TEST_F(Runs, SkipCasesOfASlowDaemonOnlyAfterAFailure) {
   std::vector<Property> many;

@@ -6,6 +6,7 @@
 
 #include "conformance/generate/cases.h"
 #include "conformance/search/case_budget.h"
+#include "conformance/search/judged_case.h"
 #include "conformance/targets/jobs.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/trace.h"
@@ -50,6 +51,7 @@ class Searcher {
     int64_t cases = 0;  // that were run
     Tally tally;
     Cost cost;
+    std::string unprepared;
   };
 
   [[nodiscard]] CaseRun RunOf(size_t number) const {
@@ -62,8 +64,6 @@ class Searcher {
   // Runs the shard's cases of `run`.
   ErrorOr<Finished> RunCases(Target& target, const CaseRun& run) {
     const SearchJob& job = jobs_[run.job];
-    const JudgeOptions judging = {.live = options_.generate.live,
-                                  .in_world = options_.generate.in_world};
     // The host level of a simulated trace ends with the resources that the client left behind.
     const TraceLevel level = options_.generate.live ? TraceLevel::kApi : TraceLevel::kHost;
     Finished done;
@@ -75,24 +75,27 @@ class Searcher {
       const int64_t spread = job.spread == 0 ? job.cases : job.spread;
       if (options_.interrupted()) return Error(std::string(kInterrupted));
       const Plan plan = DrawCase(*job.property, options_.generate, options_.seed, number, spread);
-      const auto trace = target.Run(plan, level);
-      if (!trace) {
-        return Error(job.property->name + ", case " + std::to_string(number) + ": " +
-                     trace.error());
-      }
+      const auto ran = RunCase(target, plan, level, options_, weighing_);
+      const auto about_case = [&](const std::string& text) {
+        return job.property->name + ", case " + std::to_string(number) + ": " + text;
+      };
+      if (!ran) return Error(about_case(ran.error()));
       const std::vector<const Step*> steps = StepsById(plan);
-      const std::vector<Observation> observations = options_.judge(plan, *trace, judging);
       std::vector<const Observation*> findings;
-      for (const Observation& seen : observations) {
+      for (const Observation& seen : ran->observations) {
         const auto step = static_cast<size_t>(seen.step);
         const Step* judged = step < steps.size() ? steps[step] : nullptr;
         if (done.tally.Add(number, seen, weighing_, judged)) findings.push_back(&seen);
       }
       done.tally.NoteCause(findings);
-      if (options_.generate.live) done.tally.NoteTrace(number, *trace);
-      ++done.cases;
-      const bool recorded = EndedAsRecorded(observations, *trace);
-      done.cost.Add(*trace, target.AwaitUpkeep(), options_.generate, recorded);
+      if (options_.generate.live) done.tally.NoteTrace(number, ran->trace);
+      if (ran->unprepared.empty()) {
+        ++done.cases;
+      } else {
+        done.unprepared = about_case(ran->unprepared);
+      }
+      const bool recorded = EndedAsRecorded(ran->observations, ran->trace);
+      done.cost.Add(ran->trace, ran->upkeep, options_.generate, recorded);
       if (done.cost.EndsRun()) break;
     }
     return done;
@@ -123,6 +126,7 @@ class Searcher {
       budget_.Spend(run.job, done.cost);
       SearchJob& job = jobs_[run.job];
       job.cases_run += done.cases;
+      if (job.unprepared.empty()) job.unprepared = std::move(done.unprepared);
       job.lost_daemons += done.cost.lost_daemons;
       for (const std::string_view clause : job.tally.Merge(std::move(done.tally))) {
         budget_.NoteFinding();

@@ -15,6 +15,7 @@
 
 #include "conformance/generate/suite.h"
 #include "conformance/search/tally/tally.h"
+#include "conformance/targets/interruption.h"
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
@@ -46,7 +47,8 @@ struct SearchJob {
   int64_t spread = 0;  // the number of cases over which sizes are spread; 0: `cases`
   // The result. Fewer cases ran if too many crashed, hung or cost a new daemon (case_budget.h).
   int64_t cases_run = 0;
-  int64_t lost_daemons = 0;  // daemons that were lost between cases, which no trace shows
+  int64_t lost_daemons = 0;     // daemons that were lost between cases, which no trace shows
+  std::string unprepared = {};  // a case that could not be prepared, and why; empty: none
   Tally tally;
 };
 
@@ -63,9 +65,6 @@ struct SearchOptions {
   // Tells whether the check must end. Any thread calls it before each case.
   std::function<bool()> interrupted = [] { return false; };
 };
-
-// The error's text after an interrupted search.
-inline constexpr std::string_view kInterrupted = "interrupted";
 
 // Called when a clause fails for the first time in a job, in the order of the cases, one at a time.
 using FindingFn = std::function<void(const SearchJob& job, std::string_view clause)>;

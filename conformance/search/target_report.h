@@ -121,6 +121,8 @@ struct TargetReport {
   std::vector<DispatchModeMet> dispatch_modes;
   // Why the check is not complete: what was missing or in the way. Empty: it is.
   std::string trouble;
+  // A case that was left out because the service refused its first keys, and why. Empty: none.
+  std::string unprepared;
   std::chrono::milliseconds search_time{0};
   std::chrono::milliseconds shrink_time{0};
 };

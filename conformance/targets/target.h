@@ -8,6 +8,7 @@
 // object is used by one thread; open several for several threads.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -48,9 +49,19 @@ struct TargetInfo {
 // Counts daemons that a live target lost outside of the client's run, while it set or restored
 // keys. No trace shows them.
 struct Upkeep {
-  int64_t daemons_ended = 0;  // by themselves
-  int64_t daemons_stuck = 0;  // replaced, because they no longer answered
+  int64_t daemons_ended = 0;   // by themselves
+  int64_t daemons_stuck = 0;   // replaced, because they no longer answered
+  int64_t daemons_spoilt = 0;  // replaced, because they refused to restore the keys
+  // How the last daemon ended by itself: "signal SIGABRT". Empty: none did, or it got SIGKILL.
+  std::array<char, 32> ended_by = {};
 };
+
+// Begins the error of a run whose service refused the plan's first keys, or did not answer. The
+// target can still run other plans.
+inline constexpr std::string_view kUnprepared = "the case cannot be prepared: ";
+[[nodiscard]] inline bool IsUnprepared(std::string_view error) {
+  return error.starts_with(kUnprepared);
+}
 
 class Target {
  public:

@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "conformance/targets/hang_watch.h"
+#include "conformance/targets/interruption.h"
 #include "conformance/targets/kill_cause.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/core/process/process.h"
@@ -83,6 +84,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   launcher_ = gettid();
   const auto message = Receive();
   if (!message) {
+    if (WasInterrupted()) return Error(std::string(kInterrupted));
     const std::string log = LogTail(5);
     return Error(options_.client + " ended the process while it was loaded (" + message.error() +
                  ")" + (log.empty() ? "" : "\n" + log));
@@ -148,6 +150,7 @@ bool WorkerProcess::EndsByItself() const {
   constexpr int kLookMs = 10;
   constexpr int64_t kAsleepLooks = 200;
   constexpr int64_t kLiveLooks = 3000;  // a live worker cleans up first
+  constexpr int64_t kInterruptedLooks = 20;
   HangWatch watch(pid_, {options_.hang_cpu_ms, kAsleepLooks});
   for (int64_t looks = 0;; ++looks) {
     siginfo_t info = {};
@@ -158,7 +161,7 @@ bool WorkerProcess::EndsByItself() const {
     const bool hangs = options_.watch_calls
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
                            : looks >= kLiveLooks;
-    if (hangs) return false;
+    if (hangs || (WasInterrupted() && looks >= kInterruptedLooks)) return false;
     poll(nullptr, 0, looks == 0 ? 1 : kLookMs);
   }
 }
@@ -207,10 +210,10 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
     const bool hangs = options_.watch_calls
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
                            : silent_ms >= options_.silence_ms;
-    if (!hangs) continue;
+    if (!hangs && !WasInterrupted()) continue;
     Kill();
     Reap();
-    return Error("hang");
+    return Error(std::string(hangs ? "hang" : kInterrupted));
   }
 }
 
@@ -272,6 +275,7 @@ ErrorOr<void> WorkerProcess::SendRequest() {
 ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level, uint32_t repeat) {
   if (pid_ > 0 && IsOfAnotherThread()) Bury();
   static_cast<void>(AwaitUpkeep());
+  if (WasInterrupted()) return Error(std::string(kInterrupted));
   if (pid_ < 0) {
     if (auto launched = Launch(); !launched) return Error(launched.error());
   }
@@ -289,6 +293,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   const auto sent = SendRequest();
   const ErrorOr<std::string> message = sent ? Receive() : Error(sent.error());
   if (!message) {
+    if (WasInterrupted()) return Error(std::string(kInterrupted));
     // The virtual host says so and aborts if it gets no memory for itself.
     const bool no_memory = message.error() == "crash SIGABRT" &&
                            lseek(log_.fd(), 0, SEEK_END) > log_size &&

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "conformance/targets/interruption.h"
 #include "conformance/targets/killed_worker.h"
 #include "sim/core/text.h"
 
@@ -30,6 +31,9 @@ ErrorOr<std::string_view> WorkerTarget::RunUnlessKilled(const Plan& plan, TraceL
   KilledCase killed;
   for (;;) {
     const auto trace = worker_->Run(plan, level, repeat);
+    // The signal of a terminal also reaches the processes of the case.
+    if (WasInterrupted()) return Error(std::string(kInterrupted));
+    if (!trace && IsUnprepared(trace.error())) return trace;
     const KilledCase::Next next = killed.After(*worker_, trace, live);
     if (next == KilledCase::Next::kAgain) {
       worker_->End();

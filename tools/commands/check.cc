@@ -80,6 +80,7 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& baseline, const Chec
   if (newly) return kFinding;
   if (!comparison.trouble.empty()) return kTrouble;
   // Failures that the baseline has too do not count. Trouble still counts.
+  if (!outcome.asking.undone.empty()) return kTrouble;
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }
 
@@ -118,19 +119,22 @@ int Run(const CheckCommandOptions& options) {
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);
-  if (!outcome) return Trouble(outcome.error());
+  if (!outcome) {
+    const int status = Trouble(outcome.error());
+    return Interrupted() ? kInterruptedStatus : status;
+  }
   const std::string text = Format(options, *outcome, progress);
   if (auto written = WriteOutput(options.output, text); !written) {
     // The disk may be full by now. Print the results on standard output, so that they are not lost.
     if (!options.output.empty()) static_cast<void>(WriteOutput({}, text));
-    return Trouble(written.error());
+    const int status = Trouble(written.error());
+    return options.baseline.empty() && outcome->status() == kFinding ? kFinding : status;
   }
   if (!EndsWithResult(options) && !outcome->reports.empty()) Inform(ResultLine(*outcome));
   if (!outcome->trouble.empty()) {
     static_cast<void>(Trouble(outcome->trouble));
-    return outcome->status();
-  }
-  if (!options.update_expectations.empty()) {
+    if (options.baseline.empty() || outcome->status() != kFinding) return outcome->status();
+  } else if (!options.update_expectations.empty()) {
     if (auto written = WriteExpectations(options, *outcome); !written) {
       return Trouble(written.error());
     }

@@ -101,8 +101,10 @@ class Check {
     progress_.End();
     if (outcome.reports.empty() && !outcome.trouble.empty()) return Error(outcome.trouble);
     std::move(skipped_.begin(), skipped_.end(), std::back_inserter(outcome.skipped));
-    outcome.asking = {
-        .clause_glob = options_.clause, .few_cases = few_cases_, .shard = options_.shard};
+    outcome.asking = {.clause_glob = options_.clause,
+                      .few_cases = few_cases_,
+                      .shard = options_.shard,
+                      .undone = outcome.trouble.empty() ? unchecked_ : outcome.trouble};
     return outcome;
   }
 
@@ -168,6 +170,9 @@ class Check {
       if (live ? options_.service == "sim" : IsLiveAlone()) continue;
       if (live && !bench_.no_live.empty()) {
         skipped_.push_back("live: skipped: " + bench_.no_live);
+        if (!options_.target.corosync.empty()) {
+          unchecked_ = "the daemon of --corosync did not run: " + bench_.no_live;
+        }
         continue;
       }
       for (const Transport transport : TransportsOf(options_.transport)) {
@@ -251,8 +256,8 @@ class Check {
       progress_.Begin(target.name);
       auto report = CheckTarget(AllProperties(), runner);
       const std::string& trouble = report ? report->trouble : report.error();
-      if (trouble == kInterrupted) {
-        outcome.trouble = trouble;
+      if (!trouble.empty() && Interrupted()) {
+        outcome.trouble = kInterrupted;
       } else if (!trouble.empty()) {
         outcome.trouble = target.name + ": " + trouble;
       }
@@ -282,6 +287,7 @@ class Check {
   Expectations expectations_;
   TestSetup bench_;
   std::vector<std::string> skipped_;
+  std::string unchecked_;  // why a daemon that the user named is skipped
   int64_t few_cases_ = 0;
 };
 
@@ -323,7 +329,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
 
 int CheckOutcome::status() const {
   if (trouble == kInterrupted) return kInterruptedStatus;
-  return trouble.empty() ? OutcomeOf(reports, asking).status : kTrouble;
+  return OutcomeOf(reports, asking).status;
 }
 
 ErrorOr<CheckOutcome> RunCheck(const CheckOptions& options, Progress& progress) {

@@ -46,8 +46,8 @@ struct CheckOutcome : CheckResults {
   // Why the check is not complete. Empty if it is. The reports have the results until then.
   std::string trouble;
 
-  // The exit status (exit_status.h): kTrouble if the check is not complete, and kInterruptedStatus
-  // if the user interrupted it.
+  // The exit status (exit_status.h): that of OutcomeOf, or kInterruptedStatus if the user
+  // interrupted the check.
   [[nodiscard]] int status() const;
 };
 

@@ -5,21 +5,19 @@
 #include <atomic>
 #include <csignal>
 
+#include "conformance/targets/interruption.h"
 #include "sim/core/real_machine.h"
 #include "sim/core/time.h"
 
 namespace cmapsim::inline tools {
 namespace {
 
-std::atomic<bool> g_interrupted{false};
-static_assert(std::atomic<bool>::is_always_lock_free);
-
 // timeout(1) sends its signal twice: to the command, and to the process group.
 constexpr Nanos kSameInterrupt = 200 * kMillisecond;
 std::atomic<Nanos> g_interrupted_at{0};
 
 void Note(int signal) {
-  if (!g_interrupted.exchange(true)) g_interrupted_at = RealNow();
+  if (NoteInterruption()) g_interrupted_at = RealNow();
   if (g_interrupted_at == 0 || RealNow() - g_interrupted_at < kSameInterrupt) return;
   std::signal(signal, SIG_DFL);
   raise(signal);
@@ -37,6 +35,6 @@ void TakeInterrupt() {
   sigaction(SIGINT, &action, nullptr);
 }
 
-bool Interrupted() { return g_interrupted; }
+bool Interrupted() { return WasInterrupted(); }
 
 }  // namespace cmapsim::tools

@@ -12,8 +12,8 @@ using Clock = std::chrono::steady_clock;
 
 // Takes the first of RapidCheck's smaller plans that still fails, and goes on from there.
 ShrunkPlan ShrinkDrawn(rc::Shrinkable<Plan> drawn, const std::function<bool(const Plan&)>& fails,
-                       Clock::time_point deadline) {
-  Shrinker<Plan> shrinker(drawn.value(), fails, [deadline] { return Clock::now() >= deadline; });
+                       const std::function<bool()>& is_spent) {
+  Shrinker<Plan> shrinker(drawn.value(), fails, is_spent);
   const bool complete = shrinker.Repeat([&] {
     for (auto smaller = drawn.shrinks(); const auto next = smaller.next();) {
       if (shrinker.IsSpent()) return;
@@ -28,7 +28,8 @@ ShrunkPlan ShrinkDrawn(rc::Shrinkable<Plan> drawn, const std::function<bool(cons
 ShrunkFinding Shrink(const ToShrink& finding, const Shrinking& shrinking,
                      Clock::time_point deadline) {
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
-  ShrunkPlan small = ShrinkDrawn(shrinking.draw(finding), fails, deadline);
+  const auto is_spent = [&] { return Clock::now() >= deadline || shrinking.interrupted(); };
+  ShrunkPlan small = ShrinkDrawn(shrinking.draw(finding), fails, is_spent);
   // A property always writes some steps that the finding may not need.
   if (small.complete) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);
@@ -65,7 +66,8 @@ void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shri
     for (const ToShrink& finding : all) {
       if (shrinking.interrupted()) return;
       const auto share = std::max(end - Clock::now(), Clock::duration{0}) / left--;
-      done(Shrink(finding, shrinking, Clock::now() + share));
+      const ShrunkFinding shrunk = Shrink(finding, shrinking, Clock::now() + share);
+      if (!shrinking.interrupted()) done(shrunk);
     }
   };
   const Clock::duration left = deadline - Clock::now();

@@ -1,31 +1,115 @@
-// Breaks a corosync on purpose, for tests. Preloaded behind the shim, it ends, hangs or loops
-// instead of sending the nth reply, whichever client asked.
+// Breaks a corosync on purpose, for tests. It is preloaded behind the shim, and changes what the
+// daemon asks of libqb.
 //
 //   LD_PRELOAD="$LD_PRELOAD:wrong_daemon.so" WRONG_DAEMON="loop 3" exec corosync "$@"
+//
+//   exit N, hang N, loop N   does so instead of sending the nth reply, whichever client asked
+//   refuses_set              answers each cmap_set with an error
+//   endless_iteration        never says that an iteration is over
+//   no_delete_of_statistic   never tells a tracker that a statistic went
+//   drops_queue              drops the events that had no room in the ring
+//   any_handle_of_slot       takes an old handle for the one that has its slot now
+//   event_for_slot           addresses an event to the tracker that has the slot now
 #include <dlfcn.h>
+#include <qb/qbhdb.h>
 #include <qb/qbipcs.h>
 #include <unistd.h>
 
+#include <cstdint>
 #include <cstdlib>
 #include <cstring>
+#include <string>
+#include <string_view>
+
+#define GENUINE(function) \
+  static const auto genuine = reinterpret_cast<decltype(&function)>(dlsym(RTLD_NEXT, #function))
 
 namespace {
 
-void GoWrong(const char* how) {
-  if (strncmp(how, "exit", 4) == 0) _exit(1);
+// Offsets and numbers of docs/wire.md.
+constexpr size_t kErrorAt = 16;
+constexpr size_t kTrackerAt = 24;
+constexpr size_t kEventKeyAt = 40;
+constexpr size_t kEventKindAt = 296;
+constexpr int32_t kSetReply = 0;
+constexpr int32_t kIterNextReply = 5;
+constexpr int32_t kOk = 1;
+constexpr int32_t kNoMemory = 8;
+constexpr int32_t kNoSections = 27;
+constexpr int32_t kDeleted = 1;
+// libqb does not check a handle with this upper half, and takes its slot.
+constexpr uint64_t kUnchecked = uint64_t{UINT32_MAX} << 32;
+
+std::string_view Defect() {
+  static const char* const how = std::getenv("WRONG_DAEMON");
+  return how != nullptr ? how : "";
+}
+
+template <typename Number>
+Number Load(const std::string& bytes, size_t at) {
+  Number number = 0;
+  if (at + sizeof number <= bytes.size()) memcpy(&number, bytes.data() + at, sizeof number);
+  return number;
+}
+
+template <typename Number>
+void Store(std::string& bytes, size_t at, Number number) {
+  if (at + sizeof number <= bytes.size()) memcpy(bytes.data() + at, &number, sizeof number);
+}
+
+void BreakDownAtNthReply() {
+  const size_t blank = Defect().find(' ');
+  static int left = blank != std::string_view::npos ? std::atoi(&Defect()[blank]) : 0;
+  if (--left != 0) return;
+  if (Defect().starts_with("exit")) _exit(1);
   volatile bool goes_on = true;
   while (goes_on) {
-    if (strncmp(how, "hang", 4) == 0) pause();
+    if (Defect().starts_with("hang")) pause();
   }
 }
 
 }  // namespace
 
 extern "C" ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
-  static const auto real =
-      reinterpret_cast<decltype(&qb_ipcs_response_send)>(dlsym(RTLD_NEXT, "qb_ipcs_response_send"));
-  static const char* const how = std::getenv("WRONG_DAEMON");  // "exit 3"
-  static int left = how != nullptr ? std::atoi(how + 5) : 0;
-  if (--left == 0) GoWrong(how);
-  return real(c, data, size);
+  GENUINE(qb_ipcs_response_send);
+  BreakDownAtNthReply();
+  std::string reply(static_cast<const char*>(data), size);
+  const auto id = Load<int32_t>(reply, 0);
+  if (Defect() == "refuses_set" && id == kSetReply) Store(reply, kErrorAt, kNoMemory);
+  if (Defect() == "endless_iteration" && id == kIterNextReply &&
+      Load<int32_t>(reply, kErrorAt) == kNoSections) {
+    Store(reply, kErrorAt, kOk);
+  }
+  return genuine(c, reply.data(), size);
+}
+
+// corosync sends a new event by this function.
+extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov, size_t iov_len) {
+  GENUINE(qb_ipcs_event_sendv);
+  std::string event;
+  for (size_t i = 0; i < iov_len; ++i) {
+    event.append(static_cast<const char*>(iov[i].iov_base), iov[i].iov_len);
+  }
+  if (Defect() == "no_delete_of_statistic" && Load<int32_t>(event, kEventKindAt) == kDeleted &&
+      event.compare(kEventKeyAt, strlen("stats."), "stats.") == 0) {
+    return std::ssize(event);
+  }
+  if (Defect() == "event_for_slot") {
+    Store(event, kTrackerAt, Load<uint64_t>(event, kTrackerAt) | kUnchecked);
+  }
+  const iovec whole = {event.data(), event.size()};
+  return genuine(c, &whole, 1);
+}
+
+// It sends an event from its queue by this one.
+extern "C" ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
+  GENUINE(qb_ipcs_event_send);
+  return Defect() == "drops_queue" ? static_cast<ssize_t>(size) : genuine(c, data, size);
+}
+
+extern "C" int32_t qb_hdb_handle_get(qb_hdb* hdb, qb_handle_t handle_in, void** instance) {
+  GENUINE(qb_hdb_handle_get);
+  const bool was_issued = handle_in >> 32 != 0;
+  const bool unchecked = Defect() == "any_handle_of_slot" && was_issued;
+  return genuine(hdb, unchecked ? handle_in | kUnchecked : handle_in, instance);
 }

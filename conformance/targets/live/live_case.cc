@@ -31,6 +31,8 @@
 namespace cmapsim::inline targets {
 namespace {
 
+constexpr std::string_view kKilled = "signal SIGKILL";
+
 // The state of the running case in the client's process. The functions that the injector calls have
 // no parameter for it.
 LiveState* g_state = nullptr;
@@ -106,7 +108,7 @@ LiveCase::~LiveCase() { KillClient(); }
 ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   case_.repeat = repeat;
   if (auto possible = CheckLiveFaults(plan, !options_.in_world); !possible) return possible;
-  if (std::exchange(daemon_ready_, false) && !daemon_.running()) ++upkeep_.daemons_ended;
+  if (std::exchange(daemon_ready_, false) && !daemon_.running()) CountEndedDaemon();
   if (options_.in_world && ReadsStatistics(plan)) {
     if (auto begun = BeginWithNewDaemon(plan); !begun) return begun;
   }
@@ -120,14 +122,15 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   return watched;
 }
 
-// If the daemon does not answer, an earlier case left it stuck, and a new one replaces it. If the
-// new one does not answer either, the case runs all the same, and the client finds out.
+// If the daemon refuses or does not answer, an earlier case may have broken it, and a new one
+// replaces it. If that does no better, a case without first keys runs all the same, and the client
+// finds out.
 ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
-  ErrorOr<void> prepared = peer_.Prepare(plan);
-  if (prepared || peer_.running()) return prepared;
+  if (peer_.Prepare(plan)) return {};
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
-  prepared = peer_.Prepare(plan);
-  if (prepared || peer_.running() || (plan.keys && !plan.keys->empty())) return prepared;
+  const ErrorOr<void> prepared = peer_.Prepare(plan);
+  if (prepared) return {};
+  if (plan.keys && !plan.keys->empty()) return Error(std::string(kUnprepared) + prepared.error());
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
   return peer_.Learn(plan);
 }
@@ -158,10 +161,20 @@ void LiveCase::StopDaemon(bool by_itself) {
 ErrorOr<void> LiveCase::ReplaceDaemon() {
   const bool stuck = !peer_.running();
   daemon_.Kill();
-  const bool ended = daemon_.ended_by() != "signal SIGKILL";
-  if (ended || stuck) ++(ended ? upkeep_.daemons_ended : upkeep_.daemons_stuck);
+  if (daemon_.ended_by() != kKilled) {
+    CountEndedDaemon();
+  } else {
+    ++(stuck ? upkeep_.daemons_stuck : upkeep_.daemons_spoilt);
+  }
   if (auto started = StartDaemon(); !started) return started;
   return peer_.Start();
+}
+
+void LiveCase::CountEndedDaemon() {
+  ++upkeep_.daemons_ended;
+  if (daemon_.ended_by() == kKilled) return;
+  upkeep_.ended_by = {};
+  daemon_.ended_by().copy(upkeep_.ended_by.data(), upkeep_.ended_by.size() - 1);
 }
 
 ErrorOr<void> LiveCase::GiveOrders(const Plan& plan) {

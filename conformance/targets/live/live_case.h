@@ -53,6 +53,7 @@ class LiveCase {
   [[nodiscard]] ErrorOr<void> StartDaemon();
   void StopDaemon(bool by_itself = false);
   [[nodiscard]] ErrorOr<void> ReplaceDaemon();
+  void CountEndedDaemon();
   [[noreturn]] void RunClient(int channel, const Plan& plan);
   [[nodiscard]] ErrorOr<void> Launch(const Plan& plan);
   [[nodiscard]] ErrorOr<void> Watch();

@@ -169,11 +169,16 @@ cs_error_t Peer::DeleteScratchKeys() {
   cmap_iter_handle_t iterator = 0;
   const cs_error_t result =
       Request([&] { return api_.cmap_iter_init(handle_, kScratchPrefix, &iterator); });
-  if (result != CS_OK) return result;
-  std::vector<std::string> keys;
+  if (result != CS_OK) return result == CS_ERR_NO_SECTIONS ? CS_OK : result;
+  std::set<std::string> keys;
   std::array<char, CMAP_KEYNAME_MAXLEN + 1> key{};
+  // Requests take no time in a world, so nothing else would end an endless iteration.
+  constexpr size_t kMostRepeated = 100;
+  constexpr size_t kMostKeys = 10'000;
+  size_t given = 0;
   while (api_.cmap_iter_next(handle_, iterator, key.data(), nullptr, nullptr) == CS_OK) {
-    keys.emplace_back(key.data());
+    keys.emplace(key.data());
+    if (++given > keys.size() + kMostRepeated || given > kMostKeys) return CS_ERR_TOO_BIG;
   }
   api_.cmap_iter_finalize(handle_, iterator);
   for (const std::string& name : keys) api_.cmap_delete(handle_, name.c_str());

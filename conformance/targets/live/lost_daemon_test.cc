@@ -63,6 +63,7 @@ TEST_P(LostDaemon, IsToldByTheTargetAndNotByTheTrace) {
     EXPECT_EQ(ending->kind, EndingKind::kFinished) << *trace;
     const Upkeep upkeep = (*target)->AwaitUpkeep();
     EXPECT_EQ(upkeep.daemons_ended, ends ? 1 : 0);
+    EXPECT_STREQ(upkeep.ended_by.data(), ends ? "exit status 1" : "");
     EXPECT_EQ(upkeep.daemons_stuck, ends ? 0 : 1);
   }
 }

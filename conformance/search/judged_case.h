@@ -1,0 +1,26 @@
+// Runs one case, and judges all that it did to the target.
+//
+//   auto judged = RunCase(target, plan, TraceLevel::kApi, options, weighing);
+//   for (const Observation& seen : judged->observations) ...
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/search/search.h"
+
+namespace cmapsim::inline search {
+
+struct JudgedCase {
+  std::string_view trace;  // valid until the target's next run; empty: the case did not run
+  std::vector<Observation> observations;
+  Upkeep upkeep;
+  std::string unprepared;  // why the case did not run; empty: it did
+};
+
+// An error means that the target cannot run cases any more.
+[[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
+                                          const SearchOptions& options, const Weighing& weighing);
+
+}  // namespace cmapsim::search
