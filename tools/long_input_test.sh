@@ -24,9 +24,9 @@ steps() { seq "$1" | sed "s/.*/- {$2}/"; }
   steps 1000 'op: track_add, tracker: &, key: t., track: [add, modify, prefix]'
   steps 300 'op: set, key: t.a, value: uint32:&}\n- {op: dispatch, mode: ALL'
 } >events.yaml
-ends_on 0 '= limit trace' replay events.yaml
+ends_on 2 '= limit trace' replay events.yaml
 { begin && steps 600 'op: initialize, connection: &'; } >connections.yaml
-(ulimit -v 8388608 && ends_on 0 '= limit memory' replay connections.yaml && finish) || failures=$((failures + 1))
+(ulimit -v 8388608 && ends_on 2 '= limit memory' replay connections.yaml && finish) || failures=$((failures + 1))
 
 # --- without time, shrink stops
 {
@@ -54,6 +54,8 @@ runs_of() {
 runs_of 110 && fewer=$runs && runs_of 220
 ((runs < fewer * 5 / 4)) || fail "$fewer runs for 110 steps, and $runs for 220"
 ends_on 2 'not complete: the time was over' sweep --for=1ns sets.yaml
+printf 'cmapsim: 1\nsteps: []\n' >empty.yaml
+ends_on 2 'the plan makes no call' sweep empty.yaml
 ends_on 2 '--json is of sweeps of programs' sweep --json=result.json sets.yaml
 
 finish

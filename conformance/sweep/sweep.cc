@@ -76,6 +76,10 @@ class PlanSubject : public SweepSubject {
     const Occurrences& counts = baseline_.run->counts;
     const std::vector<Fault> faults =
         handler_ == Handler::kNone ? FaultsAfter({}, counts, choice) : SignalsOf(counts, choice);
+    if (faults.empty() && handler_ == Handler::kNone) {
+      report_.trouble = "the plan makes no call that can fail: there is nothing to sweep";
+      return;
+    }
     std::map<std::string, std::vector<Fault>> classes;
     for (const Fault& fault : faults) classes[PointClass(fault) + suffix_].push_back(fault);
     for (const auto& [name, of_class] : classes) {
@@ -205,9 +209,12 @@ void UnitReport::Add(UnitReport other) {
   }
 }
 
+bool UnitReport::HasNewFinding() const {
+  return std::ranges::any_of(found, [](const auto& one) { return one.second.known.empty(); });
+}
+
 bool UnitReport::Good() const {
-  const auto is_new = [](const auto& one) { return one.second.known.empty(); };
-  return singles.Complete() && pairs.Complete() && std::ranges::none_of(found, is_new);
+  return trouble.empty() && singles.Complete() && pairs.Complete() && !HasNewFinding();
 }
 
 ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,

@@ -58,6 +58,7 @@ struct UnitReport : Swept {
   std::map<std::string, SweptFinding> found;   // by id
 
   void Add(UnitReport other);
+  [[nodiscard]] bool HasNewFinding() const;
   // Tells whether the sweep is complete, and all its findings are known.
   [[nodiscard]] bool Good() const;
 };

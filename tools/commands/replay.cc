@@ -145,6 +145,11 @@ int Run(const ReplayOptions& options) {
   if (auto written = WriteOutput({}, run->trace + "digest " + run->digest + "\n"); !written) {
     return Trouble(written.error());
   }
+  const auto ending = EndingOf(run->trace);
+  if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
+    return Trouble(options.run.plan + ": the run is not complete: it ended as " +
+                   std::string(ending->words));
+  }
   const std::string unexpected = Unexpected(options, *run);
   if (unexpected.empty()) return kConforms;
   static_cast<void>(Trouble(options.run.plan + ": " + unexpected));

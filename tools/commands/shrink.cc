@@ -18,6 +18,7 @@
 #include "conformance/sweep/plan_findings.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/trace/ending.h"
 #include "sim/trace/trace.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
@@ -55,6 +56,15 @@ const PlanFinding* Find(const std::vector<PlanFinding>& findings, const std::str
   return at == findings.end() ? nullptr : &*at;
 }
 
+// Returns why a run without a finding does not show that the plan is harmless. Empty: it does.
+std::string WhyNotJudged(std::string_view trace) {
+  if (const auto ending = EndingOf(trace); ending && ending->kind == EndingKind::kLimit) {
+    return "its run ended early, as " + std::string(ending->words);
+  }
+  if (trace.find(" NOT_OFFERED") != trace.npos) return "it calls a function that is not offered";
+  return {};
+}
+
 // One run of the command, with its target.
 class ShrinkRun {
  public:
@@ -83,7 +93,10 @@ class ShrinkRun {
   }
 
  private:
-  int SayNothingFound(const std::vector<PlanFinding>& findings) {
+  ErrorOr<int> SayNothingFound(const std::vector<PlanFinding>& findings) {
+    if (const std::string why = WhyNotJudged(judge_.trace()); !why.empty()) {
+      return Error(options_.run.plan + " was not judged on " + target_.info().name + ": " + why);
+    }
     Inform("cmapsim: " + options_.run.plan + " shows nothing bad on " + target_.info().name +
            (options_.clause.empty() ? "" : " that matches --clause"));
     for (const PlanFinding& other : findings) {

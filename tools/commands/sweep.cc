@@ -142,6 +142,15 @@ std::string_view OptionOfPrograms(const ProgramSweepLine& given) {
   return {};
 }
 
+// Empty: each fault was injected at each point.
+std::string WhyNotComplete(const UnitReport& report) {
+  if (!report.trouble.empty()) return report.trouble;
+  if (report.stopped()) return "the time was over; give it more with --for";
+  if (!report.singles.Complete() || !report.pairs.Complete())
+    return "some faults were not injected";
+  return {};
+}
+
 // Returns the exit status, or an error. After trouble, prints the findings until then.
 ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (const std::string_view name = OptionOfPrograms(options.of_program); !name.empty()) {
@@ -169,6 +178,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
       *scenarios, transports, [&](Transport transport) { return bench->OpenSimulated(transport); },
       sweep, options.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });
   watch.End();
+  if (!report && Interrupted()) return kInterruptedStatus;
   if (!report) return Error(report.error());
   MarkKnown(*report, *known);
   TargetInfo info;
@@ -181,15 +191,12 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
                            (options.transport == "both" ? "shm and socket" : options.transport) +
                            "\n" + FormatSweep(*report);
   if (auto written = WriteText(text); !written) return Error(written.error());
-  if (!report->trouble.empty()) {
-    return Error("the sweep is not complete: " + report->trouble);
-  }
-  if (!kept) return Error(kept.error());
   if (Interrupted()) return kInterruptedStatus;
-  if (report->stopped()) {
-    return Error("the sweep is not complete: the time was over; give it more with --for");
-  }
-  return report->Good() ? kConforms : kFinding;
+  std::string undone = WhyNotComplete(*report);
+  if (!undone.empty()) undone = "the sweep is not complete: " + undone;
+  if (undone.empty() && !kept) undone = kept.error();
+  const int status = undone.empty() ? kConforms : Trouble(undone);
+  return report->HasNewFinding() ? kFinding : status;
 }
 
 int Run(const SweepCommandOptions& options) {

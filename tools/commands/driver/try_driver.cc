@@ -77,7 +77,10 @@ int Run(const DriverTestOptions& options) {
   }
   text += fmt::format("{} as expected, {} wrong, {} not offered\n", outcomes[Tried::kAsExpected],
                       outcomes[Tried::kOtherwise], outcomes[Tried::kNotOffered]);
+  const bool tried_none = outcomes[Tried::kAsExpected] + outcomes[Tried::kOtherwise] == 0;
+  if (tried_none) text += "nothing was judged: the driver does not offer cmap_initialize\n";
   if (auto written = WriteText(text); !written) return Trouble(written.error());
+  if (tried_none) return kTrouble;
   return outcomes[Tried::kOtherwise] > 0 ? kFinding : kConforms;
 }
 
