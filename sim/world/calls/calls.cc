@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/world/calls/network_calls.h"
+#include "sim/world/calls/reactions.h"
 #include "sim/world/calls/socket_buffers.h"
 #include "sim/world/clock.h"
 #include "sim/world/files/files.h"
@@ -161,10 +162,12 @@ long CarryOut(Call& call) {
   if (world.holds > 0) SendHeldBytes();
   long result = TranslateNames(call, row.paths, rooms);
   if (result == 0) {
+    NoteReaction(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (result == -EAGAIN && socket == nullptr) result = SendAgainIfForced(call, row.function);
     if (result < 0) GiveUpIfShort(call, -result);
+    result = AnswerForSystemLog(call, result);
   }
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;

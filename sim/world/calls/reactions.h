@@ -1,0 +1,21 @@
+// What a program does that leaves no output and no file behind: it writes to the system's log,
+// listens for requests, or removes a file below /run. A search finds it in the notes
+// (sim/world/program_state.h):
+//
+//   logged <30>Nov 14 22:13:20 app: limit 7
+//   listens
+//   removed 5000000000 \x2f\x72... \x37\x0a      when, the file's name, and what it had
+#pragma once
+
+#include "sim/world/calls/calls.h"
+
+namespace cmapsim::inline world {
+
+// Before a call, whose names of files are the kernel's.
+void NoteReaction(const Call& call);
+
+// After a call: a program beside the simulated service reaches /dev/log, though nobody listens
+// there. Returns the result that the program gets.
+[[nodiscard]] long AnswerForSystemLog(const Call& call, long result);
+
+}  // namespace cmapsim::world
