@@ -19,6 +19,7 @@
 #include "sim/process/facts/crash_record.h"
 #include "sim/process/facts/edges.h"
 #include "sim/process/facts/entry_hook.h"
+#include "sim/process/facts/places.h"
 #include "sim/process/program_end.h"
 #include "sim/world/record.h"
 #include "sim/world/world.h"
@@ -133,6 +134,7 @@ void CountCalls() {
       .faults_size = world.faults_size};
   g_world_client = &client;
   client.note_strikes = &NoteStrikesOfService;
+  if (world.lists_calls && world.of_program.takes_notes) client.note_place = &NotePlace;
   // Each process draws other numbers for faults with a chance.
   if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;

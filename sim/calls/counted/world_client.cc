@@ -238,6 +238,7 @@ Struck CountInWorld(LibcCall call) {
   ++client.program.counts[index];
   if (first) ++state.counts[index];
   if (call == LibcCall::connect) client.program.is_client = true;
+  if (client.note_place != nullptr) client.note_place(call);
   if (TraceWriter* const line = client.lists_calls && !Allocates(call) ? HostLine() : nullptr) {
     const CallCounts& counts = first ? state.counts : client.program.counts;
     line->Word("nth").Field(LibcCallName(call), counts[index]).End();

@@ -42,10 +42,11 @@ struct WorldClient {
   std::array<bool, 1 << 16> counted_fds{};  // by descriptor: on the virtual host it is virtual
   std::map<uintptr_t, size_t> mappings = {};  // of a guest: their sizes
   int32_t last_task = 0;
-  int64_t calls = 0;                      // of the first process
-  uint64_t outputs = 0;                   // cmapsim_outputs at the last call
-  void (*note_strikes)() = nullptr;       // ProgramState::unnoted_strikes
-  void (*before_connecting)() = nullptr;  // is called once
+  int64_t calls = 0;                       // of the first process
+  uint64_t outputs = 0;                    // cmapsim_outputs at the last call
+  void (*note_strikes)() = nullptr;        // ProgramState::unnoted_strikes
+  void (*note_place)(LibcCall) = nullptr;  // is called for each call that is counted
+  void (*before_connecting)() = nullptr;   // is called once
 };
 
 // Null: this process is in no world, or nothing of it is counted.

@@ -1,0 +1,16 @@
+// Notes the places in a program's own code from which its calls come, so that a sweep can inject
+// each fault at each of them. Calls of the C library and of corosync's libraries are passed over.
+//
+//   place PROGRAM CALL SITE NTH NTH_OF_FIRST NEXT_REQUEST NEXT_CONNECTION
+//
+// conformance/programs/outcome.h explains the fields.
+#pragma once
+
+#include "sim/plan/host_calls.h"
+
+namespace cmapsim::inline process {
+
+// Notes the call that was just counted, if it is the first of its function from its place.
+void NotePlace(LibcCall call);
+
+}  // namespace cmapsim::process
