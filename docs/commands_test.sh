@@ -26,10 +26,11 @@ fail() {
 }
 
 run_cmapsim() {
-  local words status=0
-  eval "words=($1)"
+  local words status=0 expected=0
+  [[ $1 != *'# exit status '? ]] || expected=${1: -1}
+  eval "words=(${1% # exit status ?})"
   "$command" "${words[@]:1}" >"$work/out" 2>"$work/err" </dev/null || status=$?
-  if ((status != 0)); then
+  if ((status != expected)); then
     fail "$1: exit status $status"
     tail -n 20 "$work/err" "$work/out"
   elif [[ ! -s $work/out && $1 != *--output=* ]]; then

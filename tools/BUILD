@@ -204,6 +204,10 @@ TESTS = {
     "program_sweep_test": [
         "//fixtures/programs/wrong",
     ],
+    "program_verdicts_test": [
+        "//fixtures/programs/scripts",
+        "//fixtures/programs/wrong",
+    ],
     "report_test": [
         "//conformance/report/page:browser.mjs",
         "//conformance/report/page:browser_test.mjs",
@@ -275,7 +279,7 @@ TESTS = {
     tags = NO_SANITIZER,
 ) for name, data in TESTS.items()]
 
-# These two need a second user, and the sandbox has one.
+# These need a second user, and the sandbox has one.
 sh_test(
     name = "program_daemons_test",
     srcs = ["program_daemons_test.sh"],

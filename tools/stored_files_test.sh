@@ -41,7 +41,8 @@ opens 1 '1 finding' sweep --again="$stored/findings" "${list[@]}"
 opens 0 'no finding' sweep "$closed" --expectations="$stored/program-expectations.yaml" \
   -- corosync-cmapctl -g totem.version
 cp -r --no-preserve=mode "$stored/corpus" corpus
-opens 0 'no finding' fuzz --runs=20 --corpus=corpus -- corosync-cmapctl -g totem.version
+opens 0 'no finding' fuzz --runs=20 --corpus=corpus --expect-output='^totem.version|CS_ERR' \
+  -- corosync-cmapctl -g totem.version
 
 # --- clusters: a plan with every field, its trace, the results of a search and their finding
 cluster=$stored/cluster

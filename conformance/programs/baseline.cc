@@ -158,6 +158,50 @@ std::string CommonLines(std::string_view keys, std::string_view steady) {
   return common;
 }
 
+// Returns what the program has read or heard of the keys that its plan changes, in order.
+std::vector<std::string> ValuesSeen(const Plan& plan, const ProgramOutcome& run) {
+  std::set<std::string, std::less<>> changed;
+  bool all = false;
+  for (const Step& step : plan.steps) {
+    if (!IsChange(step)) continue;
+    all = all || !step.key;
+    if (step.key) changed.insert(NameInTrace(*step.key));
+  }
+  std::vector<std::string> seen;
+  for (const Callback& one : run.history().callbacks) seen.emplace_back(one.value);
+  for (const Call& call : run.history().calls) {
+    if (call.op == Op::kIterNext) seen.push_back(call.key);
+    if (!call.Reads() || (!all && !changed.contains(call.name))) continue;
+    seen.push_back(call.value ? FormatValue(*call.value) : std::string(call.result));
+  }
+  return seen;
+}
+
+// Tells whether a delay has moved the program past a change of its plan.
+bool SeesOtherValues(const Baseline& baseline, const ProgramOutcome& run) {
+  if (std::ranges::none_of(baseline.plan.steps, IsChange)) return false;
+  return ValuesSeen(baseline.plan, baseline.run) != ValuesSeen(baseline.plan, run);
+}
+
+// The same plan with late replies, another time of day and another seed.
+Plan AtOtherTime(const Plan& plan) {
+  Plan other = Late(plan, kHarmlessWait);
+  other.seed ^= 1;
+  Fault jump;
+  jump.kind = FaultKind::kHostClockJump;
+  jump.nth = 1;
+  jump.delay_ns = kOtherTime;
+  other.faults.push_back(jump);
+  return other;
+}
+
+// Two runs of a plan without changes, which differ only in time.
+struct StillRuns {
+  ProgramOutcome usual;
+  ProgramOutcome late;
+  VaryingNumbers values;  // numbers that the map changes, and time does not
+};
+
 class Maker {
  public:
   Maker(ProgramRunner& runner, const BaselineOptions& options)
@@ -193,6 +237,9 @@ class Maker {
                      "; --ignore=RE leaves out lines that match");
       }
     }
+    if (const std::string why = WhyUnused(baseline.run); options_.needs_service && !why.empty()) {
+      return Error(why);
+    }
     if (baseline.daemon) return Daemon(std::move(baseline));
     if (!FindSteady(baseline) || !FindStatements(baseline) || !FindReaction(baseline)) {
       return Error(error_);
@@ -225,7 +272,7 @@ class Maker {
   bool RunToEnd(Baseline& baseline) {
     GiveHorizon(baseline.plan);
     if (!RunAfresh(baseline.plan, baseline.run)) return false;
-    if (EndsItself(baseline.run)) return true;
+    if (EndsItself(baseline.run) || !HangIn(baseline.run).empty()) return true;
     AddChangesAndSignal(baseline.run, baseline.plan);
     return RunAfresh(baseline.plan, baseline.run);
   }
@@ -238,6 +285,7 @@ class Maker {
       plan.horizon_ns = LastStep(plan.steps) + (has_signal ? kSettle : kDaemonsTime);
     GiveHorizon(plan);
     if (!RunAfresh(plan, baseline.run)) return false;
+    if (!HangIn(baseline.run).empty()) return true;
     const bool ends = EndsItself(baseline.run);
     // It may have gone into the background.
     const bool leaves = baseline.run.ending == "exit 0" &&
@@ -276,36 +324,55 @@ class Maker {
   // Learns which numbers change with late replies, another time of day and another seed. Such
   // differences are no defects.
   bool LearnNumbers(Baseline& baseline, ProgramOutcome& run) {
-    Plan other = Late(baseline.plan, kHarmlessWait);
-    other.seed ^= 1;
-    Fault jump;
-    jump.kind = FaultKind::kHostClockJump;
-    jump.nth = 1;
-    jump.delay_ns = kOtherTime;
-    other.faults.push_back(jump);
-    if (!Run(other, run)) return false;
-    Learn(baseline, run);
+    return Run(AtOtherTime(baseline.plan), run) && Learn(baseline, run);
+  }
+
+  bool MakeStill(const Baseline& baseline) {
+    if (still_) return true;
+    StillRuns& still = still_.emplace();
+    const Plan plan = WithoutChangesFrom(baseline.plan, 1);
+    ProgramOutcome other;
+    if (!Run(plan, still.usual) || !Run(AtOtherTime(plan), still.late) ||
+        !Run(OtherMaps(baseline.plan, baseline.run).front(), other)) {
+      return false;
+    }
+    const auto all = [](const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; };
+    VaryingNumbers times;
+    times.Learn(all(still.usual), all(still.late));
+    still.values.Learn(all(baseline.run), all(other), &times);
     return true;
   }
 
-  void Learn(Baseline& baseline, const ProgramOutcome& run) {
-    if (run.ending != baseline.run.ending) return;
+  bool Learn(Baseline& baseline, const ProgramOutcome& run) {
+    if (run.ending != baseline.run.ending) return true;
+    const bool moved = !baseline.daemon && SeesOtherValues(baseline, run);
+    if (moved && !MakeStill(baseline)) return false;
+    const VaryingNumbers* const values = moved ? &still_->values : nullptr;
     VaryingNumbers& numbers = baseline.ignored.numbers;
-    std::vector<std::string> learned = numbers.Learn(ShownBy(baseline.run), ShownBy(run));
-    const std::vector<std::string> more = numbers.Learn(baseline.run.errors, run.errors);
+    std::vector<std::string> learned = numbers.Learn(ShownBy(baseline.run), ShownBy(run), values);
+    const std::vector<std::string> more = numbers.Learn(baseline.run.errors, run.errors, values);
     learned.insert(learned.end(), more.begin(), more.end());
     baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
-    if (learned.empty() || learned_) return;
+    if (learned.empty() || learned_) return true;
     learned_ = true;
     baseline.told.push_back(
         "numbers that the time or the delay of a reply changes are not "
         "compared: \"" +
         learned.front() + "\"");
+    return true;
   }
 
   // Does not compare lines that a harmless change of the plan changes.
-  static void LeaveOut(Baseline& baseline, const ProgramOutcome& run, const std::string& why) {
-    const auto lines = Lacking(baseline.lines, baseline.Shown(run));
+  void LeaveOut(Baseline& baseline, const ProgramOutcome& run, const std::string& why) const {
+    auto lines = Lacking(baseline.lines, baseline.Shown(run));
+    if (still_ && SeesOtherValues(baseline, run)) {
+      const LineCounts usual = baseline.Shown(still_->usual);
+      const LineCounts late = baseline.Shown(still_->late);
+      // A line with a value in it is missing because the program has read another one.
+      std::erase_if(lines, [&](const std::string& line) {
+        return still_->values.Masked(line) != line && CountOf(usual, line) <= CountOf(late, line);
+      });
+    }
     for (const std::string& line : lines) baseline.lines.erase(line);
     if (lines.empty()) return;
     baseline.told.push_back("not compared, because " + why + ": \"" + lines.front() + "\"");
@@ -318,7 +385,7 @@ class Maker {
     if (!LearnNumbers(baseline, other) || !Run(Late(baseline.plan, kHarmlessDelay), run)) {
       return false;
     }
-    Learn(baseline, run);
+    if (!Learn(baseline, run)) return false;
     const auto count = [&](const std::string& text) { return CountLines(text, baseline.ignored); };
     baseline.lines = count(ShownBy(baseline.run));
     baseline.errors = count(baseline.run.errors);
@@ -359,9 +426,12 @@ class Maker {
       return false;
     }
     baseline.responses = std::move(*responses);
-    if (baseline.change_ns >= 0 && baseline.responses.empty()) {
+    if (baseline.run.listens && baseline.signal_ns >= 0 && baseline.responses.empty()) {
+      baseline.told.push_back("its answers are not judged: " + HowToAsk());
+    } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
       baseline.told.emplace_back(
-          "it prints nothing, writes no file and sets no key when a key changes, so that it is not "
+          "it prints and logs nothing, writes no file and sets no key when a key changes, so that "
+          "it is not "
           "judged whether "
           "it still reacts");
     }
@@ -371,6 +441,7 @@ class Maker {
   ProgramRunner& runner_;
   const BaselineOptions& options_;
   std::string error_;
+  std::optional<StillRuns> still_;
   bool learned_ = false;  // and told so
 };
 
@@ -379,7 +450,8 @@ class Maker {
 std::string NotDone(const Baseline& baseline, const std::vector<std::string>& lacking) {
   const std::string& line = lacking.front();
   if (line.starts_with("cmap_")) return "does not call " + line;
-  const std::vector<std::string> files = SplitLines(baseline.run.files);
+  if (line.starts_with("syslog: ")) return "does not log " + QuotedLines(lacking);
+  const std::vector<std::string> files = SplitLines(baseline.run.files + baseline.run.removed);
   const bool written = std::ranges::any_of(files, [&](const std::string& one) {
     return baseline.ignored.Masked(one) == line ||
            baseline.ignored_in_responses.Masked(one) == line;

@@ -9,7 +9,8 @@
 //
 // Beside the real corosync it is a daemon, and has less time (daemons/daemon_trials.h).
 //
-// Output that changes if all replies are late is not compared.
+// Output that changes if all replies are late is not compared, unless the program has read other
+// values because of that.
 #pragma once
 
 #include <optional>
@@ -31,6 +32,7 @@ namespace cmapsim::inline programs {
 struct BaselineOptions {
   IgnoredLines ignored;
   ProgramExpectations expected;  // of this run and of all others
+  bool needs_service = true;     // a program that never asks corosync is not fit
   bool real_corosync = false;    // serves the runs, with the transport of the plan
 };
 
@@ -53,11 +55,16 @@ struct Baseline {
   Nanos signal_ns = -1;             // when the signal comes that ends the program; -1: none does
   bool waits = false;               // not even the signal ends it
   std::optional<Life> daemon;       // of a daemon, until the signal
+  std::vector<CallPlace> places;    // of its calls; only a sweep finds them
   std::vector<std::string> told;    // notes for the user
 
   // Returns the lines of a run's standard output and files, without what is ignored.
   [[nodiscard]] LineCounts Shown(const ProgramOutcome& one) const {
     return CountLines(ShownBy(one), ignored);
+  }
+  // Tells whether a run has said more on standard error than the baseline run.
+  [[nodiscard]] bool SaysMore(const ProgramOutcome& one) const {
+    return !Lacking(CountLines(SaidBy(one), ignored), errors).empty();
   }
   // Returns what a run did, without what is ignored in responses.
   [[nodiscard]] LineCounts Done(const ProgramOutcome& one) const {

@@ -27,14 +27,29 @@ void ReadBegin(const TraceLine& line, Call& call) {
   call.key = ParseTraceKey(call.name).value_or(std::string());
   call.mask = ParseNumber<int32_t>(FieldIn(line.rest, "track")).value_or(0);
   call.given = FieldIn(line.rest, "value");
+  call.handle = FieldIn(line.rest, "handle");
+  call.of_thread = !FieldIn(line.rest, "task").empty();
 }
 
 void ReadEnd(const TraceLine& line, Call& call) {
   call.result = line.Word(1);
+  if (call.handle.empty()) call.handle = FieldIn(line.rest, "handle");
   call.value = ParseValue(FieldIn(line.rest, "value"));
   if (call.op == Op::kIterNext) {
     call.key = ParseTraceKey(FieldIn(line.rest, "key")).value_or(std::string());
   }
+}
+
+// Returns the call that has made a request. With several threads it need not be the last one.
+Call& CallerOf(std::string_view request, const std::map<std::string_view, size_t>& begun,
+               std::vector<Call>& calls) {
+  Call* caller = nullptr;
+  for (const auto& [number, index] : begun) {
+    Call& call = calls[index];
+    if (!OpName(call.op).starts_with(request)) continue;
+    if (caller == nullptr || call.request < caller->request) caller = &call;
+  }
+  return caller == nullptr ? calls.back() : *caller;
 }
 
 }  // namespace
@@ -62,10 +77,12 @@ History HistoryIn(std::string_view trace) {
       ReadEnd(line, calls[call->second]);
       begun.erase(call);
     } else if (line.mark == '|' && !calls.empty()) {
-      calls.back().request = NumberIn(line.rest, "nth").value_or(0);
-      calls.back().at_ns = now_ns;
+      Call& caller = CallerOf(FieldIn(line.rest, "request"), begun, calls);
+      caller.request = NumberIn(line.rest, "nth").value_or(0);
+      caller.at_ns = now_ns;
     } else if (line.mark == '!' && !FieldIn(line.rest, "event").empty()) {
-      history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new")});
+      history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new"),
+                                   FieldIn(line.rest, "track")});
     } else if (line.mark == '@') {
       if (!calls.empty()) calls.back().changes = true;
       if (line.rest.find("CS_ERR_") != line.rest.npos) history.failed_steps.push_back(now_ns);

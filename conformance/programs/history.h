@@ -22,10 +22,12 @@ namespace cmapsim::inline programs {
 
 struct Call {
   Op op;
-  std::string key;        // of a tracker or an iterator: perhaps a prefix
-  std::string_view name;  // the key that it passed, as in the trace
-  int32_t mask = 0;       // of a tracker
-  bool changes = false;   // by others, until the next call
+  std::string key;          // of a tracker or an iterator: perhaps a prefix
+  std::string_view name;    // the key that it passed, as in the trace
+  std::string_view handle;  // of its connection, as in the trace
+  bool of_thread = false;   // another thread than the first has made it
+  int32_t mask = 0;         // of a tracker
+  bool changes = false;     // by others, until the next call
   Nanos begin_ns = 0;
   Nanos end_ns = INT64_MAX;    // INT64_MAX: it never returned
   int64_t request = 0;         // the last request that it made; 0: none
@@ -35,6 +37,11 @@ struct Call {
   std::optional<Value> value;  // what it returned
 
   [[nodiscard]] bool IsOk() const { return result == "CS_OK"; }
+  // Tells whether it returned an error that says nothing about the map.
+  [[nodiscard]] bool Failed() const {
+    return !result.empty() && !IsOk() && result != "CS_ERR_NOT_EXIST" &&
+           result != "CS_ERR_NO_SECTIONS" && result != "CS_ERR_INVALID_PARAM";
+  }
   [[nodiscard]] bool Covers(const std::string& other) const {
     return IsPrefix() ? other.starts_with(key) : other == key;
   }
@@ -49,6 +56,7 @@ struct Callback {
   Nanos at_ns = 0;
   std::string_view name;   // the key, as in the trace
   std::string_view value;  // the new one, as in the trace
+  std::string_view tracker;
 };
 
 struct Strike {

@@ -38,15 +38,6 @@ constexpr std::string_view kSentences[] = {
 #undef CMAPSIM_X
 };
 
-// Tells whether a line on standard output looks like an error message.
-bool TellsError(const std::string& line) {
-  static const auto* const words = new Pattern(*Pattern::Parse(
-      "err(or|no)?\\b|CS_ERR|fail|can ?not|can't|could ?n[o']t|unable|refused|timed? ?out|"
-      "not (connected|available|reachable)|lost connection|connection lost|try again",
-      Pattern::Case::kIgnored));
-  return words->IsIn(line);
-}
-
 class Judge {
  public:
   Judge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run)
@@ -60,9 +51,13 @@ class Judge {
 
   MaybeFinding Find() {
     auto finding = FindAny();
-    if (finding) finding->library = LibraryFault(baseline_, trial_, run_, finding->kind);
+    if (finding && finding->place != kStatusZero) {
+      finding->library = LibraryFault(baseline_, trial_, run_, finding->kind);
+    }
     return finding;
   }
+
+  bool Reports() { return Told() || ReportsTrouble(); }
 
  private:
   MaybeFinding FindAny() {
@@ -82,13 +77,16 @@ class Judge {
     }
     // It waits patiently, or a signal ended it: what it did until then is not its answer.
     if (ending_ != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
-    if (meaning_.ends && run_.end_ns < baseline_.run.end_ns) return {};  // ended by a signal
+    // A signal has ended it, perhaps after a delay.
+    if (meaning_.ends && (run_.end_ns < baseline_.run.end_ns || meaning_.takes_time)) return {};
     if (!Told()) {
       if (auto finding = JudgeDropped(baseline_, trial_, run_)) return finding;
     }
     if (auto finding = JudgeReactions()) return finding;
     if (auto finding = JudgeForgotten(baseline_, trial_, run_)) return finding;
-    if (!Told() && !ReportsTrouble()) {
+    if (Told()) {
+      if (auto finding = JudgeStatus(baseline_, trial_, run_)) return finding;
+    } else if (!ReportsTrouble()) {
       if (auto finding = JudgeOutput()) return finding;
       if (auto finding = JudgeMap()) return finding;
       if (auto finding = JudgeMisread(baseline_, trial_, run_)) return finding;
@@ -114,6 +112,9 @@ class Judge {
   }
 
   MaybeFinding JudgeEnding() {
+    // No script can handle it if its interpreter has no memory.
+    const bool crashed = ending_ == EndingKind::kCrash || !run_.crashed.empty();
+    if (crashed && meaning_.exhausts && IsInRuntime(StrikeSite(run_))) return {};
     const bool child_crashed = run_.crashed != baseline_.run.crashed && !run_.crashed.empty();
     if (child_crashed && ending_ != EndingKind::kCrash) {
       if (meaning_.exhausts && GivesUp("crash " + run_.crashed)) return {};
@@ -232,7 +233,7 @@ class Judge {
   // Tells whether the program printed anything about an error.
   bool Told() {
     if (!Lacking(errors_, baseline_.errors).empty()) return true;
-    if (run_.output == baseline_.run.output && run_.files == baseline_.run.files) return false;
+    if (ShownBy(run_) == ShownBy(baseline_.run)) return false;
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     // A new line that differs from a usual one only in its numbers is no error message, such as
     // "token timeout: 1000 ms".
@@ -248,7 +249,8 @@ class Judge {
     if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only threads took turns
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
-      return baseline_.lines.count(line) == 0 && !baseline_.statements.IsOfMap(line);
+      return baseline_.lines.count(line) == 0 &&
+             (!baseline_.statements.IsOfMap(line) || TellsBadHealth(line));
     });
   }
 
@@ -438,6 +440,10 @@ std::span<const FindingKind> AllFindingKinds() { return kKinds; }
 std::string_view FindingKindName(FindingKind kind) { return kNames[static_cast<size_t>(kind)]; }
 std::string_view FindingKindSentence(FindingKind kind) {
   return kSentences[static_cast<size_t>(kind)];
+}
+
+bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  return Judge(baseline, trial, run).Reports();
 }
 
 MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {

@@ -25,7 +25,7 @@ namespace cmapsim::inline programs {
 // clang-format off
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
   X(kCrash,       "crash",             "A signal ends it, or a sanitizer reports an error.")            \
-  X(kWrongAnswer, "wrong answer",      "It ends with status 0 and says nothing, but its output lacks, cuts or repeats what it should print.") \
+  X(kWrongAnswer, "wrong answer",      "It goes on or ends with status 0, but its output lacks, cuts or repeats what it should print, or is out of date.") \
   X(kLostChange,  "lost change",       "It ends with status 0 and says nothing, but the service's map lacks what it should have changed.") \
   X(kEmptied,     "emptied file",      "It reports an error, and leaves a file empty that has content otherwise.") \
   X(kUnexpected,  "not as expected",   "Something does not hold that the user expects of every run.")    \
@@ -65,6 +65,10 @@ struct ProgramFinding {
   std::string library = {};
 };
 using MaybeFinding = std::optional<ProgramFinding>;
+
+// Tells whether the program has said anything about trouble: on standard error, by words of an
+// error on standard output, or by a new line that no map causes.
+[[nodiscard]] bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run);
 
 // Judges `run`, which is a run of the baseline's plan with `trial`.
 [[nodiscard]] MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial,

@@ -12,7 +12,9 @@
 #include "conformance/programs/judges/judge_further.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/situations/bursts.h"
 #include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
 #include "conformance/programs/steps.h"
@@ -246,7 +248,18 @@ MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, Progr
   auto finding = FindUsual(trial, run, runner);
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
-  return finding ? finding : FindState(trial, run, runner);
+  if (!finding) finding = FindState(trial, run, runner);
+  if (finding) return finding;
+
+  const TwinRunner twins = [&](Plan plan) {
+    NumberSteps(plan);
+    const auto twin = TwinOf(plan, runner);  // `twins_` keeps it
+    return twin ? &twin->run : nullptr;
+  };
+  for (const auto judge : {JudgeFailedRead, JudgeCountedTwice, JudgeLostValue, JudgeServiceGone}) {
+    if (auto found = judge(baseline_, trial, run, twins)) return found;
+  }
+  return JudgeBurst(baseline_, trial, twins);
 }
 
 // Judges what the program shows after changes by others.
@@ -260,13 +273,9 @@ MaybeFinding RunJudge::FindState(const Trial& trial, const ProgramOutcome& run,
   const auto deleted = WithoutText(baseline_, trial);
   const auto without = deleted ? FromStart(baseline_.plan, *deleted) : std::nullopt;
   const auto none = without ? TwinOf(*without, runner) : nullptr;
-  if (!first || !fresh || SaysMore(run) || SaysMore(fresh->run)) return {};
+  if (!first || !fresh || baseline_.SaysMore(run) || baseline_.SaysMore(fresh->run)) return {};
   return JudgeFinalState(baseline_, trial, run,
                          {first->run, fresh->run, none ? &none->run : nullptr});
-}
-
-bool RunJudge::SaysMore(const ProgramOutcome& run) const {
-  return !Lacking(CountLines(SaidBy(run), baseline_.ignored), baseline_.errors).empty();
 }
 
 MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,

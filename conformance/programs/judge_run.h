@@ -39,8 +39,6 @@ class RunJudge {
                                        ProgramRunner& runner);
   [[nodiscard]] MaybeFinding FindState(const Trial& trial, const ProgramOutcome& run,
                                        ProgramRunner& runner);
-  // Tells whether the program wrote a new line on standard error.
-  [[nodiscard]] bool SaysMore(const ProgramOutcome& run) const;
   // Returns the baseline of a twin run. Null: the program could not be run.
   [[nodiscard]] std::shared_ptr<const Baseline> TwinOf(const Plan& order, ProgramRunner& runner);
 

@@ -4,14 +4,17 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/subject.h"
 #include "conformance/programs/trials/trouble.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/match/pattern.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -44,6 +47,28 @@ std::string Untyped(const std::string& function) {
   return function;
 }
 
+// Tells whether a cmap_initialize that failed has not closed all that it had opened.
+bool FailedConnectionLeaks(std::string_view trace) {
+  std::set<std::string_view> open;
+  std::string_view call;  // the number of the one that is under way
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    const std::string_view word = line.Word(0);
+    if (line.mark == '>' && line.Word(1).starts_with("initialize")) {
+      if (call.empty()) open.clear();
+      call = word;
+    } else if (line.mark == '<' && word == call) {
+      if (line.Word(1) != "CS_OK" && !open.empty()) return true;
+      call = {};
+    } else if (word == "close") {
+      open.erase(line.Word(1));
+    } else if ((word == "socket" || word == "open") && NumberIn(line.rest, "result") >= 0) {
+      open.insert(FieldIn(line.rest, "result"));
+    }
+  }
+  return false;
+}
+
 class LibraryJudge {
  public:
   LibraryJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -60,8 +85,9 @@ class LibraryJudge {
     if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && WaitsItself()) {
       return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not come back";
     }
+    if (kind_ == FindingKind::kMisuses || KeepsConnections()) return {};
     // A program that got no handle has nothing to finalize.
-    if (kind_ == FindingKind::kLeftOpen &&
+    if (kind_ == FindingKind::kLeftOpen && FailedConnectionLeaks(run_.trace) &&
         std::ranges::any_of(run_.struck, [](const std::string& place) {
           return SiteOf(place).function.starts_with("cmap_initialize");
         })) {
@@ -74,9 +100,46 @@ class LibraryJudge {
   }
 
  private:
+  // Tells whether the program has got more handles than it has finalized.
+  [[nodiscard]] bool KeepsConnections() const {
+    const auto left = [](const ProgramOutcome& run) {
+      return NumberIn(SummaryIn(run.trace, "left"), "connections").value_or(0);
+    };
+    const auto fails = [](const Call& call) { return call.op == Op::kFinalize && !call.IsOk(); };
+    return kind_ == FindingKind::kLeftOpen && left(run_) > left(baseline_.run) &&
+           std::ranges::none_of(run_.history().calls, fails);
+  }
+
+  // Tells whether the program has got an error on each connection that the trouble has broken.
+  [[nodiscard]] bool KnowsOfLoss() const {
+    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_);
+    std::set<std::string_view> trusted;
+    bool knows = false;
+    for (const Call& call : run_.history().calls) {
+      if (MakesConnection(call.op) && call.IsOk() && call.begin_ns <= over_ns) {
+        trusted.insert(call.handle);
+      }
+      const bool is_broken = call.Failed() && call.result != "CS_ERR_TRY_AGAIN";
+      if (is_broken && trusted.erase(call.handle) > 0) knows = true;
+    }
+    return knows && trusted.empty();
+  }
+
+  // Tells whether the program has made another call on the connection after the one that the fault
+  // struck, so that libcmap could give it a false reply.
+  [[nodiscard]] bool AsksAgainAfter(const Strike& strike) const {
+    std::set<std::string_view> struck;
+    for (const Call& call : run_.history().calls) {
+      if (call.op != Op::kFinalize && struck.contains(call.handle)) return true;
+      if (call.Failed() && call.end_ns >= strike.at_ns) struck.insert(call.handle);
+    }
+    return struck.empty();
+  }
+
   // This is a known departure of libqb (cmap_fd_get.poll in docs/departures.md).
   [[nodiscard]] bool IsDeafOverSockets() const {
     return baseline_.plan.transport == Transport::kSocket && MeaningOf(trial_).service_goes &&
+           !KnowsOfLoss() &&
            (kind_ == FindingKind::kNoRecovery || kind_ == FindingKind::kStopped ||
             kind_ == FindingKind::kWaits);
   }
@@ -85,12 +148,14 @@ class LibraryJudge {
     if (Interrupted() || DamagedMemory(baseline_, run_)) return false;
     // Without a call stack the crash was a call of a null pointer. Pointers of the libraries can be
     // null after an error.
-    if (ended_.innermost.empty()) return struck_.in_library;
+    const bool of_host = std::ranges::any_of(
+        trial_.faults, [](const Fault& fault) { return RowOf(fault.kind).OfHost(); });
+    if (ended_.innermost.empty()) return struck_.in_library && of_host;
     if (!ended_.in_library) return false;
-    // If the program's own allocation failed, libcmap may have copied from or to the program's null
-    // pointer.
-    const bool by_argument = ended_.calls_system && ended_.innermost.starts_with("libcmap.so");
-    return !by_argument || run_.struck.empty() || struck_.in_library;
+    // Libcmap uses the program's pointers, which may be null after an error of an earlier call.
+    const bool by_argument = ended_.innermost.starts_with("libcmap.so");
+    return !by_argument || (struck_.in_library && struck_.function == ended_.function &&
+                            struck_.program == ended_.program);
   }
 
   [[nodiscard]] bool WaitsItself() const {
@@ -100,6 +165,10 @@ class LibraryJudge {
       return struck_.in_library && struck_.function.empty() && struck_.program == ended_.program &&
              trial_.faults.front().kind == FaultKind::kHostErrno;
     }
+    // A run may end at any moment of a program that asks again and again.
+    const std::vector<Call>& calls = run_.history().calls;
+    if (!calls.empty() && ended_.function.starts_with("cmap_") && HangIn(run_).empty())
+      return false;
     // Only cmap_dispatch may wait for ever.
     return ended_.function != "cmap_dispatch" && run_.ending.find("nanosleep") == std::string::npos;
   }
@@ -155,7 +224,9 @@ class LibraryJudge {
                                                 : "cmap_" + during;
     if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
         baseline_.plan.transport == Transport::kShm && !called.empty()) {
-      return "after a send that failed libqb takes each reply for that of the next request";
+      return AsksAgainAfter(run_.strikes()[nth])
+                 ? "after a send that failed libqb takes each reply for that of the next request"
+                 : "";
     }
     const std::string where =
         FaultText(fault) + ": " + std::string(TransportName(baseline_.plan.transport));
@@ -187,9 +258,9 @@ std::string LibraryFault(const Baseline& baseline, const Trial& trial, const Pro
 }
 
 bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
-  static const auto* const damaged = new Pattern(
-      *Pattern::Parse("free\\(\\)|malloc\\(\\)|realloc\\(\\)|corrupt|smashing|overflow|Sanitizer",
-                      Pattern::Case::kIgnored));
+  static const auto* const damaged = new Pattern(*Pattern::Parse(
+      "free\\(\\)|malloc\\(\\)|realloc\\(\\)|corrupt|smashing|buffer overflow|Sanitizer",
+      Pattern::Case::kIgnored));
   const auto said = Lacking(CountLines(run.errors, baseline.ignored), baseline.errors);
   return std::ranges::any_of(said, [](const std::string& line) { return damaged->IsIn(line); });
 }

@@ -54,6 +54,9 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
       {"libcmap copies from memory that it never got", FindingKind::kCrash, NoMemory(),
        "libcmap.so.4:cmap_get app+0x30", "libc.so.6:memcpy libcmap.so.4:cmap_get app+0x30", "",
        true},
+      {"libcmap reads the pointer that an earlier call has not set", FindingKind::kCrash,
+       NoMemory(), "libcmap.so.4:cmap_get_string app+0x20",
+       "libc.so.6:strlen libcmap.so.4:cmap_set_string app+0x30", "", false},
       {"a handler calls libcmap, which is at work", FindingKind::kCrash, Terminated(), kInitialize,
        "libcmap.so.4:cmap_finalize app+0x40 libqb.so.0:qb_ipcc_send libcmap.so.4:cmap_get app+0x10",
        "", false},
@@ -70,8 +73,6 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
        "libqb.so.0:qb_loop_create app+0x50", "libc.so.6+0x3c050", "", true},
       {"the program calls a null pointer", FindingKind::kCrash, NoMemory(), kOwn,
        "libc.so.6+0x3c050", "", false},
-      {"a connection that was not made is left", FindingKind::kLeftOpen, NoMemory(), kInitialize,
-       "", "", true},
       {"the program leaves a connection", FindingKind::kLeftOpen, NoMemory(), kOwn, "", "", false},
       {"a wrong answer is never the libraries' for want of memory", FindingKind::kWrongAnswer,
        NoMemory(), "libcmap.so.4:cmap_get app+0x30", "", "", false}};
@@ -86,6 +87,19 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
     run.errors = row.errors;
     EXPECT_EQ(!LibraryFault(Baseline(), trial, run, row.kind).empty(), row.of_library);
   }
+}
+
+TEST(LibraryFault, IsOnlyWhatAFailedConnectionHasLeftOpen) {
+  const auto blames_library = [](const std::string& calls, const std::string& left) {
+    ProgramOutcome run;
+    run.struck = {kInitialize};
+    run.trace = "0 > 0 initialize\n0 | socket 1 result=3\n0 * 0 strikes\n" + calls +
+                "0 < 0 CS_ERR_NO_MEMORY\n0 | left " + left + "\n0 = exit 0\n";
+    return !LibraryFault(Baseline(), {{NoMemory()}, {}}, run, FindingKind::kLeftOpen).empty();
+  };
+  EXPECT_TRUE(blames_library("", "fds=1 connections=0"));
+  EXPECT_FALSE(blames_library("0 | close 3 result=0\n", "fds=1 connections=0"));
+  EXPECT_FALSE(blames_library("", "fds=2 connections=1"));
 }
 
 TEST(LibraryFault, IsASilentDeadConnectionOnlyOverSockets) {

@@ -96,7 +96,8 @@ std::vector<std::string> SplitLines(std::string_view text) {
   return lines;
 }
 
-std::vector<std::string> VaryingNumbers::Learn(std::string_view a, std::string_view b) {
+std::vector<std::string> VaryingNumbers::Learn(std::string_view a, std::string_view b,
+                                               const VaryingNumbers* except) {
   // Compare the nth line of a shape with the nth line of the same shape in the other text.
   const std::vector<std::string> others = SplitLines(b);
   std::map<std::string, std::vector<LineShape>> of_b;
@@ -113,6 +114,7 @@ std::vector<std::string> VaryingNumbers::Learn(std::string_view a, std::string_v
     if (nth >= same.size()) continue;
     for (size_t i = 0; i < shape.numbers.size(); ++i) {
       if (shape.numbers[i] == same[nth].numbers[i]) continue;
+      if (except != nullptr && except->Has(shape.text, i)) continue;
       std::set<size_t>& varying = varying_[shape.text];
       if (varying.empty()) learned.push_back(line);
       varying.insert(i);

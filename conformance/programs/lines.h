@@ -37,7 +37,13 @@ struct LineShape {
 class VaryingNumbers {
  public:
   // Returns the lines of `a` in which it found new varying numbers.
-  std::vector<std::string> Learn(std::string_view a, std::string_view b);
+  // The numbers of `except` do not count.
+  std::vector<std::string> Learn(std::string_view a, std::string_view b,
+                                 const VaryingNumbers* except = nullptr);
+  [[nodiscard]] bool Has(const std::string& shape, size_t number) const {
+    const auto numbers = varying_.find(shape);
+    return numbers != varying_.end() && numbers->second.contains(number);
+  }
   void Add(const std::string& shape, size_t number) { varying_[shape].insert(number); }
   [[nodiscard]] std::string Masked(const std::string& line) const;
 
@@ -60,6 +66,12 @@ struct IgnoredLines {
 [[nodiscard]] LineCounts CountLines(std::string_view text, const IgnoredLines& ignored);
 // Returns the lines that `part` has less often than `whole`, each as often as it is missing.
 [[nodiscard]] std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part);
+// Returns how often the line occurs.
+[[nodiscard]] inline int64_t CountOf(const LineCounts& lines, std::string_view line) {
+  const auto at = lines.find(line);
+  return at == lines.end() ? 0 : at->second;
+}
+
 // Returns the first line in which two texts differ, from both: "\"a\" and \"b\"". Empty: they are
 // equal.
 [[nodiscard]] std::string FirstDifference(std::string_view a, std::string_view b,

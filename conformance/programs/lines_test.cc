@@ -25,6 +25,14 @@ TEST(VaryingNumbers, AreNotLearnedFromLinesWithOtherWords) {
   EXPECT_EQ(numbers.Masked("limit 7"), "limit 7");
 }
 
+TEST(VaryingNumbers, AreNotLearnedWhereTheMapChangesThem) {
+  VaryingNumbers values;
+  values.Learn("after 15 s: limit 7", "after 15 s: limit 6");
+  VaryingNumbers times;
+  times.Learn("after 15 s: limit 7", "after 21 s: limit 20", &values);
+  EXPECT_EQ(times.Masked("after 16 s: limit 0"), "after # s: limit 0");
+}
+
 TEST(VaryingNumbers, HexadecimalIsOneNumber) {
   VaryingNumbers numbers;
   (void)numbers.Learn("at 0x55aa, march 3", "at 0x77bb, march 3");

@@ -1,6 +1,9 @@
 #include "conformance/programs/outcome.h"
 
 #include <algorithm>
+#include <array>
+#include <csignal>
+#include <map>
 #include <utility>
 
 #include "sim/core/text.h"
@@ -9,10 +12,55 @@
 
 namespace cmapsim::inline programs {
 
+namespace {
+
+void ReadPlace(std::string_view line, std::vector<CallPlace>& places) {
+  CallPlace place;
+  place.program = TakeWord(line);
+  place.call = ParseLibcCall(TakeWord(line)).value_or(LibcCall::kCount);
+  for (int64_t* const number : {&place.site, &place.nth, &place.nth_of_first, &place.next_request,
+                                &place.next_connection}) {
+    *number = ParseNumber<int64_t>(TakeWord(line)).value_or(0);
+  }
+  if (place.call != LibcCall::kCount) places.push_back(std::move(place));
+}
+
+// Reads "<30>Nov 14 22:13:20 app[102]: text" without the date and the process, which differ.
+void ReadLogged(std::string_view line, ProgramOutcome& outcome) {
+  constexpr int kInfo = 6;
+  constexpr int kWarning = 4;
+  constexpr std::string_view kDate = "Nov 14 22:13:20 ";
+  int priority = kInfo;
+  if (line.starts_with('<')) {
+    priority = ParseNumber<int>(TakeTo(line, ">").substr(1)).value_or(kInfo) % 8;
+  }
+  if (line.size() > kDate.size() && line[9] == ':' && line[12] == ':') {
+    line.remove_prefix(kDate.size());
+  }
+  if (const size_t end = line.find("]: "); end != line.npos && end < line.find(' ')) {
+    line.remove_prefix(end + 3);
+  }
+  std::string& text = priority <= kWarning ? outcome.errors : outcome.log;
+  if (!text.empty() && !text.ends_with('\n')) text += '\n';
+  text.append("syslog: ").append(line) += '\n';
+}
+
+}  // namespace
+
+std::string LinesOfRunFile(const std::string& name, std::string_view content) {
+  const bool of_process = name.ends_with("pid") || name.ends_with("lock") ||
+                          name.starts_with("/run/lock/") || name.starts_with("/run/corosync");
+  if (of_process || content.find('\0') != content.npos) return {};
+  std::string lines = content.empty() ? name + " is empty\n" : "";
+  while (!content.empty()) lines.append(name).append(": ").append(TakeTo(content, "\n")) += '\n';
+  return lines;
+}
+
 std::string ShownBy(const ProgramOutcome& run) {
-  if (run.files.empty()) return run.output;
+  const std::string more = run.files + run.removed + run.log;
+  if (more.empty()) return run.output;
   const bool open = !run.output.empty() && !run.output.ends_with('\n');
-  return run.output + (open ? "\n" : "") + run.files;
+  return run.output + (open ? "\n" : "") + more;
 }
 
 std::string SaidBy(const ProgramOutcome& run) {
@@ -50,7 +98,8 @@ std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run) {
   return all;
 }
 
-void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
+void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
+  std::map<std::string, std::string> removed;
   bool has_crashed = false;
   while (!notes.empty()) {
     std::string_view line = TakeTo(notes, "\n");
@@ -61,6 +110,16 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
       if (outcome.refused.empty()) outcome.refused = line;
     } else if (word == "corosync-failed") {
       outcome.corosync_failed = line;
+    } else if (word == "logged") {
+      ReadLogged(line, outcome);
+    } else if (word == "listens") {
+      outcome.listens = true;
+    } else if (word == "place") {
+      ReadPlace(line, outcome.places);
+    } else if (word == "removed") {
+      const Nanos at_ns = ParseNumber<Nanos>(TakeWord(line)).value_or(0);
+      const std::string name = ParseTraceKey(TakeWord(line)).value_or("");
+      if (end_ns >= 0 && at_ns >= end_ns) removed[name] = ParseTraceKey(line).value_or("");
     } else if (word == "struck") {
       outcome.struck.emplace_back(line);
     } else if (word == "crashed" || word == "ended") {
@@ -71,9 +130,14 @@ void ReadNotes(std::string_view notes, ProgramOutcome& outcome) {
     } else if (word == "edges") {
       while (!line.empty()) outcome.edges.emplace_back(TakeWord(line));
     } else if (word == "handler") {
-      if (const auto signal = ParseSignal(line)) outcome.handled.push_back(*signal);
+      // Only a defect of the program causes these. Runtimes handle them to report it.
+      constexpr std::array kOfDefects = {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS};
+      const auto signal = ParseSignal(line);
+      if (signal && std::ranges::count(kOfDefects, *signal) == 0)
+        outcome.handled.push_back(*signal);
     }
   }
+  for (const auto& [name, content] : removed) outcome.removed += LinesOfRunFile(name, content);
 }
 
 }  // namespace cmapsim::programs

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include "conformance/programs/history.h"
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
+#include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim::inline programs {
@@ -21,6 +23,17 @@ namespace cmapsim::inline programs {
 struct TrackedKey {
   std::string key;  // empty: all keys
   int32_t mask = 0;
+};
+
+// The first call of a function of the C library that comes from one place in a program's own code.
+struct CallPlace {
+  std::string program;  // the name of the process's program
+  int64_t site = 0;     // is equal for all calls from this place
+  LibcCall call = {};
+  int64_t nth = 0;           // among the calls of this program
+  int64_t nth_of_first = 0;  // among those of the first process; 0: it is another process
+  int64_t next_request = 0;  // that the service gets
+  int64_t next_connection = 0;
 };
 
 struct ProgramOutcome {
@@ -40,9 +53,13 @@ struct ProgramOutcome {
   std::string keys;                 // the service's map at the end: a line "KEY VALUE" for each
   std::vector<std::string> wrote;   // files that the program created or rewrote
   std::string files;                // their content at the end: "NAME: LINE" for each line
-  std::string refused;              // the first service of corosync that is not simulated
-  std::string corosync_failed;      // how the real corosync has ended by itself: "SIGSEGV"
-  std::string crashed;              // in a world: the signal by which a process has crashed first
+  std::string removed;              // the same of files below /run that it removed when told to end
+  std::string log;                // "syslog: MESSAGE" for each; warnings and errors are in `errors`
+  bool listens = false;           // it has opened a socket for requests
+  std::vector<CallPlace> places;  // only of ProgramRunner::FindPlaces
+  std::string refused;            // the first service of corosync that is not simulated
+  std::string corosync_failed;    // how the real corosync has ended by itself: "SIGSEGV"
+  std::string crashed;            // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;
@@ -57,7 +74,7 @@ struct ProgramOutcome {
   }
 };
 
-// Returns the program's standard output, followed by the content of its files.
+// Returns the program's standard output, followed by the content of its files and by its log.
 [[nodiscard]] std::string ShownBy(const ProgramOutcome& run);
 
 // Returns the program's standard error without exceptions that Python has printed and ignored, as
@@ -69,8 +86,13 @@ struct ProgramOutcome {
 // Returns the service's map at the end, in its order.
 [[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
 
-// Reads the run's notes (sim/world/program_state.h) into `outcome`.
-void ReadNotes(std::string_view notes, ProgramOutcome& outcome);
+// Reads the run's notes (sim/world/program_state.h) into `outcome`. `end_ns`: when the plan tells
+// the program to end; -1: it does not.
+void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
+
+// Returns the lines of ProgramOutcome::files for a file below /run. A file with a process id or a
+// lock has none.
+[[nodiscard]] std::string LinesOfRunFile(const std::string& name, std::string_view content);
 
 class ProgramRunner {
  public:
@@ -79,8 +101,16 @@ class ProgramRunner {
   [[nodiscard]] virtual ErrorOr<ProgramOutcome> Run(const Plan& plan) = 0;
   // Starts the program anew for this run. So nothing that earlier runs have left can change it.
   [[nodiscard]] virtual ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) { return Run(plan); }
+  // Runs the plan, and returns the places from which the program makes calls.
+  [[nodiscard]] virtual ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& /*plan*/) {
+    return {};
+  }
   // From now on, Run does so too. Returns false if it has done so before.
   [[nodiscard]] virtual bool StartAfresh() { return false; }
 };
+
+// Returns the run of a plan without the trouble of a trial, or with a part of it. Null: the program
+// could not be run.
+using TwinRunner = std::function<const ProgramOutcome*(Plan plan)>;
 
 }  // namespace cmapsim::programs

@@ -7,11 +7,14 @@
 #include <utility>
 
 #include "conformance/programs/daemons/daemon_trials.h"
+#include "conformance/programs/daemons/sample.h"
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judge_run.h"
 #include "conformance/programs/judges/judge_further.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/situations/bursts.h"
 #include "conformance/programs/situations/final_state.h"
+#include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
 #include "conformance/programs/trials/points_worth.h"
@@ -118,8 +121,10 @@ class ProgramSubject : public SweepSubject {
     if (!baseline_.daemon) {
       AddRepetitions(baseline_, trials);
       AddChanges(baseline_, trials);
+      AddBursts(baseline_, trials);
       AddLostSignals(baseline_, trials);
       AddSilence(baseline_, trials);
+      AddServiceGone(baseline_, trials);
     }
     if (const int64_t alike = AlikePoints(baseline_.run.trace, counts).count(); alike > 0) {
       baseline_.told.push_back("it does the same again and again: " + std::to_string(alike) +
@@ -144,6 +149,11 @@ class ProgramSubject : public SweepSubject {
   ErrorOr<std::vector<Trial>> ChooseTrials() {
     const auto counts = CountOccurrences(baseline_, *runners_.front());
     if (!counts) return Error(counts.error());
+    if (options_.trials.empty()) {
+      auto places = runners_.front()->FindPlaces(PlanOf(baseline_.plan, {{NoFault()}, {}}));
+      if (!places) return Error(places.error());
+      baseline_.places = std::move(*places);
+    }
     const std::vector<Trial> all = options_.trials.empty() ? AllTrials(*counts) : options_.trials;
     std::vector<Trial> trials = Matching(all);
     if (trials.empty() && options_.faults) {
@@ -155,11 +165,13 @@ class ProgramSubject : public SweepSubject {
     int32_t index = 0;
     std::erase_if(trials, [&](auto&) { return index++ % options_.shards != options_.shard; });
     if (!baseline_.daemon || !options_.bounded || !options_.trials.empty()) return trials;
-    if (const size_t left_out = KeepAffordable(baseline_, trials); left_out > 0) {
-      baseline_.told.push_back(
-          "its runs are long, so " + std::to_string(left_out) + " of " +
-          std::to_string(left_out + trials.size()) +
-          " faults are left out; --faults and --shard choose others, and --for takes all");
+    const Sample sample = KeepSample(baseline_, trials);
+    sample_of_ = static_cast<int64_t>(sample.of);
+    if (sample.of > 0) {
+      baseline_.told.push_back("its runs are long, so it gets a sample of the faults, with " +
+                               std::to_string(sample.met) + " of the " +
+                               std::to_string(sample.places) +
+                               " pairs of a kind of fault and a place in the program");
     }
     return trials;
   }
@@ -206,11 +218,14 @@ class ProgramSubject : public SweepSubject {
   // Runs each cause once more, and makes it smaller. A pair may then need only one of its faults.
   // The worst causes come first, and of one kind single faults come before pairs.
   ProgramSweepReport Report(const Swept& swept, const Plan& plan) {
-    ProgramSweepReport report = {swept, baseline_, {}, {}};
+    ProgramSweepReport report = {swept, baseline_, {}, {}, sample_of_};
 
     for (CauseTable* const table : {&of_singles_, &of_pairs_}) {
       for (ProgramCause& cause : table->Take()) {
-        Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, !swept.ended()});
+        // A defect of the libraries gets only a line, and no plan.
+        const bool smaller =
+            !swept.ended() && (table == &of_pairs_ || cause.finding.library.empty());
+        Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, smaller});
         if (table == &of_pairs_ &&
             !alone_.insert(CauseKey(cause.finding, cause.run, cause.trial)).second) {
           report.pairs.of_one += cause.runs;
@@ -225,6 +240,7 @@ class ProgramSubject : public SweepSubject {
     }
     SortByKind(report.causes);
     SortByKind(report.of_libraries);
+    JoinCauses(report.causes, report.of_libraries);
     return report;
   }
 
@@ -232,6 +248,7 @@ class ProgramSubject : public SweepSubject {
   std::vector<ProgramRunner*> runners_;
   const ProgramSweepOptions& options_;
   const SweepProgress& progress_;
+  int64_t sample_of_ = 0;
   RunJudge judge_{baseline_};
   FurtherTrials further_{baseline_};
   std::mutex mutex_;  // guards all below

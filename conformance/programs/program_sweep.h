@@ -57,6 +57,7 @@ struct ProgramSweepReport : Swept {
   Baseline baseline;
   std::vector<ProgramCause> causes;        // the worst first
   std::vector<ProgramCause> of_libraries;  // defects of libcmap and libqb, which affect any program
+  int64_t sample_of = 0;  // the number of all faults if only a sample of them was taken; else 0
 };
 
 // Called before each run. False: end the sweep.

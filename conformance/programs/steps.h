@@ -41,6 +41,22 @@ template <typename Is>
   return std::max<Nanos>(LastTime(steps, [](const Step& /*step*/) { return true; }), 0);
 }
 
+// Returns the plan without the changes that come at this time or later.
+[[nodiscard]] inline Plan WithoutChangesFrom(Plan plan, Nanos at_ns) {
+  std::erase_if(plan.steps,
+                [at_ns](const Step& step) { return IsChange(step) && TimeOf(step) >= at_ns; });
+  NumberSteps(plan);
+  return plan;
+}
+
+// Returns the plan of a run that is cut off at this time. The program is not told, so it does not
+// do what it has put off until its end.
+[[nodiscard]] inline Plan CutAt(Plan plan, Nanos at_ns) {
+  std::erase_if(plan.steps, [at_ns](const Step& step) { return TimeOf(step) >= at_ns; });
+  plan.horizon_ns = at_ns;
+  return plan;
+}
+
 [[nodiscard]] inline Step StepAt(Op op, Nanos at_ns) {
   Step step;
   step.op = op;

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <string_view>
 
+#include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
 #include "sim/core/match/pattern.h"
+#include "sim/core/text.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 
@@ -48,6 +50,10 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     return "corosync itself fails without any fault:\n" +
            run.errors.substr(std::min(run.errors.find("cmapsim: corosync on "), run.errors.size()));
   }
+  if (const std::string function = HangIn(run); !function.empty()) {
+    return "it hangs without any fault: " + function +
+           " does not return; `cmapsim run --trace=FILE` shows what it waits for";
+  }
   if (IsExpectedExit(exits, run.ending)) return {};
   const std::string fails = "it fails without any fault: " + run.ending + LastLine(run.errors);
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
@@ -69,12 +75,48 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   return EndsItself(run) ? fails : "";
 }
 
+std::string HangIn(const ProgramOutcome& run) {
+  constexpr Nanos kLong = 30 * kSecond;
+  // A program that ends by itself has given the request up.
+  if (ParseEnding(run.ending) == EndingKind::kExit) return {};
+  const bool is_deadlock = ParseEnding(run.ending) == EndingKind::kDeadlock;
+  for (const Call& call : run.history().calls) {
+    if (call.end_ns != INT64_MAX || call.op == Op::kDispatch) continue;
+    if (is_deadlock || run.end_ns - call.begin_ns >= kLong) {
+      return "cmap_" + std::string(OpName(call.op));
+    }
+  }
+  // Of the calls of other services a trace has only the requests.
+  const std::string function = SiteOf(run.where).function;
+  if (EndsItself(run) || function.empty() || function.ends_with("_dispatch")) return {};
+  Nanos asked_ns = 0;
+  for (std::string_view trace = run.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    if (line.Word(0) == "service" || line.Word(0) == "connect") {
+      asked_ns = ParseNumber<Nanos>(line.time).value_or(0);
+    }
+  }
+  return is_deadlock || run.end_ns - asked_ns >= kLong ? function : "";
+}
+
+std::string HowToAsk() {
+  return "it waits for requests on a socket, and gets none. Sweep a script that starts it and asks "
+         "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
+         "localhost:PORT/metrics'; docs/programs.md has a recipe under \"Servers\"";
+}
+
+std::string WhyUnused(const ProgramOutcome& run) {
+  if (AsksService(run.trace)) return {};
+  if (!run.refused.empty()) return Refused(run);
+  if (run.listens) return "it never calls libcmap: " + HowToAsk();
+  return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
+         "the --plan with which it does, and keep a daemon in the foreground";
+}
+
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
   if (!run.refused.empty()) return {Refused(run)};
   if (AsksService(run.trace)) return {};
-  return {
-      "it never calls libcmap, so that only faults of the machine strike it: give it the arguments "
-      "with which it does, and keep a daemon in the foreground"};
+  return {WhyUnused(run)};
 }
 
 }  // namespace cmapsim::programs

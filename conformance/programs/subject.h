@@ -14,6 +14,12 @@ namespace cmapsim::inline programs {
 
 // `exits`: the expected exit statuses. Empty: the program is fit.
 [[nodiscard]] std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits);
+// Says why no fault of CMAP can reach the program. Empty: it asks the service.
+[[nodiscard]] std::string WhyUnused(const ProgramOutcome& run);
+// Returns the function whose request got no answer until the end of the run. Empty: there is none.
+[[nodiscard]] std::string HangIn(const ProgramOutcome& run);
+// Says how to sweep a program that only answers requests.
+[[nodiscard]] std::string HowToAsk();
 [[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
 
 // Whether the program ended, and does not wait for something that may still come.

@@ -74,7 +74,7 @@ const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fa
 
 }  // namespace
 
-std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts) {
+std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts, bool is_sample) {
   std::string text = fmt::format(
       "{}: {} points, {} of them taken; {} faults, {} runs, in {} of them all faults struck", what,
       counts.points, counts.points_taken, counts.faults, counts.runs, counts.taken);
@@ -86,7 +86,8 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
   for (const auto& [count, remark] : remarks) {
     if (count > 0) text += fmt::format(fmt::runtime(remark), count);
   }
-  return text + (counts.Complete() ? ": complete\n" : ": NOT COMPLETE\n");
+  if (!counts.Complete()) return text + ": NOT COMPLETE\n";
+  return text + (is_sample ? ": a sample\n" : ": complete\n");
 }
 
 void MarkKnown(UnitReport& report, const KnownFindings& known) {

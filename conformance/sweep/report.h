@@ -21,7 +21,8 @@ void MarkKnown(UnitReport& report, const KnownFindings& known);
                                           const TargetInfo& target);
 
 // "one at a time: 12 points, 12 of them taken; 80 faults, ...: complete"
-[[nodiscard]] std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts);
+[[nodiscard]] std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts,
+                                            bool is_sample = false);
 
 [[nodiscard]] std::string FormatSweep(const UnitReport& report);
 

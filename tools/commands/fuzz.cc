@@ -156,6 +156,7 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   if (!cases) return Error(cases.error());
   ProgramFuzzOptions fuzz;
   fuzz.baseline = search->baseline;
+  fuzz.baseline.needs_service = options.corpus.empty();
   fuzz.unfair = options.program.unfair;
   fuzz.seed = options.given_seed.value_or(1);
   fuzz.runs = static_cast<int64_t>(options.runs.value_or(0));

@@ -121,6 +121,7 @@ std::string_view OptionOfPrograms(const ProgramSweepLine& given) {
   const ExpectationOptions& expected = line.expectations;
   const std::pair<std::string_view, bool> options[] = {
       {"--plan", !line.plan.empty()},
+      {"--env", !line.variables.empty()},
       {"--format", line.format != usual.format},
       {"--json", !line.json.empty()},
       {"--junit", !line.junit.empty()},
@@ -223,6 +224,7 @@ int Run(const SweepCommandOptions& options) {
     ProgramSweepLine of_program = options.of_program;
     of_program.program.expectations.file = options.expectations;
     of_program.pairs = options.pairs;
+    of_program.every_point = options.every_point;
     if (options.transport != "both") of_program.transport = options.transport;
     return SweepProgramCommand(of_program, options.jobs, folder);
   }
@@ -259,7 +261,8 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   sweep.AddFlag("--wrong-service", options->wrong_service,
                 "Also faults that a correct service never causes");
   sweep.AddFlag("--every-point", options->every_point,
-                "Of a plan with more than 100 steps: also the points that repeat others");
+                "Of a plan with more than 100 steps: also the points that repeat others; of a "
+                "daemon: all faults, not a sample");
   sweep
       .AddOption("--expectations", options->expectations,
                  "Known findings of the target (default: those of corosync 3.1); of a program: "

@@ -63,7 +63,7 @@ has_line 2 'no-such-plan.yaml: No such file' cmapsim replay fixtures/plans/no-su
 has_line 0 '^(conforms in what was asked|no difference in [0-9]+ cases?)' cmapsim check --service=sim --transport=shm --clause='cmap_get.*' --cases=30
 has_line 0 'totem.version' cmapsim run -- corosync-cmapctl -g totem.version
 has_line 0 'totem.version' cmapsim run --plan="$prefix/share/cmapsim/first-keys/corosync-3.1.7.yaml" -- corosync-cmapctl -g totem.version
-has_line 0 'no finding|0 findings|nothing' cmapsim sweep -- corosync-cmapctl -g totem.version
+has_line 1 '^1 finding' cmapsim sweep -- corosync-cmapctl -g totem.version
 if [[ -x /usr/sbin/corosync ]]; then
   has_line 0 'test.a' cmapsim serve -- sh -c 'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a'
   has_line 0 '^(conforms in what was asked|no difference in [0-9]+ cases?)' cmapsim check --service=corosync --transport=socket --clause='cmap_get.*' --cases=5

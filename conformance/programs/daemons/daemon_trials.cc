@@ -22,7 +22,6 @@ namespace {
 
 constexpr Nanos kGone = 20 * kSecond;
 constexpr Nanos kSynchronises = 2 * kSecond;
-constexpr int kTryAgain = 6;  // in cs_error_t
 
 Step SyncAt(Nanos at_ns) {
   Step step = StepAt(Op::kSync, at_ns);
@@ -109,40 +108,6 @@ void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& tria
   });
 }
 
-// The numbers of the requests that a synchronisation refuses: the first of a kind on a connection.
-std::set<int64_t> RequestsOfRing(std::string_view trace) {
-  std::set<std::pair<std::string_view, std::string_view>> met;
-  std::set<int64_t> numbers;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.Word(0) != "service" || FieldIn(line.rest, "needs").empty()) continue;
-    if (met.emplace(FieldIn(line.rest, "connection"), FieldIn(line.rest, "request")).second) {
-      numbers.insert(NumberIn(line.rest, "nth").value_or(0));
-    }
-  }
-  return numbers;
-}
-
-// Marks `most` of the trials: of each fault about as many, and of its points the middle ones of
-// equal parts. Returns how many it has marked.
-size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t most,
-              std::vector<bool>& kept) {
-  std::vector<const std::vector<size_t>*> all;
-  all.reserve(faults.size());
-  for (const auto& [text, points] : faults) all.push_back(&points);
-  std::ranges::stable_sort(all, {}, [](const auto* points) { return points->size(); });
-  size_t marked = 0;
-  for (size_t i = 0; i < all.size(); ++i) {
-    const std::vector<size_t>& points = *all[i];
-    const size_t share = std::min(points.size(), (most - marked) / (all.size() - i));
-    for (size_t part = 0; part < share; ++part) {
-      kept[points[(2 * part + 1) * points.size() / (2 * share)]] = true;
-    }
-    marked += share;
-  }
-  return marked;
-}
-
 }  // namespace
 
 Nanos EndSignalOf(const Plan& plan) {
@@ -186,37 +151,6 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
   AddOtherMembers(baseline, calm_ns, trials);
   AddDeaths(baseline, calm_ns, trials);
   return trials;
-}
-
-size_t KeepAffordable(const Baseline& baseline, std::vector<Trial>& trials) {
-  // In lines of a trace: what all runs may cost, and what corosync's minute does.
-  constexpr size_t kAll = 4'000'000;
-  constexpr size_t kOfCorosync = 8'000;
-  constexpr size_t kLeast = 30;
-  const auto lines = static_cast<size_t>(std::ranges::count(baseline.run.trace, '\n'));
-  size_t left = std::max(kAll / (kOfCorosync + lines), kLeast);
-  if (trials.size() <= left) return 0;
-  const std::set<int64_t> of_ring = RequestsOfRing(baseline.run.trace);
-  enum Share : size_t { kOfDeaths, kOfService, kOfHost, kShares };
-  std::array<std::map<std::string, std::vector<size_t>>, kShares> shares;
-  std::vector<bool> kept(trials.size());
-  for (size_t i = 0; i < trials.size(); ++i) {
-    const Fault* const fault = trials[i].faults.empty() ? nullptr : &trials[i].faults.front();
-    kept[i] = fault == nullptr || (fault->kind == FaultKind::kServiceReplyError &&
-                                   fault->number == kTryAgain && of_ring.contains(fault->nth));
-    if (kept[i]) continue;
-    const bool kills = fault->kind == FaultKind::kHostSignal && fault->number == SIGKILL;
-    const Share share = kills ? kOfDeaths : RowOf(fault->kind).OfHost() ? kOfHost : kOfService;
-    // Delays and signals have a text for each call, and would crowd out the errors.
-    const bool by_text = share == kOfService || fault->kind == FaultKind::kHostErrno;
-    const std::string of_kind = std::string(RowOf(fault->kind).name) + fault->process.data();
-    shares[share][by_text ? TroubleText(trials[i]) : of_kind].push_back(i);
-  }
-  left -= Spread(shares[kOfDeaths], left / 4, kept);
-  left -= Spread(shares[kOfService], left / 2, kept);
-  static_cast<void>(Spread(shares[kOfHost], left, kept));
-  size_t index = 0;
-  return std::erase_if(trials, [&](const Trial& /*trial*/) { return !kept[index++]; });
 }
 
 }  // namespace cmapsim::inline programs

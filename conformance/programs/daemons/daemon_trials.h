@@ -30,8 +30,4 @@ void PutEndOff(Plan& plan, Nanos at_ns);
 // What happens to corosync and to other processes: deaths, a standstill, a synchronisation.
 [[nodiscard]] std::vector<Trial> OutagesOfDaemon(const Baseline& baseline);
 
-// Keeps as many trials as take a few minutes, spread over all faults and points. Returns how many
-// it has left out.
-size_t KeepAffordable(const Baseline& baseline, std::vector<Trial>& trials);
-
 }  // namespace cmapsim::inline programs

@@ -66,6 +66,15 @@ CallSite SiteOf(std::string_view stack) {
   return site;
 }
 
+bool IsInRuntime(const CallSite& site) {
+  constexpr std::array<std::string_view, 14> kRuntimes = {
+      "perl",    "libperl", "python", "libpython", "ruby", "libruby", "node",
+      "libnode", "lua",     "liblua", "libstd",    "bash", "dash",    "sh"};
+  const std::string_view frame = site.innermost;
+  const std::string_view file = frame.substr(0, frame.find_first_of("+:-.0123456789"));
+  return std::ranges::count(kRuntimes, file) > 0;
+}
+
 CallSite StrikeSite(const ProgramOutcome& run) {
   return run.struck.empty() ? CallSite() : SiteOf(run.struck.front());
 }

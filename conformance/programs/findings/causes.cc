@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 
@@ -27,7 +28,67 @@ std::string TroubleKind(const Trial& trial) {
   }
 }
 
+// Tells whether the program goes on wrongly after an error of a call.
+bool MishandlesError(const ProgramCause& cause) {
+  return !cause.site.function.empty() && TroubleKind(cause.trial) == "error" &&
+         cause.finding.kind <= FindingKind::kNoRecovery && cause.finding.place.empty();
+}
+
+bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
+  if (one.finding.kind == other.finding.kind) {
+    if (one.detail == other.detail) return true;
+    if (!one.finding.place.empty() && one.finding.place == other.finding.place) return true;
+    // An outage breaks a connection as these faults do, but in no call.
+    const auto is_outage = [](const ProgramCause& cause) {
+      return cause.finding.place.empty() && TroubleKind(cause.trial) == "service";
+    };
+    const auto has_loss = [](const ProgramCause& cause) {
+      return std::ranges::any_of(cause.faults, [](const auto& fault) {
+        return fault.first.starts_with("service.process.") ||
+               fault.first == "service.connection.close";
+      });
+    };
+    if (one.finding.kind != FindingKind::kCrash &&
+        ((is_outage(one) && has_loss(other)) || (is_outage(other) && has_loss(one)))) {
+      return true;
+    }
+  }
+  return MishandlesError(one) && MishandlesError(other) &&
+         one.site.function == other.site.function && one.site.program == other.site.program;
+}
+
 }  // namespace
+
+void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of_libraries) {
+  // A crash inside a library is the library's, whatever else the program does wrong.
+  std::erase_if(of_libraries, [&causes](const ProgramCause& cause) {
+    return cause.finding.kind != FindingKind::kCrash &&
+           cause.finding.kind != FindingKind::kLeftOpen &&
+           std::ranges::any_of(causes, [&](const auto& own) { return IsSameDefect(own, cause); });
+  });
+  // A program that no longer reads the map has no right values to show either.
+  const bool is_explained = std::ranges::any_of(causes, [](const ProgramCause& cause) {
+    const FindingKind kind = cause.finding.kind;
+    return kind == FindingKind::kStopped || kind == FindingKind::kNoRecovery ||
+           (kind == FindingKind::kWrongAnswer && cause.finding.place.empty());
+  });
+  std::erase_if(causes, [is_explained](const ProgramCause& cause) {
+    return is_explained && cause.finding.place == kValueNotRead;
+  });
+  std::vector<ProgramCause> joined;
+  for (ProgramCause& cause : causes) {
+    const auto same =
+        std::ranges::find_if(joined, [&](const auto& one) { return IsSameDefect(one, cause); });
+    if (same == joined.end()) {
+      joined.push_back(std::move(cause));
+      continue;
+    }
+    if (same->named_after.empty()) same->named_after = same->faults.begin()->first;
+    for (const auto& [fault, runs] : cause.faults) same->faults[fault] += runs;
+    same->runs += cause.runs;
+  }
+  causes = std::move(joined);
+}
 
 bool ProgramCause::AddRun(size_t index, const Trial& with) {
   ++faults[TroubleText(with)];

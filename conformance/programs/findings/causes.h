@@ -22,6 +22,7 @@ struct ProgramCause : Finding {
   ProgramFinding finding;
   CallSite site;                          // where the fault struck
   std::map<std::string, int64_t> faults;  // by text: the number of runs with this fault
+  std::string named_after;                // the fault in its id; empty: the first of `faults`
   Trial trial;                            // of the first run that shows the defect
   Plan plan;                              // the baseline's plan with the trial
   ProgramOutcome run;
@@ -44,6 +45,11 @@ class CauseTable {
  private:
   std::map<std::string, ProgramCause> causes_;  // by CauseKey
 };
+
+// Joins the causes that are one defect of the program, seen after different trouble: they have the
+// same effect, or come from an error of the same call. Of `of_libraries` it removes those that show
+// such a defect, too. `causes`: the worst first.
+void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of_libraries);
 
 // Puts the worst first. Causes of one kind keep their order.
 void SortByKind(std::vector<ProgramCause>& causes);

@@ -46,7 +46,8 @@ std::string FaultsOf(const ProgramCause& cause) {
 std::string PlainId(const ProgramCause& cause) {
   std::string id(FindingKindName(cause.finding.kind));
   if (!cause.site.function.empty()) id += "-" + cause.site.function;
-  return FileNameOf(id + "-" + cause.faults.begin()->first);
+  return FileNameOf(id + "-" +
+                    (cause.named_after.empty() ? cause.faults.begin()->first : cause.named_after));
 }
 
 std::string Headline(const ProgramCause& cause) {
@@ -110,6 +111,7 @@ std::string TrialText(const ProgramCause& cause) {
 
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                        const std::string& folder) {
+  const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
   const std::pair<std::string, std::string> files[] = {
       {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
                         FormatPlan(cause.plan)},
@@ -119,10 +121,10 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                           DiffOf(cause.baseline.output, cause.run.output) +
                           "--- without the fault, standard error\n+++ with it\n" +
                           DiffOf(cause.baseline.errors, cause.run.errors) +
-                          (cause.baseline.files == cause.run.files
+                          (kept(cause.baseline) == kept(cause.run)
                                ? ""
-                               : "--- without the fault, files that it writes\n+++ with it\n" +
-                                     DiffOf(cause.baseline.files, cause.run.files))},
+                               : "--- without the fault, its files and its log\n+++ with it\n" +
+                                     DiffOf(kept(cause.baseline), kept(cause.run)))},
       {"trace.txt", cause.run.trace}};
   for (const auto& [name, text] : files) {
     if (auto written = WriteFindingFile(fs::path(folder) / name, text); !written) return written;

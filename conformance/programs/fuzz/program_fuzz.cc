@@ -96,6 +96,7 @@ class Fuzzer {
       round = DrawRound();
     } while (!round.empty() && report_.trouble.empty() && !watch_.Enough(report_.state));
     SortByKind(report_.causes);
+    JoinCauses(report_.causes, report_.of_libraries);
     return std::move(report_);
   }
 

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cctype>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -10,6 +11,7 @@
 #include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/trials.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
@@ -88,6 +90,20 @@ std::string What(const Between& moment) {
   return key + (size < moment.old_text.size() ? " gets shorter" : " gets longer");
 }
 
+// Tells whether a line is the right one, with bytes in it that lie behind the end of the value:
+// zeros, other bytes that do not print, or the end of the old value.
+bool IsPadded(std::string_view line, std::string_view right, std::string_view tail) {
+  if (line.size() <= right.size()) return false;
+  const auto same = static_cast<size_t>(std::ranges::mismatch(line, right).in2 - right.begin());
+  if (!line.ends_with(right.substr(same))) return false;
+  const std::string_view more = line.substr(same, line.size() - right.size());
+  const auto is_control = [](char c) { return std::iscntrl(static_cast<unsigned char>(c)) != 0; };
+  const bool is_escaped = more.find('\\') != more.npos && more.find('0') != more.npos &&
+                          more.find_first_not_of("\\xu0") == more.npos;
+  return is_escaped || std::ranges::any_of(more, is_control) ||
+         (!tail.empty() && more.ends_with(tail));
+}
+
 MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
                         const ProgramOutcome& run) {
   const LineCounts output = baseline.Shown(run);
@@ -119,6 +135,14 @@ MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
                          "between");
     }
     return {};
+  }
+  const std::string tail = moment.old_text.substr(std::min(now.size() + 1, moment.old_text.size()));
+  for (const std::string& line : odd) {
+    const auto pads = [&](const std::string& right) { return IsPadded(line, right, tail); };
+    if (line.find(now) == line.npos || std::ranges::none_of(after, pads)) continue;
+    return WrongAnswer("it prints more bytes than the value has if " + What(moment) + when +
+                           ": take the length that comes with the value",
+                       "between");
   }
   if (before.empty() || after.empty() || HasAny(output, before) || HasAny(output, after)) return {};
   return WrongAnswer(
@@ -205,7 +229,7 @@ MaybeFinding JudgeFollowed(const Baseline& baseline, const Between& moment,
 MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
                           bool told) {
   const Between* const moment = MomentOf(baseline, trial);
-  if (moment == nullptr) return {};
+  if (moment == nullptr || moment->calls == BetweenCalls::kRaces) return {};
   if (moment->calls == BetweenCalls::kWaits && !moment->old_text.empty()) {
     if (auto finding = JudgeNeighbour(baseline, *moment, run)) return finding;
   }
@@ -214,6 +238,37 @@ MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const Pr
   if (told || (run.ending != baseline.run.ending && !waits)) return {};
   if (moment->calls == BetweenCalls::kTracked) return JudgeTracked(baseline, *moment, run);
   return waits ? MaybeFinding() : JudgeReads(baseline, *moment, run);
+}
+
+MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                            const TwinRunner& twins) {
+  const Between* const moment = MomentOf(baseline, trial);
+  if (moment == nullptr || run.ending != baseline.run.ending || baseline.SaysMore(run)) return {};
+  if (moment->calls != BetweenCalls::kRaces && moment->calls != BetweenCalls::kTracked) return {};
+  const Step& change = moment->change();
+  const Nanos later_ns = TimeOf(change) + kSecond;
+  const auto interferes = [&](const Step& step) {
+    return TimeOf(step) > 0 && TimeOf(step) < later_ns + kSecond && TimeOf(step) >= TimeOf(change);
+  };
+  if (std::ranges::any_of(baseline.plan.steps, interferes)) return {};
+
+  const auto done_with = [&](Nanos at_ns) {
+    const ProgramOutcome* const twin =
+        twins(PlanOf(baseline.plan, {{}, {ChangeAt(*change.key, change.value, at_ns)}}));
+    return twin == nullptr || twin->ending != run.ending ? LineCounts() : baseline.Done(*twin);
+  };
+  const LineCounts done = baseline.Done(run);
+  std::vector<std::string> lacking;
+  for (const auto& [line, count] : Common(done_with(0), done_with(later_ns))) {
+    if (!done.contains(line)) lacking.push_back(line);
+  }
+  if (lacking.empty()) return {};
+  return ProgramFinding{
+      baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
+      "it " + NotDone(baseline, lacking) + " if " + *change.key +
+          " changes while it reads the key and calls cmap_track_add: track first, read then, and "
+          "let no older value replace that of a callback",
+      kReadsBeforeTracks};
 }
 
 MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,

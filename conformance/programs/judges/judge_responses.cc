@@ -133,8 +133,13 @@ class ResponseJudge {
   [[nodiscard]] bool CameAndWent(const Response& response) const {
     if (!response.late.empty() || over_ns_ < response.at_ns) return false;
     return std::ranges::any_of(baseline_.responses, [&](const Response& before) {
-      return before.key == response.key && before.until_ns == response.at_ns &&
-             !Lacking(before.lines, done_).empty();
+      // Without the earlier change the later one has no response, so `before` has its lines, too.
+      const auto is_own = [&](const std::string& line) { return !response.lines.contains(line); };
+      const std::vector<std::string> lacking = Lacking(before.lines, done_);
+      return before.key == response.key && before.until_ns == response.at_ns && !lacking.empty() &&
+             (std::ranges::any_of(lacking, is_own) ||
+              Lacking(before.lines, response.lines).empty() || meaning_.service_goes ||
+              meaning_.takes_time);
     });
   }
 

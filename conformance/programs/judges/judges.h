@@ -13,6 +13,8 @@ namespace cmapsim::inline programs {
 // Places of findings (ProgramFinding) that two rules can show.
 inline constexpr const char* kNeverReads = "never reads";  // after it has connected again
 inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
+inline constexpr const char* kValueNotRead = "value without a read";
+inline constexpr const char* kStatusZero = "status 0 after an error";
 
 // --- judge_responses.cc
 
@@ -37,6 +39,11 @@ inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
 // Finds a program that a change by others between two of its calls misleads.
 [[nodiscard]] MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run, bool told);
+// Finds a program that follows a key, and never shows the value that the key gets between two
+// calls. It shows it if the change comes before its start, and if it comes a little later.
+[[nodiscard]] MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial,
+                                          const ProgramOutcome& run, const TwinRunner& twins);
+
 // Finds a program that takes an interrupted call for the end of its work. It has a handler for the
 // signal, and goes on if the signal comes while it does not wait.
 [[nodiscard]] MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
@@ -66,7 +73,31 @@ inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
 [[nodiscard]] MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run);
 
-// --- judge_reports.cc: what a runtime prints on standard error
+// --- judge_status.cc
+
+// Finds a program that prints an error in place of its answer, and ends with status 0. A program
+// that works in rounds may report that one of them failed, and go on.
+[[nodiscard]] MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run);
+
+// --- judge_values.cc: values that the map does not have
+
+// Finds a program that silently shows a wrong value when it could not read a key that changes:
+// the one that it shows without the key, one that the key never had, or the last one that it read.
+[[nodiscard]] MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
+                                           const ProgramOutcome& run, const TwinRunner& twins);
+
+// Finds a program that has added its trackers again, and counts each change once for each.
+[[nodiscard]] MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
+                                             const ProgramOutcome& run, const TwinRunner& twins);
+
+// --- judge_reports.cc: what a program or its runtime prints about errors
+
+// Tells whether a line on standard output looks like an error message.
+[[nodiscard]] bool TellsError(const std::string& line);
+// Tells whether a line has a flag by which programs say that they have no data: "corosync_up 0".
+// A missing key may cause it, too.
+[[nodiscard]] bool TellsBadHealth(const std::string& line);
 
 // Returns the report of a sanitizer of gcc or clang, such as "AddressSanitizer: heap-use-after-free
 // client.c:12:5 in main". Empty: there is none. After a report the program ends with an error

@@ -201,8 +201,11 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                    " after changes of " + key + ", but " +
                    (b == then.end() ? "nothing" : QuotedLine(*b)) + " if it starts after them");
   };
-  if (auto found = compare(lines_of(run.files), lines_of(fresh.last.files),
-                           lines_of(baseline.run.files), lines_of(fresh.usual.files))) {
+  const auto files_of = [&](const ProgramOutcome& one) {
+    return lines_of(one.files + one.removed);
+  };
+  if (auto found = compare(files_of(run), files_of(fresh.last), files_of(baseline.run),
+                           files_of(fresh.usual))) {
     return found;
   }
   return compare(OwnKeys(baseline, run), OwnKeys(baseline, fresh.last),

@@ -22,7 +22,7 @@ namespace {
 
 constexpr Nanos kLate = 20 * kMillisecond;  // less than any program waits for a reply
 constexpr int kAlikeMoments = 2;            // moments that are alike
-constexpr size_t kMost = 12;                // each costs two runs
+constexpr size_t kMost = 18;                // each costs two runs
 constexpr ptrdiff_t kNear = 1000;           // calls; between others much else happens
 constexpr size_t kKeysMost = 4;             // that change while it waits or is away
 constexpr Nanos kAfterLast = 60 * kSecond;  // after the last change of the plan
@@ -32,24 +32,40 @@ bool IsText(const std::optional<Value>& value) {
 }
 
 std::string TextOf(const std::optional<Value>& value) {
-  return IsText(value) ? value->bytes.substr(0, value->bytes.find('\0')) : std::string();
+  if (!IsText(value)) return {};
+  if (value->type == ValueType::kBinary) return value->bytes;
+  return value->bytes.substr(0, value->bytes.find('\0'));
 }
 
-Value TextOfSize(size_t size) {
+// Returns a string, or binary data if `like` is.
+Value TextOfSize(size_t size, const std::optional<Value>& like) {
   constexpr std::string_view kText = "cmapsim";
   std::string text;
   while (text.size() < size) text += kText;
   text.resize(size);
-  return Value::String(text);
+  return like && like->type == ValueType::kBinary ? Value::Binary(text) : Value::String(text);
 }
 
 // Returns another value of the same type.
 Value Other(const std::optional<Value>& value) {
   if (!value || value->bytes.empty()) return Value::Integer(ValueType::kUInt32, 7);
-  if (IsText(value)) return Value::String(TextOf(value) + "y");
+  if (IsText(value)) return {value->type, TextOf(value) + "y"};
   Value other = *value;
   other.bytes[0] = static_cast<char>(other.bytes[0] ^ 2);
   return other;
+}
+
+// Returns the number of the first send(2) of the call with this index. 0: it makes none.
+int64_t SendOf(std::string_view trace, size_t index) {
+  int64_t sends = 0;
+  for (size_t calls = 0; !trace.empty() && calls <= index + 1;) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>') ++calls;
+    if (line.mark != '|' || line.Word(0) != "send") continue;
+    ++sends;
+    if (calls == index + 1) return sends;
+  }
+  return 0;
 }
 
 class Finder {
@@ -80,6 +96,7 @@ class Finder {
         AddReads(call, *next);
       }
     }
+    FindRaces();
     FindFollowed();
     FindChanging();
     return std::move(found_);
@@ -114,6 +131,47 @@ class Finder {
   // program that tracks a prefix may read one of its keys for another purpose.
   [[nodiscard]] bool Follows(const Call& tracked, const std::string& key) const {
     return !tracked.IsPrefix() || listed_.count(key) != 0;
+  }
+
+  // With threads, the order of reading and tracking in this run is only one of several. So the key
+  // changes while the reply to the read is under way, and while the request for the tracker is.
+  void FindRaces() {
+    if (std::ranges::none_of(calls_, &Call::of_thread)) return;
+    std::set<std::string> met;
+    for (const Call& tracked : calls_) {
+      if (tracked.op != Op::kTrackAdd || !tracked.IsOk() || met.size() == kKeysMost) continue;
+      const auto read = std::ranges::find_if(calls_, [&](const Call& call) {
+        return call.Reads() && call.request > 0 && tracked.Covers(call.key) && !Owns(call.key) &&
+               (call.value || !call.IsOk());
+      });
+      if (read == calls_.end() || !met.insert(read->key).second) continue;
+      const Value value = Planned(*read).value_or(Other(read->value));
+      Fault late;
+      late.delay_ns = kLate;
+      late.kind = FaultKind::kServiceReplyDelay;
+      late.nth = read->request;
+      AddRace(BetweenCalls::kRaces, late, ChangeAt(read->key, value, read->at_ns + kLate / 2));
+      late.kind = FaultKind::kHostDelay;
+      late.call = LibcCall::send;
+      late.nth = SendOf(run_.trace, static_cast<size_t>(&tracked - calls_.data()));
+      const bool wants_it =
+          !tracked.IsPrefix() && (tracked.mask & (read->IsOk() ? kTrackModify : kTrackAdd)) != 0;
+      if (late.nth == 0) continue;
+      AddRace(wants_it ? BetweenCalls::kTracked : BetweenCalls::kRaces, late,
+              ChangeAt(read->key, value, tracked.at_ns + kLate / 2));
+    }
+  }
+
+  void AddRace(BetweenCalls calls, const Fault& late, const Step& change) {
+    const auto is_earlier = [&change](const Step& step) {
+      return step.key == change.key && TimeOf(step) <= TimeOf(change) + kLate;
+    };
+    const auto is_same = [&](const Between& one) {
+      return one.faults == std::vector{late} && one.change() == change;
+    };
+    if (std::ranges::any_of(plan_.steps, is_earlier) || std::ranges::any_of(found_, is_same))
+      return;
+    found_.push_back({calls, {late}, {change}, {}, {}});
   }
 
   // Finds keys that the program tracks. It must hear of changes. If it reads the keys as well, it
@@ -233,12 +291,16 @@ class Finder {
     const size_t size = TextOf(value).size();
     if (first.op == Op::kIterNext) {
       Add(BetweenCalls::kListed, first, std::nullopt, value);
+      // The list has the length of each value, too.
+      if (size > 1 && second.op == Op::kGet) {
+        Add(BetweenCalls::kListed, first, TextOfSize(size / 2, value), value);
+      }
     } else if (first.op == Op::kGet && !first.value) {
-      if (size > 1) Add(BetweenCalls::kLength, first, TextOfSize(size / 2), value);
-      Add(BetweenCalls::kLength, first, TextOfSize(size + 16), value);
+      if (size > 1) Add(BetweenCalls::kLength, first, TextOfSize(size / 2, value), value);
+      Add(BetweenCalls::kLength, first, TextOfSize(size + 16, value), value);
       Add(BetweenCalls::kLength, first, std::nullopt, value);
     } else if (size > 1) {
-      Add(BetweenCalls::kAgain, first, TextOfSize(size / 2), value);
+      Add(BetweenCalls::kAgain, first, TextOfSize(size / 2, value), value);
     }
   }
 
@@ -332,8 +394,9 @@ ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& pl
 
 bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps) {
   return faults.size() == 1 && steps.size() == 1 &&
-         faults.front().kind == FaultKind::kServiceReplyDelay && faults.front().delay_ns == kLate &&
-         steps.front().key.has_value();
+         (faults.front().kind == FaultKind::kServiceReplyDelay ||
+          faults.front().kind == FaultKind::kHostDelay) &&
+         faults.front().delay_ns == kLate && steps.front().key.has_value();
 }
 
 }  // namespace cmapsim::programs

@@ -26,13 +26,14 @@ enum class BetweenCalls : uint8_t {
   kListed,   // it lists a key, and then reads it
   kAgain,    // it reads a value, and later reads it again
   kTracked,  // it reads a key, and then tracks it
+  kRaces,    // one thread reads a key, and another tracks it
   kAway,     // the service restarts: it loses its connection, and connects again
   kWaits,    // it tracks a key, and waits
 };
 
 struct Between {
   BetweenCalls calls;
-  std::vector<Fault> faults;  // makes the reply to the first call late
+  std::vector<Fault> faults;  // makes the reply to the first call late, or the second call
   std::vector<Step> steps;    // the last one changes the key
   std::string old_text;       // the value before the change, if it is a string
   LineCounts from_start;      // what the program prints if the key is so from the start
@@ -57,7 +58,7 @@ struct Others {
 [[nodiscard]] ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& plan,
                                                      ProgramRunner& runner);
 
-// Tells whether a trial with this trouble is a change between two calls, with a late reply.
+// Tells whether a trial with this trouble is a change between two calls.
 [[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
 
 }  // namespace cmapsim::programs

@@ -76,6 +76,11 @@ AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts) {
   if (IsOften(readings)) readings_ = Sampled(readings);
 }
 
+void AlikePoints::Keep(LibcCall call, int64_t nth) {
+  std::vector<bool>& all = calls_[static_cast<size_t>(call)];
+  if (nth > 0 && nth <= std::ssize(all)) all[static_cast<size_t>(nth - 1)] = false;
+}
+
 int64_t AlikePoints::count() const {
   const auto count = [](const std::vector<bool>& all) {
     return all.size() < kFew ? 0 : std::count(all.begin(), all.end(), true);

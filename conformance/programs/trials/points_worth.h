@@ -28,6 +28,8 @@ class AlikePoints {
  public:
   AlikePoints(std::string_view trace, const Occurrences& counts);
   [[nodiscard]] bool Has(const Fault& fault) const;
+  // Takes this call for different from all others.
+  void Keep(LibcCall call, int64_t nth);
   // Returns how many points are like others.
   [[nodiscard]] int64_t count() const;
 

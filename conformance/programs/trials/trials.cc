@@ -150,10 +150,17 @@ std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& af
 
 namespace {
 
-// The faults at the points of this trace.
+// The faults at the points of this trace. `program`: whose it is; empty: the first process's.
 std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trace,
-                                 const Occurrences& counts, bool unfair) {
-  std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, {trace, counts}, unfair);
+                                 const Occurrences& counts, bool unfair,
+                                 std::string_view program = {}) {
+  AlikePoints alike(trace, counts);
+  for (const CallPlace& place : baseline.places) {
+    if (program.empty() || place.program == program) {
+      alike.Keep(place.call, program.empty() ? place.nth_of_first : place.nth);
+    }
+  }
+  std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, alike, unfair);
   if (const auto early = EarlyCallsIn(trace)) {
     std::erase_if(trials, [&early](const Trial& trial) {
       return early->Has(trial.faults.front()) && !StrikesStart(trial.faults.front());
@@ -176,7 +183,8 @@ void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair
     });
   }
   for (const Client& client : clients) {
-    for (Trial& trial : FaultTrialsIn(baseline, client.trace, client.counts, unfair)) {
+    for (Trial& trial :
+         FaultTrialsIn(baseline, client.trace, client.counts, unfair, client.name.data())) {
       Fault& fault = trial.faults.front();
       // It is known only for the first process which signals it handles.
       if (fault.kind == FaultKind::kHostSignal) continue;

@@ -14,6 +14,7 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/environment.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/target/identity.h"
 
@@ -125,6 +126,10 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
       .TypeName("FILE");
   line.AddFlag("--unfair", options.unfair,
                "Of a program: also faults that no correct kernel and service show");
+  line.AddOption("--env", options.variables,
+                 "Of a program: give it this variable; NAME alone takes its value here. Repeatable")
+      .EachTakesOne()
+      .TypeName("NAME=VALUE");
   line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
@@ -211,14 +216,22 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   if (auto changed = change ? change(search.plan) : ErrorOr<void>(); !changed) {
     return Error(changed.error());
   }
+  std::vector<std::string> variables;
+  for (const std::string& text : options.variables) {
+    auto variable = ReadVariable(text);
+    if (!variable) return Error(variable.error());
+    variables.push_back(std::move(*variable));
+    // A name alone stays so, because its value may be a secret.
+    search.command.run_words += " --env=" + ShellWord(text);
+  }
   const auto prepared =
-      PrepareWorld({options.plan, {}, options.program, options.corosync}, search.plan);
+      PrepareWorld({options.plan, variables, options.program, options.corosync}, search.plan);
   if (!prepared) return Error(prepared.error());
   auto worlds = MakeWorldPrograms(*prepared, jobs, *bounds, options.snapshot);
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) Say(search, sentence);
-  search.command.run_words = options.corosync.Words();
+  search.command.run_words += options.corosync.Words();
   search.baseline.real_corosync = prepared->corosync != nullptr;
   return search;
 }
@@ -242,7 +255,7 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
   const auto fresh =
       static_cast<size_t>(std::count_if(results.findings.begin(), results.findings.end(),
                                         [](const Finding& told) { return told.known.empty(); }));
-  results.outcome = Findings(fresh);
+  results.outcome = Findings(fresh) + (found.sample.empty() ? "" : " in " + found.sample);
   results.status = found.interrupted          ? kInterruptedStatus
                    : !results.trouble.empty() ? kTrouble
                    : fresh > 0                ? kFinding

@@ -28,7 +28,8 @@ namespace cmapsim::inline tools {
 struct ProgramLine {
   std::vector<std::string> program;  // and its arguments
   std::string plan;
-  std::string known;  // a folder of findings
+  std::vector<std::string> variables;  // of --env
+  std::string known;                   // a folder of findings
   ExpectationOptions expectations;
   std::string cpu_limit = "2s";
   std::string memory_limit = "2GiB";
@@ -76,6 +77,7 @@ struct ProgramFindings {
   bool whole = false;        // no option left anything out
   bool interrupted = false;  // by the user
   double seconds = 0;
+  std::string sample = {};  // for the last line, if only a sample of the faults was taken
 };
 
 // Writes a folder for each new finding, and the report. Returns the exit status, or an error.

@@ -79,6 +79,7 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& folder, Transport tran
 
 std::string WordsOf(const ProgramSweepLine& options) {
   std::string words = options.pairs ? " --pairs" : "";
+  if (options.every_point) words += " --every-point";
   if (!options.transport.empty()) words += " --transport=" + options.transport;
   if (options.faults != "*") words += " --faults=" + ShellWord(options.faults);
   if (!options.shard.empty()) words += " --shard=" + options.shard;
@@ -115,7 +116,9 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;
   sweep.pairs = options.pairs;
-  sweep.bounded = search->for_ns == 0;
+  sweep.bounded = search->for_ns == 0 && !options.every_point;
+  // Who names faults may want those of the machine alone.
+  sweep.baseline.needs_service = options.faults == "*" && options.again.empty();
   if (options.faults != "*") sweep.faults = std::move(*faults);
   sweep.shard = shard->first;
   sweep.shards = shard->second;
@@ -140,8 +143,11 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   std::string head;
   if (sweep.faults) head += "only faults that match " + options.faults + "\n";
   if (sweep.shards > 1) head += "part " + options.shard + "\n";
-  head += FormatSweepCounts("one at a time", counts);
-  if (options.pairs) head += FormatSweepCounts("two at a time", report->pairs);
+  const bool is_sample = report->sample_of > 0;
+  const std::string sample = "a sample: " + std::to_string(counts.faults) + " of " +
+                             std::to_string(report->sample_of) + " faults; --every-point takes all";
+  head += FormatSweepCounts("one at a time", counts, is_sample);
+  if (options.pairs) head += FormatSweepCounts("two at a time", report->pairs, is_sample);
   for (const std::string& one : counts.not_taken) head += "not taken: " + one + "\n";
   std::string trouble = report->trouble;
   const std::string done = std::to_string(counts.runs + report->pairs.runs) + " of " +
@@ -151,24 +157,27 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
               " runs" + (Interrupted() ? "" : "; give it more with --for, or parts with --shard");
   }
   if (!trouble.empty()) trouble = "the sweep is not complete: " + trouble;
-  return TellFindings(*search,
-                      {.head = head,
-                       .baseline = report->baseline,
-                       .causes = report->causes,
-                       .of_libraries = report->of_libraries,
-                       .counts = {{"points", counts.points},
-                                  {"faults", counts.faults},
-                                  {"runs", counts.runs},
-                                  {"struck", counts.taken},
-                                  {"left_out", counts.left_out + report->pairs.left_out},
-                                  {"pairs", report->pairs.faults},
-                                  {"pairs_struck", report->pairs.taken}},
-                       .trouble = trouble,
-                       .complete = counts.Complete() && report->pairs.Complete(),
-                       .whole = !sweep.faults && sweep.shards == 1 && options.again.empty(),
-                       .interrupted = Interrupted(),
-                       .seconds = screen.Seconds()},
-                      folder);
+  return TellFindings(
+      *search,
+      {.head = head,
+       .baseline = report->baseline,
+       .causes = report->causes,
+       .of_libraries = report->of_libraries,
+       .counts = {{"points", counts.points},
+                  {"faults", counts.faults},
+                  {"not_in_sample", is_sample ? report->sample_of - counts.faults : 0},
+                  {"runs", counts.runs},
+                  {"struck", counts.taken},
+                  {"left_out", counts.left_out + report->pairs.left_out},
+                  {"pairs", report->pairs.faults},
+                  {"pairs_struck", report->pairs.taken}},
+       .trouble = trouble,
+       .complete = counts.Complete() && report->pairs.Complete(),
+       .whole = !is_sample && !sweep.faults && sweep.shards == 1 && options.again.empty(),
+       .interrupted = Interrupted(),
+       .seconds = screen.Seconds(),
+       .sample = is_sample ? sample : ""},
+      folder);
 }
 
 }  // namespace

@@ -17,7 +17,8 @@ struct ProgramSweepLine {
   std::string faults = "*";
   std::string shard;  // "2/4": the second of four parts
   bool pairs = false;
-  std::string transport;  // "shm" or "socket"; empty: the plan's
+  bool every_point = false;  // no sample
+  std::string transport;     // "shm" or "socket"; empty: the plan's
 };
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options);

@@ -9,12 +9,15 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
+#include "tools/commands/world/inherited.h"
+#include "tools/commands/world/run_files.h"
 #include "tools/commands/world/saved_files.h"
 
 namespace cmapsim::inline tools {
@@ -139,6 +142,7 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
     program.jobs_ = shared;
     WorldStart& start = program.prepared_.start;
     start.traces = start.own_input = start.dump_keys = start.takes_notes = true;
+    start.descriptors = StandInsForInherited(start.arguments);
     start.bounds.until_by = UntilBy::kPlan;
     start.bounds.call_limit = 4 * kMostIdleCalls;
     start.bounds.cpu_limit_ns = bounds.cpu_seconds * kSecond;
@@ -304,13 +308,27 @@ ProgramOutcome WorldProgram::OutcomeOf(WorldRun ended, const Begin& begin) {
   outcome.output = begin.output.Read();
   outcome.errors = begin.errors.Read();
   outcome.trace = std::move(ended.run.trace);
-  ReadNotes(ended.notes, outcome);
+  ReadNotes(ended.notes, EndSignalOf(prepared_.start.plan), outcome);
   if (ended.crash != 0) outcome.crashed = SignalName(ended.crash);
   outcome.tracked = TrackedIn(outcome.trace);
   if (ended.run.keys) outcome.keys = LinesOfKeys(*ended.run.keys);
   files_.Add(outcome.wrote);
-  outcome.files = files_.Lines();
+  outcome.files = files_.Lines() + LinesBelowRun(begin.worlds->folder());
   return outcome;
+}
+
+ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
+  // A call stack for each call takes time.
+  constexpr int kSlower = 4;
+  WorldStart& start = prepared_.start;
+  const RunBounds bounds = start.bounds;
+  start.lists_calls = true;
+  start.bounds.cpu_limit_ns *= kSlower;
+  auto run = RunAfresh(plan);
+  start.lists_calls = false;
+  start.bounds = bounds;
+  if (!run) return Error(run.error());
+  return std::move(run->places);
 }
 
 int64_t WorldProgram::RunsFrom(SnapshotPlace place) const {

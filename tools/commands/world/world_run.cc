@@ -50,6 +50,7 @@ IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
                             .variables = start.variables};
   isolated.arguments.insert(isolated.arguments.end(), start.arguments.begin(),
                             start.arguments.end());
+  isolated.descriptors = start.descriptors;
   if (start.output >= 0) isolated.descriptors.emplace_back(start.output, STDOUT_FILENO);
   if (start.errors >= 0) isolated.descriptors.emplace_back(start.errors, STDERR_FILENO);
   return isolated;

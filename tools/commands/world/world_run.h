@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "conformance/targets/memory_file.h"
@@ -54,6 +55,7 @@ struct WorldStart {
   uint64_t memory_limit = 0;  // bytes, for each process of the program; 0: none
   int output = -1;            // descriptors for standard output and error; -1: this process's
   int errors = -1;
+  std::vector<std::pair<int, int>> descriptors = {};  // more, each with its number in the program
 };
 
 struct WorldRun {
@@ -81,6 +83,7 @@ class Worlds {
                                                               const std::string& function);
   // Null: there is none, or the last run has lost it.
   [[nodiscard]] const WorldSnapshot* snapshot() const { return snapshot_.get(); }
+  [[nodiscard]] const std::string& folder() const { return folder_->path(); }
   // Ends the snapshot's processes.
   void End();
   // Like Run, from the snapshot. Only the plan and its bound of time may be other ones.

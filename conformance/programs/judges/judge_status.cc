@@ -1,0 +1,96 @@
+#include <algorithm>
+#include <climits>
+#include <string>
+#include <vector>
+
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/situations/waits.h"
+#include "conformance/programs/trials/trouble.h"
+
+namespace cmapsim::inline programs {
+namespace {
+
+// Counts how often the program turns to the map, with a pause before each time.
+int RoundsOf(const ProgramOutcome& run) {
+  // A trace does not show the calls of some programs.
+  if (run.history().calls.empty()) return run.end_ns < kSecond ? 1 : INT_MAX;
+  int rounds = 0;
+  Nanos last_ns = -kHour;
+  for (const Call& call : run.history().calls) {
+    if (call.op == Op::kFinalize) continue;
+    if (call.begin_ns - last_ns >= 100 * kMillisecond) ++rounds;
+    last_ns = call.begin_ns;
+  }
+  return rounds;
+}
+
+// Tells whether a line is an error message for people, and not an answer that a program reads.
+bool IsMessage(const std::string& line) {
+  return TellsError(line) && line.find_first_of("{}=\"#") == line.npos &&
+         line.find(": ") != line.npos;
+}
+
+bool ChangesMap(const ProgramOutcome& run) {
+  return std::ranges::any_of(run.history().calls,
+                             [](const Call& call) { return call.Changes() && call.IsOk(); });
+}
+
+// Says what the program should have done. Empty: nothing is missing. `hears`: the trouble does not
+// keep changes from it.
+std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, bool hears) {
+  const LineCounts shown = baseline.Shown(run);
+  std::vector<std::string> lacking;
+  for (const auto& [line, count] : baseline.lines) {
+    const std::string masked = baseline.ignored_in_responses.counters.Masked(line);
+    const auto is_for = [&masked](const Response& one) { return one.lines.contains(masked); };
+    if (!hears && std::ranges::any_of(baseline.responses, is_for)) continue;
+    if (!shown.contains(line) && (shown.empty() || baseline.statements.IsOfMap(line))) {
+      lacking.push_back(line);
+    }
+  }
+  return lacking.empty() ? std::string() : NotDone(baseline, lacking);
+}
+
+// Tells whether the program's work is to change the map, and it has not.
+bool ChangesNothing(const Baseline& baseline, const ProgramOutcome& run) {
+  const bool only_sets = std::ranges::none_of(
+      baseline.lines, [&](const auto& one) { return baseline.statements.IsOfMap(one.first); });
+  // A request that has no reply may have been carried out.
+  const bool is_undone = !run.keys.empty() && run.keys != baseline.run.keys;
+  return only_sets && is_undone && ChangesMap(baseline.run) && !ChangesMap(run);
+}
+
+}  // namespace
+
+MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+  if (run.ending != "exit 0" || baseline.run.ending != "exit 0" || !EndsAlone(baseline)) return {};
+  const TroubleMeaning meaning = MeaningOf(trial);
+  if (meaning.surprises || meaning.signals) return {};
+  const int rounds = RoundsOf(baseline.run);
+  const bool gives_up = run.end_ns + kSecond < baseline.run.end_ns;
+  if (rounds > 2 && !gives_up) return {};
+
+  // Any other new line is an answer that tells of the trouble, such as "corosync_up 0".
+  const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
+  if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, IsMessage))) return {};
+  auto said = Lacking(CountLines(SaidBy(run), baseline.ignored), baseline.errors);
+  said.insert(said.end(), added.begin(), added.end());
+  const bool hears = gives_up || (!meaning.service_goes && !meaning.takes_time);
+  std::string missing = MissingAnswer(baseline, run, hears);
+  if (missing.empty() && (gives_up || baseline.run.end_ns < kSecond) &&
+      ChangesNothing(baseline, run)) {
+    missing = "makes none of its changes of the map";
+  }
+  // The user may expect this message in place of the answer.
+  const auto is_expected = [&baseline](const std::string& line) {
+    return std::ranges::any_of(baseline.expected.output,
+                               [&line](const ExpectedLine& one) { return one.pattern.IsIn(line); });
+  };
+  if (said.empty() || missing.empty() || std::ranges::any_of(said, is_expected)) return {};
+  return ProgramFinding{FindingKind::kWrongAnswer,
+                        "it reports " + QuotedLine(said.front()) + " and " + missing +
+                            ", but ends with status 0, which its caller takes for success",
+                        kStatusZero};
+}
+
+}  // namespace cmapsim::programs

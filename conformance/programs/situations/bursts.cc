@@ -1,0 +1,140 @@
+#include "conformance/programs/situations/bursts.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+
+#include "conformance/programs/situations/waits.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/subject.h"
+#include "conformance/programs/trials/trouble.h"
+
+namespace cmapsim::inline programs {
+namespace {
+
+// Each is shorter than the work of some programs, and longer than the wait before that of others.
+constexpr std::array<Nanos, 4> kGaps = {2 * kMillisecond, 50 * kMillisecond, 700 * kMillisecond,
+                                        6 * kSecond};
+constexpr size_t kBurstKeys = 2;
+
+struct BurstTimes {
+  Nanos apart_ns;   // of the first change, in the twin run
+  Nanos second_ns;  // of the second change
+  Nanos cut_ns;
+};
+
+std::optional<BurstTimes> TimesOfBursts(const Baseline& baseline) {
+  if (baseline.change_ns < 0 || baseline.waits) return std::nullopt;
+  // The signal of a plan can be put off, but the program's own end cannot.
+  const Nanos most_ns = 8 * 60 * kSecond;
+  const Nanos span_ns =
+      EndsAlone(baseline) ? std::min(baseline.run.end_ns - baseline.change_ns, most_ns) : most_ns;
+  if (span_ns < 16 * kSecond) return std::nullopt;
+  const Nanos from_ns = baseline.change_ns;
+  return BurstTimes{from_ns + span_ns / 8, from_ns + span_ns / 4, from_ns + span_ns * 7 / 8};
+}
+
+// Returns another value than `last`. One that the key had before is best, because the program
+// understands it.
+Value SecondValue(const Plan& plan, const std::string& key, const Value& last) {
+  const auto fits = [&last](const Value& value) {
+    return value.type == last.type && value != last;
+  };
+  for (const FirstKey& first : plan.added_keys) {
+    if (first.key == key && fits(first.value)) return first.value;
+  }
+  for (const Step& step : plan.steps) {
+    if (step.op == Op::kSet && step.key == key && step.value && fits(*step.value)) {
+      return *step.value;
+    }
+  }
+  return OtherValue(last);
+}
+
+// Returns a value that is neither of these.
+Value ThirdValue(const Value& last, const Value& second) {
+  Value third = OtherValue(last);
+  if (third != last && third != second) return third;
+  if (FixedValueSize(third.type) == 0) {
+    third.bytes += 'x';
+  } else {
+    third.bytes[0] = static_cast<char>(third.bytes[0] ^ 2);
+  }
+  return third;
+}
+
+}  // namespace
+
+void AddBursts(const Baseline& baseline, std::vector<Trial>& trials) {
+  const auto times = TimesOfBursts(baseline);
+  if (!times) return;
+  std::map<std::string, Value> last;  // of the keys to which the program responds
+  for (const Response& response : baseline.responses) {
+    for (const Step& step : baseline.plan.steps) {
+      if (step.op != Op::kSet || step.key != response.key || !step.value || step.map != kIcmap ||
+          TimeOf(step) != response.at_ns) {
+        continue;
+      }
+      if (last.size() < kBurstKeys || last.contains(response.key)) last[response.key] = *step.value;
+    }
+  }
+  for (const auto& [key, value] : last) {
+    const Value second = SecondValue(baseline.plan, key, value);
+    for (const Nanos gap_ns : kGaps) {
+      if (times->second_ns - gap_ns <= times->apart_ns) continue;
+      trials.push_back({{},
+                        {ChangeAt(key, ThirdValue(value, second), times->second_ns - gap_ns),
+                         ChangeAt(key, second, times->second_ns)}});
+    }
+  }
+}
+
+MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial, const TwinRunner& twins) {
+  const auto times = TimesOfBursts(baseline);
+  if (!times || trial.size() != 2 || trial.steps.size() != 2) return {};
+  const Step& first = trial.steps.front();
+  const Step& second = trial.steps.back();
+  const Nanos gap_ns = TimeOf(second) - TimeOf(first);
+  if (first.op != Op::kSet || second.op != Op::kSet || first.key != second.key ||
+      TimeOf(second) != times->second_ns || std::ranges::count(kGaps, gap_ns) == 0) {
+    return {};
+  }
+
+  bool all_go_on = true;
+  const auto done_with = [&](const std::vector<Step>& steps, Nanos cut_ns) {
+    Plan plan = baseline.plan;
+    std::erase_if(plan.steps, [&](const Step& step) { return TimeOf(step) == baseline.signal_ns; });
+    plan.steps.insert(plan.steps.end(), steps.begin(), steps.end());
+    const ProgramOutcome* const run = twins(CutAt(plan, cut_ns));
+    all_go_on = all_go_on && run != nullptr && !EndsItself(*run);
+    return run == nullptr ? LineCounts() : baseline.Done(*run);
+  };
+  const Step early = ChangeAt(*first.key, first.value, times->apart_ns);
+  const LineCounts burst = done_with(trial.steps, times->cut_ns);
+  const LineCounts quiet = done_with({}, times->cut_ns);
+  const LineCounts apart = done_with({early, second}, times->cut_ns);
+  const LineCounts of_first = done_with({early}, times->cut_ns);
+  // A program that reacts in a third of the time has enough of it for both changes.
+  const LineCounts of_second =
+      done_with({second}, times->second_ns + (times->cut_ns - times->second_ns) / 3);
+  if (!all_go_on) return {};
+
+  std::vector<std::string> lacking;
+  for (const auto& [line, count] : of_second) {
+    const int64_t anyway = std::max(CountOf(quiet, line), CountOf(of_first, line));
+    if (count <= anyway || CountOf(apart, line) <= anyway) continue;
+    if (CountOf(burst, line) > CountOf(quiet, line)) return {};
+    lacking.push_back(line);
+  }
+  if (lacking.empty()) return {};
+  return ProgramFinding{FindingKind::kStopped,
+                        "it " + NotDone(baseline, lacking) + " within " +
+                            FormatDuration((times->cut_ns - times->second_ns) / kSecond * kSecond) +
+                            " if " + *first.key + " changes twice within " +
+                            FormatDuration(gap_ns) +
+                            ": it loses a change that comes while it works on the one before",
+                        "lost wake-up"};
+}
+
+}  // namespace cmapsim::programs

@@ -1,0 +1,358 @@
+#include "conformance/programs/situations/service_gone.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/situations/waits.h"
+#include "conformance/programs/steps.h"
+#include "conformance/programs/subject.h"
+#include "conformance/programs/trials/trouble.h"
+#include "sim/core/match/pattern.h"
+
+namespace cmapsim::inline programs {
+namespace {
+
+// Returns the trial. It is empty for a program that lives only for a moment.
+Trial ServiceGone(const Baseline& baseline) {
+  const Nanos life_ns = EndsAlone(baseline) ? baseline.run.end_ns : baseline.signal_ns;
+  const std::vector<Call>& calls = baseline.run.history().calls;
+  if (baseline.waits || calls.empty() || life_ns - calls.front().begin_ns < 4 * kSecond) return {};
+  // Programs work at whole seconds.
+  const Nanos begin_ns = calls.front().begin_ns;
+  const Nanos at_ns = (begin_ns + (life_ns - begin_ns) / 4) / kSecond * kSecond + kSecond / 3;
+  return {{}, {ServiceAt(ServiceAction::kKill, at_ns)}};
+}
+
+// Returns the value that another instance of the program would set: another name or id, or a time
+// that is a little later.
+Value RivalValue(Value value) {
+  if (FixedValueSize(value.type) > 0 && !value.bytes.empty()) {
+    for (int i = 0; i < 2; ++i) {
+      for (char& byte : value.bytes) {
+        if (++byte != 0) break;
+      }
+    }
+    return value;
+  }
+  if (value.type == ValueType::kString)
+    value.bytes.erase(std::min(value.bytes.find('\0'), value.bytes.size()));
+  Value rival = value;
+  const Value other = OtherValue(value);
+  constexpr size_t kTimeDigits = 4;
+  for (size_t i = 0; i < value.bytes.size();) {
+    const size_t end = std::min(value.bytes.find_first_not_of("0123456789", i), value.bytes.size());
+    if (end - i < kTimeDigits) rival.bytes[i] = other.bytes[i];
+    i = end - i < kTimeDigits ? i + 1 : end;
+  }
+  return rival == value ? other : rival;
+}
+
+// Tells whether a line says that the program has current data, or that it leads.
+bool ClaimsToKnow(const std::string& line) {
+  static const auto* const words = new Pattern(*Pattern::Parse(
+      "(^|[^a-z])((up|success|connected|healthy|valid|fresh)[\": =]+(1|true|yes)|"
+      "stale[\": =]+(0|false|no)|(am|as|role|state)[\": =]+(the )?(leader|master|primary))\\b",
+      Pattern::Case::kIgnored));
+  return words->IsIn(line);
+}
+
+bool TellsResignation(const std::string& line) {
+  static const auto* const words = new Pattern(*Pattern::Parse(
+      "step(s|ping|ped)? ?down|resign|demot|follow|stand(s|ing)? ?by|passive|backup|secondary|"
+      "releas|g[ai]v(e|es|ing) (it )?up|relinq|no longer|not (the |a "
+      ")?(lead|master|primary|active)|"
+      "lost (the |my )?(lead|lock|lease)|leadership|fenc|stopp",
+      Pattern::Case::kIgnored));
+  return words->IsIn(line);
+}
+
+class GoneJudge {
+ public:
+  GoneJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+            const ProgramOutcome& quiet, const TwinRunner& twins)
+      : baseline_(baseline),
+        trial_(trial),
+        run_(run),
+        quiet_(quiet),
+        twins_(twins),
+        gone_ns_(TimeOf(trial.steps.front())),
+        noticed_ns_(gone_ns_ + std::min(kSettle, (run.end_ns - gone_ns_) / 4)),
+        plan_(WithoutChangesFrom(baseline.plan, gone_ns_)),
+        done_(baseline.Done(run)),
+        usual_(baseline.Done(quiet)) {}
+
+  MaybeFinding Find() const {
+    if (!CouldKnow()) return {};
+    auto finding = JudgeLeader();
+    return finding ? finding : JudgeOldValues();
+  }
+
+ private:
+  // Tells whether the program has met the loss twice, or had much time to notice it.
+  [[nodiscard]] bool CouldKnow() const {
+    std::set<Nanos> seconds;
+    for (const Call& call : run_.history().calls) {
+      if (call.Failed() && call.end_ns >= gone_ns_) seconds.insert(call.end_ns / kSecond);
+    }
+    if (seconds.size() > 1) return true;
+    // Over sockets the descriptor of a dead connection never becomes ready.
+    const bool can_hear = plan_.transport == Transport::kShm &&
+                          std::ranges::count(run_.history().calls, Op::kTrackAdd, &Call::op) > 0;
+    return (can_hear || !seconds.empty()) && run_.end_ns - gone_ns_ >= kSettle;
+  }
+
+  // Returns the lines that only the run without corosync has. Counters count here, because the
+  // program may report the loss by one: "corosync_up 0".
+  [[nodiscard]] std::vector<std::string> NewLines(const std::string& text,
+                                                  const std::string& usual_text) const {
+    const LineCounts usual = CountLines(usual_text, baseline_.ignored);
+    std::vector<std::string> lines;
+    for (const auto& [line, count] : CountLines(text, baseline_.ignored)) {
+      if (!usual.contains(line)) lines.push_back(line);
+    }
+    return lines;
+  }
+
+  [[nodiscard]] bool IsSilent() const {
+    return run_.ending == quiet_.ending && !baseline_.SaysMore(run_) &&
+           NewLines(ShownBy(run_), ShownBy(quiet_)).empty();
+  }
+
+  [[nodiscard]] LineCounts DoneWith(const Plan& plan) const {
+    const ProgramOutcome* const run = twins_(plan);
+    return run == nullptr ? LineCounts() : baseline_.Done(*run);
+  }
+
+  // Returns the plan in which all keys that the program reads have other values from then on.
+  [[nodiscard]] Plan WithOtherValuesFrom(Nanos at_ns) const {
+    constexpr size_t kMostKeys = 100;
+    std::map<std::string, Value> values;
+    for (const Call& call : quiet_.history().calls) {
+      const auto value = ParseValue(ValueIn(quiet_.keys, call.name));
+      if (call.Reads() && value && values.size() < kMostKeys) values.emplace(call.key, *value);
+    }
+    Plan plan = plan_;
+    for (const auto& [key, value] : values) {
+      plan.steps.push_back(ChangeAt(key, OtherValue(value), at_ns));
+      plan.steps.back().map = MapOfKey(key);
+    }
+    return plan;
+  }
+
+  [[nodiscard]] MaybeFinding JudgeOldValues() const {
+    // A message elsewhere does not make up for output that calls its values current.
+    const auto served = [](const ProgramOutcome& run) {
+      return run.output + "\n" + run.files + run.removed;
+    };
+    const LineCounts now = CountLines(served(run_), baseline_.ignored);
+    const auto claims = [&](const auto& one) {
+      return ClaimsToKnow(one.first) && 10 * CountOf(now, one.first) >= 9 * one.second &&
+             (one.second > 2 || !run_.files.empty());
+    };
+    const bool misleads =
+        NewLines(served(run_), served(quiet_)).empty() &&
+        std::ranges::any_of(CountLines(served(quiet_), baseline_.ignored), claims);
+    if (!IsSilent() && !misleads) return {};
+    const ProgramOutcome* const changed = twins_(WithOtherValuesFrom(noticed_ns_));
+    if (changed == nullptr || changed->ending != quiet_.ending) return {};
+    const auto found = [](const std::string& what) {
+      return ProgramFinding{
+          FindingKind::kWrongAnswer,
+          "corosync has gone for ever, but it goes on to " + what + " as if the value were current",
+          kValueNotRead};
+    };
+    // A line that a later change would replace is one that the program prints after that time.
+    const LineCounts fresh = baseline_.Done(*changed);
+    const IgnoredLines& ignored = baseline_.ignored_in_responses;
+    for (const auto& [line, count] : CountLines(run_.output + "\n" + run_.log, ignored)) {
+      const int64_t earlier = CountOf(fresh, line);
+      if (earlier > 0 && earlier < std::min(count, CountOf(usual_, line))) {
+        return found("print " + QuotedLine(line));
+      }
+    }
+    for (const auto& [line, count] : CountLines(run_.files + run_.removed, ignored)) {
+      if (!fresh.contains(line) && RenewsFile()) return found("write " + QuotedLine(line));
+    }
+    return {};
+  }
+
+  // Tells whether the program's files get a new time although corosync is gone.
+  [[nodiscard]] bool RenewsFile() const {
+    if (EndsAlone(baseline_)) return false;
+    Plan longer = PlanOf(plan_, trial_);
+    AllowLate(longer, kSettle);
+    const ProgramOutcome* const run = twins_(longer);
+    if (run == nullptr) return false;
+    const std::string now = run_.files + run_.removed;
+    const std::string later = run->files + run->removed;
+    return now != later &&
+           CountLines(now, baseline_.ignored) == CountLines(later, baseline_.ignored);
+  }
+
+  // Returns the key that the program reads, and then sets and renews or gives back. Empty: none.
+  [[nodiscard]] std::string Claim() const {
+    std::set<std::string> read;
+    std::map<std::string, int> changes;
+    for (const Call& call : quiet_.history().calls) {
+      if (call.Reads()) read.insert(call.key);
+      if (!call.Changes() || !call.IsOk() || !read.contains(call.key)) continue;
+      if (changes[call.key] == 0 && call.begin_ns >= gone_ns_) continue;
+      if (++changes[call.key] > 1) return call.key;
+    }
+    return {};
+  }
+
+  struct Rival {
+    Plan plan;         // is cut off
+    std::string own;   // the program's value of the key
+    std::string name;  // the rival's
+  };
+
+  // The rival has the key from this time on. It does what the program would, a moment before it.
+  [[nodiscard]] Rival RivalFrom(Nanos from_ns, const std::string& key) const {
+    constexpr size_t kMostSteps = 200;
+    Rival rival = {plan_, {}, {}};
+    std::vector<Step>& steps = rival.plan.steps;
+    Nanos cut_ns = noticed_ns_;
+    std::set<std::string> met;
+    for (const Call& call : quiet_.history().calls) {
+      if (!call.Changes() || !call.IsOk() || call.begin_ns >= cut_ns) continue;
+      const bool is_first = met.insert(call.key).second;
+      if (!is_first && call.begin_ns <= from_ns + kMillisecond) continue;
+      if (steps.size() >= plan_.steps.size() + kMostSteps) cut_ns = call.begin_ns;
+      const Nanos at_ns = is_first ? from_ns : call.begin_ns - kMillisecond;
+      if (const auto value = ParseValue(call.given)) {
+        steps.push_back(ChangeAt(call.key, RivalValue(*value), at_ns));
+        if (call.key != key) continue;
+        rival.own = value->bytes.substr(0, value->bytes.find('\0'));
+        rival.name = RivalValue(*value).bytes;
+      } else if (EffectOf(call.op) == OpEffect::kCounts) {
+        steps.push_back(ChangeAt(call.key, std::nullopt, at_ns));
+        steps.back().op = call.op;
+      }
+    }
+    rival.plan = CutAt(std::move(rival.plan), cut_ns);
+    return rival;
+  }
+
+  // Tells whether the program announces it when a rival takes the key, but has only messages about
+  // errors when corosync has gone.
+  [[nodiscard]] bool OmitsResignation(const std::string& key) const {
+    const auto shown = NewLines(ShownBy(run_), ShownBy(quiet_));
+    auto said = NewLines(run_.errors, quiet_.errors);
+    said.insert(said.end(), shown.begin(), shown.end());
+    if (!std::ranges::all_of(shown, TellsError) || std::ranges::any_of(said, TellsResignation)) {
+      return false;
+    }
+    const ProgramOutcome* const replaced = twins_(RivalFrom(gone_ns_, key).plan);
+    if (replaced == nullptr) return false;
+    const auto all = [](const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; };
+    const auto announced = NewLines(all(*replaced), all(quiet_));
+    return !announced.empty() && std::ranges::none_of(announced, [&said](const std::string& line) {
+      return std::ranges::any_of(said, [&](const std::string& other) {
+        return ShapeOf(line).text == ShapeOf(other).text;
+      });
+    });
+  }
+
+  // Returns the lines that the program has only if no rival has the key.
+  [[nodiscard]] std::vector<std::string> LinesOfLeader(const std::string& key) const {
+    const Rival rival = RivalFrom(0, key);
+    const ProgramOutcome* const follower = twins_(rival.plan);
+    const auto sets = [&key](const Call& call) { return call.Changes() && call.key == key; };
+    if (follower == nullptr || std::ranges::any_of(follower->history().calls, sets)) return {};
+
+    std::set<std::string> shapes;
+    for (auto [line, count] : baseline_.Done(*follower)) {
+      shapes.insert(ShapeOf(line).text);
+      std::string own = line;
+      const size_t at = rival.name.empty() ? own.npos : own.find(rival.name);
+      if (at != own.npos)
+        shapes.insert(ShapeOf(own.replace(at, rival.name.size(), rival.own)).text);
+    }
+    std::vector<std::string> lines;
+    for (const auto& [line, count] : DoneWith(CutAt(plan_, rival.plan.horizon_ns))) {
+      if (!line.starts_with("cmap_") && !shapes.contains(ShapeOf(line).text)) lines.push_back(line);
+    }
+    return lines;
+  }
+
+  [[nodiscard]] MaybeFinding JudgeLeader() const {
+    const std::string key = Claim();
+    const std::vector<std::string> lines =
+        key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
+    if (lines.empty()) return {};
+    const auto found = [&key](const std::string& what) {
+      return ProgramFinding{FindingKind::kWrongAnswer,
+                            "corosync has gone for ever, but it stays the leader: it " + what +
+                                ", which needs the key " + key,
+                            "leader"};
+    };
+    const auto of_shape = [](const LineCounts& all, const std::string& line) {
+      const std::string shape = ShapeOf(line).text;
+      int64_t sum = 0;
+      for (const auto& [other, count] : all) sum += ShapeOf(other).text == shape ? count : 0;
+      return sum;
+    };
+    const LineCounts before = DoneWith(CutAt(plan_, noticed_ns_));
+    const ProgramOutcome* const last = twins_(CutAt(PlanOf(plan_, trial_), run_.end_ns - kSecond));
+    const IgnoredLines& ignored = baseline_.ignored_in_responses;
+    const LineCounts kept = CountLines(last == nullptr ? "" : last->files, ignored);
+    bool has_file = false;
+    for (const std::string& line : lines) {
+      const int64_t usual = of_shape(usual_, line);
+      if (usual > of_shape(before, line) + 1 && 10 * of_shape(done_, line) >= 9 * usual) {
+        return found("goes on with " + QuotedLine(line));
+      }
+      // A file that it takes away at its end tells others that it leads.
+      const bool is_mark = line.starts_with('/') || !usual_.contains(line);
+      has_file = has_file || is_mark;
+      if (kept.contains(line) && !CountLines(quiet_.files, ignored).contains(line)) {
+        return found("keeps " + QuotedLine(line));
+      }
+    }
+    const auto goes_on = [this](const std::string& line) {
+      return CountOf(done_, line) == CountOf(usual_, line);
+    };
+    if (has_file || !std::ranges::all_of(lines, goes_on)) return {};
+    if (!IsSilent() && !OmitsResignation(key)) return {};
+    return found("never takes back " + QuotedLine(lines.front()));
+  }
+
+  const Baseline& baseline_;
+  const Trial& trial_;
+  const ProgramOutcome& run_;
+  const ProgramOutcome& quiet_;  // the run of `plan_`
+  const TwinRunner& twins_;
+  const Nanos gone_ns_;
+  const Nanos noticed_ns_;  // a program may go on until then
+  const Plan plan_;         // without the changes that never come
+  const LineCounts done_;
+  const LineCounts usual_;
+};
+
+}  // namespace
+
+void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials) {
+  if (Trial trial = ServiceGone(baseline); trial.size() > 0) trials.push_back(std::move(trial));
+}
+
+MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
+                              const ProgramOutcome& run, const TwinRunner& twins) {
+  if (trial.size() != 1 || trial.steps.empty() || !EndsItself(run)) return {};
+  if (run.ending != baseline.run.ending && EndsAlone(baseline)) return {};
+  const Step& step = trial.steps.front();
+  if (step.op != Op::kService || step.action != ServiceAction::kKill || TimeOf(step) == 0 ||
+      2 * TimeOf(step) > baseline.run.end_ns || run.end_ns + kSecond < baseline.run.end_ns) {
+    return {};
+  }
+  const ProgramOutcome* const quiet = twins(WithoutChangesFrom(baseline.plan, TimeOf(step)));
+  if (quiet == nullptr || quiet->ending != baseline.run.ending) return {};
+  return GoneJudge(baseline, trial, run, *quiet, twins).Find();
+}
+
+}  // namespace cmapsim::programs

@@ -1,0 +1,21 @@
+// Finds programs that go on as if corosync were there when it has gone for ever.
+//
+// A *leader* is a program that sets a key only if nobody else has set it, and does something only
+// while it has the key. Without corosync it cannot know whether it still has it.
+#pragma once
+
+#include <vector>
+
+#include "conformance/programs/judge_program.h"
+
+namespace cmapsim::inline programs {
+
+// Adds a trial in which the service dies early in the program's life, and does not come back.
+void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials);
+
+// After that a program must not show values again and again without a word about the loss. And a
+// leader must stop doing what only a leader does, whatever it says.
+[[nodiscard]] MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
+                                            const ProgramOutcome& run, const TwinRunner& twins);
+
+}  // namespace cmapsim::programs

@@ -1,0 +1,11 @@
+// The files that a program has below /run. They are in the world's folder, and end with it.
+#pragma once
+
+#include <string>
+
+namespace cmapsim::inline tools {
+
+// Returns their lines for ProgramOutcome::files. `folder`: that of a world whose run is over.
+[[nodiscard]] std::string LinesBelowRun(const std::string& folder);
+
+}  // namespace cmapsim::tools
