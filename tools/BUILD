@@ -291,6 +291,16 @@ sh_test(
 )
 
 sh_test(
+    name = "program_findings_page_test",
+    srcs = ["program_findings_page_test.sh"],
+    data = COMMAND + [
+        "//docs:findings.md",
+        "//fixtures/programs/wrong:watcher_right",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
+
+sh_test(
     name = "serve_users_test",
     srcs = ["serve_users_test.sh"],
     data = COMMAND,
