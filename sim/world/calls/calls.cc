@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "sim/world/calls/network_calls.h"
-#include "sim/world/calls/reactions.h"
 #include "sim/world/calls/socket_buffers.h"
 #include "sim/world/clock.h"
 #include "sim/world/files/files.h"
+#include "sim/world/files/reactions.h"
 #include "sim/world/kernel.h"
 #include "sim/world/log.h"
 #include "sim/world/names.h"

@@ -26,16 +26,6 @@ FileChange* ChangeOf(uint64_t file) {
   return nullptr;
 }
 
-// As traces write keys, so that a blank does not end it.
-void NoteEscaped(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  for (const char byte : bytes) {
-    const auto value = static_cast<unsigned char>(byte);
-    const std::array<char, 4> escaped = {'\\', 'x', kDigits[value >> 4], kDigits[value & 15]};
-    TheWorld().of_program.Note({escaped.data(), escaped.size()});
-  }
-}
-
 bool IsNew(std::string_view name) {
   ProgramState& state = TheWorld().of_program;
   const uint64_t hash = Hash(1, name.data(), name.size());
@@ -47,6 +37,15 @@ bool IsNew(std::string_view name) {
 }
 
 }  // namespace
+
+void NoteEscaped(std::string_view bytes) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  for (const char byte : bytes) {
+    const auto value = static_cast<unsigned char>(byte);
+    const std::array<char, 4> escaped = {'\\', 'x', kDigits[value >> 4], kDigits[value & 15]};
+    TheWorld().of_program.Note({escaped.data(), escaped.size()});
+  }
+}
 
 void NameOfDescriptor(long fd, Path& name) {
   Text<64> link("/proc/self/fd/");

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include <cstdint>
+#include <string_view>
 
 #include "sim/world/kernel.h"
 
@@ -11,6 +12,9 @@ namespace cmapsim::inline world {
 
 // What the kernel calls the file behind a descriptor, or the working directory for AT_FDCWD.
 void NameOfDescriptor(long fd, Path& name);
+
+// Adds bytes to the notes as traces write keys, so that a blank does not end them.
+void NoteEscaped(std::string_view bytes);
 
 // The file changes now. `by_hand`: the program sets its times, and they stay as they are.
 void NoteChange(const struct stat& status, bool by_hand = false);

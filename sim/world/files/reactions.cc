@@ -1,4 +1,4 @@
-#include "sim/world/calls/reactions.h"
+#include "sim/world/files/reactions.h"
 
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -13,6 +13,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/world/files/files.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
@@ -28,15 +29,6 @@ constexpr int kMarkOfLog = 514;
 bool TakesReactions() {
   const ProgramState& state = TheWorld().of_program;
   return state.takes_notes && state.notes_size < state.notes.size() / 2;
-}
-
-void NoteEscaped(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    const std::array<char, 4> text = {'\\', 'x', kDigits[byte >> 4], kDigits[byte & 15]};
-    TheWorld().of_program.Note({text.data(), text.size()});
-  }
 }
 
 void NoteRemoval(const char* name) {
