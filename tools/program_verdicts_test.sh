@@ -43,7 +43,7 @@ END
 
 # A script may have one line for a missing key and for an error.
 sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
-  'for i in 1 2; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
+  'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
 
 # --- the defect of a program is not the libraries' too
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
