@@ -44,4 +44,9 @@ for file in plan trial; do
 done
 search 0 'no finding' sweep --again="$work/late" -- $programs/check_members
 
+# While the program is late, another client replaces the order that would end it.
+echo '{cmapsim: 1, faults: [{fault: host.sem_getvalue.delay, nth: 5, delay: 3601s}],
+  steps: [{op: set, by: peer, after: 61m, key: app.order, value: uint8:1}]}' >"$work/late/trial.yaml"
+search 0 'no finding' sweep --again="$work/late" --plan=$programs/until_stop.yaml -- $programs/until_stop
+
 finish

@@ -215,6 +215,8 @@ class Judge {
   MaybeFinding JudgeWaiting() {
     if (meaning_.service_waits || baseline_.waits) return {};
     const bool signalled = baseline_.signal_ns >= 0 && run_.end_ns >= baseline_.signal_ns;
+    // While the program is late, another client may replace the value that it waits for.
+    if (!signalled && meaning_.surprises && meaning_.takes_time) return {};
     // A program may ask again and again for what never comes back.
     const bool lasts = meaning_.service_gone || TroubleEnd(baseline_, trial_, run_) == INT64_MAX;
     if (lasts && !signalled && ending_ != EndingKind::kDeadlock) return {};
