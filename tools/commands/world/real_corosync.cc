@@ -111,7 +111,7 @@ std::string EncryptionFor(const std::string& daemon, const std::string& librarie
   if (at == said.npos) return lines;
   std::string_view rest = std::string_view(said).substr(at + kModels.size());
   std::string_view models = TakeTo(rest, "\n");
-  if (models.empty() || models.find("nss") != models.npos) return lines;
+  if (models.empty() || (" " + std::string(models)).find(" nss") != std::string::npos) return lines;
   return lines.append("  crypto_model: ").append(TakeTo(models, " ")).append("\n");
 }
 
