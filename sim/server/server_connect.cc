@@ -132,10 +132,11 @@ int Server::WhyRefused(const Client& client) {
 }
 
 // As in corosync 3.1.7 (cs_ipcs_connection_accept), root may connect, and the users and groups that
-// the map names. A program under `run` and its children may always connect.
+// the map names. The service's own user is its root. A program under `run` and its children may
+// always connect.
 bool Server::MayConnect(const Owner& owner) const {
   if (options_.serves_all) return true;
-  if (owner.uid == 0 || owner.gid == 0) return true;
+  if (owner.uid == 0 || owner.gid == 0 || owner.uid == geteuid()) return true;
   const auto allowed = [this](const char* kind, unsigned number) {
     for (const std::string prefix : {"uidgid.", "uidgid.config."}) {
       const auto value = service_.Peek(prefix + kind + "." + std::to_string(number));
