@@ -31,6 +31,10 @@ limited -n 64 2 'ulimit -n 1024' run -- true
 limited -n 300 2 'python3 got no descriptor' run -- python3 -c "$opens"
 limited -f 1000 2 'ulimit -f ' run -- true
 limited -d 150000 2 'raise it with ulimit -d' run -- python3 -c 'bytearray(200 << 20)'
+limited -d 150000 2 'raise it with ulimit -d' run -- python3 -c '
+import threading
+threading.stack_size(200 << 20)
+threading.Thread().start()'
 limited -v 500000 2 'ulimit -v' run -- true
 
 # --- limits that the program sets itself, and what no machine has, are the program's affair

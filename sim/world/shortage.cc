@@ -43,6 +43,9 @@ Message Lacks() {
 // Few machines have huge pages, and none has addresses beyond the end.
 bool IsUsualMapping(const Call& call) {
   constexpr uint64_t kLastAddress = (uint64_t{1} << 47) - kPage;
+  // The stack of a thread is mapped first, and then made writable.
+  if (call.number == SYS_mprotect)
+    return BindsByMachine(RLIMIT_DATA) && (call.Int(2) & PROT_WRITE) != 0;
   if (call.number == SYS_mremap) return (call.arguments[3] & MREMAP_MAYMOVE) != 0;
   return call.number == SYS_mmap && (call.arguments[3] & MAP_HUGETLB) == 0 &&
          call.arguments[0] < kLastAddress && call.arguments[1] < kLastAddress - call.arguments[0];
@@ -79,7 +82,7 @@ void GiveUpIfShort(const Call& call, long error) {
     const uint64_t bytes = call.number == SYS_fallocate ? call.arguments[3] : kMebi;
     if (bytes <= kLargestUsualRequest) GiveUpIfShmLacks(bytes + kMebi);
   } else if (error == ENOMEM && IsUsualMapping(call)) {
-    GiveUpIfShortOfMemory(call.arguments[call.number == SYS_mmap ? 1 : 2]);
+    GiveUpIfShortOfMemory(call.arguments[call.number == SYS_mremap ? 2 : 1]);
   } else if (error == EMFILE) {
     GiveUpIfShortOfDescriptors();
   } else if (error == ENFILE && !makes_socket) {

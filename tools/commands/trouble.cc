@@ -1,3 +1,7 @@
+#include <cerrno>
+#include <cstring>
+#include <string>
+
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
@@ -5,7 +9,13 @@
 namespace cmapsim::inline tools {
 
 int Trouble(const std::string& message) {
-  Inform(g_speaker + (": " + message));
+  // The limit on processes can stop cmapsim wherever it starts one of its own.
+  const std::string refusal = std::string(": ") + std::strerror(EAGAIN);
+  const bool lacks_processes =
+      message.ends_with("fork" + refusal) || message.ends_with("clone" + refusal);
+  Inform(
+      g_speaker + (": " + message) +
+      (lacks_processes ? "; allow 1024 processes, with ulimit -u and for the control group" : ""));
   return kTrouble;
 }
 
