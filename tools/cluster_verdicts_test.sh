@@ -14,6 +14,7 @@ prints '! program.exit/sleep:'
 pair 0 $'programs: exit 3\nallow: program.exit'
 pair 0 $'programs: sleep 1d\nsteps: [{run: pkill -x sleep}]'
 prints 'a | exit status 143'
+pair 0 $'programs: sleep 1d\nsteps: [{run: pkill -ABRT -x sleep}]'
 pair 0 "programs: while corosync-cmapctl -g totem.version >/dev/null; do sleep 1; done; exit 1
 steps: [{stop: b}, {wait: 2s, start: b}]"
 prints 'b | exit status 1'

@@ -219,7 +219,7 @@ class CommandJudge : public EventJudge {
   void OnCrash(const ClusterEvent& event, Command& command) {
     const Key key = KeyOf(event);
     const auto signal = static_cast<int>(event.number(2));
-    if (WantedOf(key).status == kBySignal + signal) return;
+    if (WantedOf(key).status == kBySignal + signal || command.signals.contains(signal)) return;
     command.blamed = true;
     verdicts_.Find(event, "program.crash/" + WordForId(event.text),
                    fmt::format("{} crashes with {}, in {}", event.text, SignalName(signal),
