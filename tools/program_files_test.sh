@@ -15,6 +15,8 @@ ln -s missing dangling
 mkfifo fifo
 chmod 600 small
 chmod 750 tree
+mkdir fixed && echo old >fixed/file && chmod 555 fixed
+trap 'chmod -R u+w "$work/own"' EXIT
 
 state() {
   find . -mindepth 1 -type d -printf '%p %m\n' -o -printf '%p %y %m %T@ %l\n' | sort
@@ -44,6 +46,13 @@ ln small third; echo new >third
 mv tree other; echo new >other/below/file; mkdir tree; mv other tree/other
 rm -r tree; echo new >tree
 mkdir -p new/below; cp -a tree new/below; chmod 0 small new/below
+mkdir stage; echo new >stage/file; rm -r stage; ln -s tree/below stage
+chmod -R u+w tree; rm -r tree
+chmod u+w fixed; sed -i s/old/new/ fixed/file; chmod u-w fixed
+cp -a fixed copy
+exec 2>>small; echo new >/dev/stderr
+echo new >first; mv first first.old
+python3 -Ic 'import os, socket; os.chmod(os.open("large", 0), 0); socket.socket(1).bind("socket")'
 for i in 1 2 3; do mv small small.bak; echo $i >small; done
 END
 
@@ -65,6 +74,9 @@ is_as_before
 
 # --- a file that cannot be saved is not changed
 search 2 'has hard links' sweep -- sh -c "$read_key; echo new >second; rm second"
+is_as_before
+search 2 'no descriptor' sweep -- sh -c "$read_key; python3 -Ic \"\$0\"" \
+  'import os, resource; resource.setrlimit(resource.RLIMIT_NOFILE, (3, 3)); os.unlink("large")'
 is_as_before
 truncate -s 2G "$work/huge"
 search 2 "about to change $(realpath "$work")/huge" sweep -- sh -c "$read_key; rm '$work/huge'"

@@ -29,6 +29,13 @@ int ChangedName(long number) {
   }
 }
 
+void SaveOpened(void (*save)(int folder, const char* name), int fd) {
+  if (!TheWorld().of_program.takes_notes) return;
+  Path name;
+  NameOfDescriptor(fd, name);
+  if (name.view().starts_with('/')) save(AT_FDCWD, name.c_str());
+}
+
 long PassAfter(void (*save)(int folder, const char* name), const Call& call) {
   const int argument = ChangedName(call.number);
   save(call.FolderOf(argument), call.Pointer<const char>(argument));
@@ -53,10 +60,13 @@ long MakeLink(Call& call) {
 long TruncateOpened(Call& call) {
   if (TheWorld().of_program.takes_notes &&
       (Kernel(SYS_fcntl, call.Int(0), F_GETFL) & O_APPEND) != 0) {
-    Path name;
-    NameOfDescriptor(call.Int(0), name);
-    SaveContent(AT_FDCWD, name.c_str());
+    SaveOpened(&SaveContent, call.Int(0));
   }
+  return call.Pass();
+}
+
+long SetPermissionsOfOpened(Call& call) {
+  SaveOpened(&SavePermissions, call.Int(0));
   return call.Pass();
 }
 

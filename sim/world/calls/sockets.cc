@@ -2,6 +2,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -13,6 +14,7 @@
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/calls/socket_buffers.h"
 #include "sim/world/clock.h"
+#include "sim/world/files/saving.h"
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/nodes/users.h"
@@ -121,6 +123,10 @@ long Bind(Call& call) {
   const long error =
       KernelSocketName(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2]), name);
   if (error != 0) return error == -ECONNREFUSED ? -EADDRINUSE : error;
+  const auto& local = reinterpret_cast<const sockaddr_un&>(name.address);
+  if (local.sun_family == AF_UNIX && local.sun_path[0] != '\0') {
+    SaveBeforeCreation(AT_FDCWD, local.sun_path);
+  }
   const long result = Kernel(call.number, call.Int(0), &name.address, name.size);
   if (result == 0) RememberSocket(name);
   return result;

@@ -26,8 +26,16 @@ struct Entry {
   struct stat status = {};
 };
 
-bool NameOfOpened(int folder, const char* name, Path& path) {
+[[noreturn]] void CannotSave(std::string_view path, std::string_view why) {
+  Path reason("the program is about to change ");
+  reason << path << ", which could not be restored after the run: " << why
+         << "; the file is as it was: give the program one of its own";
+  GiveUp(reason.view());
+}
+
+bool NameOfOpened(int folder, const char* name, const char* shown, Path& path) {
   const long fd = Kernel(SYS_openat, folder, name, O_PATH | O_CLOEXEC);
+  if (fd == -EMFILE) CannotSave(shown, "the program has left no descriptor to save it with");
   if (fd < 0) return false;
   NameOfDescriptor(fd, path);
   Kernel(SYS_close, fd);
@@ -37,13 +45,12 @@ bool NameOfOpened(int folder, const char* name, Path& path) {
 // `follows`: a symbolic link stands for its target. Returns false if there is nothing to save.
 bool FindEntry(int folder, const char* name, bool follows, Entry& entry) {
   if (!TheWorld().of_program.takes_notes || !Me().of_program || name == nullptr) return false;
+  if (IsOfWorld(name) || std::string_view(name) == "/dev/null") return false;
   std::string_view given = name;
   while (given.size() > 1 && given.ends_with('/')) given.remove_suffix(1);
-  // These lead to what the user has opened for the program.
-  if (given.starts_with("/dev/std") || given.starts_with("/dev/fd/")) return false;
-  if (!follows || !NameOfOpened(folder, name, entry.path)) {
+  if (!follows || !NameOfOpened(folder, name, name, entry.path)) {
     const size_t last = given.rfind('/') + 1;
-    if (!NameOfOpened(folder, (Path(given.substr(0, last)) << ".").c_str(), entry.path)) {
+    if (!NameOfOpened(folder, (Path(given.substr(0, last)) << ".").c_str(), name, entry.path)) {
       return false;
     }
     entry.path << (entry.path.view() == "/" ? "" : "/") << given.substr(last);
@@ -87,23 +94,16 @@ bool IsSaved(const Entry& entry) {
   return std::find(state.saved.begin(), end, HashOf(entry)) != end;
 }
 
-[[noreturn]] void CannotSave(const Entry& entry, std::string_view why) {
-  Path reason("the program is about to change ");
-  reason << entry.path.view() << ", which could not be restored after the run: " << why
-         << "; the file is as it was: give the program one of its own";
-  GiveUp(reason.view());
-}
-
 bool Append(const void* bytes, uint64_t size) {
   return Kernel(SYS_write, kSavedFd, bytes, size) == static_cast<long>(size);
 }
 
 void AppendContent(const Entry& entry) {
   const long fd = Kernel(SYS_open, entry.path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) CannotSave(entry, "it cannot be read");
+  if (fd < 0) CannotSave(entry.path.view(), "it cannot be read");
   for (long left = entry.status.st_size; left > 0;) {
     const long copied = Kernel(SYS_sendfile, kSavedFd, fd, nullptr, left);
-    if (copied <= 0) CannotSave(entry, "it cannot be copied into memory");
+    if (copied <= 0) CannotSave(entry.path.view(), "it cannot be copied into memory");
     left -= copied;
   }
   Kernel(SYS_close, fd);
@@ -118,22 +118,30 @@ void AppendRecord(SavedFile::Kind kind, const Entry& entry, std::string_view tex
                             entry.status};
   const auto used = static_cast<uint64_t>(Kernel(SYS_lseek, kSavedFd, 0, SEEK_END));
   if (used + record.content_size > kMostSavedBytes) {
-    CannotSave(entry, "a run may change files of at most 1 GiB in all");
+    CannotSave(entry.path.view(), "a run may change files of at most 1 GiB in all");
   }
   state.has_saved = true;
   if (!Append(&record, sizeof record) || !Append(entry.path.c_str(), entry.path.size()) ||
       !Append(text.data(), text.size())) {
-    CannotSave(entry, "there is no memory for a copy");
+    CannotSave(entry.path.view(), "there is no memory for a copy");
   }
   if (copies) AppendContent(entry);
   if (!state.runs_alone) GiveUp("the program changes files while other runs read them");
 }
 
-void SaveEntry(const Entry& entry) {
+// Directories and symbolic links decide where other paths lead, and who may use them.
+bool LeadsToOthers(const Entry& entry) {
+  return entry.exists && (S_ISDIR(entry.status.st_mode) || S_ISLNK(entry.status.st_mode));
+}
+
+// The records of a path are undone among those of all others. So one record is enough only for as
+// long as no directory or link changes. `may_lead`: the entry may become one.
+void SaveEntry(const Entry& entry, bool may_lead = false) {
+  ProgramState& state = TheWorld().of_program;
+  if (may_lead || LeadsToOthers(entry)) state.saved_paths = 0;
   if (IsSaved(entry)) return;
   const Path target = TargetOf(entry);
   AppendRecord(entry.exists ? SavedFile::kPresent : SavedFile::kAbsent, entry, target.view());
-  ProgramState& state = TheWorld().of_program;
   if (state.saved_paths < state.saved.size()) state.saved[state.saved_paths++] = HashOf(entry);
 }
 
@@ -152,7 +160,8 @@ void KeepNameOfChangedFile(const Entry& entry) {
     }
     const bool changed = before.st_mtim.tv_sec != now.st_mtim.tv_sec ||
                          before.st_mtim.tv_nsec != now.st_mtim.tv_nsec;
-    if (changed && before.st_nlink > 1) CannotSave(entry, "it has changed, and has hard links");
+    if (changed && before.st_nlink > 1)
+      CannotSave(entry.path.view(), "it has changed, and has hard links");
     return;
   }
 }
@@ -190,7 +199,7 @@ void SaveBeforeRemoval(int folder, const char* name) {
 void SaveBeforeCreation(int folder, const char* name) {
   Entry entry;
   if (!FindEntry(folder, name, /*follows=*/false, entry)) return;
-  if (!entry.exists && MayChangeDirectoryOf(entry)) SaveEntry(entry);
+  if (!entry.exists && MayChangeDirectoryOf(entry)) SaveEntry(entry, /*may_lead=*/true);
 }
 
 long SaveBeforeRename(int from_folder, const char* from, int to_folder, const char* to, int flags) {
@@ -205,10 +214,12 @@ long SaveBeforeRename(int from_folder, const char* from, int to_folder, const ch
   if (moves_tree && IsOfWorld(target.path.view())) return -EXDEV;
   if (comes) {
     KeepNameOfChangedFile(target);
-    SaveEntry(target);
+    SaveEntry(target, /*may_lead=*/!leaves || LeadsToOthers(source));
   }
   if (!leaves) return 0;
-  if (!comes || exchanges || (!moves_tree && IsSaved(source))) {
+  const bool is_plain = !LeadsToOthers(source) && source.status.st_nlink == 1;
+  if (!comes || exchanges || (is_plain && IsSaved(source))) {
+    KeepNameOfChangedFile(source);
     SaveEntry(source);
     return 0;
   }

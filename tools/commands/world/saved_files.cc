@@ -139,6 +139,26 @@ bool Undo(const SavedEntry& entry) {
   return true;
 }
 
+// Lets its owner change a directory that the program has made read-only, for as long as it lives.
+class WritableDirectory {
+ public:
+  explicit WritableDirectory(const std::string& entry)
+      : path_(entry.substr(0, entry.rfind('/') + 1)) {
+    changed_ = access(path_.c_str(), W_OK | X_OK) != 0 && stat(path_.c_str(), &before_) == 0 &&
+               chmod(path_.c_str(), before_.st_mode | S_IRWXU) == 0;
+  }
+  ~WritableDirectory() {
+    if (changed_) chmod(path_.c_str(), before_.st_mode & kPermissions);
+  }
+  WritableDirectory(const WritableDirectory&) = delete;
+  WritableDirectory& operator=(const WritableDirectory&) = delete;
+
+ private:
+  std::string path_;
+  struct stat before_ = {};
+  bool changed_ = false;
+};
+
 // Returns the end of a message: where the user finds the file.
 std::string Rescue(const SavedEntry& entry) {
   if (entry.head.kind == SavedFile::kRenamed) return "; it is " + std::string(entry.content);
@@ -161,6 +181,7 @@ ErrorOr<void> RestoreSavedFiles(int saved) {
   std::ranges::reverse(entries);
   std::string failures;
   for (const SavedEntry& entry : entries) {
+    const WritableDirectory directory(entry.path);
     if (Undo(entry)) continue;
     failures +=
         (failures.empty() ? "" : "\n") + SystemError("cannot restore " + entry.path).value();
