@@ -22,6 +22,15 @@ for program in './absent -f' './absent | cat' './absent &'; do
   pair 2 "programs: $program"
   says_last 'not judged: "./absent" is not found on '
 done
+for program in './absent >/dev/null 2>&1 &' 'nohup ./absent &' 'setsid -f ./absent'; do
+  pair 2 "programs: $program"
+done
+for program in '/bin/false &' 'sleep 1d & /bin/false &' "perl -e 'exit if fork; sleep 1; exit 3' >/dev/null 2>&1"; do
+  pair 1 "programs: $program"
+  prints '! program.exit/'
+done
+# What a running program leaves behind is its own affair.
+pair 0 "programs: sh -c '(/bin/false &); sleep 1d' &"
 pair 2 'programs: /etc/passwd'
 says_last '"/etc/passwd" cannot start on '
 

@@ -3,13 +3,16 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
 #include <cstdio>
+#include <optional>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "sim/world/cluster/recorder.h"
 
@@ -53,12 +56,52 @@ class RunningCommand {
   bool ended_ = false;
 };
 
+// A program is its shell. If that ends with 0, the program is what the shell has left running,
+// behind `&` or as a daemon, and so on. This process inherits those.
+class ProgramProcesses {
+ public:
+  // The shell is the first child whose number is above this one.
+  explicit ProgramProcesses(pid_t before) : before_(before), own_(Children()) { own_.resize(1); }
+
+  // Returns the status, as from wait, once the program has ended or one of its processes has failed.
+  std::optional<int> Reap() {
+    int status = 0;
+    for (pid_t pid = 0; !end_ && (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+      if (std::erase(own_, pid) == 0) continue;
+      if (status == 0) own_ = Children();
+      if (status != 0 || own_.empty()) end_ = status;
+    }
+    // Other orphans must not stay zombies.
+    while (end_ && waitpid(-1, nullptr, WNOHANG) > 0) {
+    }
+    return end_;
+  }
+
+ private:
+  [[nodiscard]] std::vector<pid_t> Children() const {
+    std::vector<pid_t> children;
+    for (pid_t pid = before_ + 1; pid <= TheWorld().last_number; ++pid) {
+      siginfo_t ended = {};
+      if (waitid(P_PID, static_cast<id_t>(pid), &ended, WEXITED | WNOHANG | WNOWAIT) == 0) {
+        children.push_back(pid);
+      }
+    }
+    return children;
+  }
+
+  const pid_t before_;
+  std::vector<pid_t> own_;
+  std::optional<int> end_;
+};
+
 }  // namespace
 
 void BecomeCommand(int node, const std::string& command, Source source, int index) {
   RunningThread().command = {.exists = true, .source = static_cast<int>(source), .index = index};
   RunningCommand running(node, source, index);
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+  if (source == Source::kProgram) prctl(PR_SET_CHILD_SUBREAPER, 1);
+  const pid_t before_shell = TheWorld().last_number;
   // NOLINTNEXTLINE(cert-env33-c): the user's own command
   FILE* const shell = popen(("exec 2>&1; " + command).c_str(), "r");
   if (shell == nullptr) {
@@ -73,16 +116,17 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   sigaddset(&child, SIGCHLD);
   sigprocmask(SIG_BLOCK, &child, &before);
   signal(SIGCHLD, [](int) {});
-  for (bool more = true; more;) {
-    // A program has ended with its shell, even if a child still has the output. What other
-    // commands must print may come from such a child.
-    int status = 0;
-    const bool ended = source == Source::kProgram && waitpid(-1, &status, WNOHANG) > 0;
-    more = running.Read(output.fd);
-    if (ended) running.End(status);
-    if (more) ppoll(&output, 1, nullptr, &before);
+  std::optional<ProgramProcesses> program;
+  if (source == Source::kProgram) program.emplace(before_shell);
+  for (;;) {
+    // What other commands must print may come from a child, after their shell has ended.
+    const std::optional<int> status = program ? program->Reap() : std::nullopt;
+    if (output.fd >= 0 && !running.Read(output.fd)) output.fd = -1;
+    if (status) running.End(*status);
+    if (output.fd < 0 && (status || !program)) break;
+    ppoll(&output, 1, nullptr, &before);
   }
-  running.End(pclose(shell));
+  if (!program) running.End(pclose(shell));
   _exit(0);
 }
 
