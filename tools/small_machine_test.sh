@@ -22,6 +22,16 @@ else:
     os.wait()'
 prints_just $'425984\n16777216\n6000000'
 
+# libqb's sockets carry a mebibyte all the same.
+run 0 -- python3 -c '
+import os, socket
+writer, reader = socket.socketpair(socket.AF_UNIX, socket.SOCK_DGRAM)
+writer.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1 << 20)
+sent = os.urandom(1 << 20)
+os.writev(writer.fileno(), [sent[:16], sent[16:]])
+print(reader.recv(16, socket.MSG_PEEK) == sent[:16], reader.recv(2 << 20) == sent)'
+prints_just 'True True'
+
 # --- limits of the machine
 limited() { # OPTION VALUE STATUS TEXT ARGUMENT...
   expect "$3" "$4" bash -c 'ulimit "$1" "$2" && exec "${@:3}"' - "$1" "$2" "$cmapsim" "${@:5}"

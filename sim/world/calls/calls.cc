@@ -165,7 +165,7 @@ long CarryOut(Call& call) {
     NoteReaction(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
-    if (result == -EAGAIN && socket == nullptr) result = SendAgainIfForced(call, row.function);
+    if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
     if (result < 0) GiveUpIfShort(call, -result);
     result = AnswerForSystemLog(call, result);
   }

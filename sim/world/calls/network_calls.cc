@@ -214,21 +214,6 @@ long Listen(Call& call, NetworkSocket& socket) {
 
 // --- streams
 
-uint64_t SizeOfParts(const iovec* parts, size_t count) {
-  uint64_t size = 0;
-  for (size_t i = 0; i < count; ++i) size += parts[i].iov_len;
-  return size;
-}
-
-// `single` gets the bytes of a call that has no list of parts.
-std::span<const iovec> PartsOfSend(const Call& call, iovec& single) {
-  if (call.number == SYS_writev) return {call.Pointer<iovec>(1), call.arguments[2]};
-  single = {call.Pointer<void>(1), call.arguments[2]};
-  if (call.number != SYS_sendmsg) return {&single, 1};
-  const auto& message = *call.Pointer<msghdr>(1);
-  return {message.msg_iov, message.msg_iovlen};
-}
-
 // TCP does not know that its peer has closed before it has sent something.
 bool HearsLater(int fd, NetworkSocket& socket) {
   pollfd polled = {fd, 0, 0};
@@ -242,7 +227,7 @@ long OnStream(Call& call, NetworkSocket& socket, CallFunction plain) {
   const bool sends = IsSend(call.number);
   if (sends) {
     iovec single = {};
-    const std::span<const iovec> parts = PartsOfSend(call, single);
+    const std::span<const iovec> parts = PartsOfMessage(call, single);
     long result = 0;
     if (HoldBytes(call.Int(0), socket, parts.data(), parts.size(), result)) return result;
     if (HearsLater(call.Int(0), socket)) {
@@ -446,6 +431,21 @@ long Control(Call& call, const NetworkSocket& socket, CallFunction plain) {
 bool IsSend(long number) {
   return number == SYS_write || number == SYS_writev || number == SYS_sendto ||
          number == SYS_sendmsg;
+}
+
+uint64_t SizeOfParts(const iovec* parts, size_t count) {
+  uint64_t size = 0;
+  for (size_t i = 0; i < count; ++i) size += parts[i].iov_len;
+  return size;
+}
+
+std::span<const iovec> PartsOfMessage(const Call& call, iovec& single) {
+  if (call.number == SYS_writev || call.number == SYS_readv)
+    return {call.Pointer<iovec>(1), call.arguments[2]};
+  single = {call.Pointer<void>(1), call.arguments[2]};
+  if (call.number != SYS_sendmsg && call.number != SYS_recvmsg) return {&single, 1};
+  const auto& message = *call.Pointer<msghdr>(1);
+  return {message.msg_iov, message.msg_iovlen};
 }
 
 NetworkSocket* NetworkSocketOf(const Call& call) {

@@ -2,6 +2,9 @@
 #pragma once
 
 #include <sys/socket.h>
+#include <sys/uio.h>
+
+#include <span>
 
 #include "sim/world/calls/calls.h"
 #include "sim/world/world.h"
@@ -10,6 +13,9 @@ namespace cmapsim::inline world {
 
 // Whether a call with this number sends one message, or some bytes.
 [[nodiscard]] bool IsSend(long number);
+// Where the bytes are that a call sends or receives. `single` is for one without a list of parts.
+[[nodiscard]] std::span<const iovec> PartsOfMessage(const Call& call, iovec& single);
+[[nodiscard]] uint64_t SizeOfParts(const iovec* parts, size_t count);
 
 // The socket that this call is about. nullptr: the call is not about the network.
 [[nodiscard]] NetworkSocket* NetworkSocketOf(const Call& call);

@@ -3,6 +3,9 @@
 //
 // The kernel gives such a buffer only to the machine's root. So a sender whose real buffer is full
 // waits a moment for its reader, where Linux would have queued the message.
+//
+// A Unix socket whose buffer is at the limit still carries datagrams of up to 2 MiB, as libqb's do
+// where the limit is high. Otherwise a cmap_get with a buffer of 1 MiB would never return.
 #pragma once
 
 #include "sim/world/calls/calls.h"
@@ -16,7 +19,7 @@ namespace cmapsim::inline world {
 // A program makes this call only where the machine's limit is low, so it takes no time.
 [[nodiscard]] bool ForcesBuffer(const Call& call);
 
-// After `carry_out` has failed with EAGAIN. Returns the result of the last try.
-[[nodiscard]] long SendAgainIfForced(Call& call, CallFunction carry_out);
+// After `carry_out` has given `result`, for any call. Returns the result that the program gets.
+[[nodiscard]] long GoBeyondRealBuffer(Call& call, CallFunction carry_out, long result);
 
 }  // namespace cmapsim::inline world
