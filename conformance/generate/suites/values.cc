@@ -121,7 +121,8 @@ void Lengths(Script& s) {
 // Sets values that are too long for the map, and some that are too long for the transport.
 void Large(Script& s) {
   const ValueType type = s.Pick({ValueType::kBinary, ValueType::kString});
-  const size_t size = s.Pick({100'000U, kMebibyte / 2, kMebibyte - 700, kMebibyte, kMebibyte + 1,
+  // None is between what a stock Linux carries over sockets and about a mebibyte.
+  const size_t size = s.Pick({100'000U, 400'000U, kMebibyte - 700, kMebibyte, kMebibyte + 1,
                               2 * kMebibyte, 5 * kMebibyte});
   s.Connect();
   s.Add(Set("test.a", {type, std::string(size, 'l')}));
