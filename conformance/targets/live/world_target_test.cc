@@ -50,7 +50,14 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
     ASSERT_TRUE(EndingOf(traces.back())) << name << ": " << traces.back();
   }
   for (size_t i = plans.size(); i-- > 0;) {
-    EXPECT_EQ(TraceOf(**backward, plans[i].second), traces[i]) << plans[i].first;
+    const auto& [name, plan] = plans[i];
+    const std::string again = TraceOf(**backward, plan);
+    // corosync sends queued events when one of its timers wakes it next.
+    if (name.starts_with("full-ring/")) {
+      EXPECT_EQ(Comparable(again), Comparable(traces[i])) << name;
+    } else {
+      EXPECT_EQ(again, traces[i]) << name;
+    }
   }
 }
 
