@@ -192,8 +192,8 @@ printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: [{o
 refuses sweep "$work/broken.yaml"
 says 'faults of its own'
 printf 'cmapsim: 1\nsteps:\n  - {op: sleep, duration: 1s}\n' >"$work/empty.yaml"
-call 0 sweep "$work/empty.yaml"
-prints ': complete'
+call 2 sweep "$work/empty.yaml"
+says 'there is nothing to sweep'
 printf 'cmapsim: 1\nsteps:\n  - {op: initialize}\n  - {op: get, key: a, buffer: 8}\n  - {op: finalize}\n' >"$work/get.yaml"
 printf 'target: none\nknown: []\n' >"$work/nothing-known.yaml"
 sweep=(sweep --transport=shm --documented-only --output="$work/found" "$work/get.yaml")

@@ -35,8 +35,10 @@ opens 0 'no finding' sweep --transport=shm --documented-only --expectations="$st
 # --- findings, expectations and a corpus of programs
 list=(-- corosync-cmapctl -b totem.)
 closed='--faults=service.connection.close'
-opens 1 '1 finding' sweep "$closed" "${list[@]}"
-opens 0 'no finding' sweep "$closed" --baseline="$stored/findings" "${list[@]}"
+# Beside the stored finding, it ends with 0 after an error message.
+opens 1 '2 findings' sweep "$closed" "${list[@]}"
+opens 1 '1 finding' sweep "$closed" --baseline="$stored/findings" "${list[@]}"
+prints 'known: 1 finding'
 opens 1 '1 finding' sweep --again="$stored/findings" "${list[@]}"
 opens 0 'no finding' sweep "$closed" --expectations="$stored/program-expectations.yaml" \
   -- corosync-cmapctl -g totem.version
