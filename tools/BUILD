@@ -131,8 +131,8 @@ cmap_client_test(
         script,
         "floors.txt",
         "run_testing.sh",
-        "//tools/commands:interrupt.cc",
-        "//tools/commands:interrupt.h",
+        "//tools/commands:search/written_files.cc",
+        "//tools/commands:search/written_files.h",
     ],
 ) for script in [
     "compile_commands",

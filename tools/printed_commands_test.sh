@@ -123,8 +123,8 @@ ln -s "$root/fixtures" fixtures
 cp "$(ldd "$(command -v corosync-cmapctl)" | awk '/libcmap/ { print $3 }')" BUILD/lib/libcmap.so.4
 cp "../$plan" found.yaml
 cp "../$plan" cmapsim-findings/FINDING.yaml
-# Nothing can go wrong in it, so that a sweep of pairs is short.
-cp "../it's empty.yaml" PLAN
+# Little can go wrong in it, so that a sweep of pairs is short.
+printf 'cmapsim: 1\nsteps: [{op: initialize}]\n' >PLAN
 cp "../it's a result.json" release.json
 cp "../it's a result.json" build.json
 printf '#!/bin/sh\nexec corosync-cmapctl -g totem.version\n' >my-tests

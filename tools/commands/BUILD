@@ -2,8 +2,8 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_
 
 # For compile_commands_test.
 exports_files([
-    "interrupt.cc",
-    "interrupt.h",
+    "search/written_files.cc",
+    "search/written_files.h",
 ])
 
 cc_room(
