@@ -63,11 +63,17 @@ class ProgramProcesses {
   // The shell is the first child whose number is above this one.
   explicit ProgramProcesses(pid_t before) : before_(before), own_(Children()) { own_.resize(1); }
 
-  // Returns the status, as from wait, once the program has ended or one of its processes has failed.
+  // Returns the status, as from wait, once the program has ended or a process of it has failed.
   std::optional<int> Reap() {
     int status = 0;
     for (pid_t pid = 0; !end_ && (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-      if (std::erase(own_, pid) == 0) continue;
+      if (std::erase(own_, pid) == 0) {
+        if (status != 0) orphan_ = {status, TheWorld().now};
+        continue;
+      }
+      // A daemon can fail before the shell that has started it ends.
+      constexpr Nanos kMoment = 10 * kMillisecond;
+      if (status == 0 && TheWorld().now - orphan_.at < kMoment) status = orphan_.status;
       if (status == 0) own_ = Children();
       if (status != 0 || own_.empty()) end_ = status;
     }
@@ -91,6 +97,10 @@ class ProgramProcesses {
 
   const pid_t before_;
   std::vector<pid_t> own_;
+  struct {
+    int status = 0;
+    Nanos at = 0;
+  } orphan_;  // the last other process that has failed
   std::optional<int> end_;
 };
 
