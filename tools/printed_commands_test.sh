@@ -123,8 +123,6 @@ ln -s "$root/fixtures" fixtures
 cp "$(ldd "$(command -v corosync-cmapctl)" | awk '/libcmap/ { print $3 }')" BUILD/lib/libcmap.so.4
 cp "../$plan" found.yaml
 cp "../$plan" cmapsim-findings/FINDING.yaml
-# Little can go wrong in it, so that a sweep of pairs is short.
-printf 'cmapsim: 1\nsteps: [{op: initialize}]\n' >PLAN
 cp "../it's a result.json" release.json
 cp "../it's a result.json" build.json
 printf '#!/bin/sh\nexec corosync-cmapctl -g totem.version\n' >my-tests
@@ -133,6 +131,9 @@ cp "../$program" PROGRAM
 cd ..
 PATH=$PWD/bin:$PWD/elsewhere:$PATH
 for word in '' $("$cmapsim" help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z-]*\) .*/\1/p'); do
+  cp "it's empty.yaml" elsewhere/PLAN
+  # A sweep needs a call. Little can go wrong in this one, so that a sweep of pairs is short.
+  [[ $word != sweep ]] || printf 'cmapsim: 1\nsteps: [{op: initialize}]\n' >elsewhere/PLAN
   while IFS= read -r command; do
     case $command in
       # One serves until it is ended. The other one takes a minute, and drivers_test runs it.
