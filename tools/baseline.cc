@@ -37,7 +37,8 @@
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/target_options.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 using Written = ErrorOr<void>;
@@ -314,6 +315,7 @@ int Main(int argc, char** argv) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim
 
 int main(int argc, char** argv) { return cmapsim::Main(argc, argv); }

@@ -8,7 +8,8 @@
 #include <set>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 namespace fs = std::filesystem;
@@ -98,4 +99,5 @@ ErrorOr<BaselineComparison> CompareBaselines(const std::string& before, const st
   return comparison;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct BaselineComparison {
   bool equal = true;
@@ -23,4 +24,5 @@ struct BaselineComparison {
 [[nodiscard]] ErrorOr<BaselineComparison> CompareBaselines(const std::string& before,
                                                            const std::string& after);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,6 +1,7 @@
 #include "tools/bazel_check.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
              CheckOptions& options) {
@@ -11,4 +12,5 @@ void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin
   if (bazel.timeout.count() > 0) options.shrink_deadline = begin + bazel.timeout * 3 / 4;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -8,11 +8,13 @@
 #include "tools/bazel_variables.h"
 #include "tools/commands/check_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Shrinking ends when three quarters of the time have passed since `begin`. The rest is for
 // reports.
 void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
              CheckOptions& options);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::string FindingsFolderIn(const std::string& folder) {
@@ -91,4 +92,5 @@ std::string FindingsFolder(const Variable& variable) {
   return FindingsFolderIn(Variables(variable).Text("TEST_UNDECLARED_OUTPUTS_DIR"));
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Returns the value of an environment variable, or null if it is not set.
 using Variable = std::function<const char*(const char* name)>;
@@ -53,4 +54,5 @@ void ReportMachineFailure(const BazelTest& bazel, const std::string& what);
 // working directory.
 [[nodiscard]] std::string FindingsFolder(const Variable& variable);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

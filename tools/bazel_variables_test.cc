@@ -9,7 +9,8 @@
 
 #include "tools/bazel_check.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 using Environment = std::map<std::string, std::string>;
@@ -106,4 +107,5 @@ TEST(BazelTestEnvironment, AMalformedVariableIsNamed) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include "tools/commands/read_file.h"
 #include "tools/commands/runfiles.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 namespace fs = std::filesystem;
@@ -125,7 +126,8 @@ int Main(int argc, char** argv) {
 
 }  // namespace
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim
 
 int main(int argc, char** argv) {
   cmapsim::g_speaker = "cmap_client_test";

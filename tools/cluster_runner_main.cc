@@ -31,7 +31,8 @@
 #include "tools/commands/output.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 namespace fs = std::filesystem;
@@ -178,7 +179,8 @@ int Main(int argc, char** argv) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim
 
 int main(int argc, char** argv) {
   cmapsim::g_speaker = "cmap_cluster_test";

@@ -24,7 +24,8 @@
 #include "tools/commands/target/own_command.h"
 #include "tools/commands/version.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr const char* kDescription =
@@ -158,7 +159,8 @@ int Main(int argc, char** argv) {
 
 }  // namespace
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim
 
 int main(int argc, char** argv) {
   try {

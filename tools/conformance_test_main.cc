@@ -25,7 +25,8 @@
 #include "tools/commands/program/machine_limits.h"
 #include "tools/commands/runfiles.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Writes the results as JSON for programs, and as a page for people.
@@ -100,7 +101,8 @@ int Main(int argc, char** argv) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim
 
 int main(int argc, char** argv) {
   cmapsim::g_speaker = "cmap_conformance_test";

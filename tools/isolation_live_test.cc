@@ -20,7 +20,8 @@
 #include "conformance/targets/daemon/daemon.h"
 #include "sim/sandbox/sandbox.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
@@ -345,4 +346,5 @@ TEST_F(IsolationLiveTest, WhereNeitherLayerCanBeHadNothingIsRun) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

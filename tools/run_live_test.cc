@@ -17,7 +17,8 @@
 #include "conformance/targets/daemon/daemon.h"
 #include "sim/sandbox/sandbox.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
@@ -132,4 +133,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, RunLiveTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 std::span<const ClusterClause> ClusterClauses() {
   using enum JudgedWhen;
@@ -75,4 +76,5 @@ ErrorOr<void> CheckClauseGlob(const std::string& glob) {
   return Error("unknown clause " + Quoted(clause) + "; " + Suggestion(clause, ids));
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

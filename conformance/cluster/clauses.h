@@ -8,7 +8,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 enum class JudgedWhen : bool { kAlways, kAtEnd };
 
@@ -30,4 +31,5 @@ struct ClusterClause {
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 constexpr std::string_view kTraceHead = "cmapsim: trace of a cluster, format 1";
@@ -127,4 +128,5 @@ std::string FormatSeconds(Nanos duration) {
                      size % kSecond / kMicrosecond);
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

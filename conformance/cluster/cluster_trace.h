@@ -12,7 +12,8 @@
 #include "sim/world/cluster/cluster_plan.h"
 #include "sim/world/cluster/events.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 struct ClusterFinding {
   std::string id;  // clauses.h
@@ -55,4 +56,5 @@ struct ClusterTrace {
 // "12.750905"
 [[nodiscard]] std::string FormatSeconds(Nanos duration);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

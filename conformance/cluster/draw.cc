@@ -10,7 +10,8 @@
 #include "conformance/cluster/variations.h"
 #include "sim/core/random.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 enum class Episode : uint8_t {
@@ -419,4 +420,5 @@ ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options) {
   return Drawer(seed, options).Draw();
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

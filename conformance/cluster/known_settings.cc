@@ -7,7 +7,8 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // How the settings of a row say true and false.
@@ -122,4 +123,5 @@ std::string_view TruthOfSetting(std::string_view key, bool truth) {
   }
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

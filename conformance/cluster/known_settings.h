@@ -4,7 +4,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 [[nodiscard]] bool IsKnownSetting(std::string_view key);
 // The known key that is most likely meant: the same name in its section, or a similar name. Empty:
@@ -13,4 +14,5 @@ namespace cmapsim::inline cluster {
 // How corosync.conf says true or false for this key. Empty: it is no such setting.
 [[nodiscard]] std::string_view TruthOfSetting(std::string_view key, bool truth);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include "conformance/cluster/variations.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // Each once, without its moment.
@@ -53,4 +54,5 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   return plans;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "conformance/cluster/known_settings.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // Follows which links are cut, as sim/world/cluster/links.cc does.
@@ -101,4 +102,5 @@ std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& 
   return notes;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "conformance/cluster/plan_source.h"
 #include "sim/world/cluster/cluster_plan.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // `build_knows`: whether the daemon reads a key, which may be newer than cmapsim.
 [[nodiscard]] std::vector<std::string> NotesOnSettings(
@@ -19,4 +20,5 @@ namespace cmapsim::inline cluster {
 [[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
                                                    const PlanSource& source, int rings);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "conformance/cluster/plan_text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 using Lines = std::vector<std::string>;
@@ -96,4 +97,5 @@ TEST(ClusterCuts, GetANoteIfTheyHaveNoEffect) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

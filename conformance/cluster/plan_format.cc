@@ -7,7 +7,8 @@
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // As a scalar of YAML that means this text, in a flow too.
@@ -185,4 +186,5 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
   return text;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 constexpr size_t kDeepest = 12;
@@ -433,4 +434,5 @@ bool IsClusterPlan(std::string_view text) {
   return false;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

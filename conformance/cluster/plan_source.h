@@ -8,7 +8,8 @@
 
 #include "conformance/cluster/settings.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // A search changes the steps of a plan, so settings and keys are looked up by what they say.
 struct PlanSource {
@@ -22,4 +23,5 @@ struct PlanSource {
   }
 };
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/core/error_or.h"
 #include "sim/world/cluster/cluster_plan.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 inline constexpr int kMostPlannedNodes = 16;
 
@@ -30,4 +31,5 @@ using NamesIn = std::function<ErrorOr<std::vector<std::string>>(const std::strin
 // What a step does, without its moment: "freeze: [alpha, beta], for: 9s".
 [[nodiscard]] std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

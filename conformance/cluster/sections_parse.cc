@@ -10,7 +10,8 @@
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 constexpr std::string_view kSectionsForm =
@@ -204,4 +205,5 @@ std::string ReadSections(const YamlNode& node, std::string_view plan,
   return SectionsReader(plan).Read(node, settings);
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

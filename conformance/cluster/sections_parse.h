@@ -10,11 +10,13 @@
 #include "conformance/cluster/settings.h"
 #include "sim/core/yaml_tree.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // Returns them as corosync reads them, or throws a Mistake. `plan`: the text that the node is from.
 // `settings` gets what they set, with the lines of the plan.
 [[nodiscard]] std::string ReadSections(const YamlNode& node, std::string_view plan,
                                        std::vector<Setting>& settings);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // All values that a key ever has: "totem.token".
@@ -115,4 +116,5 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   return rules;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

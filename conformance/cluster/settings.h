@@ -10,7 +10,8 @@
 #include "sim/world/cluster/cluster_plan.h"
 #include "sim/world/cluster/orders.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 struct Setting {
   std::string key;  // its sections and its name: "totem.interface.linknumber"
@@ -42,4 +43,5 @@ struct ClusterRules {
 // `configuration`: what all nodes begin with, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/search/findings/shrinker.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // The steps behind them keep their times, as far as these are known.
@@ -121,4 +122,5 @@ ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
   return shrinker.best();
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 std::string EndText(int status) {
@@ -87,4 +88,5 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
   return text;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 
 #include "conformance/cluster/cluster_trace.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // A line for each step, change of quorum, line of a command and finding.
 class ClusterStory {
@@ -36,4 +37,5 @@ class ClusterStory {
   std::map<int, std::string> quorum_;  // the last line of each node about it
 };
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

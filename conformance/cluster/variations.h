@@ -10,7 +10,8 @@
 #include "conformance/cluster/settings.h"
 #include "conformance/spec/embedded.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // The plans of fixtures/clusters that `check --cluster` runs before it draws others.
 extern const EmbeddedTexts kCheckedClusters;
@@ -35,4 +36,5 @@ struct DrawOptions {
 [[nodiscard]] ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
                                             const std::function<bool(const ClusterPlan&)>& shows);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "conformance/cluster/plan_text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 ClusterPlan Parsed(const std::string& text) {
@@ -129,4 +130,5 @@ steps: [{wait: 1s, cut: node1}, {wait: 2100ms, kill: [node1, node2]}, {heal: all
 }
 
 }  // namespace
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

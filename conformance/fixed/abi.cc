@@ -4,7 +4,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 constexpr std::string_view kSoname = "libcmap.so.4";
@@ -100,4 +101,5 @@ std::vector<FixedCase> CheckAbi(const TargetInfo& target) {
           AbiCase("functions").Skipped(why)};
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

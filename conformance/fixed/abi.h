@@ -12,7 +12,8 @@
 #include "conformance/targets/target.h"
 #include "sim/host/process/imports.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 // Returns a case for each clause undocumented.abi.*. For a driver, which has no library file, all
 // are skipped.
@@ -21,4 +22,5 @@ namespace cmapsim::inline fixed {
 [[nodiscard]] std::vector<FixedCase> CompareAbi(const DynamicSymbols& symbols,
                                                 const std::vector<std::string>& missing_functions);
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include <string>
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 // The symbols of corosync 3.1.7's library.
@@ -58,4 +59,5 @@ TEST(AbiTest, ALibraryWithoutSymbolVersionsWorks) {
 }
 
 }  // namespace
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

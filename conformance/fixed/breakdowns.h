@@ -11,7 +11,8 @@
 
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 class Breakdowns {
  public:
@@ -44,4 +45,5 @@ class Breakdowns {
   int loops_ = 0;
 };
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

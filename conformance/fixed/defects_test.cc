@@ -8,7 +8,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 struct Defect {
@@ -67,4 +68,5 @@ TEST_P(DefectTest, IsShownByItsPlan) {
 INSTANTIATE_TEST_SUITE_P(Each, DefectTest, testing::ValuesIn(kDefects));
 
 }  // namespace
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 using Cells = std::vector<DispatchCell>;
@@ -112,4 +113,5 @@ std::string FormatDispatchTable(const Cells& cells) {
   return text;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "conformance/fixed/dispatch_matrix.h"
 #include "conformance/fixed/fixed_case.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 inline constexpr char kDispatchErrnoClause[] = "undocumented.dispatch_errno";
 
@@ -39,4 +40,5 @@ template <typename T, typename Name>
   return groups;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/plan/fault.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 extern const EmbeddedTexts kDispatchRecordTexts;
 
@@ -171,4 +172,5 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
   return cells;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

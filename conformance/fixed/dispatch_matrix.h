@@ -25,7 +25,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 // The last four columns of a row.
 struct CellOutcome {
@@ -65,4 +66,5 @@ struct DispatchCell {
 [[nodiscard]] ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target);
 [[nodiscard]] ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell);
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

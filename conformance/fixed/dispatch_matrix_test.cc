@@ -15,7 +15,8 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 extern const EmbeddedTexts kDispatchRecordTexts;
 
@@ -101,4 +102,5 @@ TEST(DispatchTableTest, GroupsErrnosWithEqualOutcomesAndMarksADifference) {
 }
 
 }  // namespace
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 extern const EmbeddedTexts kErrorCodeTexts;
 
@@ -101,4 +102,5 @@ bool IsErrorClause(const Clause* clause) { return clause->id.find(kErrors) != st
 
 std::vector<std::string> IdleErrorEntries() { return ErrorTable().idle; }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

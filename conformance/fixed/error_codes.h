@@ -16,7 +16,8 @@
 #include "conformance/spec/clause.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 // One plan that makes the function return the code.
 struct ErrorWitness {
@@ -47,4 +48,5 @@ struct ErrorPair {
 // Returns reasons and plans that belong to no pair. A test checks that there are none.
 [[nodiscard]] std::vector<std::string> IdleErrorEntries();
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

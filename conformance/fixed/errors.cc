@@ -12,7 +12,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 constexpr char kNoPlan[] = "nobody has said yet how it comes about, or why it cannot";
@@ -142,4 +143,5 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
   return cases;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

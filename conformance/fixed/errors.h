@@ -17,7 +17,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 [[nodiscard]] ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target,
                                                             const FixedCaseOptions& options);
@@ -26,4 +27,5 @@ namespace cmapsim::inline fixed {
 [[nodiscard]] FixedCase JudgeErrorWitness(const ErrorPair& pair, const ErrorWitness& witness,
                                           std::string_view trace);
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 TEST(ErrorCodes, EachHasAPlanOrAReason) {
@@ -254,4 +255,5 @@ TEST(ErrorCodes, GiveTheSameResultsOnSeveralTargets) {
 }
 
 }  // namespace
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

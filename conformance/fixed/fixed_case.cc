@@ -4,7 +4,8 @@
 
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 FixedCase FixedCase::Saw(std::string outcome, std::string why, Situation situation,
                          Conformity conformity) const {
@@ -38,4 +39,5 @@ FixedCase FixedCase::Skipped(std::string why) const {
   return one;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

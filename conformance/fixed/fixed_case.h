@@ -18,7 +18,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 // The note in reports about cases that were left out, fixed or drawn.
 inline constexpr char kLeftOut[] =
@@ -77,4 +78,5 @@ struct FixedCaseOptions {
 using FixedCasesFn =
     std::function<ErrorOr<FixedCases>(Target& target, const FixedCaseOptions& options)>;
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

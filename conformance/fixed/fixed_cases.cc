@@ -19,7 +19,8 @@
 #include "sim/core/text.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 // The matrix has hundreds of cells. Beside a real daemon it takes as long as a whole check.
@@ -113,4 +114,5 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
   return all;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 [[nodiscard]] ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& options);
 
@@ -24,4 +25,5 @@ namespace cmapsim::inline fixed {
 // the clause of cmap_dispatch's errnos, and at least one of them must be about cmap_dispatch.
 [[nodiscard]] bool AsksForDispatchErrnos(std::string_view clause_glob);
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

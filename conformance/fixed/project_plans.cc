@@ -7,11 +7,13 @@
 #include "conformance/spec/embedded.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 extern const EmbeddedTexts kErrorPlanTexts;
 }
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 extern const EmbeddedTexts kScenarioPlanTexts;
 extern const EmbeddedTexts kExpectationPlanTexts;
@@ -63,4 +65,5 @@ const ProjectPlan* FindProjectPlan(std::string_view path) {
   return at == all.end() ? nullptr : &*at;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 struct ProjectPlan {
   std::string path;  // "fixtures/plans/expectations/one-deleted-tracker.yaml"
@@ -32,4 +33,5 @@ using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
 // Returns null if no plan has this path.
 [[nodiscard]] const ProjectPlan* FindProjectPlan(std::string_view path);
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 extern const EmbeddedTexts kRecordingTexts;
 
@@ -112,4 +113,5 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target) {
   return cases;
 }
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 
 inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 
@@ -36,4 +37,5 @@ inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 [[nodiscard]] FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
                                              std::string_view trace);
 
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

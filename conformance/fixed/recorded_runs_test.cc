@@ -16,7 +16,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline fixed {
+namespace cmapsim {
+inline namespace fixed {
 namespace {
 
 // Runs over shared memory are recorded first. Runs over sockets get a separate recording only if
@@ -92,4 +93,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::fixed
+}  // namespace fixed
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "conformance/generate/script.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 // FNV-1a gives the same numbers everywhere, unlike std::hash.
@@ -94,4 +95,5 @@ std::vector<int64_t> SpreadCases(int64_t total, const std::vector<const Property
   return counts;
 }
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

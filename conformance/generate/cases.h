@@ -13,7 +13,8 @@
 
 #include "conformance/generate/suite.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 
 // Returns RapidCheck's size for case `index` of `count`. The sizes grow from 0 to the nominal size,
 // and again from 0 if there are more cases; the last round takes larger steps. An `index` from
@@ -39,4 +40,5 @@ namespace cmapsim::inline generate {
 [[nodiscard]] std::vector<int64_t> SpreadCases(int64_t total,
                                                const std::vector<const Property*>& properties);
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

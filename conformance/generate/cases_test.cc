@@ -7,7 +7,8 @@
 
 #include "conformance/generate/script.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 // Writes a sleep of a drawn duration, and a list of further steps.
@@ -97,4 +98,5 @@ TEST(Cases, OfAFixedTableRunOnceAndLeaveTheRestToOthers) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 // Makes the number at `at` smaller by `less`, and removes the later ones from `begin` to `end`.
@@ -64,4 +65,5 @@ rc::Seq<Numbers> Choices::Shrinks() const {
   return rc::seq::map(rc::seq::fromContainer(std::move(ways)), simplify);
 }
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include <optional>
 #include <vector>
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 
 using Numbers = std::vector<uint32_t>;
 
@@ -77,4 +78,5 @@ class Choices {
   std::vector<List> lists_;
 };
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

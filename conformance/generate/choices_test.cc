@@ -6,7 +6,8 @@
 #include <numeric>
 #include <set>
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 using Lists = std::vector<std::vector<uint32_t>>;
@@ -84,4 +85,5 @@ TEST(Choices, ShrinkToTheSmallestThatStillFails) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 using Topic = std::vector<const Property*>;
@@ -179,4 +180,5 @@ class Drawer : private Choices {
 
 Plan DrawFaultPlan(uint64_t seed) { return Drawer(seed).Draw(seed); }
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -11,8 +11,10 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 
 [[nodiscard]] Plan DrawFaultPlan(uint64_t seed);
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 TEST(DrawFaultPlan, DrawsEveryFaultAndOperationIntoPlansThatCanBeRead) {
@@ -35,4 +36,5 @@ TEST(DrawFaultPlan, GivesTheSamePlanForTheSameSeedAndAnotherForAnother) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

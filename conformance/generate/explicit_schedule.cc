@@ -2,7 +2,8 @@
 
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 
 Plan ExplicitSchedule(Plan plan, std::string_view trace) {
   plan.schedule = {};
@@ -18,4 +19,5 @@ Plan ExplicitSchedule(Plan plan, std::string_view trace) {
   return plan;
 }
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 using Counts = std::map<std::string, std::vector<int64_t>, std::less<>>;
@@ -71,4 +72,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, PartsReach,
                          });
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 constexpr int64_t kCases = 60;
@@ -122,4 +123,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, Reach, testing::Values(Transport::kShm, Tra
                          });
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

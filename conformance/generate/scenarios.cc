@@ -5,7 +5,8 @@
 
 #include "conformance/generate/script.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 using namespace suite;  // NOLINT(google-build-using-namespace): the words of plans
@@ -219,4 +220,5 @@ std::vector<Scenario> SweepScenarios() {
   return scenarios;
 }
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

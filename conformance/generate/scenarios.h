@@ -13,7 +13,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 
 struct Scenario {
   std::string name;
@@ -22,4 +23,5 @@ struct Scenario {
 
 [[nodiscard]] std::vector<Scenario> SweepScenarios();
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

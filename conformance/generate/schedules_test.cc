@@ -9,7 +9,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 constexpr int kSeeds = 20;
@@ -135,4 +136,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, SchedulesTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -3,7 +3,9 @@
 #include <array>
 #include <utility>
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 constexpr std::string_view kEndingKey = "stop.now";
@@ -246,4 +248,6 @@ Plan Script::End() {
   return std::move(plan_);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

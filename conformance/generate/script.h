@@ -24,7 +24,9 @@
 #include "conformance/generate/steps.h"
 #include "conformance/generate/suite.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 
 inline constexpr int32_t kDispatchModes[] = {kDispatchOne, kDispatchAll, kDispatchBlocking,
                                              kDispatchOneNonblocking};
@@ -170,4 +172,6 @@ class Script : public Choices {
   Ending ending_ = Ending::kNever;
 };
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -4,7 +4,9 @@
 
 #include "sim/cmap/service.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Makes changes in the simulated service, and counts the events of a connection that tracks all of
@@ -132,4 +134,6 @@ TEST(Script, StartsTasksBeforeItsOwnStepsAndJoinsThemAfter) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -12,7 +12,9 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 
 // The mask that asks for all events.
 inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
@@ -151,4 +153,6 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
   return step;
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

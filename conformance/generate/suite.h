@@ -15,7 +15,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 
 namespace suite {
 class Script;
@@ -45,4 +46,5 @@ struct Property {
 
 [[nodiscard]] const std::vector<Property>& AllProperties();
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

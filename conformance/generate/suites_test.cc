@@ -9,7 +9,9 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 constexpr GenerateOptions kSimulated = {.transport = Transport::kShm, .live = false};
@@ -126,4 +128,6 @@ TEST(Suites, InvalidTypesAreNeverOneOfTheFour) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 #include <array>
 #include <string_view>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Outcomes that begin with one of these texts rest on time.
@@ -35,4 +36,5 @@ bool RestsOnTime(const Observation& seen) {
   });
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -10,9 +10,11 @@
 
 #include "conformance/judge/judge.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // `seen` departs from its clause, or differs from what corosync does.
 [[nodiscard]] bool RestsOnTime(const Observation& seen);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include "conformance/spec/clause.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 struct OperationClauses {
@@ -105,4 +106,5 @@ std::string BreakdownOutcome(EndingKind kind, std::string_view detail) {
   return outcome;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // An id is empty if the page has no such clause, or if the clause is judged as another.
 struct FunctionRow {
@@ -57,4 +58,5 @@ struct FunctionRow {
 // Returns the ending with the first word of its detail: "crash SIGSEGV", "exit 3", "hang".
 [[nodiscard]] std::string BreakdownOutcome(EndingKind kind, std::string_view detail);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Returns the task of a line. It is the first task, unless the line ends with another number.
@@ -149,4 +150,5 @@ History ReadHistory(const PlanSteps& steps, std::span<const Fault> faults,
   return history;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // The line of a return that never came.
 inline constexpr int32_t kNotReturned = std::numeric_limits<int32_t>::max();
@@ -95,4 +96,5 @@ struct History {
 [[nodiscard]] History ReadHistory(const PlanSteps& steps, std::span<const Fault> faults,
                                   std::span<const TraceEvent> events);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 template <typename T>
 class Index {
@@ -73,4 +74,5 @@ class Table {
   std::vector<T> rows_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 std::vector<Observation> NotATrace(int32_t step, std::string detail) {
@@ -124,4 +125,5 @@ Observation JudgeLostService(const Plan& plan, std::string_view how) {
           "set or restored the keys"};
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

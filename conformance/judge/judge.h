@@ -25,7 +25,8 @@
 #include "conformance/spec/situations.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 enum class Conformity {
   kConforms,      // as the clause says
@@ -64,4 +65,5 @@ struct JudgeOptions {
 // `how`: "signal SIGABRT", or "hang". No client may cause that, so the plan's last call is blamed.
 [[nodiscard]] Observation JudgeLostService(const Plan& plan, std::string_view how);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -43,7 +43,8 @@
 #include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 struct JudgeCase {
@@ -236,4 +237,5 @@ TEST(JudgePartsOfARun, AreReportedOnceIfItConforms) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

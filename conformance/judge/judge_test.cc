@@ -15,7 +15,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 Plan PlanOf(const std::string& steps) {
@@ -195,4 +196,5 @@ TEST(JudgeTest, AcceptsAnyWords) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

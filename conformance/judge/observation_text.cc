@@ -2,7 +2,8 @@
 
 #include <string_view>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 std::string_view ConformityWord(Conformity conformity) {
@@ -38,4 +39,5 @@ std::string ObservationText(const Observation& seen, const Judgement& judgement)
   return text;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

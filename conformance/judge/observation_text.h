@@ -13,9 +13,11 @@
 #include "conformance/judge/judge.h"
 #include "conformance/judge/verdict.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // The text has no line break at its end.
 [[nodiscard]] std::string ObservationText(const Observation& seen, const Judgement& judgement);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 void Observations::Add(Observation&& seen) {
   seen.part = about_;
@@ -43,4 +44,5 @@ void StepObserver::Expects(std::string_view clause, std::string_view expected, s
   Departs(clause, got, fmt::format("expected {}, got {}", expected, got), situation);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 
 #include "conformance/judge/judge.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 class Observations {
  public:
@@ -81,4 +82,5 @@ class About {
   std::string_view before_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

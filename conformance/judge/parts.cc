@@ -9,7 +9,8 @@
 #include "conformance/spec/statistics.h"
 #include "sim/core/value.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 using Names = std::vector<std::string>;
@@ -280,4 +281,5 @@ void AddShownParts(const Observation& seen, const Step* step, std::vector<size_t
   for (const Dimension* dimension : entry.dimensions) dimension->shown(seen, step, show);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "conformance/judge/judge.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // Returns all parts of the clause. Each target needs evidence for each of them. Empty: the clause
 // has no parts.
@@ -26,4 +27,5 @@ namespace cmapsim::inline judge {
 // `step`: the step of the observation, or null. Adds each index only once.
 void AddShownParts(const Observation& seen, const Step* step, std::vector<size_t>& shown);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/part_words.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 std::vector<std::string> Shown(std::string_view clause, const Step* step, std::string outcome,
@@ -101,4 +102,5 @@ TEST(Parts, NeedAKnownStep) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

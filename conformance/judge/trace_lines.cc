@@ -1,6 +1,7 @@
 #include "conformance/judge/trace_lines.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 const Fault* FaultOf(std::span<const Fault> faults, const TraceEvent& event) {
   const auto index = static_cast<size_t>(event.step);
@@ -36,4 +37,5 @@ std::string_view WithoutData(std::string_view value) {
   return value == "unset!data" ? std::string_view("unset") : value;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // The steps of a plan, in the order of their ids. The plan must outlive this object.
 class PlanSteps {
@@ -45,4 +46,5 @@ class PlanSteps {
 // Turns "unset!data" into "unset". A separate clause judges data that is not NULL.
 [[nodiscard]] std::string_view WithoutData(std::string_view value);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

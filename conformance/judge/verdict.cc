@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // What an expectation says about the tested build.
@@ -106,4 +107,5 @@ Verdict Worse(Verdict a, Verdict b) {
   return std::find(begin, end, a) < std::find(begin, end, b) ? b : a;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/judge/judge.h"
 #include "conformance/spec/expectations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 enum class Verdict {
   kPass,
@@ -48,4 +49,5 @@ struct Judgement {
 // > pass > not reached > skipped.
 [[nodiscard]] Verdict Worse(Verdict a, Verdict b);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr SituationId kGhosts = SituationId::kOnlyDeletedTrackers;
@@ -137,4 +138,5 @@ TEST(VerdictTest, TheWorseOfTwoCounts) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // If a program waits for ever, the changes come this long after the last step, and the signal this
@@ -464,4 +465,5 @@ ErrorOr<Baseline> MakeBaseline(const Plan& plan, ProgramRunner& runner,
   return Maker(runner, options).Make(plan);
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

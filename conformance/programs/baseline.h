@@ -27,7 +27,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct BaselineOptions {
   IgnoredLines ignored;
@@ -81,4 +82,5 @@ struct Baseline {
 [[nodiscard]] std::string NotDone(const Baseline& baseline,
                                   const std::vector<std::string>& lacking);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

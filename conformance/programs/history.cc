@@ -6,7 +6,8 @@
 #include "sim/core/text.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Takes the next line about libcmap, or about a step of others, without its number. At the end the
@@ -137,4 +138,5 @@ Course CompareCourse(std::string_view trace, std::string_view usual) {
   }
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

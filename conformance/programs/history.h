@@ -18,7 +18,8 @@
 #include "sim/plan/operations.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct Call {
   Op op;
@@ -111,4 +112,5 @@ enum class Course : uint8_t {
 };
 [[nodiscard]] Course CompareCourse(std::string_view trace, std::string_view usual);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

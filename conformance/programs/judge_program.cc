@@ -19,7 +19,8 @@
 #include "sim/core/match/pattern.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr std::string_view kNames[] = {
@@ -461,4 +462,5 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
   return JudgeExpected(baseline, trial, run);
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // From the worst to the least bad. Reports, file names and users' scripts contain the names.
 // clang-format off
@@ -74,4 +75,5 @@ using MaybeFinding = std::optional<ProgramFinding>;
 [[nodiscard]] MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

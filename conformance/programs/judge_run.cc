@@ -23,7 +23,8 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr Nanos kWait = kMillisecond;  // a program that makes no call for so long waits
@@ -327,4 +328,5 @@ std::shared_ptr<const Baseline> RunJudge::TwinOf(const Plan& order, ProgramRunne
   return twins_.emplace(std::move(bytes), std::move(twin)).first->second;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Several threads may use it.
 class RunJudge {
@@ -47,4 +48,5 @@ class RunJudge {
   std::map<std::string, std::shared_ptr<const Baseline>> twins_;  // by plan
 };
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

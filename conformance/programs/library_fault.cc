@@ -16,7 +16,8 @@
 #include "sim/core/match/pattern.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 enum class Suffering : uint8_t {
@@ -265,4 +266,5 @@ bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
   return std::ranges::any_of(said, [](const std::string& line) { return damaged->IsIn(line); });
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

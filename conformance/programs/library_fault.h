@@ -8,7 +8,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Returns why a finding is a defect of libcmap or libqb. Empty: it is the program's.
 //
@@ -21,4 +22,5 @@ namespace cmapsim::inline programs {
 // Tells whether the program ended because the allocator or a sanitizer found damaged memory.
 [[nodiscard]] bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

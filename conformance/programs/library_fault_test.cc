@@ -7,7 +7,8 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr const char* kInitialize =
@@ -115,4 +116,5 @@ TEST(LibraryFault, IsASilentDeadConnectionOnlyOverSockets) {
 }
 
 }  // namespace
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr size_t kTableMax = size_t{4} << 20;  // cells of the table of a diff
@@ -201,4 +202,5 @@ std::string DiffOf(std::string_view before, std::string_view after) {
   return text;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

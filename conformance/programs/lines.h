@@ -16,7 +16,8 @@
 
 #include "sim/core/match/pattern.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // How often each line occurs.
 using LineCounts = std::map<std::string, int64_t, std::less<>>;
@@ -83,4 +84,5 @@ struct IgnoredLines {
 // it shows everything between the first and the last difference.
 [[nodiscard]] std::string DiffOf(std::string_view before, std::string_view after);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "conformance/programs/statements.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 TEST(VaryingNumbers, AreMaskedAndOthersAreNot) {
@@ -60,4 +61,5 @@ TEST(Statements, KeepNumbersThatTellLinesApart) {
 }
 
 }  // namespace
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 namespace {
 
@@ -140,4 +141,5 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
   for (const auto& [name, content] : removed) outcome.removed += LinesOfRunFile(name, content);
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

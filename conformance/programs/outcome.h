@@ -18,7 +18,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct TrackedKey {
   std::string key;  // empty: all keys
@@ -113,4 +114,5 @@ class ProgramRunner {
 // could not be run.
 using TwinRunner = std::function<const ProgramOutcome*(Plan plan)>;
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/core/words.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Returns the parts of a run that distinguish causes, as if only the `nth` fault had struck.
@@ -269,4 +270,5 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
   return ProgramSubject(std::move(*baseline), runners, options, progress).Run(plan);
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

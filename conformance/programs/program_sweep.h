@@ -25,7 +25,8 @@
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct ProgramSweepOptions {
   BaselineOptions baseline;
@@ -69,4 +70,5 @@ using SweepProgress = std::function<bool(const SweepState& state)>;
                                                        const ProgramSweepOptions& options,
                                                        const SweepProgress& progress);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

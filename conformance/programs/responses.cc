@@ -11,7 +11,8 @@
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr size_t kResponsesMax = 12;  // each response costs two runs
@@ -168,4 +169,5 @@ void AllowLate(Plan& plan, Nanos delay_ns) {
   }
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

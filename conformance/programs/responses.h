@@ -17,7 +17,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct Response {
   std::string key;     // empty: a change of many keys
@@ -49,4 +50,5 @@ struct Response {
 // Moves the steps that end the program by this delay, so that a late program can finish.
 void AllowLate(Plan& plan, Nanos delay_ns);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr size_t kFrameLeast = 3;  // characters; lines that share fewer are different statements
@@ -215,4 +216,5 @@ std::vector<Plan> OtherMaps(const Plan& plan, const ProgramOutcome& run) {
   return {maker.WithOtherValues(), maker.WithoutKeys()};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

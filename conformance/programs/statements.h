@@ -21,7 +21,8 @@
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 class Statements {
  public:
@@ -51,4 +52,5 @@ class Statements {
 // Returns another value of the same type. No letter or digit of a text stays the same.
 [[nodiscard]] Value OtherValue(const Value& value);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 [[nodiscard]] inline Nanos TimeOf(const Step& step) { return step.after_ns.value_or(0); }
 
@@ -85,4 +86,5 @@ template <typename Is>
   return step;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

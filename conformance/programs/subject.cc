@@ -11,7 +11,8 @@
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 std::string LastLine(std::string_view text) {
@@ -119,4 +120,5 @@ std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
   return {WhyUnused(run)};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include "conformance/programs/outcome.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // `exits`: the expected exit statuses. Empty: the program is fit.
 [[nodiscard]] std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits);
@@ -25,4 +26,5 @@ namespace cmapsim::inline programs {
 // Whether the program ended, and does not wait for something that may still come.
 [[nodiscard]] bool EndsItself(const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

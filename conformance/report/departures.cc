@@ -10,7 +10,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/versions.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Alike = std::vector<const Expectation*>;
@@ -155,4 +156,5 @@ std::string FormatDepartures(const Expectations& expectations, const ReadPlanTex
   return out;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/known.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // Returns the text of the plan at a path. Empty: there is none.
 using ReadPlanText = std::function<std::string(const std::string& path)>;
@@ -24,4 +25,5 @@ using ReadPlanText = std::function<std::string(const std::string& path)>;
 // client's host.
 [[nodiscard]] std::string FormatUnderFaults(const KnownFindings& known);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

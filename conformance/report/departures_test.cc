@@ -4,7 +4,8 @@
 
 #include "sim/core/match/glob.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr char kFile[] =
@@ -76,4 +77,5 @@ TEST(DeparturesTest, UnderFaultsAreOneRowForEachEntry) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

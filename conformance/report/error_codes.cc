@@ -9,7 +9,8 @@
 
 #include "conformance/search/lists.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr std::string_view kProperty = "errors/";
@@ -176,4 +177,5 @@ std::string FormatErrorCodes(const std::vector<Result>& results, bool details) {
   return ErrorCodes(results).Text(details);
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // Tells whether the result belongs to the matrix, and not to the table of clauses.
 [[nodiscard]] bool IsErrorCodeResult(const Result& result);
@@ -27,4 +28,5 @@ namespace cmapsim::inline report {
 // Empty: no result belongs to the matrix.
 [[nodiscard]] std::string CountErrorCodes(const std::vector<Result>& results);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

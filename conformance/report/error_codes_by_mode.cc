@@ -9,7 +9,8 @@
 
 #include "conformance/spec/dispatch_errors.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr std::string_view kCodePrefix = "CS_ERR_";
@@ -83,4 +84,5 @@ std::string FormatCodesCounted(const TargetReport& report) {
   return table.empty() ? "" : "  cmap_dispatch, in generated + fixed cases\n" + table;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

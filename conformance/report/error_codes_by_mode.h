@@ -16,7 +16,8 @@
 #include "conformance/report/words.h"
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 struct ColumnWidths {
   size_t title = 0;
@@ -30,4 +31,5 @@ struct ColumnWidths {
 // Each cell has the numbers of generated and of fixed cases.
 [[nodiscard]] std::string FormatCodesCounted(const TargetReport& report);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

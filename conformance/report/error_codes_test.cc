@@ -4,7 +4,9 @@
 
 #include "conformance/report/made_up_reports.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 Result Code(const std::string& function, const std::string& code, Verdict verdict,
@@ -54,4 +56,6 @@ TEST(ErrorCodesTable, IsEmptyWithoutErrorCodes) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr size_t kWidth = 100;
@@ -210,4 +211,5 @@ std::string ListClauses(std::string_view glob) {
   return out;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

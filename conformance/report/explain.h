@@ -16,7 +16,8 @@
 #include "conformance/spec/expectations.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // The data that explain clauses. The caller owns them.
 struct ClauseKnowledge {
@@ -41,4 +42,5 @@ struct ClauseKnowledge {
 // text. Empty: there is none.
 [[nodiscard]] std::string ListClauses(std::string_view glob);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

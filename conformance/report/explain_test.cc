@@ -4,7 +4,8 @@
 
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 const std::vector<Property>& Properties() {
@@ -171,4 +172,5 @@ TEST(ExplainTest, SituationsAreListed) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 // Enough digits to distinguish two builds.
@@ -31,4 +32,5 @@ std::string FormatIdentity(const Identity& identity) {
   return text + "again: " + identity.command + "\n";
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include <string_view>
 #include <vector>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // A file that the check loaded or ran.
 struct FileIdentity {
@@ -38,4 +39,5 @@ struct Identity {
 // One line for each file, one for cmapsim and the kernel, one for the command.
 [[nodiscard]] std::string FormatIdentity(const Identity& identity);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

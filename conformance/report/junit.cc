@@ -9,7 +9,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 // Returns the length of the UTF-8 sequence at the beginning of `text`. 0: XML 1.0 does not allow
@@ -263,4 +264,5 @@ std::string JunitDocument(const std::string& suites) {
          "</testsuites>\n";
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

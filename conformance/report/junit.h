@@ -28,7 +28,8 @@
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 [[nodiscard]] std::string FormatJunit(const CheckResults& check);
 
@@ -68,4 +69,5 @@ class JunitSuite {
 // Makes a document of the texts of suites.
 [[nodiscard]] std::string JunitDocument(const std::string& suites);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -8,7 +8,9 @@
 #include "conformance/report/made_up_reports.h"
 #include "sim/core/random.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 // An independent parser: expat, which is installed with git. Its headers are not, so its functions
@@ -266,4 +268,6 @@ TEST_F(JunitTest, BytesThatXmlForbidsAreEscaped) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

@@ -10,7 +10,9 @@
 
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 
 inline constexpr Verdict kPass = Verdict::kPass;
 inline constexpr Verdict kFail = Verdict::kFail;
@@ -45,4 +47,6 @@ inline bool Has(const std::string& text, std::string_view part) {
   return text.find(part) != std::string::npos;
 }
 
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Reports = std::span<const TargetReport>;
@@ -208,4 +209,5 @@ SituationCoverage CoverageOf(const std::vector<TargetReport>& reports) {
   return coverage;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

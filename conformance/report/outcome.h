@@ -25,7 +25,8 @@
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // The user's options that limit what the check can prove.
 struct Asking {
@@ -75,4 +76,5 @@ struct SituationCoverage {
 };
 [[nodiscard]] SituationCoverage CoverageOf(const std::vector<TargetReport>& reports);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -4,7 +4,9 @@
 
 #include "conformance/report/made_up_reports.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 TargetReport Judged(Verdict verdict, int64_t cases, std::vector<Lacking> lacking = {}) {
@@ -142,4 +144,6 @@ TEST(Outcome, DescribesWhatAClauseLacks) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -86,4 +87,5 @@ std::string ProgressLine(const ProgressState& state) {
   return line;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include <cstdio>
 #include <string>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 struct ProgressState {
   int64_t done = 0;
@@ -54,4 +55,5 @@ class Progress {
   std::chrono::steady_clock::time_point next_draw_;
 };
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

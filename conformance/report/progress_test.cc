@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using std::chrono::milliseconds;
@@ -38,4 +39,5 @@ TEST(Progress, PrintsNothingAboutShortWorkWithoutATerminal) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr size_t kCausesShown = 5;
@@ -338,4 +339,5 @@ std::string FormatSummary(const CheckResults& check, const TextOptions& options)
   return Summary(check, options).Text();
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -14,8 +14,10 @@
 #include "conformance/report/outcome.h"
 #include "conformance/report/words.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 [[nodiscard]] std::string FormatSummary(const CheckResults& check, const TextOptions& options = {});
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

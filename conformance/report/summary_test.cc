@@ -7,7 +7,9 @@
 #include "conformance/report/made_up_reports.h"
 #include "conformance/report/terminal/wrap.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 TargetReport Named(std::string name) {
@@ -197,4 +199,6 @@ TEST(Summary, FitsANarrowTerminal) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr size_t kVerdictWidth = 16;
@@ -312,4 +313,5 @@ std::string FormatTable(const CheckResults& check, const TextOptions& options) {
   return WrapLines(text, options.width);
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -10,8 +10,10 @@
 #include "conformance/report/outcome.h"
 #include "conformance/report/words.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 [[nodiscard]] std::string FormatTable(const CheckResults& check, const TextOptions& options = {});
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -4,7 +4,9 @@
 
 #include "conformance/report/made_up_reports.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 std::string TableOf(std::vector<Result> results) {
@@ -177,4 +179,6 @@ TEST(Table, ShowsErrorCodesInAMatrixAndWhatDepartsInFull) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

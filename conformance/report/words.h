@@ -15,7 +15,8 @@
 #include "conformance/judge/verdict.h"
 #include "conformance/search/lists.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 struct TextOptions {
   bool colour = false;
@@ -61,4 +62,5 @@ using VerdictCounts = std::map<Verdict, size_t>;
   return options.colour ? "\x1b[31m" + text + "\x1b[0m" : text;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

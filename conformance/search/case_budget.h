@@ -21,7 +21,8 @@
 #include "sim/core/time.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // What some cases cost beyond normal ones.
 struct Cost {
@@ -107,4 +108,5 @@ class Budget {
   std::map<size_t, int64_t> costly_;
 };
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

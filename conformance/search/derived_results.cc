@@ -10,7 +10,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // A detail names this many of the clauses that a result comes from, and then the number of the
@@ -117,4 +118,5 @@ void CompleteResults(const TargetInfo& target, const ClauseFilter& asked, bool f
   SortByClause(results);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/target.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // `results` has the results of all exercised clauses, even if the user did not ask for them.
 // Afterwards it has those that were asked for, in the order of the register. A clause that has a
@@ -18,4 +19,5 @@ namespace cmapsim::inline search {
 void CompleteResults(const TargetInfo& target, const ClauseFilter& asked, bool first_shard,
                      std::vector<Result>& results);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

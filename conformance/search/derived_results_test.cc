@@ -9,7 +9,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 Result Of(std::string clause, std::string property, Verdict verdict, Verdict compatible) {
@@ -134,4 +135,5 @@ TEST(AskedTest, SelectsPropertiesThatJudgeTheClause) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "sim/core/text.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 constexpr uint64_t kBatch = 64;
@@ -76,4 +77,5 @@ TEST(Determinism, DrawnPlansWithFaultsGiveTheSameTraceInTwoProcesses) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // This clause is judged by the last line of the host level, which live traces lack.
@@ -146,4 +147,5 @@ ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch
   }
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

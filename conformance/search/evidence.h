@@ -27,7 +27,8 @@
 #include "conformance/spec/clause_filter.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 inline constexpr int64_t kCasesWanted = 3;  // cases that tell something about the clause
 inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
@@ -50,4 +51,5 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
     const std::function<std::vector<Lacking>()>& lacking,
     const std::function<ErrorOr<void>(std::vector<SearchJob>& round)>& run, const FindingFn& found);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/search/observe_evidence.h"
 #include "conformance/targets/live/live_target.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 class EvidenceLiveTest : public testing::TestWithParam<Transport> {};
@@ -45,4 +46,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, EvidenceLiveTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

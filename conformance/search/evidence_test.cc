@@ -10,7 +10,8 @@
 
 #include "conformance/search/observe_evidence.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 class EvidenceTest : public testing::Test {
@@ -79,4 +80,5 @@ TEST_F(EvidenceTest, ShowsNothingThatIsNotExpected) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

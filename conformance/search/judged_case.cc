@@ -4,7 +4,8 @@
 
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // Returns how the service broke down where no trace shows it. Empty: it did not. In real time a
@@ -40,4 +41,5 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
   return judged;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

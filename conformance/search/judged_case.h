@@ -10,7 +10,8 @@
 
 #include "conformance/search/search.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 struct JudgedCase {
   std::string_view trace;  // valid until the target's next run; empty: the case did not run
@@ -23,4 +24,5 @@ struct JudgedCase {
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                                           const SearchOptions& options, const Weighing& weighing);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

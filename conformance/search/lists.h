@@ -12,7 +12,8 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 [[nodiscard]] std::string Count(auto number, std::string_view what) {
   std::string text = (std::to_string(number) + " ").append(what);
@@ -58,4 +59,5 @@ struct InOrder : std::vector<std::pair<Key, Value>> {
   }
 };
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // Uses the target's transport, not the plan's. Returns nothing if the target cannot run the plan.
 inline std::vector<Observation> ObserveEvidence(const std::string& path, Target& target,
@@ -52,4 +53,5 @@ inline std::string Describe(const Expectation& e) {
   return e.clause + " [" + e.situation.Id() + "] in " + e.evidence;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -26,7 +26,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -527,4 +528,5 @@ ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
   return CheckRun(options, std::move(targets)).Run(properties);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

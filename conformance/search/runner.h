@@ -35,7 +35,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // If the check is interrupted, its report has what was found so far, and its trouble is
 // kInterrupted.
@@ -73,4 +74,5 @@ struct RunnerOptions : SearchOptions {
 [[nodiscard]] ErrorOr<TargetReport> CheckTarget(const std::vector<Property>& properties,
                                                 const RunnerOptions& options);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // The absolute path, which commands use.
@@ -705,4 +706,5 @@ TEST_F(Runs, ReportFixedCasesThatCannotRun) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/trace/ending.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // Live cases take long, so threads take them one at a time.
@@ -159,4 +160,5 @@ ErrorOr<void> RunSearch(std::vector<SearchJob>& jobs,
   return Searcher(jobs, options, weighing, on_finding).Run(targets);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

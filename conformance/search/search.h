@@ -19,7 +19,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // Selects a part of the cases. The cases of all jobs are numbered in order, and a shard runs case i
 // if i % total == index. All shards together run each case once. Their shares differ by at most one
@@ -76,4 +77,5 @@ using FindingFn = std::function<void(const SearchJob& job, std::string_view clau
                                       const SearchOptions& options, const Weighing& weighing,
                                       const FindingFn& on_finding);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 bool IsBad(const TargetReport& report) {
   return std::ranges::any_of(report.results, [&](const Result& one) { return IsBad(report, one); });
@@ -36,4 +37,5 @@ std::vector<ClauseResults> ClausesOf(const TargetReport& report) {
   return clauses;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "conformance/judge/verdict.h"
 #include "conformance/targets/target.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 using NamedCounts = std::vector<std::pair<std::string, int64_t>>;
 
@@ -163,4 +164,5 @@ struct ClauseResults {
 inline constexpr std::string_view kNotTheTargets =
     "a defect of cmapsim or of this machine's load, not of the target";
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/core/match/glob.h"
 #include "sim/core/yaml_tree.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 extern const EmbeddedTexts kClauseTexts;
 
@@ -210,4 +211,5 @@ bool ShowsCallOf(std::string_view function, std::string_view clause) {
   return function.substr(page.size()) == "_" + std::string(type);
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

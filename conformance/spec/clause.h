@@ -29,7 +29,8 @@
 #include "conformance/spec/embedded.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 enum class ClauseLevel {
   kMust,          // the page promises it
@@ -77,4 +78,5 @@ class ClauseRegister {
 // Tells whether a case that was judged by `clause` must have called `function`.
 [[nodiscard]] bool ShowsCallOf(std::string_view function, std::string_view clause);
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

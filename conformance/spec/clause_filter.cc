@@ -4,7 +4,8 @@
 
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 ClauseFilter::ClauseFilter(std::string_view glob) : glob_(Glob::Checked(glob)) {
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
@@ -40,4 +41,5 @@ bool ClauseFilter::Concerns(const std::string& clause) const {
                      [&](const std::string& function) { return ShowsCallOf(function, clause); });
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 
 #include "sim/core/match/glob.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 class ClauseFilter {
  public:
@@ -34,4 +35,5 @@ class ClauseFilter {
   std::set<std::string, std::less<>> functions_;  // functions that a case must call
 };
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/output_for_test.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 constexpr char kFolder[] = "../system/share/man/man3/";
@@ -249,4 +250,5 @@ TEST(ClausesTest, MistakesAreFound) {
 }
 
 }  // namespace
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 std::string_view DispatchErrorIn(std::string_view outcome) {
   if (!outcome.starts_with("CS_ERR_")) return {};
@@ -30,4 +31,5 @@ std::string_view WhyImpossible(int32_t mode, std::string_view code) {
   }
 }
 
-}  // namespace cmapsim::inline spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include <cstdint>
 #include <string_view>
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // The clause of a code is this prefix and the code.
 inline constexpr std::string_view kDispatchErrorClauses = "cmap_dispatch.errors.";
@@ -24,4 +25,5 @@ inline constexpr auto kDispatchErrorCodes = std::to_array<std::string_view>(
 // Empty: a dispatch in this mode can return the code.
 [[nodiscard]] std::string_view WhyImpossible(int32_t mode, std::string_view code);
 
-}  // namespace cmapsim::inline spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -15,7 +15,7 @@ def embed_texts(name, srcs, symbol):
         cmd = """
 {
   echo '#include "conformance/spec/embedded.h"'
-  echo 'namespace cmapsim::inline %s {'
+  echo 'namespace cmapsim { inline namespace %s {'
   echo 'namespace {'
   echo 'const EmbeddedText kTexts[] = {'
   for file in $(SRCS); do
@@ -31,7 +31,7 @@ def embed_texts(name, srcs, symbol):
   echo '}'
   echo 'extern const EmbeddedTexts %s;'
   echo 'const EmbeddedTexts %s = kTexts;'
-  echo '}'
+  echo '} }'
 } > $@
 """ % (native.package_name().split("/")[1], symbol, symbol),
     )

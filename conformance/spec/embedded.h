@@ -11,7 +11,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 struct EmbeddedText {
   std::string_view name;  // of the file, without its folder
@@ -34,4 +35,5 @@ template <typename T>
   std::abort();
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

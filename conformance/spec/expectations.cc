@@ -12,7 +12,8 @@
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 extern const EmbeddedTexts kExpectationTexts;
 
@@ -202,4 +203,5 @@ const Expectations& CorosyncExpectations() {
   return instance;
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

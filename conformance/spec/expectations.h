@@ -37,7 +37,8 @@
 #include "conformance/spec/situations.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // The versions of the build under test. Empty: unknown.
 struct TestedVersions {
@@ -88,4 +89,5 @@ struct Expectations {
 [[nodiscard]] const Expectations& CorosyncExpectations();
 [[nodiscard]] std::string_view CorosyncExpectationsText();
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

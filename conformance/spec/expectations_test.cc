@@ -7,7 +7,8 @@
 
 #include "conformance/spec/versions.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 constexpr char kFile[] =
@@ -205,4 +206,5 @@ TEST(VersionsTest, PeopleReadWords) {
 }
 
 }  // namespace
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "conformance/spec/output_for_test.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 constexpr std::string_view kPages = "/usr/share/man/";
@@ -177,4 +178,5 @@ TEST(ManualPageErrorsTest, OnlyTagsOfErrorsCount) {
 }
 
 }  // namespace
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

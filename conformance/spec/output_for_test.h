@@ -6,7 +6,8 @@
 #include <cstdio>
 #include <string>
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // Returns what a shell command prints. The test fails if the command does.
 inline std::string OutputOf(const std::string& command) {
@@ -17,4 +18,5 @@ inline std::string OutputOf(const std::string& command) {
   return text;
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

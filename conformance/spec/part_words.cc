@@ -1,6 +1,7 @@
 #include "conformance/spec/part_words.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 // Tells whether the bytes are all `of`, with `last` at the end. The map holds numbers in
@@ -47,4 +48,5 @@ std::string_view BufferPart(size_t buffer, size_t length) {
   return buffer + 1 == length ? "one byte too few" : "fewer";
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

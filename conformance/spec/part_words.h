@@ -10,7 +10,8 @@
 
 #include "sim/core/value.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // The longest value that the map of corosync 3.1 takes, in bytes.
 inline constexpr size_t kLongestValue = 16 * 1024;
@@ -23,4 +24,5 @@ inline constexpr size_t kLongestValue = 16 * 1024;
 // Names a kind of buffer that is too short for a value of `length` bytes.
 [[nodiscard]] std::string_view BufferPart(size_t buffer, size_t length);
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

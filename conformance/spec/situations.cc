@@ -11,7 +11,8 @@
 #include "sim/plan/operations.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 extern const EmbeddedTexts kErrorPlanTexts;
 
@@ -215,4 +216,5 @@ std::vector<std::string_view> SituationIds() {
   return ids;
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

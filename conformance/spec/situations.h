@@ -19,7 +19,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 enum class SituationId : uint8_t {
 #define CMAPSIM_SITUATION(constant, id, parameter, clauses, sentence) constant,
@@ -85,4 +86,5 @@ class Situation {
 // Every id, without parameters.
 [[nodiscard]] std::vector<std::string_view> SituationIds();
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "conformance/spec/clause.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 TEST(SituationTest, HasAnIdAndASentence) {
@@ -102,4 +103,5 @@ TEST(SituationTableTest, KnowsEveryFunctionWithAPage) {
 }
 
 }  // namespace
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 using enum StatisticGroup;
@@ -103,4 +104,5 @@ const Statistic* FindStatistic(std::string_view key) {
 
 std::span<const std::string_view> ClearableStatistics() { return kClearable; }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

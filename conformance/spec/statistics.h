@@ -11,7 +11,8 @@
 
 #include "sim/core/value.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // The page's list that has the statistic.
 enum class StatisticGroup : uint8_t {
@@ -43,4 +44,5 @@ inline constexpr std::string_view kClosedConnections = "stats.ipcs.global.closed
 // The text with which the keys of each connection's statistics begin.
 inline constexpr std::string_view kConnectionStatistics = "stats.ipcs.service";
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

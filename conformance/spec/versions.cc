@@ -5,7 +5,8 @@
 #include <cstdint>
 #include <cstring>
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 namespace {
 
 constexpr std::string_view kTo = "..";
@@ -93,4 +94,5 @@ std::string VersionWords(const std::vector<std::string>& versions) {
   return words;
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

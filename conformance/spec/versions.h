@@ -12,7 +12,8 @@
 #include <string_view>
 #include <vector>
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // Tells whether the text is one version: numbers with dots, perhaps with "v" before them, and with
 // a suffix such as "-1+deb12u2" or "~rc1". "3.1.x" and "3.0.0-3.1.10" are not.
@@ -29,4 +30,5 @@ namespace cmapsim::inline spec {
 // Formats versions for people: "3.0.0 to 3.1.10, 3.2.1".
 [[nodiscard]] std::string VersionWords(const std::vector<std::string>& versions);
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include "sim/core/words.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 FieldReader::FieldReader(const YamlNode& map, std::string_view file_name)
     : map_(map), file_name_(file_name) {
@@ -95,4 +96,5 @@ std::optional<std::string> FieldReader::Finish() {
   return error_;
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 
 #include "sim/core/yaml_tree.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 class FieldReader {
  public:
@@ -47,4 +48,5 @@ class FieldReader {
   std::optional<std::string> error_;
 };
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

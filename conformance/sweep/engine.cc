@@ -5,7 +5,8 @@
 
 #include "conformance/sweep/points.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 // A report lists at most this many faults that did not strike. The others are only counted.
@@ -142,4 +143,5 @@ void Sweeper::TellNotTaken(SweepCounts& counts) {
   counts.Add(more);
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

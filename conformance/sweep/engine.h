@@ -23,7 +23,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 // What goes wrong in one run: faults, outages of the service, or changes of keys by others.
 struct Trial {
@@ -129,4 +130,5 @@ class Sweeper {
   Swept swept_;
 };
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

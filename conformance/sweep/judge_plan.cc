@@ -4,7 +4,8 @@
 
 #include "conformance/sweep/points.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 ErrorOr<void> PlanBaseline::Take(Plan given, Target& target) {
   plan = std::move(given);
@@ -45,4 +46,5 @@ ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target)
   return signatures;
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

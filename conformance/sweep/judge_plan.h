@@ -18,7 +18,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 // Do not move it, because its parts point into each other.
 struct PlanBaseline {
@@ -39,4 +40,5 @@ struct PlanBaseline {
 // The error says why the plan cannot be judged.
 [[nodiscard]] ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target);
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/yaml_tree.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 extern const EmbeddedTexts kKnownFindingTexts;
 
@@ -45,4 +46,5 @@ const KnownFindings& CorosyncKnownFindings() {
   return instance;
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -15,11 +15,13 @@
 #include "conformance/search/findings/finding.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 [[nodiscard]] ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text,
                                                        std::string_view file_name);
 // The known findings of corosync 3.1.7's library.
 [[nodiscard]] const KnownFindings& CorosyncKnownFindings();
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

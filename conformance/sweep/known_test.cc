@@ -14,7 +14,8 @@
 #include "conformance/sweep/judge_plan.h"
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 using Signatures = std::vector<std::string>;
@@ -88,4 +89,5 @@ TEST(SweepPlansTest, AreAllTheEvidenceOfAnEntry) {
 }
 
 }  // namespace
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

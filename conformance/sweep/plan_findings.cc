@@ -9,7 +9,8 @@
 #include "conformance/sweep/points.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 // Returns "crash SIGSEGV" for "12 = crash SIGSEGV". Empty: the ending can be correct.
@@ -87,4 +88,5 @@ ErrorOr<std::vector<PlanFinding>> PlanJudge::Judge(const Plan& plan) {
   return findings;
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

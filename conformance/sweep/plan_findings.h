@@ -18,7 +18,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 struct PlanFinding : Finding {
   std::string clause = {};  // empty: none
@@ -47,4 +48,5 @@ class PlanJudge {
   std::string trace_;
 };
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

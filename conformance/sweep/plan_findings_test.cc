@@ -6,7 +6,8 @@
 #include "conformance/search/findings/shrink.h"
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 constexpr auto kNever = std::chrono::steady_clock::time_point::max();
@@ -129,4 +130,5 @@ TEST_F(PlanFindings, OfSweepsAreFoundAgain) {
 }
 
 }  // namespace
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

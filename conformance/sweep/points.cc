@@ -14,7 +14,8 @@
 #include "sim/core/time.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 // One byte; and 16 bytes, which are fewer than any message has.
@@ -296,4 +297,5 @@ bool IsFair(const Fault& fault) {
   }
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "conformance/judge/baseline/run_record.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 struct FaultChoice {
   bool robustness = true;      // also errnos that a call's page does not name
@@ -62,4 +63,5 @@ void PassOver(const Fault& first, Occurrences& after);
 // (host.signal). Without one, only the calls that fail after SIGCONT return it, see signal(7).
 [[nodiscard]] bool IsFair(const Fault& fault);
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 constexpr size_t kFirstStruck = 2;
@@ -67,4 +68,5 @@ bool RepeatedPoints::Has(const Fault& fault) const {
   return shown ? points[static_cast<size_t>(fault.nth - 1)] : IsBetweenSamples(fault.nth, count);
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

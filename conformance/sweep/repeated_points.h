@@ -17,7 +17,8 @@
 #include "conformance/judge/baseline/run_record.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 // A plan with more steps is long.
 inline constexpr size_t kStepsOfShortPlan = 100;
@@ -34,4 +35,5 @@ class RepeatedPoints {
   std::vector<bool> requests_;
 };
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 std::string FormatClasses(const UnitReport& report) {
@@ -146,4 +147,5 @@ std::string FormatSweep(const UnitReport& report) {
   return text + Count(groups.size(), "finding") + " in " + Count(plans, "plan") + "\n";
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 void MarkKnown(UnitReport& report, const KnownFindings& known);
 
@@ -26,4 +27,5 @@ void MarkKnown(UnitReport& report, const KnownFindings& known);
 
 [[nodiscard]] std::string FormatSweep(const UnitReport& report);
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/repeated_points.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 // Tells whether each of the faults struck. A signal struck if its handler ran.
@@ -267,4 +268,5 @@ ErrorOr<UnitReport> SweepAll(const std::vector<Scenario>& scenarios,
   return all;
 }
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -27,7 +27,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 
 struct SweepOptions {
   bool pairs = false;  // after each fault, also strike each one that is possible then
@@ -78,4 +79,5 @@ using OpenTarget = std::function<ErrorOr<std::unique_ptr<Target>>(Transport tran
     const OpenTarget& open, const SweepOptions& options, int jobs,
     const std::function<void(int64_t done, int64_t total)>& progress);
 
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "tools/bazel/drawn.h"
 
-namespace cmapsim::inline sweep {
+namespace cmapsim {
+inline namespace sweep {
 namespace {
 
 TEST(Sweep, TakesEveryFaultAtEveryPointAndFindsNothingNew) {
@@ -45,4 +46,5 @@ TEST(Sweep, TakesEveryFaultAtEveryPointAndFindsNothingNew) {
 }
 
 }  // namespace
-}  // namespace cmapsim::sweep
+}  // namespace sweep
+}  // namespace cmapsim

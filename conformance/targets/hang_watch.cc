@@ -7,7 +7,8 @@
 #include "sim/core/machine_speed.h"
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 ProcessLook LookAt(pid_t pid) {
   const ProcStat stat = StatOf(ProcOf(pid));
@@ -40,4 +41,5 @@ bool HangWatch::Hangs(uint64_t calls) {
          work_ms - work_ms_ >= bounds_.cpu_ms * MachineSlowness();
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct HangBounds {
   int64_t cpu_ms;
@@ -46,4 +47,5 @@ struct ProcessLook {
 };
 [[nodiscard]] ProcessLook LookAt(pid_t pid);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/core/machine_speed.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr HangBounds kBounds = {.cpu_ms = 50, .asleep_looks = 20};
@@ -94,4 +95,5 @@ TEST(MachineSlowness, IsAFactor) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

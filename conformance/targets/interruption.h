@@ -7,7 +7,8 @@
 #include <atomic>
 #include <string_view>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // The error's text after an interruption.
 inline constexpr std::string_view kInterrupted = "interrupted";
@@ -19,4 +20,5 @@ static_assert(std::atomic<bool>::is_always_lock_free);
 inline bool NoteInterruption() { return !g_interrupted.exchange(true); }
 [[nodiscard]] inline bool WasInterrupted() { return g_interrupted; }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // Calls `work` once with each index below `count`, on `jobs` threads. Job 0 is the caller's thread.
 inline void InThreads(size_t count, size_t jobs,
@@ -83,4 +84,5 @@ template <typename Work, typename Take>
   return all;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 int64_t KillsIn(const std::string& path) {
@@ -40,4 +41,5 @@ std::string CauseOfKill() {
          "the container, kill), and run it again without that";
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

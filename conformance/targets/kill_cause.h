@@ -10,7 +10,8 @@
 #include <cstdint>
 #include <string>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // Remembers how many out-of-memory kills there were up to now. Only the first call does this: to
 // read the count for each case would cost more than the case.
@@ -21,4 +22,5 @@ void NoteOutOfMemoryKills();
 // Returns the end of a message: what may have killed a process, and what to do about it.
 [[nodiscard]] std::string CauseOfKill();
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

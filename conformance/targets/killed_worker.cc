@@ -9,7 +9,8 @@
 #include "conformance/targets/kill_cause.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr int kDeathsOfTheTargets = 3;
@@ -69,4 +70,5 @@ KilledCase::Next KilledCase::After(const WorkerProcess& worker, const Trace& tra
   return Next::kError;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "conformance/targets/worker_process.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class KilledCase {
  public:
@@ -45,4 +46,5 @@ class KilledCase {
   std::string error_;
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

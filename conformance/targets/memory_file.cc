@@ -4,7 +4,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 MemoryFile::MemoryFile(const char* name) : fd_(memfd_create(name, MFD_CLOEXEC)) {}
 
@@ -35,4 +36,5 @@ char* MemoryFile::Map(size_t size) {
   return mapping_ = static_cast<char*>(mapping);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

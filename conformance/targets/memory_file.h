@@ -8,7 +8,8 @@
 #include <cstddef>
 #include <string>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class MemoryFile {
  public:
@@ -30,4 +31,5 @@ class MemoryFile {
   size_t mapped_ = 0;
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

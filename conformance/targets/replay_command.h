@@ -12,7 +12,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/shell.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // The word by which the user called this command. main sets it; in tests it is "cmapsim".
 [[nodiscard]] inline std::string& OwnCommand() {
@@ -54,4 +55,5 @@ namespace cmapsim::inline targets {
   return command + " " + AbsoluteWord(plan);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

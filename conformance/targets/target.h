@@ -19,7 +19,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct TargetInfo {
   std::string name;     // "libcmap, simulated, shm"
@@ -74,4 +75,5 @@ class Target {
   [[nodiscard]] virtual Upkeep AwaitUpkeep() { return {}; }
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

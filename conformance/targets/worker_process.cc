@@ -24,7 +24,8 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr int kWatchSliceMs = 100;
@@ -329,4 +330,5 @@ std::string WorkerProcess::LogTail(size_t lines) const {
   return text;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 inline constexpr char kSystemPath[] = "/usr/sbin:/usr/bin:/sbin:/bin";
 // The PATH of this process, for commands that the user has written.
@@ -108,4 +109,5 @@ class WorkerProcess {
   std::string request_;
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

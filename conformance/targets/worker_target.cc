@@ -11,7 +11,8 @@
 #include "conformance/targets/killed_worker.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 ErrorOr<std::string_view> WorkerTarget::Run(const Plan& plan, TraceLevel level) {
   return RunRepeated(plan, level, 1);
@@ -118,4 +119,5 @@ TargetInfo WorkerTarget::InfoOf(const TargetSpec& spec, std::string_view how,
           .is_driver = is_driver};
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

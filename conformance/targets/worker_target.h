@@ -11,7 +11,8 @@
 #include "conformance/targets/worker_process.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // All that is needed to open a target. Each kind of target takes what concerns it.
 struct TargetSpec {
@@ -76,4 +77,5 @@ class WorkerTarget : public Target {
   Plan plan_;
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -49,7 +49,8 @@ void __vsyslog_chk(int priority, int flag, const char* format, va_list arguments
 int __cxa_thread_atexit_impl(void (*run)(void*), void* object, void* library) noexcept;
 }
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 // Finds the next definition of the function after ours. An older C library lacks some functions,
 // such as epoll_pwait2 before glibc 2.35, and programs that run with it do not call them.
@@ -93,4 +94,5 @@ template <typename Calls>
   return calls != nullptr ? *calls : LookUpRealCalls<Calls>();
 }
 
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/client/trace_writer.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 inline void TracePoll(TraceWriter* line, std::span<const pollfd> fds, Nanos timeout_ns, int ready) {
   if (line == nullptr) return;
@@ -34,4 +35,5 @@ inline void TraceMapping(TraceWriter* line, int fd, size_t size, bool failed) {
   line->Int(fd).Field("size", static_cast<int64_t>(size)).Word(failed ? "failed" : "mapped").End();
 }
 
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 enum class Caller : uint8_t { kHarness, kClient };
 
@@ -32,4 +33,5 @@ class AsHarness {
   const Caller before_ = t_client;
 };
 
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim

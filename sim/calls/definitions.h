@@ -14,7 +14,8 @@
 
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 template <typename R, typename... P>
 struct Signature {
@@ -59,7 +60,8 @@ inline constexpr LibcCall signal = sigaction;
 inline constexpr LibcCall unlinkat = unlink;
 }  // namespace counted_as
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim
 
 // NOLINTBEGIN(bugprone-macro-parentheses): names, and lists of them
 #define CMAPSIM_LIST(...) __VA_ARGS__

@@ -11,7 +11,8 @@
 
 #include "sim/calls/caller.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 std::array<SharedMemory, 4> g_memory = {};
@@ -50,4 +51,5 @@ void EndForkedChild() {
   _exit(0);
 }
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

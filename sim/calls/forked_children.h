@@ -9,7 +9,8 @@
 #include <cstddef>
 #include <initializer_list>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 struct SharedMemory {
   void* begin;
@@ -23,4 +24,5 @@ void DetachForkedChildren(std::initializer_list<SharedMemory> memory, int channe
 // Ends the process if it is such a child. Otherwise does nothing.
 void EndForkedChild();
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

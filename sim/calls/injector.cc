@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // Readings of a clock: what host.clock.jump counts.
@@ -149,4 +150,5 @@ const Fault* Injector::Strike(FaultKind kind, int64_t occurrence, Nanos now_ns) 
   return nullptr;
 }
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -26,7 +26,8 @@
 #include "sim/core/random.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 // What faults do to one interposed call.
 struct Struck {
@@ -115,4 +116,5 @@ class Injector {
   std::vector<int64_t> strikes_;    // by fault
 };
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include <memory>
 #include <string>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 class InjectorTest : public testing::Test {
@@ -158,4 +159,5 @@ TEST_F(InjectorTest, AddingFaultsLaterKeepsTheCounts) {
 }
 
 }  // namespace
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 [[nodiscard]] inline bool IsRealtime(clockid_t clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_ALARM ||
@@ -57,4 +58,5 @@ namespace cmapsim::inline calls {
   return {ns / kSecond, ns % kSecond / kMicrosecond};
 }
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/core/random.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 class Turns {
  public:
@@ -50,4 +51,5 @@ class Turns {
   Random random_{0};
 };
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <cstring>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // Whether the path is absolute and needs no resolving: a name follows each slash, and no name
@@ -48,4 +49,5 @@ bool VirtualPath::Append(std::string_view more) {
   return true;
 }
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

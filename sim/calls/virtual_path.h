@@ -12,7 +12,8 @@
 #include <cstddef>
 #include <string_view>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 // An absolute path. It allocates nothing, because it is made while client code runs.
 struct VirtualPath {
@@ -36,4 +37,5 @@ struct VirtualPath {
 // With AT_EMPTY_PATH such a path stands for the descriptor itself.
 [[nodiscard]] bool IsEmptyPath(const char* path);
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

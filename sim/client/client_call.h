@@ -9,7 +9,8 @@
 
 #include "sim/client/client_task.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 // The result of Call if the library lacks the function.
 inline constexpr int64_t kNotOffered = -1;
@@ -49,4 +50,5 @@ int64_t Call(ClientEnvironment& world, Fn fn, Args... args) {
   return result == kCallNotOffered ? kNotOffered : result;
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/client/client_call.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 // The running task. Notify functions have no other way to find it, because user_data is under test.
@@ -455,4 +456,5 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   world_.EnterClient();
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

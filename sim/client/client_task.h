@@ -26,7 +26,8 @@
 
 struct pollfd;
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 // What a client task needs from the world around the library.
 class ClientEnvironment {
@@ -145,4 +146,5 @@ class ClientTask {
   std::string scratch_;
 };
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 constexpr char kLibrary[] = "../system/lib/x86_64-linux-gnu/libcmap.so.4";
@@ -386,4 +387,5 @@ TEST(ClientTaskTest, ProcessIdsAndAddressesInKeysAreReplaced) {
 }
 
 }  // namespace
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/client/outputs.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 // One row for each type of number with shortcuts: its names in ValueType, in functions and in C.
@@ -208,4 +209,5 @@ void ClientTask::Get(const Step& step) {
             {{"value", value.Touched()}, {"value_len", len.Touched()}, {"type", type.Touched()}});
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

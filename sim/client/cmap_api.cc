@@ -2,7 +2,8 @@
 
 #include <dlfcn.h>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 std::vector<std::string> ResolveCmapApi(void* dl_handle, CmapApi& api) {
   std::vector<std::string> missing;
@@ -23,4 +24,5 @@ std::vector<std::string> NotOffered(const CmapApi& api) {
   return names;
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 // Every function that a plan's step can call. `true`: no conformance case can run without it.
 // clang-format off
@@ -74,4 +75,5 @@ inline constexpr int64_t kCallNotOffered = 0x4e6f74;
 // The names of the functions that the library lacks.
 [[nodiscard]] std::vector<std::string> NotOffered(const CmapApi& api);
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

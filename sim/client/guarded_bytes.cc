@@ -6,7 +6,8 @@
 #include <cstdlib>
 #include <cstring>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 constexpr size_t kPage = 4096;
@@ -42,4 +43,5 @@ void GuardedBytes::Map(size_t size) {
   mprotect(begin_ + capacity_, kPage, PROT_NONE);
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

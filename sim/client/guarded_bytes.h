@@ -13,7 +13,8 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 // The value of bytes that nobody has written. A library is unlikely to write it, and memory from
 // the target's own malloc begins with another value (arena.h).
@@ -39,4 +40,5 @@ class GuardedBytes {
   size_t capacity_ = 0;  // in whole pages; the inaccessible page follows
 };
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

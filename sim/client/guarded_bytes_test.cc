@@ -4,7 +4,8 @@
 
 #include <cstring>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 TEST(GuardedBytes, HaveTheRequestedSizeAndAreUntouched) {
@@ -32,4 +33,5 @@ TEST(GuardedBytesDeathTest, AWritePastTheirEndCrashes) {
 }
 
 }  // namespace
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 bool SendAll(int fd, const char* data, size_t size) {
@@ -59,4 +60,5 @@ bool MessageChannel::WaitReadable(int timeout_ms) const {
   return ready != 0;
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

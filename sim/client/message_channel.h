@@ -12,7 +12,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 class MessageChannel {
  public:
@@ -35,4 +36,5 @@ class MessageChannel {
   int fd_;
 };
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

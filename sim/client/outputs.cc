@@ -1,6 +1,7 @@
 #include "sim/client/outputs.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 Outputs::Memory& Outputs::Free() {
   const auto free = std::find_if(memory_.begin(), memory_.end(),
@@ -22,4 +23,5 @@ size_t OutputBytes::TouchedFrom(size_t offset) const {
   return count - static_cast<size_t>(std::count(from, from + count, kUntouched));
 }
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

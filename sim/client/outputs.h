@@ -17,7 +17,8 @@
 
 #include "sim/client/guarded_bytes.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 // The memory of the places, which later calls use again.
 class Outputs {
@@ -87,4 +88,5 @@ class Output {
   char initial_[sizeof(T)];
 };
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 TEST(Outputs, CountTheWrittenBytes) {
@@ -66,4 +67,5 @@ TEST(Outputs, AreAllFreeAfterAReset) {
 }
 
 }  // namespace
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

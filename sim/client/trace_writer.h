@@ -17,7 +17,8 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 class TraceWriter {
  public:
@@ -229,4 +230,5 @@ class TraceWriter {
   std::ptrdiff_t now_size_ = 1;
 };
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

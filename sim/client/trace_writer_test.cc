@@ -5,7 +5,8 @@
 #include <cstdint>
 #include <string>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 namespace {
 
 constexpr size_t kRoom = size_t{3} * 8192;  // the writer keeps two times 8192 bytes free
@@ -72,4 +73,5 @@ TEST_F(TraceWriterTest, AFullTraceStillTakesItsEnding) {
 }
 
 }  // namespace
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -25,7 +25,8 @@
 #include <cstdint>
 #include <string_view>
 
-namespace cmapsim::inline client {
+namespace cmapsim {
+inline namespace client {
 
 // The descriptors that a worker is started with.
 inline constexpr int kWorkerControlFd = 3;
@@ -74,4 +75,5 @@ struct RunRequest {
   uint32_t repeat;
 };
 
-}  // namespace cmapsim::client
+}  // namespace client
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include <tl/expected.hpp>
 #include <utility>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 template <typename T>
 using ErrorOr = tl::expected<T, std::string>;
@@ -29,4 +30,5 @@ using ErrorOr = tl::expected<T, std::string>;
   return Error(what + ": " + std::strerror(errno));
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

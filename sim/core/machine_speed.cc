@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <ctime>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 constexpr int64_t kSteps = 2'000'000;  // each depends on the one before
@@ -36,4 +37,5 @@ int64_t MachineSlowness() {
   return slowness;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -10,10 +10,12 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // 1 on a machine of 2020 or faster, 5 on a machine that computes five times more slowly; at most
 // 1000.
 [[nodiscard]] int64_t MachineSlowness();
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 class Random {
  public:
@@ -40,4 +41,5 @@ class Random {
   uint64_t state_;
 };
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

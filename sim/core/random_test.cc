@@ -4,7 +4,8 @@
 
 #include <array>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 // These are SplitMix64's published numbers. Other numbers would change the meaning of existing
@@ -35,4 +36,5 @@ TEST(Random, SplittingAdvancesByOneDraw) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // Asks the C library: a process of a world gets the world's time.
 [[nodiscard]] inline Nanos RealNow(clockid_t clock = CLOCK_MONOTONIC) {
@@ -26,4 +27,5 @@ namespace cmapsim::inline core {
   return processor;
 }
 
-}  // namespace cmapsim::inline core
+}  // namespace core
+}  // namespace cmapsim

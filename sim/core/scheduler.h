@@ -19,7 +19,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 class Scheduler {
  public:
@@ -82,4 +83,5 @@ class Scheduler {
   uint64_t last_sequence_ = 0;
 };
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -22,7 +22,8 @@ void* operator new(size_t size) {
 void operator delete(void* memory) noexcept { std::free(memory); }
 void operator delete(void* memory, size_t /*size*/) noexcept { std::free(memory); }
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 TEST(Scheduler, EntriesOfOneInstantAreDueInTheOrderOfScheduling) {
@@ -87,4 +88,5 @@ RC_GTEST_PROP(Scheduler, PopsInTheOrderOfInstantThenSequence, ()) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 std::array<uint8_t, 32> Sha256(std::string_view bytes) {
   std::array<uint8_t, 32> digest;
@@ -27,4 +28,5 @@ std::string Sha256Hex(std::string_view bytes) {
   return text;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -8,11 +8,13 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 [[nodiscard]] std::array<uint8_t, 32> Sha256(std::string_view bytes);
 
 // 64 lower-case hexadecimal digits.
 [[nodiscard]] std::string Sha256Hex(std::string_view bytes);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

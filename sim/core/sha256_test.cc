@@ -4,7 +4,8 @@
 
 #include <thread>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 // FIPS 180-2, appendix B.
@@ -22,4 +23,5 @@ TEST(Sha256, IsTheSameInEveryThread) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // Returns a word that a POSIX shell reads as exactly `text`.
 [[nodiscard]] inline std::string ShellWord(std::string_view text) {
@@ -26,4 +27,5 @@ namespace cmapsim::inline core {
   return word + "'";
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include <cstdio>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 std::string ReadByShell(const std::string& word) {
@@ -31,4 +32,5 @@ TEST(ShellWord, LeavesPlainWordsReadable) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <array>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 constexpr std::string_view kHexDigits = "0123456789abcdef";
@@ -82,4 +83,5 @@ std::optional<std::string> Unescape(std::string_view text) {
   return bytes;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

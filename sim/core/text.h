@@ -15,7 +15,8 @@
 #include <string_view>
 #include <system_error>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // The whole of `text` as a number. Returns nothing if it is not a number or does not fit.
 template <typename T>
@@ -53,4 +54,5 @@ void AppendEscaped(std::string_view bytes, std::string& out);
   return taken;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 TEST(Text, NumbersAreReadWholeOrNotAtAll) {
@@ -56,4 +57,5 @@ RC_GTEST_PROP(Text, ParseNumberUndoesAppendNumber, (int64_t number)) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 struct Unit {
@@ -119,4 +120,5 @@ std::string FormatDuration(Nanos duration_ns) {
   return text;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

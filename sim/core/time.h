@@ -12,7 +12,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 using Nanos = int64_t;
 
@@ -29,4 +30,5 @@ inline constexpr Nanos kDay = 24 * kHour;
 // The shortest exact text that ParseDuration reads back. Requires duration_ns >= 0.
 [[nodiscard]] std::string FormatDuration(Nanos duration_ns);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

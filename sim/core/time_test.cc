@@ -3,7 +3,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 TEST(Duration, IsAWholeNumberAndAUnit) {
@@ -57,4 +58,5 @@ RC_GTEST_PROP(Duration, IsReadBackAsItWasWritten, ()) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/core/value.h"
 #include "sim/core/words.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 constexpr std::string_view kBlanks = " \t\r";
@@ -270,4 +271,5 @@ std::string_view HiddenCharacter(std::string_view text) {
   return {};
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // yes, true and on, or no, false and off, in any case.
 [[nodiscard]] std::optional<bool> ParseTruth(std::string_view text);
@@ -32,4 +33,5 @@ struct Mistyped {
 // takes it for a letter. Web pages and chats put such characters into text. Empty: it is none.
 [[nodiscard]] std::string_view HiddenCharacter(std::string_view text);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

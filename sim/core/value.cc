@@ -6,7 +6,8 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 struct TypeRow {
@@ -260,4 +261,5 @@ void AppendTraceValue(ValueType type, std::string_view bytes, std::string& out) 
   AppendFingerprint(type, bytes, out);
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // The numbers of cmap_value_types_t (corosync/cmap.h). A Value may hold any other byte too, since a
 // client may send it.
@@ -76,4 +77,5 @@ struct Value {
 inline constexpr size_t kLongValue = 96;
 void AppendTraceValue(ValueType type, std::string_view bytes, std::string& out);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/plan/plan_generators.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 std::string TraceText(const Value& value) {
@@ -171,4 +172,5 @@ RC_GTEST_PROP(TraceValue, IsNeverLong, ()) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 constexpr size_t kLongestQuoted = 60;
@@ -116,4 +117,5 @@ std::string Quoted(std::string_view text) {
   return quoted + '"';
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

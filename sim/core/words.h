@@ -9,7 +9,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // The known word that the user most likely meant, or nothing if no word is similar.
 [[nodiscard]] std::optional<std::string_view> NearestWord(std::string_view word,
@@ -25,4 +26,5 @@ namespace cmapsim::inline core {
 // become \xNN.
 [[nodiscard]] std::string Quoted(std::string_view text);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

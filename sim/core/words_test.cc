@@ -5,7 +5,8 @@
 #include <array>
 #include <vector>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 constexpr std::array<std::string_view, 4> kKnown = {"set", "sleep", "track_add", "dispatch"};
@@ -50,4 +51,5 @@ TEST(Words, QuotedTextFitsOnOneLine) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

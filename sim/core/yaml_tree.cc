@@ -13,7 +13,8 @@
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 // Enough for the longest plan, and far fewer than would fill the memory.
@@ -301,4 +302,5 @@ std::string AtPlace(std::string_view file_name, int line, int column, std::strin
   return text;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 struct YamlNode {
   enum class Kind { kNull, kScalar, kList, kMap };
@@ -41,4 +42,5 @@ struct YamlNode {
 [[nodiscard]] std::string AtPlace(std::string_view file_name, int line, int column,
                                   std::string_view message);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 std::string ErrorOf(std::string_view text) {
@@ -99,4 +100,5 @@ TEST(YamlTree, RefusesAnEscapeThatWouldBeTwoBytes) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

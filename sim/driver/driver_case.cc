@@ -5,7 +5,8 @@
 #include "sim/calls/caller.h"
 #include "sim/driver/remote_api.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 
 DriverCase::DriverCase(const Plan& plan, const std::vector<std::string>& lacks, bool talks)
     : api_(RemoteApi(*this, lacks)),
@@ -52,4 +53,5 @@ void DriverCase::Refuse(const std::string& why) {
   GuestCase::End("crash driver");
 }
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/plan/plan.h"
 #include "sim/process/guest/guest_case.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 
 class DriverCase : public Exchange {
  public:
@@ -45,4 +46,5 @@ class DriverCase : public Exchange {
   bool in_call_ = false;  // between "enter" and "leave"
 };
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

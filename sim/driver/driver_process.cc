@@ -41,7 +41,8 @@
 #include "sim/process/world_program.h"
 #include "sim/world/guest/guest_world.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 namespace {
 
 [[noreturn]] void RefuseDriver(const std::string& why) {
@@ -233,7 +234,8 @@ __attribute__((constructor)) void Attach() {
 }
 
 }  // namespace
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim
 
 extern "C" {
 

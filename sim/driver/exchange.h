@@ -10,7 +10,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 
 class Exchange {
  public:
@@ -25,4 +26,5 @@ class Exchange {
   [[noreturn]] virtual void Refuse(const std::string& why) = 0;
 };
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include "sim/client/cmap_api.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 namespace {
 
 bool IsFunction(std::string_view name) {
@@ -56,4 +57,5 @@ tl::expected<Hello, std::string> ReadHello(std::string_view line) {
   return hello;
 }
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 
 inline constexpr int kProtocol = 1;
 
@@ -24,4 +25,5 @@ struct Hello {
 // The error says what the line has and what was expected.
 [[nodiscard]] tl::expected<Hello, std::string> ReadHello(std::string_view line);
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/calls/caller.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 namespace {
 
 // Keeps the order of the manual page's arguments, so that people can read the lines.
@@ -426,4 +427,5 @@ bool BytesOfText(std::string_view text, std::string& bytes) {
   return true;
 }
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/client/cmap_api.h"
 #include "sim/driver/exchange.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 
 // `lacks` names functions that the driver does not offer. They are null in the result.
 [[nodiscard]] CmapApi RemoteApi(Exchange& exchange, const std::vector<std::string>& lacks);
@@ -24,4 +25,5 @@ namespace cmapsim::inline driver {
 [[nodiscard]] std::string TextOfBytes(std::string_view bytes);
 [[nodiscard]] bool BytesOfText(std::string_view text, std::string& bytes);
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/calls/counted/real_calls.h"
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 namespace {
 
 // Enough for callbacks within callbacks. Unused pages cost nothing.
@@ -36,4 +37,5 @@ void TwoStacks::Begin(unsigned high, unsigned low) {
   std::abort();  // not reached: a case ends with its process
 }
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

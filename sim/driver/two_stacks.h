@@ -11,7 +11,8 @@
 
 #include <functional>
 
-namespace cmapsim::inline driver {
+namespace cmapsim {
+inline namespace driver {
 
 class TwoStacks {
  public:
@@ -30,4 +31,5 @@ class TwoStacks {
   ucontext_t plan_ = {};
 };
 
-}  // namespace cmapsim::driver
+}  // namespace driver
+}  // namespace cmapsim

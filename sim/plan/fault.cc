@@ -3,7 +3,8 @@
 #include <deque>
 #include <vector>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr FaultRow kRows[] = {
@@ -108,4 +109,5 @@ const FaultRow* FindFaultRow(std::string_view name) {
   return ParseFaultName(name, fault) ? &RowOf(fault.kind) : nullptr;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

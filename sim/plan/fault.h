@@ -30,7 +30,8 @@
 #include "sim/core/time.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 enum class FaultKind : uint8_t {
 #define CMAPSIM_FAULT(enumerator, ...) enumerator,
@@ -157,4 +158,5 @@ struct Fault {
 // The row of a name such as "host.*.errno" or "host.poll.errno"; null if there is none.
 [[nodiscard]] const FaultRow* FindFaultRow(std::string_view name);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

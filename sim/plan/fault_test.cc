@@ -5,7 +5,8 @@
 #include <algorithm>
 #include <set>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 TEST(Fault, EveryNameIsParsedToItsFault) {
@@ -73,4 +74,5 @@ TEST(Fault, StrikesAtTheNthOrFromTheNthOn) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

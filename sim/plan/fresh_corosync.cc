@@ -4,7 +4,8 @@
 #include <optional>
 #include <utility>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 enum class RowKind { kFirstKey, kReadOnlyPrefix, kReadOnlyKey };
@@ -54,4 +55,5 @@ std::vector<std::string> FreshReadOnlyKeys(CorosyncRelease release) {
   return keys;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

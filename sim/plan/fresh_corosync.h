@@ -13,7 +13,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 // Strings have no NUL at their end, as in plans. The two functions below say which keys are
 // read-only.
@@ -23,4 +24,5 @@ namespace cmapsim::inline plan {
 [[nodiscard]] std::vector<std::string> FreshReadOnlyPrefixes();
 [[nodiscard]] std::vector<std::string> FreshReadOnlyKeys(CorosyncRelease release);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr std::string_view kNames[] = {
@@ -166,4 +167,5 @@ std::optional<int> ParseSignal(std::string_view name) {
 
 std::span<const std::string_view> SignalNames() { return kSignals; }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 enum class LibcCall : uint8_t {
 #define CMAPSIM_CALL(name, effects, errnos) name,
@@ -55,4 +56,5 @@ enum CallEffects : uint8_t {
 [[nodiscard]] std::optional<int> ParseSignal(std::string_view name);
 [[nodiscard]] std::span<const std::string_view> SignalNames();
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include <set>
 #include <sstream>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 bool Has(std::span<const int> errnos, int error) {
@@ -85,4 +86,5 @@ TEST(HostCalls, SignalsHaveTheNamesOfTheCLibrary) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr auto kOpNames = [] {
@@ -38,4 +39,5 @@ Op TypedOp(Page page, ValueType type) {
   return static_cast<Op>(at - kOperations.begin());
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

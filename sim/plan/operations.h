@@ -16,7 +16,8 @@
 
 #include "sim/core/value.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 enum class Op : uint8_t {
 #define CMAPSIM_OPERATION(enumerator, ...) enumerator,
@@ -154,4 +155,5 @@ inline constexpr auto kOperations = [] {
          EffectOf(op) == OpEffect::kOfCluster;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

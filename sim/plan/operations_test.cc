@@ -5,7 +5,8 @@
 #include <set>
 #include <string_view>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 // If you add an operation, decide here whether it asks the service.
@@ -46,4 +47,5 @@ TEST(OperationRow, OfATypedFunctionAgreesWithTheRowOfItsPage) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

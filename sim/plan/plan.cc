@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 // These tables are in the order of their enumerators or numbers.
@@ -91,4 +92,5 @@ std::vector<const Step*> StepsById(const Plan& plan) {
   return steps;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -50,7 +50,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 enum class Transport : uint8_t { kShm = 0, kSocket = 1 };
 [[nodiscard]] std::string_view TransportName(Transport transport);
@@ -245,4 +246,5 @@ void NumberSteps(Plan& plan);
 // Valid until the plan changes.
 [[nodiscard]] std::vector<const Step*> StepsById(const Plan& plan);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 // bit says whether a member differs from its default, and only those are written. So most steps
 // take a few bytes. Integers are native, and counts and lengths are uint32.
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr uint32_t kMagic = 0x35504d43;  // "CMP5"
@@ -229,4 +230,5 @@ std::optional<Plan> DecodePlan(std::string_view bytes) {
   return plan;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -12,10 +12,12 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 void EncodePlan(const Plan& plan, std::string& out);  // appended
 // Nothing if EncodePlan did not write these bytes.
 [[nodiscard]] std::optional<Plan> DecodePlan(std::string_view bytes);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/plan/plan_generators.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 std::string Encoded(const Plan& plan) {
@@ -111,4 +112,5 @@ TEST(PlanCodec, RefusesReactionsThatNestTooDeep) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

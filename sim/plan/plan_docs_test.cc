@@ -9,7 +9,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 std::string ReadDocument(const std::string& name) {
@@ -100,4 +101,5 @@ TEST(TraceDocs, NameEveryEnding) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

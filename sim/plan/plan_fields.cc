@@ -1,6 +1,7 @@
 #include "sim/plan/plan_fields.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr std::string_view kNames[] = {
@@ -43,4 +44,5 @@ StepFields FieldsOf(Op op, Actor by) {
   return fields;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

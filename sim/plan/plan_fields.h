@@ -13,7 +13,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 enum class StepField : uint8_t {
 #define CMAPSIM_FIELD(enumerator, ...) enumerator,
@@ -34,4 +35,5 @@ struct StepFields {
 };
 [[nodiscard]] StepFields FieldsOf(Op op, Actor by);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

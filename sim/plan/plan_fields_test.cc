@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 TEST(PlanFields, AnOperationTakesTheFieldsThatItNeeds) {
@@ -49,4 +50,5 @@ TEST(PlanFields, APeerHasNoHandles) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

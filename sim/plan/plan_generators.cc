@@ -3,7 +3,8 @@
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 using rc::Gen;
@@ -230,4 +231,5 @@ std::ostream& operator<<(std::ostream& out, const Value& value) {
   return out << FormatValue(value);
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 // Any bytes but zero. Bytes with a meaning in YAML or in plans are more likely.
 [[nodiscard]] rc::Gen<std::string> GenKey();
@@ -35,4 +36,5 @@ namespace cmapsim::inline plan {
 std::ostream& operator<<(std::ostream& out, const Plan& plan);
 std::ostream& operator<<(std::ostream& out, const Value& value);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <corosync/cmap.h>
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 TEST(PlanNumbers, AreCorosyncs) {
@@ -93,4 +94,5 @@ TEST(Plan, DiffersWhereAnyPartDoes) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

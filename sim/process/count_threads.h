@@ -5,7 +5,8 @@
 
 #include <dirent.h>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // Returns 1 if /proc cannot be read.
 [[nodiscard]] inline int CountThreads() {
@@ -17,4 +18,5 @@ namespace cmapsim::inline process {
   return count;
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

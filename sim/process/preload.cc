@@ -5,7 +5,8 @@
 #include "sim/process/program_end.h"
 #include "sim/process/world_program.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 int (*g_main)(int, char**, char**) = nullptr;
@@ -18,7 +19,8 @@ int CountedMain(int argc, char** argv, char** environment) {
 }
 
 }  // namespace
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim
 
 extern "C" int __libc_start_main(int (*main)(int, char**, char**), int argc, char** argv,
                                  void (*init)(), void (*fini)(), void (*rtld_fini)(),

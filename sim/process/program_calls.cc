@@ -28,7 +28,8 @@
 #include "sim/trace/trace.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 thread_local bool t_in_library = false;
@@ -206,7 +207,8 @@ void RememberFunction(const char* name, void* function) {
   Remembered().try_emplace(name, function);
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's names follow
 

@@ -1,9 +1,11 @@
 // Functions of libcmap that were found after the program's start.
 #pragma once
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // From now on this library's own function `name` calls `function`.
 void RememberFunction(const char* name, void* function);
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include "sim/calls/c_library.h"
 #include "sim/calls/caller.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 EndFunction g_end = nullptr;
@@ -52,7 +53,8 @@ void (*EndLast(void (*finaliser)()))() {
   return &Finalise;
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -18,7 +18,8 @@
 // until the very end.
 #pragma once
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 using EndFunction = void (*)(int status);
 
@@ -29,4 +30,5 @@ void AtTrueEnd(EndFunction end);
 // Takes the finaliser that the C library would run last, or null. Returns the one to run instead.
 [[nodiscard]] void (*EndLast(void (*finaliser)()))();
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include "sim/world/record.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 void Note(std::string_view text) { TheWorld().of_program.Note(text); }
@@ -165,4 +166,5 @@ void CountCalls() {
   SetClient(Caller::kClient);
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

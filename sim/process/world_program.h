@@ -4,11 +4,13 @@
 //   if (IsCountedInWorld()) CountCalls();   // before its main
 #pragma once
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 [[nodiscard]] bool IsCountedInWorld();
 
 // From now on this thread runs the program.
 void CountCalls();
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include <charconv>
 #include <vector>
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 // Without mon and wd, which take no clients.
@@ -94,4 +95,5 @@ pid_t ServerOfLibqbFile(std::string_view path) {
   return 0;
 }
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

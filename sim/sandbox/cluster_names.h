@@ -17,7 +17,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 
 // corosync's services to which clients connect.
 [[nodiscard]] std::span<const std::string_view> CorosyncServices();
@@ -38,4 +39,5 @@ namespace cmapsim::inline sandbox {
 // "/dev/shm/qb-corosync-7-blackbox-data".
 [[nodiscard]] pid_t ServerOfLibqbFile(std::string_view path);
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

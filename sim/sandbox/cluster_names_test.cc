@@ -4,7 +4,8 @@
 
 #include <string>
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 std::string Padded(std::string name) {
@@ -65,4 +66,5 @@ TEST(ClusterNamesTest, TheServerOfAFile) {
 }
 
 }  // namespace
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

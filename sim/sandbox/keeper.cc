@@ -14,7 +14,8 @@
 #include "sim/core/process/process.h"
 #include "sim/sandbox/processes.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 // Keeper and caller say, in this order:
@@ -146,4 +147,5 @@ int AwaitSandbox(const Sandbox& sandbox) {
   return status.empty() ? of_keeper : std::atoi(status.c_str());  // empty: somebody killed it
 }
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

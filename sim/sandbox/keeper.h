@@ -17,7 +17,8 @@
 #include "sim/core/error_or.h"
 #include "sim/sandbox/namespaces.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 
 struct Sandbox {
   NamespaceKind namespaces = NamespaceKind::kNone;
@@ -35,4 +36,5 @@ struct Sandbox {
 // Waits until all processes are gone. Returns the status of the one inside, as from wait.
 int AwaitSandbox(const Sandbox& sandbox);
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

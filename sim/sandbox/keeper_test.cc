@@ -15,7 +15,8 @@
 #include "sim/core/process/process.h"
 #include "sim/sandbox/sandbox.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 // Changes only the limit of a sandbox's own user namespace.
@@ -66,4 +67,5 @@ TEST(Keeper, EndsOrphansWhenTheTenantOrTheCallerEnds) {
 }
 
 }  // namespace
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

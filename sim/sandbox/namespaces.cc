@@ -22,7 +22,8 @@
 #include "sim/core/process/proc.h"
 #include "sim/sandbox/cluster_names.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 constexpr char kShm[] = "/dev/shm";
@@ -218,4 +219,5 @@ ErrorOr<void> SetUpNamespaces(Tenant tenant, NamespaceKind kind) {
   return {};
 }
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 
 // Whom a sandbox is for. All files that are not named here are the machine's.
 enum class Tenant {
@@ -44,4 +45,5 @@ enum class NamespaceKind {
 // Call this in the new process, when its users are mapped.
 [[nodiscard]] ErrorOr<void> SetUpNamespaces(Tenant tenant, NamespaceKind kind);
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/core/process/files.h"
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 constexpr uint64_t kPage = 4096;
@@ -202,4 +203,5 @@ pid_t NumberOfPidfd(int pidfd, pid_t otherwise) {
   return number.empty() ? otherwise : static_cast<pid_t>(number[0]);
 }
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 
 // The name of a process's folder in /proc; 0: there is none. If /proc belongs to an outer
 // namespace, only the first thread of a process is found.
@@ -61,4 +62,5 @@ void EndOwnChildren();
 // if /proc belongs to an outer namespace. Returns `otherwise` if /proc does not tell.
 [[nodiscard]] pid_t NumberOfPidfd(int pidfd, pid_t otherwise);
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

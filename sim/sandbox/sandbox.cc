@@ -15,7 +15,8 @@
 #include "sim/core/process/process.h"
 #include "sim/sandbox/keeper.h"
 
-namespace cmapsim::inline sandbox {
+namespace cmapsim {
+inline namespace sandbox {
 namespace {
 
 // Says what an administrator has to change, as far as this process can tell.
@@ -98,4 +99,5 @@ ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body) {
                std::to_string(status));
 }
 
-}  // namespace cmapsim::sandbox
+}  // namespace sandbox
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "sim/world/guest/guest_world.h"
 #include "sim/world/record.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 namespace {
 
 Body* g_current = nullptr;
@@ -312,4 +313,5 @@ void Body::After(int64_t delay_ns, void (*function)(void* context), void* contex
   pthread_detach(thread);
 }
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "sim/plan/plan.h"
 #include "sim/testing/reports.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 
 // What cmapsim_use_plan and cmapsim_load_plan were given.
 struct BodyPlan {
@@ -81,4 +82,5 @@ class Body {
   bool used_ = false;  // the body has called one of these functions
 };
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

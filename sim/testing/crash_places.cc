@@ -5,7 +5,8 @@
 #include <cstdio>
 #include <string_view>
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 namespace {
 
 // Quotes a word for the shell.
@@ -55,4 +56,5 @@ std::vector<std::string> CrashPlaces(const SharedState& shared) {
   return places;
 }
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -11,8 +11,10 @@
 
 #include "sim/client/worker_protocol.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 
 [[nodiscard]] std::vector<std::string> CrashPlaces(const SharedState& shared);
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -22,7 +22,8 @@
 #include "sim/trace/ending.h"
 #include "sim/world/guest/guest_world.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 namespace {
 
 constexpr off_t kMostErrors = off_t{16} << 20;
@@ -174,4 +175,5 @@ BodyEnd RunBody(void (*body)(void* context), void* context) {
   return end;
 }
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "sim/testing/reports.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 
 struct BodyEnd {
   std::string ending;  // as in the last line of the trace
@@ -26,4 +27,5 @@ struct BodyEnd {
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

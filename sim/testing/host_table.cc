@@ -20,7 +20,8 @@
 #include "sim/testing/forked_body.h"
 #include "sim/testing/test_result.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 namespace {
 
 // Never destroyed: destructors of the test program may still use it.
@@ -108,7 +109,8 @@ void LoadPlan(const char* path) {
 }
 
 }  // namespace
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the table's names are C's
 

@@ -11,7 +11,8 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/testing/body.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 namespace {
 
 // glibc keeps the stack pointer at this place, disguised (PTR_MANGLE in its sysdep.h).
@@ -31,7 +32,8 @@ uintptr_t StackOf(const __jmp_buf_tag* buffer) {
 }
 
 }  // namespace
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim
 
 extern "C" {
 

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cstring>
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 
 void Reports::Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message) {
   const size_t size = head_->size.load(std::memory_order_relaxed);
@@ -42,4 +43,5 @@ std::vector<Report> Reports::Read() const {
   return reports;
 }
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/testing/include/cmapsim/test.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
 // The text of a plan stands behind the records.
@@ -81,4 +82,5 @@ class Reports {
   Head* head_;
 };
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

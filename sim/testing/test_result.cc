@@ -7,7 +7,8 @@
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 namespace {
 
 constexpr size_t kLines = 40;
@@ -137,4 +138,5 @@ void TestResult::Fill(BodyEnd end) {
   view_.failures = failures_.data();
 }
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/testing/include/cmapsim/test.h"
 #include "sim/testing/reports.h"
 
-namespace cmapsim::inline testing {
+namespace cmapsim {
+inline namespace testing {
 
 class TestResult {
  public:
@@ -39,4 +40,5 @@ class TestResult {
 // The last lines of a trace, without those of interposed calls.
 [[nodiscard]] std::string EndOfTrace(std::string_view trace);
 
-}  // namespace cmapsim::testing
+}  // namespace testing
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include "sim/core/text.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 namespace {
 
 // In the order of EndingKind.
@@ -52,4 +53,5 @@ std::string EndingLine(Nanos at_ns, std::string_view words) {
   return std::to_string(at_ns).append(" = ").append(words).append("\n");
 }
 
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 
 enum class EndingKind : uint8_t {
   kFinished,  // every step was carried out
@@ -49,4 +50,5 @@ struct TraceEnding {
 [[nodiscard]] std::string_view WithoutEnding(std::string_view trace);
 [[nodiscard]] std::string EndingLine(Nanos at_ns, std::string_view words);
 
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

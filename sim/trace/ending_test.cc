@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 namespace {
 
 TEST(Ending, IsFoundByItsName) {
@@ -57,4 +58,5 @@ TEST(Ending, IsReplaced) {
 }
 
 }  // namespace
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

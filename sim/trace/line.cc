@@ -4,7 +4,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 namespace {
 
 // The lines of the summary and the ending.
@@ -80,4 +81,5 @@ std::string_view SummaryIn(std::string_view trace, std::string_view name) {
   return {};
 }
 
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

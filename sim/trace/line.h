@@ -13,7 +13,8 @@
 #include <optional>
 #include <string_view>
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 
 struct TraceField {
   std::string_view name;  // empty if the word has no "="
@@ -47,4 +48,5 @@ std::string_view TakeWord(std::string_view& rest);
 // run at the host level. Empty if the trace has no such line.
 [[nodiscard]] std::string_view SummaryIn(std::string_view trace, std::string_view name);
 
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

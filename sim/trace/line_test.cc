@@ -5,7 +5,8 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 namespace {
 
 constexpr std::string_view kTrace =
@@ -86,4 +87,5 @@ TEST(Summary, StandsBeforeTheEnding) {
 }
 
 }  // namespace
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

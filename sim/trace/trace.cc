@@ -5,7 +5,8 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 namespace {
 
 struct CsErrorRow {
@@ -182,4 +183,5 @@ std::optional<int> ParseCsError(std::string_view name) {
   return std::nullopt;
 }
 
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

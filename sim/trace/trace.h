@@ -48,7 +48,8 @@
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 
 enum class TraceLevel : uint8_t { kApi, kHost };
 
@@ -95,4 +96,5 @@ void AppendTraceKey(std::string_view key, std::string& out);
 [[nodiscard]] std::string CsErrorName(int64_t error);
 [[nodiscard]] std::optional<int> ParseCsError(std::string_view name);
 
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

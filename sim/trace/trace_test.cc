@@ -6,7 +6,8 @@
 
 #include "sim/plan/plan_generators.h"
 
-namespace cmapsim::inline trace {
+namespace cmapsim {
+inline namespace trace {
 namespace {
 
 constexpr std::string_view kTrace =
@@ -172,4 +173,5 @@ TEST(CsErrors, AreFoundByTheirNames) {
 }
 
 }  // namespace
-}  // namespace cmapsim::trace
+}  // namespace trace
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/work.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // A program never finds a machine that has just started.
@@ -308,4 +309,5 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   return copy;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

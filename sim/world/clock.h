@@ -11,7 +11,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // What the program's clock shows.
 [[nodiscard]] timespec ReadClock(int clock);
@@ -57,4 +58,5 @@ void AddOverruns(siginfo_t& information);
 // at `copy` that calls ours, and returns its address, or 0 if there is none.
 [[nodiscard]] uint64_t CopyVdso(const char* vdso, uint64_t copy);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

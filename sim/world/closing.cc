@@ -4,7 +4,8 @@
 
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // The service may need some time to tell its keys.
@@ -67,4 +68,5 @@ int NextToClose() {
   return static_cast<int>(next - world.threads.data());
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

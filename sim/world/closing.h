@@ -7,7 +7,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // `thread` has noticed it. Ends the world at once if that has begun before.
 void BeginClosing(WorldEnd end, int thread);
@@ -16,4 +17,5 @@ void BeginClosing(WorldEnd end, int thread);
 // The next thread that has something to do. Its wait ends as by a signal.
 [[nodiscard]] int NextToClose();
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

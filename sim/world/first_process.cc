@@ -31,7 +31,8 @@
 #include "sim/world/service/service_trace.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // As its first word, it makes this program the service.
@@ -166,7 +167,8 @@ int Cluster(std::span<char*> words) {
 }
 
 }  // namespace
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim
 
 int main(int argc, char** argv) {
   if (argc > 1 && argv[0] == std::string_view(cmapsim::kClusterLeader)) {

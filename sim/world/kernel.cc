@@ -64,7 +64,8 @@ namespace std {
 void __throw_out_of_range_fmt(const char* /*format*/, ...) { __builtin_trap(); }
 }  // namespace std
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 long FileOf(std::string_view bytes) {
   const long fd = Kernel(SYS_memfd_create, "cmapsim", 0);
@@ -74,4 +75,5 @@ long FileOf(std::string_view bytes) {
   return fd;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

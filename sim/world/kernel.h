@@ -10,7 +10,8 @@
 #include <string_view>
 #include <type_traits>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 inline constexpr uint64_t kPage = 4096;
 
@@ -90,4 +91,5 @@ using Path = Text<4096>;
 // A file without a name, with these bytes. Returns its descriptor, or -errno.
 [[nodiscard]] long FileOf(std::string_view bytes);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size) {
   const auto* const at = static_cast<const unsigned char*>(bytes);
@@ -68,4 +69,5 @@ void Record(long call, const std::array<uint64_t, 6>& arguments, long result) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

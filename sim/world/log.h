@@ -6,7 +6,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Records a call of this thread. `arguments` as the program gave them.
 void Record(long call, const std::array<uint64_t, 6>& arguments, long result);
@@ -14,4 +15,5 @@ void Record(long call, const std::array<uint64_t, 6>& arguments, long result);
 // FNV-1a, which goes on from `hash`.
 [[nodiscard]] uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

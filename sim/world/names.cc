@@ -14,7 +14,8 @@
 #include "sim/world/program.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr std::string_view kProc = "/proc/";
@@ -305,4 +306,5 @@ int NumberOf(int pid) {
   return 0;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/world/kernel.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // The name of the file as the kernel has it. `room` may hold it.
 [[nodiscard]] const char* FileName(const char* name, Path& room);
@@ -42,4 +43,5 @@ void NameProcess(int pid, int number);
 [[nodiscard]] int PidOf(int number);
 [[nodiscard]] int NumberOf(int pid);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

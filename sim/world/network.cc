@@ -18,7 +18,8 @@
 #include "sim/world/shortage.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr size_t kNamePlace = offsetof(sockaddr_un, sun_path) + 1;
@@ -568,4 +569,5 @@ void NoticeRoomForDatagrams(int node) {
   BringDatagrams();
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

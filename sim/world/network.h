@@ -21,7 +21,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 inline constexpr Ip kAnyIpv6 = {};
 inline constexpr Ip kLoopbackIpv6 = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
@@ -106,4 +107,5 @@ void BringDatagrams();
 // Somebody has read from a socket of this node.
 void NoticeRoomForDatagrams(int node);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/shortage.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kProgram = 0x555555554000;
@@ -270,4 +271,5 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   return {entry, reinterpret_cast<uint64_t>(begin)};
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

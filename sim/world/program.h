@@ -5,7 +5,8 @@
 
 #include "sim/world/kernel.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 struct ProgramStart {
   const char* file;  // as the kernel has it
@@ -29,4 +30,5 @@ struct LoadedProgram {
 // False: this process runs a program in which cmapsim has no code (snapshot/gate.h).
 [[nodiscard]] bool StopsAtMain();
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

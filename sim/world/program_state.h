@@ -13,7 +13,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // What a thread has done without waiting (work.h).
 struct Work {
@@ -149,4 +150,5 @@ struct ProgramState {
   }
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

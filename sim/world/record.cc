@@ -11,7 +11,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan_codec.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr char kTooLarge[] = "the plan is too large for a world";
@@ -188,4 +189,5 @@ ErrorOr<std::string> EndingOf(const World& world, int status, bool stalls,
   return "exit " + std::to_string(WEXITSTATUS(status));
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

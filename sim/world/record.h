@@ -14,7 +14,8 @@
 #include "sim/plan/plan.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 [[nodiscard]] ErrorOr<void> PutPlan(const Plan& plan, World& world);
 // What each process of the program reads of a plan: its seed, faults and schedule.
@@ -37,4 +38,5 @@ void PutKeys(std::optional<std::vector<FirstKey>> keys, World& world);
 [[nodiscard]] ErrorOr<std::string> EndingOf(const World& world, int status, bool stalls,
                                             std::string (*name)(int call) = nullptr);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kMebi = uint64_t{1} << 20;
@@ -127,4 +128,5 @@ void GiveUpIfShortOfProcesses() {
 
 void GiveUpIfShmIsFull() { GiveUpIfShmLacks(kMebi); }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

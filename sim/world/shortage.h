@@ -9,7 +9,8 @@
 
 #include "sim/world/calls/calls.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Before the first program runs.
 void RememberMachineLimits();
@@ -23,4 +24,5 @@ void GiveUpIfShortOfProcesses();
 // A process has got SIGBUS.
 void GiveUpIfShmIsFull();
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

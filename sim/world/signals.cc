@@ -21,7 +21,8 @@
 #include "sim/world/snapshot/snapshot.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kHasRestorer = 0x04000000;
@@ -365,4 +366,5 @@ long SendSignal(int pid, int signal) {
   return 0;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 struct Call;
 
@@ -66,4 +67,5 @@ void CatchFaults();
 // The restorer of all handlers: the return from a signal must be an instruction of the starter.
 extern "C" void CmapsimReturnFromSignal();
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

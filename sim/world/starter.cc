@@ -138,7 +138,8 @@ CmapsimEnter:
   jmp *%rax
 )");
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
@@ -285,4 +286,5 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
 }
 
 }  // namespace
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/world/snapshot/pages.h"
 #include "sim/world/snapshot/snapshot.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 std::array<OwnThread, kMostThreads> own_threads;
@@ -485,4 +486,5 @@ void EndWorld(WorldEnd end, int detail) {
   for (;;) Kernel(SYS_pause);
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

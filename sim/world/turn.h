@@ -14,7 +14,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // What the starter knows of a thread of its own process. The register GS leads to it.
 struct OwnThread {
@@ -89,4 +90,5 @@ void AwaitStopOf(int pid);
 // Ends it without a result. The command tells the user the reason, and ends with 2.
 [[noreturn]] void GiveUp(std::string_view reason);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/world/closing.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kEvenCalls = 50'000;
@@ -108,4 +109,5 @@ void EndTurn(uint64_t request) {
   if (work.owed >= kMostOwed || due <= world.now + work.owed) Pass(std::exchange(work.owed, 0));
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // After each system call. `in_turn`: the turn must not end now.
 void CountSystemCall(bool in_turn);
@@ -26,4 +27,5 @@ void PayReading();
 // Carries out kEndTurn and kSpins.
 void EndTurn(uint64_t request);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

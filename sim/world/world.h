@@ -29,7 +29,8 @@
 #include "sim/world/program_state.h"
 #include "sim/world/snapshot/state.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Descriptors that each process of the world has, and that programs neither see nor close.
 inline constexpr int kMemoryFd = 199;   // of the World
@@ -428,4 +429,5 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
   return TheWorld().threads[static_cast<size_t>(TheWorld().turn)];
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

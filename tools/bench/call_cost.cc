@@ -26,7 +26,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Fewer calls than a livelock needs, and few enough for the trace's memory. The fastest round
@@ -152,4 +153,5 @@ void PrintCallCosts() {
   }
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -6,8 +6,10 @@
 //   interposed poll, timeout 0: 23 ns, the C library's own 1276 ns: -1253 ns, ...
 #pragma once
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 void PrintCallCosts();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

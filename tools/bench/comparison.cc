@@ -9,7 +9,8 @@
 #include <cstdlib>
 #include <utility>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr int kPairs = 5;
@@ -111,4 +112,5 @@ void ComparisonReporter::ReportRuns(const std::vector<Run>& runs) {
   if (!others.empty()) ConsoleReporter::ReportRuns(others);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // The result of one measurement, which takes at least some tenths of a second: a number per second.
 // The error says what is missing.
@@ -56,4 +57,5 @@ class ComparisonReporter : public benchmark::ConsoleReporter {
   void ReportRuns(const std::vector<Run>& runs) override;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The calls that kGet makes, with this fault at the first call that it can strike.
@@ -93,4 +94,5 @@ void CompareFaults() {
       {.figure = "waits of an hour", .instead = "with faketime", .asked = 1000, .open = AnHour});
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,7 +1,8 @@
 // The figures of //tools:bench, by what they are about.
 #pragma once
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Registered, and measured with the others. ------------------------------------------------------
 
@@ -25,4 +26,5 @@ void PrintCaseCosts();
 // The memory of a worker, and of one more simulated connection.
 void PrintMemory();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 Sides ARun() {
@@ -131,4 +132,5 @@ void ComparePrograms() {
   Compare({.figure = "cases of a driver in Python", .instead = "beside corosync", .open = ADriver});
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Small operations per second on one core. Each is carried out and judged.
@@ -96,4 +97,5 @@ void PrintCaseCosts() {
       static_cast<long long>(most.exchange_calls));
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 using MakePlan = Plan (*)(int count);
@@ -181,4 +182,5 @@ void RegisterScaling() {
   }
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr char kBesideCorosync[] = "beside corosync";
@@ -210,4 +211,5 @@ void CompareScenarios() {
   }
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

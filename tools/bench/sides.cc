@@ -12,7 +12,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/sandbox/sandbox.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr char kSimWorker[] = "sim/host/worker";
@@ -108,4 +109,5 @@ tl::expected<void, std::string> Needs(const std::string& program, const std::str
                         ")");
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/plan/plan.h"
 #include "tools/bench/comparison.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Files of the target's `data`. Their paths are relative to the folder to which main changes.
 inline constexpr char kCmapsim[] = "tools/cmapsim";
@@ -47,4 +48,5 @@ inline constexpr char kServedService[] = "sim/server/corosync";
 [[nodiscard]] tl::expected<void, std::string> Needs(const std::string& program,
                                                     const std::string& package);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "tools/commands/output.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct CheckCommandOptions {
@@ -187,4 +188,5 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
   return {&check, [options] { return ForBisect(*options, Run(*options)); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

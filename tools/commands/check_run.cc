@@ -26,7 +26,8 @@
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/identity.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Cases for each transport. They take some seconds simulated, and about 15 seconds live.
@@ -346,4 +347,5 @@ std::vector<RecordedTarget> RecordsWithPlans(const CheckResults& check) {
   return RecordsOf(check, [](const std::string& path) { return ReadFile(path).value_or(""); });
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "sim/core/error_or.h"
 #include "tools/commands/target/target_options.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct CheckOptions {
   TargetOptions target;
@@ -59,4 +60,5 @@ struct CheckOutcome : CheckResults {
 // Makes the records of a result file, with the plans of the findings.
 [[nodiscard]] std::vector<RecordedTarget> RecordsWithPlans(const CheckResults& check);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/core/words.h"
 #include "tools/commands/output.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::vector<std::string> OptionNames(const CLI::App& app) {
@@ -233,4 +234,5 @@ std::optional<int> CommandLine::Parse(
   return std::nullopt;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

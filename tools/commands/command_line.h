@@ -27,7 +27,8 @@ class App;
 class Option;
 }  // namespace CLI
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // One option, which the command line owns.
 class CommandOption {
@@ -110,4 +111,5 @@ class CommandLine {
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

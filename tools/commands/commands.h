@@ -15,7 +15,8 @@
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct Command {
   CommandLine* line = nullptr;
@@ -50,4 +51,5 @@ inline constinit const char* g_speaker = "cmapsim";
 // Prints the message on standard error and returns the exit status.
 int Trouble(const std::string& message);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "tools/commands/output.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct CompareOptions {
@@ -59,4 +60,5 @@ Command AddCompare(CommandLine& line) {
   return {&compare, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 // --pass-status` returns the program's own status.
 #pragma once
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 inline constexpr int kConforms = 0;  // or no finding, or the command did what it was asked to do
 inline constexpr int kFinding = 1;   // a clause fails, or passes unexpectedly
@@ -13,4 +14,5 @@ inline constexpr int kSkipCommit = 125;
 // After SIGINT, once the results so far are written.
 inline constexpr int kInterruptedStatus = 130;
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

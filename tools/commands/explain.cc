@@ -25,7 +25,8 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // An example fault with a value for each field, which users can copy into a plan.
@@ -184,4 +185,5 @@ Command AddExplain(CommandLine& line) {
   return {&explain, [word] { return Run(*word); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -27,7 +27,8 @@
 #include "tools/commands/read_file.h"
 #include "tools/commands/search/status_screen.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kFormats = "# cmapsim fuzz: a case, format ";
@@ -234,4 +235,5 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   return {&fuzz, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/core/real_machine.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // timeout(1) sends its signal twice: to the command, and to the process group.
@@ -37,4 +38,5 @@ void TakeInterrupt() {
 
 bool Interrupted() { return WasInterrupted(); }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

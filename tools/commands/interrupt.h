@@ -5,10 +5,12 @@
 //   while (!Interrupted()) ...
 #pragma once
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // From now on the first SIGINT is only noted.
 void TakeInterrupt();
 [[nodiscard]] bool Interrupted();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

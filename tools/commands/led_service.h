@@ -8,7 +8,8 @@
 
 #include "sim/server/leader.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Runs in a process of its own (isolation.h), until that gets SIGTERM.
 [[nodiscard]] inline auto LedService(const server::LeaderOptions& options) {
@@ -20,4 +21,5 @@ namespace cmapsim::inline tools {
   };
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

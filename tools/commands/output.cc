@@ -11,7 +11,8 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 ErrorOr<void> WriteToStandardOutput(std::string_view text) {
@@ -75,4 +76,5 @@ bool OutputHasColours() {
   return isatty(STDOUT_FILENO) == 1 && (no_color == nullptr || *no_color == '\0');
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

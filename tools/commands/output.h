@@ -12,7 +12,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Checks that the file can be written, and that the command does not also read it. An empty path is
 // standard output. The error begins with the option.
@@ -34,4 +35,5 @@ void TakeSigpipe();
 // Whether to use colours: standard output is a terminal, and NO_COLOR is not set.
 [[nodiscard]] bool OutputHasColours();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "tools/commands/runfiles.h"
 #include "tools/commands/world/real_corosync.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kOnlySimulated =
@@ -102,4 +103,5 @@ OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options, co
   return bench.OpenLive(plan.transport);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

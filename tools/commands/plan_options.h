@@ -15,7 +15,8 @@
 #include "sim/plan/plan.h"
 #include "tools/commands/target/target_options.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct PlanOptions {
   TargetOptions target;
@@ -38,4 +39,5 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 [[nodiscard]] OpenedTarget OpenTargetOf(const TestSetup& bench, const PlanOptions& options,
                                         const Plan& plan);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/core/process/files.h"
 #include "tools/commands/runfiles.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Plans have kilobytes and results of checks megabytes. The bound is for endless files such as
@@ -43,4 +44,5 @@ ErrorOr<std::string> ReadFile(const std::string& path) {
   return text;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -7,10 +7,12 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // "-" is standard input. Fails if the file is longer than 64 MiB. The project's own plans,
 // "fixtures/plans/...", are found from any folder, because messages name them so.
 [[nodiscard]] ErrorOr<std::string> ReadFile(const std::string& path);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/world/run_world.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct ReplayOptions {
@@ -188,4 +189,5 @@ Command AddReplay(CommandLine& line) {
   return {&replay, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "tools/commands/output.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct ReportOptions {
@@ -90,4 +91,5 @@ Command AddReport(CommandLine& line) {
   return {&report, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -28,7 +28,8 @@
 #include "tools/commands/world/run_world.h"
 #include "tools/commands/world/world_log.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct RunOptions {
@@ -279,4 +280,5 @@ Command AddRun(CommandLine& line) {
   return {&run, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

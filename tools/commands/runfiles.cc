@@ -18,7 +18,8 @@
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::string& RememberedCommand() {
@@ -176,4 +177,5 @@ std::optional<std::string> FindCorosync() {
   return FindInPath("corosync", ":/usr/sbin:/usr/local/sbin");
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

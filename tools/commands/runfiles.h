@@ -15,7 +15,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Programs that Bazel builds with the command, by their paths in the repository.
 inline constexpr std::string_view kSimulatedWorker = "sim/host/worker";
@@ -52,4 +53,5 @@ inline constexpr std::string_view kWorldFirstProcess = "sim/world/first_process"
 // Searches PATH and also /usr/sbin, which is usually only in an administrator's PATH.
 [[nodiscard]] std::optional<std::string> FindCorosync();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -26,7 +26,8 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The variable that gives the control socket's path to the command, and to --tell.
@@ -220,4 +221,5 @@ Command AddServe(CommandLine& line) {
   return {&serve, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -26,7 +26,8 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/expectations_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -221,4 +222,5 @@ Command AddShrink(CommandLine& line) {
   return {&shrink, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

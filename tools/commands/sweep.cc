@@ -29,7 +29,8 @@
 #include "tools/commands/read_file.h"
 #include "tools/commands/target/target_options.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct SweepCommandOptions {
@@ -285,4 +286,5 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   return {&sweep, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

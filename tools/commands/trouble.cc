@@ -6,7 +6,8 @@
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 int Trouble(const std::string& message) {
   // The limit on processes can stop cmapsim wherever it starts one of its own.
@@ -19,4 +20,5 @@ int Trouble(const std::string& message) {
   return kTrouble;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -4,8 +4,10 @@
 
 #include <string_view>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 inline constexpr std::string_view kVersion = "0.10.0";
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "conformance/cluster/clauses.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 ClusterJudge::ClusterJudge(ClusterCase judged)
     : case_(std::move(judged)), trace_(ReadEvents(case_.plan, {})) {
@@ -60,4 +61,5 @@ void ClusterJudge::AddVerdicts() {
   }
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

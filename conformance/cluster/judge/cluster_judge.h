@@ -15,7 +15,8 @@
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/verdicts.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 class ClusterJudge {
  public:
@@ -46,4 +47,5 @@ class ClusterJudge {
   Nanos now_ = 0;
 };
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

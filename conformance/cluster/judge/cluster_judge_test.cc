@@ -9,7 +9,8 @@
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 using Ids = std::vector<std::string>;
@@ -320,4 +321,5 @@ TEST(ClusterJudge, HoldsCommandsToWhatTheyMustPrint) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

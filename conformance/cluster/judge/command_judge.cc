@@ -15,7 +15,8 @@
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // The first word that names a program, without its directory.
@@ -281,4 +282,5 @@ std::unique_ptr<EventJudge> MakeCommandJudge(const ClusterCase& judged, Verdicts
   return std::make_unique<CommandJudge>(judged, verdicts);
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 std::set<std::string> LowerWordsIn(std::string_view text) {
@@ -64,4 +65,5 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
   return place;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 // Exit statuses of corosync (exec/util.h), and of the process that cannot become it.
@@ -271,4 +272,5 @@ std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged, Verdicts&
   return std::make_unique<DaemonJudge>(judged, verdicts);
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

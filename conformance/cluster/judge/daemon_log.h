@@ -5,7 +5,8 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 [[nodiscard]] inline bool HasAnyOf(std::string_view text,
                                    std::initializer_list<std::string_view> parts) {
@@ -40,4 +41,5 @@ namespace cmapsim::inline cluster {
   return HasAnyOf(line, {"cannot be changed at run-time"});
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 constexpr std::string_view kNewRing = "A new membership (";
@@ -344,4 +345,5 @@ void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts) {
   GroupJudge(trace, verdicts).Run();
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 struct NodeState {
@@ -238,4 +239,5 @@ std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged, const Cl
   return std::make_unique<MembersJudge>(judged, trace, verdicts);
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 constexpr std::string_view kSanitizer = "Sanitizer: ";
@@ -70,4 +71,5 @@ std::optional<SanitizerFinding> SanitizerLines::Finish() {
   return std::exchange(open_, std::nullopt);
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

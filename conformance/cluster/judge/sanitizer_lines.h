@@ -9,7 +9,8 @@
 
 #include "sim/world/cluster/events.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 struct SanitizerFinding {
   ClusterEvent begin;
@@ -29,4 +30,5 @@ class SanitizerLines {
   std::optional<SanitizerFinding> open_;
 };
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

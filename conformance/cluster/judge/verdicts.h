@@ -15,7 +15,8 @@
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/settings.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // Why the rest of a run cannot be judged: a mistake in the plan, or a missing piece.
 struct ClusterTrouble {
@@ -103,4 +104,5 @@ inline constexpr Nanos kLogDelay = 100 * kMillisecond;
   return word;
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include <string_view>
 #include <utility>
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 constexpr std::string_view kPageHead = R"(<!doctype html>
@@ -273,4 +274,5 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
   return page + "</html>\n";
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

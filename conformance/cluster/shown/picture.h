@@ -7,7 +7,8 @@
 
 #include "conformance/cluster/cluster_trace.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 struct ShownRun {
   std::string title;
@@ -19,4 +20,5 @@ struct ShownRun {
 [[nodiscard]] std::string FormatClusterPage(const std::vector<std::string>& remarks,
                                             const std::vector<ShownRun>& runs);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -111,4 +112,5 @@ std::string FormatClusterJson(const ClusterResults& results) {
   return Json::array({target}).dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

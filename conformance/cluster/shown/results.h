@@ -8,7 +8,8 @@
 
 #include "conformance/search/findings/finding.h"
 
-namespace cmapsim::inline cluster {
+namespace cmapsim {
+inline namespace cluster {
 
 // All runs with one id.
 struct ClusterCause : Finding {
@@ -37,4 +38,5 @@ struct ClusterResults {
 [[nodiscard]] std::string FormatClusterResults(const ClusterResults& results);
 [[nodiscard]] std::string FormatClusterJson(const ClusterResults& results);
 
-}  // namespace cmapsim::inline cluster
+}  // namespace cluster
+}  // namespace cmapsim

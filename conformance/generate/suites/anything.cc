@@ -5,7 +5,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Writes any calls, and remembers what the later ones must know of the earlier ones.
@@ -132,4 +134,6 @@ void AddAnythingProperties(std::vector<Property>& out) {
       {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &Troubled, false);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

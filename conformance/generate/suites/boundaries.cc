@@ -8,7 +8,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 constexpr int32_t kOther = 5;  // the slot of a connection that only one call needs
@@ -382,4 +384,6 @@ void AddBoundaryProperties(std::vector<Property>& out) {
       .table = 1;
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

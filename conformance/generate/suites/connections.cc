@@ -5,7 +5,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Sets a context for each handle, with any pointer, while other connections come and go.
@@ -119,4 +121,6 @@ void AddConnectionProperties(std::vector<Property>& out) {
       &Many);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

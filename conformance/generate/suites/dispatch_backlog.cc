@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Another client changes three keys in turn. Size 0: the values are numbers.
@@ -61,4 +63,6 @@ void AddBacklogSituations(std::vector<Property>& out) {
                   .clauses = CallbackClauses()});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

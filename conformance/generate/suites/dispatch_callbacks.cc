@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // A callback finalizes the connection, and may make one more call.
@@ -120,4 +122,6 @@ void AddCallbackSituations(std::vector<Property>& out) {
                   .clauses = CallbackClauses()});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

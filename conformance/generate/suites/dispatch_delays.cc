@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 void EventsDelayed(Script& s) {
@@ -72,4 +74,6 @@ void AddDelaySituations(std::vector<Property>& out) {
                   .clauses = CallbackClauses({"cmap_fd_get.poll", "cmap_fd_get.returns"})});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

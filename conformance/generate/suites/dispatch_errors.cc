@@ -6,7 +6,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // An errno that libqb and libcmap translate into the code.
@@ -84,4 +86,6 @@ void AddErrorSituations(std::vector<Property>& out) {
   }
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

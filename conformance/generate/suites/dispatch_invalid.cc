@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 int32_t InvalidType(Script& s) {
@@ -84,4 +86,6 @@ void AddInvalidSituations(std::vector<Property>& out) {
                   .promise = Promise::kNone});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

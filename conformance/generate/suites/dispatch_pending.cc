@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Dispatches with nothing pending. A mode that waits then waits for ever, or, in some simulated
@@ -123,4 +125,6 @@ void AddPendingSituations(std::vector<Property>& out) {
                   .clauses = CallbackClauses()});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -3,7 +3,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Kills the service, and may then use the connection in one of several ways.
@@ -142,4 +144,6 @@ void AddServiceSituations(std::vector<Property>& out) {
        .clauses = CallbackClauses({"cmap_initialize.returns", "cmap_finalize.returns"})});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

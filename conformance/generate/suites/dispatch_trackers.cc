@@ -3,7 +3,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 struct Tracked {
@@ -113,4 +115,6 @@ void AddTrackerSituations(std::vector<Property>& out) {
                   .clauses = CallbackClauses({"cmap_track_add.callback.unset_fields"})});
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 TEST(FixedCases, AGlobAsksForErrorCodesIfItMatchesOnlyThem) {
@@ -28,4 +29,5 @@ TEST(FixedCases, AGlobForErrorsOfDispatchAsksForTheTableOfErrnos) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -8,7 +8,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // With the old and the new value, such an event has 32 KiB.
@@ -92,4 +94,6 @@ void AddFullRingProperties(std::vector<Property>& out) {
       .table = 1;
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Returns a call of any function that takes a handle, on connection 1.
@@ -59,4 +61,6 @@ void AddHandleProperties(std::vector<Property>& out) {
       &FinalizedHandle);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

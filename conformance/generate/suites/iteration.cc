@@ -3,7 +3,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Some keys are prefixes of others, some differ only at the end, and some have the least or
@@ -200,4 +202,6 @@ void AddIterationProperties(std::vector<Property>& out) {
       &IterationServiceGone);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

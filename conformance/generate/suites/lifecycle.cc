@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 Step DispatchWithoutWaiting(Script& s) {
@@ -211,4 +213,6 @@ void AddLifecycleProperties(std::vector<Property>& out) {
       &FdGetServiceGone);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 Step AnyCallOnMap(Script& s, int32_t connection) {
@@ -111,4 +113,6 @@ void AddMapProperties(std::vector<Property>& out) {
       {"cmap_finalize.closes"}, &CutOff, /*live=*/false);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

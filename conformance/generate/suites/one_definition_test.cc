@@ -9,7 +9,8 @@
 #include "sim/cmap/iterator.h"
 #include "sim/cmap/tracker.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace {
 
 TEST(OneDefinition, OfTrackersAndIterators) {
@@ -18,4 +19,5 @@ TEST(OneDefinition, OfTrackersAndIterators) {
 }
 
 }  // namespace
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

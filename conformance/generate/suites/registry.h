@@ -14,7 +14,9 @@
 
 #include "conformance/generate/script.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 
 using Clauses = std::vector<std::string>;
 // Returns the clauses that judge each callback, and `more`.
@@ -91,4 +93,6 @@ void AddAnythingProperties(std::vector<Property>& out);
 void AddThreadProperties(std::vector<Property>& out);
 void AddFaultProperties(std::vector<Property>& out);
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -3,7 +3,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 void ChangeKeys(Script& s) { s.Changes(1, 3, {.keys = 2, .by = Actor::kPeer}); }
@@ -102,4 +104,6 @@ void AddReusedSlotProperties(std::vector<Property>& out) {
       {"cmap_finalize.handle_not_reused", "cmap_finalize.no_more_callbacks"}, &ConnectionSlot);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -7,7 +7,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // Large enough for a string or a longer number, because the service does not check the buffer's
@@ -126,4 +128,6 @@ void AddStatisticsProperties(std::vector<Property>& out) {
       {"cmap_keys.stats.tracked_key", "cmap_keys.stats.tracked_prefix"}, &Told);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

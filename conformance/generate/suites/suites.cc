@@ -1,7 +1,8 @@
 #include "conformance/generate/suite.h"
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate {
+namespace cmapsim {
+inline namespace generate {
 namespace suite {
 
 Clauses CallbackClauses(Clauses more) {
@@ -82,4 +83,5 @@ const std::vector<Property>& AllProperties() {
   return properties;
 }
 
-}  // namespace cmapsim::generate
+}  // namespace generate
+}  // namespace cmapsim

@@ -8,7 +8,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 // How many kinds of calls AnyAct draws from.
@@ -222,4 +224,6 @@ void AddFaultProperties(std::vector<Property>& out) {
       &FaultsInSeveralTasks);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

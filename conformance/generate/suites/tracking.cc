@@ -3,7 +3,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 constexpr std::string_view kTrackedNames[] = {"test.a", "test.", "test.a.", "test.b"};
@@ -167,4 +169,6 @@ void AddTrackingProperties(std::vector<Property>& out) {
       &TrackingServiceGone);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -2,7 +2,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 constexpr uint32_t kShortcuts = 11;
@@ -133,4 +135,6 @@ void AddTypedProperties(std::vector<Property>& out) {
       {"cmap_set.errors.CS_ERR_LIBRARY", "cmap_get.errors.CS_ERR_LIBRARY"}, &TypedServiceGone);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

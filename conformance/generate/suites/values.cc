@@ -5,7 +5,9 @@
 
 #include "conformance/generate/suites/registry.h"
 
-namespace cmapsim::inline generate::suite {
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
 namespace {
 
 constexpr uint32_t kMebibyte = 1 << 20;
@@ -279,4 +281,6 @@ void AddValueProperties(std::vector<Property>& out) {
       &ValuesServiceGone);
 }
 
-}  // namespace cmapsim::generate::suite
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include <tuple>
 #include <utility>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Returns the result of a step that returned or took effect. Empty for other lines.
@@ -337,4 +338,5 @@ std::vector<WrongDelivery> CompareDeliveries(const PlanSteps& steps, std::span<c
   return Comparison(steps, faults, baseline, run, waiting).Compare();
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

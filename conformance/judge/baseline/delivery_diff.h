@@ -24,7 +24,8 @@
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 struct WrongDelivery {
   std::string kind;  // "event lost", "event doubled", "events disordered"
@@ -39,4 +40,5 @@ struct WrongDelivery {
                                                            const RunRecord& run,
                                                            std::optional<int32_t> waiting);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/plan/fresh_corosync.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // In shared memory: a header and data for each of three rings.
@@ -363,4 +364,5 @@ std::vector<RunFinding> RunJudge::Judge(std::span<const Fault> faults, const Run
   return RunJudging(*this, faults, run).Judge();
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

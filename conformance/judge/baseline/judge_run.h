@@ -35,7 +35,8 @@
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 struct RunFinding {
   std::string kind;      // as above
@@ -61,4 +62,5 @@ class RunJudge {
   std::set<std::string, std::less<>> counters_;  // keys of inc and dec: any value is correct
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/judge/baseline/run_record.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Steps 0 to 7.
@@ -282,4 +283,5 @@ TEST(Judge, ExcusesWaitingOnlyIfNoEventIsLeft) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 void ReadOccurrences(std::string_view fields, Occurrences& out) {
   while (!fields.empty()) {
@@ -33,4 +34,5 @@ std::optional<RunRecord> ReadRun(std::string_view trace) {
   return run;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // Counts calls of the C library, and the events that faults of the service can strike.
 struct Occurrences {
@@ -46,4 +47,5 @@ void ReadOccurrences(std::string_view fields, Occurrences& out);
 // Returns nothing if the text is not a complete trace.
 [[nodiscard]] std::optional<RunRecord> ReadRun(std::string_view trace);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "conformance/judge/concurrent/linearizer.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 Step SetOf(const std::string& key, uint64_t number) {
@@ -148,4 +149,5 @@ TEST_F(CmapSearchTest, PastTheLimitEveryResultIsAccepted) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

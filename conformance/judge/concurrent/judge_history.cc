@@ -11,7 +11,8 @@
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr SituationId kStruck = SituationId::kFaultInCall;
@@ -480,4 +481,5 @@ void JudgeHistory(Observations& observations, const Plan& plan, History& history
   HistoryJudge(observations, history, from).Judge();
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

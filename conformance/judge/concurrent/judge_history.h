@@ -26,10 +26,12 @@
 #include "conformance/judge/observations.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // The history must have an ending, and no misfits. Lines before `from` are followed, but give no
 // observations.
 void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

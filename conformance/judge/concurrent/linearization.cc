@@ -7,7 +7,8 @@
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr int32_t kAllMasks = kTrackAdd | kTrackDelete | kTrackModify | kTrackPrefix;
@@ -281,4 +282,5 @@ Index<Operation> Linearization::ConnectionOf(Index<Operation> tracker) const {
   return at == trackers_.end() ? Index<Operation>() : at->second.connection;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "conformance/judge/history.h"
 #include "conformance/judge/model/map_model.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 class Linearization {
  public:
@@ -119,4 +120,5 @@ struct CmapModel {
   }
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -27,7 +27,8 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 inline constexpr int64_t kWorkLimit = 20'000;
 
@@ -159,4 +160,5 @@ class Linearizer {
   std::vector<Operation> open_;  // those that may take effect
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

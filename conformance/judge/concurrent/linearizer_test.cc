@@ -8,7 +8,8 @@
 
 #include "conformance/judge/index.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 struct Access {
@@ -113,4 +114,5 @@ TEST(Linearizer, KeepsOnlyStatesThatFit) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

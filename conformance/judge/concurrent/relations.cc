@@ -9,7 +9,8 @@
 
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Tells whether the result is a reply to the request. Other errors mean that the call failed on the
@@ -276,4 +277,5 @@ bool EndedBySignal(const History& history) {
   return sent && !handled;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "conformance/judge/history.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // Completes a history without misfits. The plan must outlive it.
 void RelateOperations(const Plan& plan, History& history);
@@ -46,4 +47,5 @@ void RelateOperations(const Plan& plan, History& history);
 // Tells whether the run ended by a signal that the plan sends and does not handle. That is correct.
 [[nodiscard]] bool EndedBySignal(const History& history);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 Iterator* Iterators::Named(const Step& step, const Connection* connection) {
   const auto at = std::find_if(list_.rbegin(), list_.rend(),
@@ -65,4 +66,5 @@ bool Iterators::MayTakeAway(std::string_view key) const {
                      [&](const Iterator& i) { return !i.finalized && i.on && begins(*i.on); });
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

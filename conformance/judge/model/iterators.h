@@ -18,7 +18,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 struct Connection;
 
@@ -68,4 +69,5 @@ class Iterators {
   std::set<std::string, std::less<>> stuck_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

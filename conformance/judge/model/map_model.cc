@@ -8,7 +8,8 @@
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // CMAP_KEYNAME_MINLEN of cmap_set(3).
@@ -228,4 +229,5 @@ void MapModel::Learn(const std::string& key, std::optional<HeldValue> value) {
   entries_[key] = {presence, std::move(value)};
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

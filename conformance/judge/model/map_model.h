@@ -24,7 +24,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // A value as the map stores it, and as callbacks and cmap_get return it. A string includes its
 // final NUL.
@@ -156,4 +157,5 @@ class MapModel {
   std::set<std::string> doubtful_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

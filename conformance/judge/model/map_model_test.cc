@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 Plan WithKeys(std::vector<FirstKey> keys) {
@@ -70,4 +71,5 @@ TEST(MapModelTest, KeyNamesHaveLimitedLengthAndCharacters) {
 }
 
 }  // namespace
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -1,6 +1,7 @@
 #include "conformance/judge/model/service_model.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 void ServiceModel::Follow(const Moment& moment) {
   if (back_ns_ && moment.event->at_ns > *back_ns_) {
@@ -35,4 +36,5 @@ void ServiceModel::UnderWay(ServiceAction action, int32_t delta) {
   if (action == ServiceAction::kStop) stops_under_way_ += delta;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/judge/history.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 class ServiceModel {
  public:
@@ -43,4 +44,5 @@ class ServiceModel {
   int32_t epoch_ = 0;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

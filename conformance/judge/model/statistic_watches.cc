@@ -7,7 +7,8 @@
 #include "conformance/spec/statistics.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // corosync checks tracked statistics every 1.5 s. A busy machine gets more time.
@@ -137,4 +138,5 @@ std::vector<StatisticWatches::News> StatisticWatches::TakeOwed(const Connection*
   return owed;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

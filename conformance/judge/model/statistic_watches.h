@@ -18,7 +18,8 @@
 #include "conformance/judge/index.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 struct Connection;
 struct Tracker;
@@ -90,4 +91,5 @@ class StatisticWatches {
   std::optional<Nanos> last_went_ns_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "conformance/judge/sequential/rules.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 bool ChangesKey(const Step& step) { return step.key && cmapsim::ChangesKey(step.op); }
@@ -70,4 +71,5 @@ void NoteRace(RunState& state, const Step& step) {
   }
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "conformance/judge/sequential/delivery.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 struct Call : StepObserver {
   Call(Observations& observations, const Operation& of, Nanos at_ns)
@@ -67,4 +68,5 @@ struct Call : StepObserver {
   }
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

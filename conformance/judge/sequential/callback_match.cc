@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // How well a callback's arguments fit a change, from 0 to 8.
@@ -223,4 +224,5 @@ Match MatchCallback(RunState& state, const Connection& c, const Callback& cb, Na
   return garbled ? by_event(false) : explained;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

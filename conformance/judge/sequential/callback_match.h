@@ -14,7 +14,8 @@
 
 #include "conformance/judge/sequential/run_state.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 struct Callback {
   int32_t slot = kNone;  // of the tracker that user_data names; kNone: none
@@ -52,4 +53,5 @@ struct Match {
 [[nodiscard]] Match MatchCallback(RunState& state, const Connection& c, const Callback& cb,
                                   Nanos now_ns);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

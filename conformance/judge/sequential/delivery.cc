@@ -2,7 +2,8 @@
 
 #include <utility>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 Nanos SaturatingAdd(Nanos a, Nanos b) { return a > kNever - b ? kNever : a + b; }
@@ -149,4 +150,5 @@ Pending Delivery::Look(const Connection& c, Nanos now_ns) const {
   return pending;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -25,7 +25,8 @@
 #include "conformance/spec/situations.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 inline constexpr Nanos kNever = std::numeric_limits<Nanos>::max();
 inline constexpr int32_t kNone = -1;
@@ -177,4 +178,5 @@ class Delivery {
   Table<Event> events_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr std::string_view kCalled = "called";
@@ -259,4 +260,5 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   }
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

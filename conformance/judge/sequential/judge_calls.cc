@@ -2,7 +2,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 void NoteConnection(const Call& call) {
   if (call.connection == nullptr) return;
@@ -95,4 +96,5 @@ void RecordOutputsAfterError(const Call& call) {
                InFunction(call.step->op));
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

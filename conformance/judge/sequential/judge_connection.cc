@@ -4,7 +4,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Judges a call that must return CS_OK. If it fails beside another connection, the clause about
@@ -197,4 +198,5 @@ void JudgeBlockedPoll(RunState& state, const Call& call) {
   call.Conforms("cmap_fd_get.poll", "not ready");
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

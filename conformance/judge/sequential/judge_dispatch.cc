@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr SituationId kOnlyGhosts = SituationId::kOnlyDeletedTrackers;
@@ -262,4 +263,5 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   NoteUntold(state, call);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr uint32_t kMebibyte = 1 << 20;
@@ -84,4 +85,5 @@ bool JudgeEnding(RunState& state, EndingKind kind, std::string_view detail, cons
                                            BreakdownOutcome(kind, detail), detail);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

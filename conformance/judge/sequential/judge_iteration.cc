@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr std::string_view kNoKey = "a key that is not there";
@@ -200,4 +201,5 @@ void JudgeIterFinalize(RunState& state, const Call& call) {
   iterator->finalized = true;
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

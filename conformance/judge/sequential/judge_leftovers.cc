@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Libraries may keep this many blocks for their tables of handles.
@@ -105,4 +106,5 @@ void JudgeLeftovers(RunState& state, std::string_view trace) {
   last.Records("undocumented.memory_left", few ? "a few blocks" : "many blocks");
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/spec/part_words.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr std::string_view kInvalidParam = "CS_ERR_INVALID_PARAM";
@@ -317,4 +318,5 @@ void JudgeGet(RunState& state, const Call& call) {
   BlameValue(call, entry, call.result, "expected CS_OK, because the key exists");
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

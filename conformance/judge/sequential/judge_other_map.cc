@@ -8,7 +8,8 @@
 #include "conformance/spec/statistics.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr std::string_view kStatsPrefix = "stats.";
@@ -232,4 +233,5 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
                "a connection went, and the tracker of the prefix was not told of " + left);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 constexpr int32_t kComeAndGo = kTrackAdd | kTrackDelete;
@@ -173,4 +174,5 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
   state.delivery.Doubt([&](const Event& e) { return e.tracker == tracker; });
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 bool IsPrefixed(const Delivery& delivery, const Event& e) {
@@ -156,4 +157,5 @@ void LostEvents::Judge() {
   }
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "conformance/judge/sequential/call.h"
 #include "conformance/judge/sequential/delivery.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 class LostEvents {
  public:
@@ -57,4 +58,5 @@ class LostEvents {
   std::map<Index<Event>, std::vector<Index<Passing>>> passed_by_;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/judge/sequential/callback_match.h"
 #include "conformance/judge/sequential/run_state.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // judge_connection.cc: connections, their contexts and descriptors.
 void JudgeInitialize(RunState& state, const Call& call);
@@ -101,4 +102,5 @@ void JudgeAnswer(const Call& call);
 // Records whether a failed call touched its outputs.
 void RecordOutputsAfterError(const Call& call);
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 RunState::RunState(const Plan& plan, const JudgeOptions& options)
     : plan(plan),
@@ -68,4 +69,5 @@ Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {
                        caused ? inside->serial : kNone);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -27,7 +27,8 @@
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // An asynchronous step of the peer or the service that is in flight (live only).
 struct UnderWay {
@@ -83,4 +84,5 @@ struct RunState {
   bool derailed = false;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "conformance/judge/sequential/rules.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 namespace {
 
 // Tells whether the call may send a request to the service.
@@ -270,4 +271,5 @@ bool Walk::OnEnding() {
   return JudgeEnding(state_, *history_.ending, history_.ending_detail, last_call_);
 }
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/judge/history.h"
 #include "conformance/judge/sequential/run_state.h"
 
-namespace cmapsim::inline judge {
+namespace cmapsim {
+inline namespace judge {
 
 // Tells whether the walk can follow the fault: a delay, a kill or a stop at a request, an answer
 // with an error, or a refused connection.
@@ -51,4 +52,5 @@ class Walk {
   Nanos last_ns_ = 0;
 };
 
-}  // namespace cmapsim::judge
+}  // namespace judge
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr Nanos kGone = 20 * kSecond;
@@ -153,4 +154,5 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
   return trials;
 }
 
-}  // namespace cmapsim::inline programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // After the last step of its plan a daemon has this long until SIGTERM.
 inline constexpr Nanos kDaemonsTime = 60 * kSecond;
@@ -30,4 +31,5 @@ void PutEndOff(Plan& plan, Nanos at_ns);
 // What happens to corosync and to other processes: deaths, a standstill, a synchronisation.
 [[nodiscard]] std::vector<Trial> OutagesOfDaemon(const Baseline& baseline);
 
-}  // namespace cmapsim::inline programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/core/value.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 int64_t CountIn(const std::vector<Nanos>& instants, Nanos begin_ns, Nanos end_ns) {
@@ -345,4 +346,5 @@ MaybeFinding JudgeDaemon(const Baseline& baseline, const Trial& trial, const Pro
   return finding;
 }
 
-}  // namespace cmapsim::inline programs
+}  // namespace programs
+}  // namespace cmapsim

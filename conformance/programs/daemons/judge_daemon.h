@@ -11,10 +11,12 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // For a run in which JudgeProgram has found nothing. `runner` makes runs that test a suspicion.
 [[nodiscard]] MaybeFinding JudgeDaemon(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run, ProgramRunner& runner);
 
-}  // namespace cmapsim::inline programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include "sim/core/text.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Keys have the numbers of nodes, processes and connections.
@@ -153,4 +154,5 @@ Census Life::CensusAt(Nanos at_ns) const {
 
 Life LifeIn(std::string_view trace, Nanos until_ns) { return LifeReader(until_ns).Read(trace); }
 
-}  // namespace cmapsim::inline programs
+}  // namespace programs
+}  // namespace cmapsim

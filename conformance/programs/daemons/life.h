@@ -16,7 +16,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct Use {
   std::string program;  // the name of a process
@@ -70,4 +71,5 @@ struct Life {
 
 [[nodiscard]] Life LifeIn(std::string_view trace, Nanos until_ns);
 
-}  // namespace cmapsim::inline programs
+}  // namespace programs
+}  // namespace cmapsim

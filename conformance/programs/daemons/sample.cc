@@ -12,7 +12,8 @@
 #include "conformance/programs/trials/trials.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr int kTryAgain = 6;  // in cs_error_t
@@ -155,4 +156,5 @@ Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
   return sample;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

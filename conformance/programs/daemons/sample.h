@@ -10,7 +10,8 @@
 #include "conformance/programs/baseline.h"
 #include "conformance/sweep/engine.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct Sample {
   size_t of = 0;      // the number of all trials; 0: none is left out
@@ -22,4 +23,5 @@ struct Sample {
 // no more than some minutes. It fills up with faults that are spread over all kinds and points.
 [[nodiscard]] Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

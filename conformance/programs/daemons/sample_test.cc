@@ -6,7 +6,8 @@
 #include <cerrno>
 #include <vector>
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 std::vector<Trial> FailedAllocations(int64_t count) {
@@ -42,4 +43,5 @@ TEST(Sample, IsNoneIfAllFaultsAreTaken) {
 }
 
 }  // namespace
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr std::array<std::string_view, 7> kClientLibraries = {
@@ -79,4 +80,5 @@ CallSite StrikeSite(const ProgramOutcome& run) {
   return run.struck.empty() ? CallSite() : SiteOf(run.struck.front());
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "conformance/programs/outcome.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct CallSite {
   std::string function;
@@ -31,4 +32,5 @@ struct CallSite {
 // Returns where the first fault struck.
 [[nodiscard]] CallSite StrikeSite(const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

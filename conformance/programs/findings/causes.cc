@@ -8,7 +8,8 @@
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // All errors of a call are one kind of trouble, because the caller has to handle them alike.
@@ -145,4 +146,5 @@ void SortByKind(std::vector<ProgramCause>& causes) {
   std::ranges::stable_sort(causes, {}, [](const ProgramCause& one) { return one.finding.kind; });
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

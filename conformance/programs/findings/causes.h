@@ -15,7 +15,8 @@
 #include "conformance/programs/judge_program.h"
 #include "conformance/search/findings/finding.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Findings that come from one defect. It gets its id when it is told (program_report.h).
 struct ProgramCause : Finding {
@@ -58,4 +59,5 @@ void SortByKind(std::vector<ProgramCause>& causes);
 [[nodiscard]] std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run,
                                    const Trial& trial);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

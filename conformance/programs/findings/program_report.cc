@@ -13,7 +13,8 @@
 #include "sim/core/shell.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 namespace fs = std::filesystem;
@@ -213,4 +214,5 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
   return text;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -22,7 +22,8 @@
 #include "conformance/programs/findings/causes.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct ProgramCommand {
   std::string program;
@@ -56,4 +57,5 @@ inline constexpr std::string_view kTrialFile = "trial.yaml";
 // Formats the defects of the client libraries, with one line for each cause.
 [[nodiscard]] std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/findings/shrinker.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr int kTries = 100;  // plans that are tried for each cause
@@ -93,4 +94,5 @@ std::string NotRepeated(const ProgramCause& cause) {
          cause.detail;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

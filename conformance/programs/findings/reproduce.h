@@ -11,7 +11,8 @@
 #include "conformance/programs/findings/causes.h"
 #include "conformance/programs/outcome.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct Reproduction {
   ProgramRunner& runner;
@@ -25,4 +26,5 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
 // A note about a finding that a second run did not show.
 [[nodiscard]] std::string NotRepeated(const ProgramCause& cause);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

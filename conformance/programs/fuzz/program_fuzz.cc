@@ -13,7 +13,8 @@
 #include "conformance/programs/trials/draw_trial.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // FNV-1a gives the same numbers on every machine. Users share corpora.
@@ -224,4 +225,5 @@ ErrorOr<ProgramFuzzReport> FuzzProgram(const Plan& plan, const std::vector<Progr
   return Fuzzer(plan, runners, options, watch).Run();
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

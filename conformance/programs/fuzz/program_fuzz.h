@@ -18,7 +18,8 @@
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // A trial over one of libqb's transports.
 struct FuzzCase {
@@ -66,4 +67,5 @@ struct ProgramFuzzReport {
                                                      const ProgramFuzzOptions& options,
                                                      FuzzWatch& watch);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 bool IsPrinted(const ExpectedLine& expected, const ProgramOutcome& run) {
@@ -117,4 +118,5 @@ MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
   return ProgramFinding{FindingKind::kUnexpected, std::move(text)};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

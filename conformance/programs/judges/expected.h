@@ -15,7 +15,8 @@
 #include "conformance/programs/outcome.h"
 #include "sim/core/match/pattern.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 struct ExpectedLine {
   std::string text;  // as the user wrote it
@@ -45,4 +46,5 @@ struct ProgramExpectations {
 // "exit 0 or exit 3"
 [[nodiscard]] std::string ExitsText(const std::vector<int>& exits);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Returns the lines that both outputs have.
@@ -301,4 +302,5 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
       "interrupted"};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr size_t kKeysMost = 2;
@@ -184,4 +185,5 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
   return finding;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 class FurtherTrials {
  public:
@@ -54,4 +55,5 @@ struct FurtherPlans {
                                         const ProgramOutcome& usual,
                                         const ProgramOutcome& usual_unchanged);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr int64_t kOften = 2;  // a line that comes more often may come less often
@@ -57,4 +58,5 @@ MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial, const Pro
                                                  " more blocks of memory than without them"};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 bool IsWord(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
@@ -173,4 +174,5 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
   return {};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/plan/fault.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Returns the keys that the program sets before others change anything, and keeps until it is told
@@ -172,4 +173,5 @@ MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial, const Pro
   return {};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

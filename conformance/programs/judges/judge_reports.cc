@@ -7,7 +7,8 @@
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/match/pattern.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 bool IsTrace(const std::string& line) {
@@ -66,4 +67,5 @@ MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
                         "exception"};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

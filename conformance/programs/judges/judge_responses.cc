@@ -9,7 +9,8 @@
 #include "conformance/programs/trials/trouble.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // The call that a program has left out, so that it does not react to a change any more.
@@ -202,4 +203,5 @@ MaybeFinding JudgeResponses(const Baseline& baseline, const Trial& trial, const 
   return ResponseJudge(baseline, trial, run, told).Find();
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include "conformance/programs/judges/judges.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 TEST(SanitizerReport, IsTheLineThatNamesThePlace) {
@@ -20,4 +21,5 @@ TEST(SanitizerReport, IsNothingForMessagesAndLeaks) {
 }
 
 }  // namespace
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/trouble.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Counts how often the program turns to the map, with a pause before each time.
@@ -93,4 +94,5 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
                         kStatusZero};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Tells whether a line admits that the program does not know a value.
@@ -192,4 +193,5 @@ MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
   return {};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

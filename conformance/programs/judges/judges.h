@@ -8,7 +8,8 @@
 
 #include "conformance/programs/judge_program.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Places of findings (ProgramFinding) that two rules can show.
 inline constexpr const char* kNeverReads = "never reads";  // after it has connected again
@@ -117,4 +118,5 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 [[nodiscard]] MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
                                          const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

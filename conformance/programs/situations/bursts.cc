@@ -10,7 +10,8 @@
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/trouble.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Each is shorter than the work of some programs, and longer than the wait before that of others.
@@ -137,4 +138,5 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial, const Twin
                         "lost wake-up"};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "conformance/programs/judge_program.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Adds trials in which a key changes twice within a short time, after the last change of the plan.
 void AddBursts(const Baseline& baseline, std::vector<Trial>& trials);
@@ -16,4 +17,5 @@ void AddBursts(const Baseline& baseline, std::vector<Trial>& trials);
 [[nodiscard]] MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
                                       const TwinRunner& twins);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/plan/fresh_corosync.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr size_t kKeysMost = 3;
@@ -212,4 +213,5 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                  OwnKeys(baseline, baseline.run), OwnKeys(baseline, fresh.usual));
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

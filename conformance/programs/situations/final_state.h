@@ -10,7 +10,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Adds changes that a program may not expect after the last one of the plan: a text gets longer
 // than its buffer, or is no number; a key is deleted and made again; all keys change at once.
@@ -34,4 +35,5 @@ struct FreshRuns {
 [[nodiscard]] MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                                            const ProgramOutcome& run, const FreshRuns& fresh);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

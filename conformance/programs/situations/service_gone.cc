@@ -13,7 +13,8 @@
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/match/pattern.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Returns the trial. It is empty for a program that lives only for a moment.
@@ -355,4 +356,5 @@ MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
   return GoneJudge(baseline, trial, run, *quiet, twins).Find();
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "conformance/programs/judge_program.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Adds a trial in which the service dies early in the program's life, and does not come back.
 void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials);
@@ -18,4 +19,5 @@ void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials);
 [[nodiscard]] MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
                                             const ProgramOutcome& run, const TwinRunner& twins);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

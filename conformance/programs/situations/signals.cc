@@ -16,7 +16,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Longer than a program takes to look at its flags again.
@@ -177,4 +178,5 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   return ProgramFinding{FindingKind::kWrongAnswer, "it does " + QuotedLines(odd) + why, "cut wait"};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Adds signals that come just before the last wait.
 void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials);
@@ -23,4 +24,5 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials);
 [[nodiscard]] MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run, ProgramRunner& runner);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Returns the map as the plan describes it, before its steps.
@@ -95,4 +96,5 @@ MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial, const Pr
                         "silence"};
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

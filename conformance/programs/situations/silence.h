@@ -9,7 +9,8 @@
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Adds a trial in which others take back each change at once, and one in which the service answers
 // a day later. The program waits for ever, or as long as it wants to.
@@ -21,4 +22,5 @@ void AddSilence(const Baseline& baseline, std::vector<Trial>& trials);
 [[nodiscard]] MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial,
                                         const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 bool Sleeps(LibcCall call) {
@@ -110,4 +111,5 @@ Nanos MetWaits::For(const Fault& fault) const {
   return index < waits.size() ? waits[index] : 0;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

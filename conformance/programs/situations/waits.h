@@ -14,7 +14,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // A call that lasted for a second or longer.
 struct Wait {
@@ -56,4 +57,5 @@ class MetWaits {
   std::vector<Nanos> requests_;
 };
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

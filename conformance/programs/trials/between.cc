@@ -17,7 +17,8 @@
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr Nanos kLate = 20 * kMillisecond;  // less than any program waits for a reply
@@ -399,4 +400,5 @@ bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps)
          faults.front().delay_ns == kLate && steps.front().key.has_value();
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 enum class BetweenCalls : uint8_t {
   kLength,   // it asks for the length of a value, and then for the value
@@ -61,4 +62,5 @@ struct Others {
 // Tells whether a trial with this trouble is a change between two calls.
 [[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

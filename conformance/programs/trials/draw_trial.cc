@@ -4,7 +4,8 @@
 #include <cerrno>
 #include <cstddef>
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr uint64_t kPiecesMost = 3;  // in a fresh trial
@@ -108,4 +109,5 @@ Trial TrialDrawer::Mutated(Trial trial, Random& random) const {
   return trial;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

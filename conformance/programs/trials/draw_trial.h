@@ -15,7 +15,8 @@
 #include "sim/core/random.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // The program's run without trouble.
 struct QuietRun {
@@ -41,4 +42,5 @@ class TrialDrawer {
   QuietRun quiet_;
 };
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

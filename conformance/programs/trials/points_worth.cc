@@ -7,7 +7,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 constexpr size_t kFew = 100;   // up to this number, every occurrence is struck
@@ -131,4 +132,5 @@ std::optional<EarlyCalls> EarlyCallsIn(std::string_view trace) {
   return early;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

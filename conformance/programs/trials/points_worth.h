@@ -12,7 +12,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // Finds fault points of a long run that are like earlier ones. A program that looks for events each
 // second repeats the same calls thousands of times.
@@ -57,4 +58,5 @@ struct EarlyCalls {
 
 [[nodiscard]] std::optional<EarlyCalls> EarlyCallsIn(std::string_view trace);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

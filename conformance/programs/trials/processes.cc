@@ -3,7 +3,8 @@
 #include "sim/plan/host_calls.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Keeps the lines of the API level, and the calls of these processes without their name.
@@ -46,4 +47,5 @@ bool StrikesStart(const Fault& fault) {
                                                   fault.call == fork || fault.call == posix_spawn);
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

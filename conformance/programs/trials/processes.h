@@ -13,7 +13,8 @@
 #include "conformance/judge/baseline/run_record.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // All processes that run one program, of which one has connected to a service.
 struct Client {
@@ -29,4 +30,5 @@ struct Client {
 // Whether the fault strikes a call that starts a process, or makes a pipe for one.
 [[nodiscard]] bool StrikesStart(const Fault& fault);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // How long before a change the service dies and returns. After the short outage, the change comes
@@ -338,4 +339,5 @@ void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {
   }
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

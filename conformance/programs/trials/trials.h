@@ -19,7 +19,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // `counts`: the fault points of the baseline's run, with those of the service. Long-running
 // programs also get outages of the service, and changes that they may not expect: a key is deleted,
@@ -67,4 +68,5 @@ void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials);
 // Returns how often the trial repeats its event. 0: it is no such trial.
 [[nodiscard]] int64_t Repetitions(const Trial& trial);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

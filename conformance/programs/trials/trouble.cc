@@ -9,7 +9,8 @@
 #include "conformance/programs/steps.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 namespace {
 
 // Tells whether a signal only informs, and does not ask the program to end.
@@ -101,4 +102,5 @@ Nanos TroubleEnd(const Baseline& baseline, const Trial& trial, const ProgramOutc
   return end_ns;
 }
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/programs/baseline.h"
 #include "conformance/programs/trials/trials.h"
 
-namespace cmapsim::inline programs {
+namespace cmapsim {
+inline namespace programs {
 
 // After this time without trouble, a program must have connected again and know all changes.
 inline constexpr Nanos kSettle = 300 * kSecond;
@@ -37,4 +38,5 @@ struct TroubleMeaning {
 [[nodiscard]] Nanos TroubleEnd(const Baseline& baseline, const Trial& trial,
                                const ProgramOutcome& run);
 
-}  // namespace cmapsim::programs
+}  // namespace programs
+}  // namespace cmapsim

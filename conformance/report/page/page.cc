@@ -2,7 +2,8 @@
 
 #include "conformance/spec/embedded.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 extern const EmbeddedTexts kPageTexts;
 
@@ -15,4 +16,5 @@ std::string FormatPage(std::string_view data) {
   return text.append(page.substr(at + kMark.size()));
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

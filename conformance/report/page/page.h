@@ -6,9 +6,11 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // `data` comes from ReportData and has no "<".
 [[nodiscard]] std::string FormatPage(std::string_view data);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr size_t kMostText = 160;
@@ -162,4 +163,5 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
                      {"Known departures", With(files, Verdict::kExpectedFail, true)}});
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "conformance/report/results/result_file.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // The maximum number of lines of a checklist. The last line of each part counts the lines that were
 // left out.
@@ -25,4 +26,5 @@ inline constexpr size_t kMostChecklistLines = 60;
 // `files` must be reportable.
 [[nodiscard]] std::string FormatChecklist(const std::vector<ResultFile>& files);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

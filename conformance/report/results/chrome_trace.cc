@@ -8,7 +8,8 @@
 #include "conformance/search/lists.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -142,4 +143,5 @@ std::string FormatChromeTrace(const std::vector<ResultFile>& files) {
   return all.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -14,10 +14,12 @@
 
 #include "conformance/report/results/result_file.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // Formats the traces of plans that show a failure or a departure. Empty: the results have no such
 // trace. `files` must be reportable.
 [[nodiscard]] std::string FormatChromeTrace(const std::vector<ResultFile>& files);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "conformance/search/lists.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Kind = Change::Kind;
@@ -386,4 +387,5 @@ std::string FormatComparison(const Comparison& comparison) {
   return text + (text.empty() ? "" : "\n") + counts + "\n";
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 
 #include "conformance/report/results/result_file.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 struct Change {
   enum class Kind : uint8_t {
@@ -72,4 +73,5 @@ struct Comparison {
 // Formats the comparison for people. The last line has the counts: "2 newly failing, 0 fixed, ...".
 [[nodiscard]] std::string FormatComparison(const Comparison& comparison);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

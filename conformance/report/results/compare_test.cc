@@ -4,7 +4,9 @@
 
 #include "conformance/report/made_up_reports.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 using Kind = Change::Kind;
@@ -207,4 +209,6 @@ TEST(Compare, EndsWithTheCounts) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

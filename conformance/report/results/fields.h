@@ -25,7 +25,8 @@
 
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 enum class Key : uint8_t {
   kNeeded,  // the reader refuses a file without it
@@ -219,4 +220,5 @@ class JsonDescriber {
   Json schema_ = {{"type", "object"}};
 };
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 RecordedCause RecordOf(const ProgramCause& cause) {
@@ -118,4 +119,5 @@ std::string FormatProgramJunit(const ProgramResults& results) {
   return JunitDocument(suite.Text(results.seconds));
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "conformance/programs/findings/program_report.h"
 #include "conformance/report/identity.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 struct ProgramResults {
   std::string search;                // "sweep" or "fuzz"
@@ -36,4 +37,5 @@ struct ProgramResults {
 [[nodiscard]] std::string FormatProgramJson(const ProgramResults& results);
 [[nodiscard]] std::string FormatProgramJunit(const ProgramResults& results);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

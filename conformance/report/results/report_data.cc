@@ -13,7 +13,8 @@
 #include "sim/core/text.h"
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -308,4 +309,5 @@ std::string ReportData(const std::vector<ResultFile>& files) {
   return safe;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

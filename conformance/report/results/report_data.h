@@ -23,7 +23,8 @@
 #include "conformance/report/results/result_file.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // A table with more columns would be too wide to read.
 inline constexpr size_t kMostReportTargets = 32;
@@ -39,4 +40,5 @@ inline constexpr size_t kMostPlanBytes = size_t{1500} << 10;
 // page.
 [[nodiscard]] std::string ReportData(const std::vector<ResultFile>& files);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 Word<Verdict> AsWord(Verdict& verdict) { return {verdict, kAllVerdicts, &VerdictName, "verdict"}; }
@@ -346,4 +347,5 @@ nlohmann::ordered_json SchemaOfSearch() {
   return schema;
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

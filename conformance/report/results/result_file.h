@@ -20,7 +20,8 @@
 #include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // It grows only for changes that would mislead a reader of the earlier format. New keys do not
 // change it.
@@ -108,4 +109,5 @@ struct ResultFile {
 [[nodiscard]] nlohmann::ordered_json SchemaOfTarget();
 [[nodiscard]] nlohmann::ordered_json SchemaOfSearch();
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

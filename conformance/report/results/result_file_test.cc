@@ -6,7 +6,9 @@
 
 #include "conformance/report/made_up_reports.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 TargetReport SomeReport() {
@@ -151,4 +153,6 @@ TEST(ReadResults, SaysWhatIsWrongAndWhere) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

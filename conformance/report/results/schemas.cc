@@ -19,7 +19,8 @@
 #include "sim/plan/plan_fields.h"
 #include "sim/plan/yaml/plan_forms.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -344,4 +345,5 @@ std::string ResultsSchema() {
   return schema.dump(1) + "\n";
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include <string>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 [[nodiscard]] std::string PlanSchema();
 [[nodiscard]] std::string ExpectationsSchema();
@@ -18,4 +19,5 @@ namespace cmapsim::inline report {
 // For sweeps and fuzzing of programs.
 [[nodiscard]] std::string ProgramsSchema();
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

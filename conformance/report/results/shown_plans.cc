@@ -13,7 +13,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr size_t kMostLines = 200;
@@ -122,4 +123,5 @@ std::vector<ShownPlan> ShownPlans(const TargetReport& report, const ReadTextFn& 
   return Shower(report, read).Run();
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // Returns the text of a file. Empty: there is none.
 using ReadTextFn = std::function<std::string(const std::string& path)>;
@@ -32,4 +33,5 @@ inline constexpr size_t kMostShownBytes = size_t{32} << 10;
 
 [[nodiscard]] std::vector<ShownPlan> ShownPlans(const TargetReport& report, const ReadTextFn& read);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

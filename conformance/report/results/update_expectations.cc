@@ -10,7 +10,8 @@
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/versions.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr std::string_view kList = "expectations:";
@@ -230,4 +231,5 @@ ErrorOr<ExpectationsUpdate> UpdateExpectations(std::string_view text,
   return Updating(text, *old, WhatWasShown(reports)).Run(command);
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "conformance/search/target_report.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 struct ExpectationsUpdate {
   std::string text;
@@ -27,4 +28,5 @@ struct ExpectationsUpdate {
 [[nodiscard]] ErrorOr<ExpectationsUpdate> UpdateExpectations(
     std::string_view text, const std::vector<TargetReport>& reports, const std::string& command);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

@@ -5,7 +5,9 @@
 #include "conformance/report/made_up_reports.h"
 #include "conformance/spec/expectations.h"
 
-namespace cmapsim::inline report::made_up {
+namespace cmapsim {
+inline namespace report {
+namespace made_up {
 namespace {
 
 constexpr char kHead[] = "# mine\ntarget: mine\nexpectations:\n";
@@ -95,4 +97,6 @@ TEST(UpdateExpectationsTest, AMendedDepartureIsNotExcusedAgain) {
 }
 
 }  // namespace
-}  // namespace cmapsim::report::made_up
+}  // namespace made_up
+}  // namespace report
+}  // namespace cmapsim

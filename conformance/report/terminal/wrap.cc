@@ -7,7 +7,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 namespace {
 
 constexpr std::string_view kBlank = " ";
@@ -116,4 +117,5 @@ void Inform(const std::string& text, std::FILE* out) {
   std::fputs(WrapLines(text + "\n", TerminalWidth(fileno(out))).c_str(), out);
 }
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

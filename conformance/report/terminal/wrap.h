@@ -13,7 +13,8 @@
 #include <cstdio>
 #include <string>
 
-namespace cmapsim::inline report {
+namespace cmapsim {
+inline namespace report {
 
 // 0: no limit.
 [[nodiscard]] std::string WrapLines(const std::string& text, size_t width);
@@ -24,4 +25,5 @@ namespace cmapsim::inline report {
 // Prints a message and a line end. Only a terminal gets it wrapped, because scripts search logs.
 void Inform(const std::string& text, std::FILE* out = stderr);
 
-}  // namespace cmapsim::report
+}  // namespace report
+}  // namespace cmapsim

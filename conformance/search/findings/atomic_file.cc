@@ -11,7 +11,8 @@
 
 #include "sim/core/process/files.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 std::string Problem(const std::string& path, int error) {
@@ -57,4 +58,5 @@ ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text
   return Error(Problem(path, error));
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

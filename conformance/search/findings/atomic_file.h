@@ -11,8 +11,10 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 [[nodiscard]] ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include <fstream>
 #include <iterator>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 namespace fs = std::filesystem;
@@ -62,4 +63,5 @@ TEST_F(AtomicFile, OnADeviceIsWrittenInPlace) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

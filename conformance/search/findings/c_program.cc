@@ -9,7 +9,8 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 constexpr size_t kLongestLiteral = 64 << 10;
@@ -372,4 +373,5 @@ ErrorOr<std::string> FormatCProgram(const Plan& plan, std::string_view shows,
   return Program(plan).Text(shows, file);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // The comment at the top of the program says what it shows: `shows`. The error says what the plan
 // needs that a program cannot do. `file` is where the program will be, for the command in the
@@ -23,4 +24,5 @@ namespace cmapsim::inline search {
 [[nodiscard]] ErrorOr<std::string> FormatCProgram(const Plan& plan, std::string_view shows,
                                                   const std::string& file = "finding.c");
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/sandbox/sandbox.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // Returns what the program must print if its calls do the same as in this trace.
@@ -193,4 +194,5 @@ TEST(CProgram, DoesTheSameAsTheTraceBesideARealCorosync) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

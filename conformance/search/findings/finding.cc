@@ -7,7 +7,8 @@
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 bool Finding::AddRuns(int64_t more, size_t their_rank) {
   const bool is_example = runs == 0 || their_rank < rank;
@@ -65,4 +66,5 @@ ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
   return WriteFileAtomically(path, text);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

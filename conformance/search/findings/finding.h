@@ -18,7 +18,8 @@
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 struct Finding {
   std::string id = {};      // the same defect has the same id on every machine
@@ -59,4 +60,5 @@ using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
 // Makes the file's folder, and writes the file completely or not at all.
 [[nodiscard]] ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 namespace fs = std::filesystem;
@@ -94,4 +95,5 @@ ErrorOr<void> WriteFindingIndex(const std::string& folder, const std::string& he
   return WriteFileAtomically(fs::path(folder) / kIndex, text);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -22,7 +22,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // A clause that a property breaks. The clause is its id.
 struct CaseFinding : Finding {
@@ -71,4 +72,5 @@ class FindingFolder {
 [[nodiscard]] ErrorOr<void> WriteFindingIndex(const std::string& folder, const std::string& head,
                                               const std::vector<std::string>& lines);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

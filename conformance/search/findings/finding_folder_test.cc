@@ -5,7 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 namespace fs = std::filesystem;
@@ -54,4 +55,5 @@ TEST_F(FindingIndex, IsNotWrittenWithoutAFinding) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/search/findings/shrinker.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -240,4 +241,5 @@ ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& sh
 
 size_t CountSteps(const Plan& plan) { return StepsById(plan).size(); }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

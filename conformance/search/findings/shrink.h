@@ -14,7 +14,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 struct ShrunkPlan {
   Plan plan;
@@ -31,4 +32,5 @@ struct ShrunkPlan {
 // Counts the steps, with those in tasks and reactions.
 [[nodiscard]] size_t CountSteps(const Plan& plan);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

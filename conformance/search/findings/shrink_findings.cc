@@ -5,7 +5,8 @@
 
 #include "conformance/search/findings/shrinker.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -75,4 +76,5 @@ void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shri
   shrink_evenly(others, deadline);
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

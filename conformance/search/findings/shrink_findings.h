@@ -16,7 +16,8 @@
 #include "conformance/search/findings/shrink.h"
 #include "conformance/search/search.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // Tells whether both break the same clause in the same way.
 [[nodiscard]] bool FailsInTheSameWay(const Observation& a, const Observation& b);
@@ -43,4 +44,5 @@ void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shri
                     std::chrono::steady_clock::time_point deadline,
                     const std::function<void(const ShrunkFinding& shrunk)>& done);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 constexpr auto kNever = std::chrono::steady_clock::time_point::max();
@@ -159,4 +160,5 @@ TEST(ShrinkStructure, TriesOnlyPlansThatCanBeRead) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 template <typename T>
 class Shrinker {
@@ -101,4 +102,5 @@ class Shrinker {
   bool was_spent_ = false;
 };
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

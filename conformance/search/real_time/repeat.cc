@@ -7,7 +7,8 @@
 
 #include "conformance/search/lists.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // The chance that a defect which shows in one run of three is missed this often is 1 in 16,000.
@@ -214,4 +215,5 @@ ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cas
   return flaky;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include "conformance/spec/clause_filter.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // What a case showed when it was run once more.
 struct Rerun {
@@ -48,4 +49,5 @@ void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
                                                                    const FixedCasesFn& run,
                                                                    const Weighing& weighing);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 constexpr std::string_view kClause = "test.clause";
@@ -162,4 +163,5 @@ TEST_F(Repeats, ClausesThatWereNotRequestedAreNotRepeated) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // Clients read statistics through the functions. So a defect of a function also breaks clauses
@@ -209,4 +210,5 @@ std::vector<Cause> CausesOf(const std::vector<SearchJob>& jobs,
   return merged;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // `failing` and `situations` are those of the report. A failing result without a case, which is
 // derived or comes from a fixed case, joins the cause of its clause or gets one of its own.
@@ -20,4 +21,5 @@ namespace cmapsim::inline search {
                                           const std::vector<const Result*>& failing,
                                           const std::vector<SituationMet>& situations);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

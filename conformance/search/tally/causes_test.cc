@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 Observation Departs(std::string_view clause) {
@@ -186,4 +187,5 @@ TEST_F(Causes, OfClausesThatDoNotFailInTheReportAreLeftOut) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/dispatch_errors.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 bool AsksForDispatchErrors(std::string_view clause_glob) {
@@ -73,4 +74,5 @@ std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs
   return modes;
 }
 
-}  // namespace cmapsim::inline search
+}  // namespace search
+}  // namespace cmapsim

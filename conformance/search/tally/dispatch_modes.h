@@ -10,11 +10,13 @@
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // Empty: the glob selects neither an error code of cmap_dispatch nor the errno matrix.
 [[nodiscard]] std::vector<DispatchModeMet> DispatchModesMet(const std::vector<SearchJob>& jobs,
                                                             const FixedCases& fixed,
                                                             std::string_view clause_glob);
 
-}  // namespace cmapsim::inline search
+}  // namespace search
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 std::set<std::string> CodesIn(const NamedCounts& counts) {
@@ -102,4 +103,5 @@ TEST(DispatchErrorCodes, AreThoseOfTheClauses) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

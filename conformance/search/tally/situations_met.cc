@@ -7,7 +7,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // A known departure counts as mended only after the target kept the promise this often.
@@ -87,4 +88,5 @@ std::vector<SituationMet> SituationsMet(const std::vector<SearchJob>& jobs,
   return all;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "conformance/search/target_report.h"
 #include "conformance/targets/target.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // Returns the verdicts of a fixed case that has an observation.
 [[nodiscard]] Judgement JudgementOf(const FixedCase& fixed, const Weighing& weighing);
@@ -22,4 +23,5 @@ namespace cmapsim::inline search {
                                                       const Weighing& weighing,
                                                       const TargetInfo& target);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

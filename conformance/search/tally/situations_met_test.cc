@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 constexpr std::string_view kClause = "cmap_dec.decreases";
@@ -35,4 +36,5 @@ TEST(SituationsMet, CallsNoDepartureMendedThatShowsSometimes) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

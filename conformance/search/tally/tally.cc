@@ -8,7 +8,8 @@
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 // Adds the observation to the evidence for its clause.
@@ -250,4 +251,5 @@ void Tally::AddNote(std::string_view clause, const std::string& note) {
   clauses_.at(clause).result.detail += note;
 }
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "conformance/search/target_report.h"
 #include "conformance/spec/expectations.h"
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 
 // Judges observations for one target.
 class Weighing {
@@ -173,4 +174,5 @@ class Tally {
 // What was seen, in words.
 [[nodiscard]] std::string Describe(const Observation& seen);
 
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline search {
+namespace cmapsim {
+inline namespace search {
 namespace {
 
 constexpr std::string_view kClause = "cmap_dispatch.one";
@@ -120,4 +121,5 @@ TEST_F(Tallies, ATargetWithoutAClaimOfCompatibilityMayDiffer) {
 }
 
 }  // namespace
-}  // namespace cmapsim::search
+}  // namespace search
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "conformance/spec/embedded.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 extern const EmbeddedTexts kErrorPlanTexts;
 
@@ -141,4 +142,5 @@ std::vector<Situation> SituationsOf(std::string_view clause, std::string_view se
   return found;
 }
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

@@ -13,11 +13,13 @@
 
 #include "conformance/spec/situations.h"
 
-namespace cmapsim::inline spec {
+namespace cmapsim {
+inline namespace spec {
 
 // The clause is needed because several plans have one sentence. Two plans of one clause may have it
 // too: then both are returned. Empty: no situation has this sentence.
 [[nodiscard]] std::vector<Situation> SituationsOf(std::string_view clause,
                                                   std::string_view sentence);
 
-}  // namespace cmapsim::spec
+}  // namespace spec
+}  // namespace cmapsim

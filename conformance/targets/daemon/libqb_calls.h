@@ -9,7 +9,8 @@
 #include <qb/qbrb.h>
 #include <semaphore.h>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 template <typename Function>
 struct Real {
@@ -38,4 +39,5 @@ inline const Libqb& Qb() {
   return libqb;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

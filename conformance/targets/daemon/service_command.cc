@@ -12,7 +12,8 @@
 #include "conformance/targets/daemon/handshake.h"
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 void WaitABit() { std::this_thread::sleep_for(std::chrono::milliseconds(1)); }
@@ -50,4 +51,5 @@ void AwaitStopped(pid_t proc_id) {
   }
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

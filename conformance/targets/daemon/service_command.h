@@ -13,7 +13,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 inline constexpr char kTransportVariable[] = "CMAPSIM_TRANSPORT";
 
@@ -30,4 +31,5 @@ void EndGroupOf(pid_t leader);
 // Waits until a process that was sent SIGSTOP has stopped or ended.
 void AwaitStopped(pid_t proc_id);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

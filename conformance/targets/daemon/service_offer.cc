@@ -4,7 +4,8 @@
 
 #include "sim/plan/operations.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr int32_t kStatisticsMap = 1;
@@ -41,4 +42,5 @@ std::string WhyBeyond(const Plan& plan, const std::vector<std::string>& not_offe
   return missing.empty() ? "" : "not offered: " + std::string(missing);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

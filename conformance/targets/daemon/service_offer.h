@@ -9,7 +9,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // TargetInfo::not_offered names missing features by these texts, beside missing functions of the
 // library. Clauses call their parts about the statistics by the first text, so that these parts
@@ -27,4 +28,5 @@ inline constexpr std::string_view kByCommand = "command ";
 // Returns why the plan cannot test this service. Empty: it can.
 [[nodiscard]] std::string WhyBeyond(const Plan& plan, const std::vector<std::string>& not_offered);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/plan/plan.h"
 #include "sim/server/endpoint.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct ServiceOrders {
   static constexpr size_t kFaultsMax = 256;
@@ -86,4 +87,5 @@ struct ServiceOrders {
 // The environment variable that tells the shim the descriptor of this memory.
 inline constexpr char kOrdersVariable[] = "CMAPSIM_ORDERS_FD";
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/core/match/pattern.h"
 #include "sim/sandbox/sandbox.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // The process in the sandbox answers with kFailed and an error, or with some of the letters below.
@@ -121,4 +122,5 @@ ErrorOr<ProbedService> ProbeService(const DaemonOptions& options) {
   return probed;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

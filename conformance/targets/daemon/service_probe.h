@@ -15,7 +15,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct ProbedService {
   std::vector<Transport> transports;
@@ -26,4 +27,5 @@ struct ProbedService {
 // The calling process must have one thread.
 [[nodiscard]] ErrorOr<ProbedService> ProbeService(const DaemonOptions& options);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "conformance/targets/daemon/libqb_calls.h"
 #include "sim/wire/ring.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 void SleepReally(Nanos duration_ns) {
@@ -269,4 +270,5 @@ void ServiceShim::BeforePost(const sem_t* semaphore) {
   munmap(data, size);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -29,7 +29,8 @@
 #include "sim/server/endpoint.h"
 #include "sim/wire/message_faults.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // Maps the memory whose descriptor the environment names. Null: it names none.
 [[nodiscard]] ServiceOrders* MapServiceOrders();
@@ -114,4 +115,5 @@ class ServiceShim : protected server::Endpoint::Below {
 // The one shim of the daemon's process.
 ServiceShim& TheShim();
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "conformance/targets/daemon/service_orders.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr size_t kPage = 4096;
@@ -36,7 +37,8 @@ bool GiveBack(char* begin, size_t size) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim
 
 extern "C" void* memset(void* memory, int byte, size_t size) noexcept {
   static const auto real = reinterpret_cast<decltype(&memset)>(dlsym(RTLD_NEXT, "memset"));

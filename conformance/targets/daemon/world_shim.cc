@@ -28,7 +28,8 @@
 #include "sim/world/service/corosync_state.h"
 #include "sim/world/service/service_trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // The names of the requests of the other services, in the order of their numbers. "*" marks those
@@ -263,4 +264,5 @@ ServiceShim* NewWorldShim() {
   return std::getenv(kServesWorld) != nullptr ? new WorldShim : nullptr;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr size_t kLastLines = 5;
@@ -69,4 +70,5 @@ ErrorOr<std::string_view> DriverTarget::Run(const Plan& plan, TraceLevel level) 
   return trace;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "conformance/targets/worker_target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class DriverTarget : public WorkerTarget {
  public:
@@ -34,4 +35,5 @@ class DriverTarget : public WorkerTarget {
   const std::string hello_;  // what the driver has said of itself
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

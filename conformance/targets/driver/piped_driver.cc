@@ -18,7 +18,8 @@
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr size_t kLongestLine = size_t{4} << 20;
@@ -152,4 +153,5 @@ int PipedDriver::Import(int fd) {
   return at->second = own >= 0 ? own : INT32_MAX;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/driver/exchange.h"
 #include "sim/driver/hello.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class PipedDriver : public Exchange {
  public:
@@ -59,4 +60,5 @@ class PipedDriver : public Exchange {
   std::map<int, int> imported_;  // the driver's descriptors, and their numbers in this process
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // The case that runs. LiveCase changes it, and the clock looks at it.
 struct RunningCase {
@@ -79,4 +80,5 @@ class CaseClock {
   [[nodiscard]] virtual Nanos TimeUntilNextLook() const = 0;
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

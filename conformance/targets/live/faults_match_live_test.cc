@@ -17,7 +17,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 Plan PlanOf(const std::string& text) {
@@ -184,4 +185,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, FaultsMatchLiveTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

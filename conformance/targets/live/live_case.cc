@@ -28,7 +28,8 @@
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr std::string_view kKilled = "signal SIGKILL";
@@ -556,4 +557,5 @@ void LiveCase::AppendLine(const std::string& rest) {
   case_.shared.trace_size = size + line.size();
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "conformance/targets/target.h"
 #include "sim/client/cmap_api.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct LiveCaseOptions {
   bool in_world = false;
@@ -99,4 +100,5 @@ class LiveCase {
   std::string daemon_ended_by_;  // how the daemon ended, if it ended by itself
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // Sets the client's activity as long as the object lives.
@@ -174,4 +175,5 @@ void LiveEnvironment::WriteOtherSteps() {
   WriteStrikes(ServiceOrders::kLinesMax);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

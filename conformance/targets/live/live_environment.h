@@ -24,7 +24,8 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class LiveEnvironment : public ClientEnvironment {
  public:
@@ -87,4 +88,5 @@ void SleepReally(Nanos duration_ns);
 // " <step> <operation> <result>", the rest of an "@" line.
 [[nodiscard]] std::string OtherStepText(const Step& step, int32_t result);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include "conformance/targets/daemon/service_orders.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 bool HasServiceFaults(const Plan& plan) {
   return std::any_of(plan.faults.begin(), plan.faults.end(),
@@ -32,4 +33,5 @@ ErrorOr<void> CheckLiveFaults(const Plan& plan, bool real_time) {
   return {};
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

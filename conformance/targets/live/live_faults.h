@@ -12,7 +12,8 @@
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 // A longer call of the client would count as one that waits for ever.
 inline constexpr Nanos kLongestLiveDelay = 20 * kMillisecond;
@@ -28,4 +29,5 @@ inline constexpr char kNoShim[] =
 // The error names the fault by its place, from 0 as in traces, and says what can be done instead.
 [[nodiscard]] ErrorOr<void> CheckLiveFaults(const Plan& plan, bool real_time);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

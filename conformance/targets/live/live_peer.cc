@@ -13,7 +13,8 @@
 
 #include "sim/plan/plan_codec.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 [[noreturn]] void BecomePeer(int fd, const std::string& library_dir) {
@@ -106,4 +107,5 @@ std::optional<LiveOtherStep> LivePeer::Finish() {
   return done;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

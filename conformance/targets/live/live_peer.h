@@ -22,7 +22,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class LivePeer {
  public:
@@ -66,4 +67,5 @@ class LivePeer {
 // The argument that makes a live worker's binary a peer. "=N" with the descriptor follows.
 inline constexpr char kLivePeerArgument[] = "--peer-fd";
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

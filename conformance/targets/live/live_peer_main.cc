@@ -19,7 +19,8 @@
 #include "sim/trace/trace.h"
 #include "sim/world/lasting/lasting_world.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // Keys with this prefix are deleted after a case, even if its plan does not name them.
@@ -289,4 +290,5 @@ int RunLivePeer(int fd) {
   return 0;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 enum class LiveActivity : int32_t {
   kBetweenCalls,  // in the harness's code
@@ -51,4 +52,5 @@ struct LiveState {
 // CLOCK_BOOTTIME, as in the shim.
 [[nodiscard]] Nanos MonotonicNow();
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "conformance/targets/daemon/service_offer.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
   const bool is_driver = !spec.driver.empty();
@@ -60,4 +61,5 @@ std::string LiveTarget::service_version() const {
   return said.substr(kPrefix.size(), said.find('\n') - kPrefix.size());
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

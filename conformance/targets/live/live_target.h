@@ -15,7 +15,8 @@
 #include "conformance/targets/worker_target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class LiveTarget : public WorkerTarget {
  public:
@@ -27,4 +28,5 @@ class LiveTarget : public WorkerTarget {
   using WorkerTarget::WorkerTarget;
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

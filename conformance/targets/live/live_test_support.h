@@ -13,7 +13,8 @@
 #include "sim/core/error_or.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 inline constexpr char kLiveWorkerForTest[] = "conformance/targets/live_worker";
 
@@ -67,4 +68,5 @@ inline std::string Comparable(std::string_view trace) {
   return out;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -49,7 +49,8 @@
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/lasting/lasting_world.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr int kWrongUse = 2;
@@ -347,6 +348,7 @@ int Main(int argc, char** argv) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim
 
 int main(int argc, char** argv) { return cmapsim::Main(argc, argv); }

@@ -18,7 +18,8 @@
 #include "sim/sandbox/sandbox.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
@@ -396,4 +397,5 @@ TEST(LiveWorkerStartTest, LinksNeitherLibcmapNorLibqb) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/sandbox/sandbox.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // The worker's own client gets the first reply before the case, and the client under test the
@@ -72,4 +73,5 @@ INSTANTIATE_TEST_SUITE_P(EachWay, LostDaemon, testing::Values("exit", "hang", "l
                          [](const auto& way) { return std::string(way.param); });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr int kPlansPerProperty = 3;
@@ -130,4 +131,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, SimMatchesLiveTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 
 #include "sim/world/lasting/lasting_world.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // After the last line the daemon gets so much time of its own, in which it may send what it owes.
@@ -215,4 +216,5 @@ std::unique_ptr<CaseClock> MakeWorldClock(const RunningCase& running) {
   return std::make_unique<WorldClock>(running);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

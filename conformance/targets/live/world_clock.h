@@ -12,8 +12,10 @@
 
 #include "conformance/targets/live/case_clock.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 [[nodiscard]] std::unique_ptr<CaseClock> MakeWorldClock(const RunningCase& running);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

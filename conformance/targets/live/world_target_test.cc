@@ -11,7 +11,8 @@
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 uint64_t Seed() {
@@ -112,4 +113,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, WorldTargetTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/plan/operations.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 Step Of(Op op) {
@@ -66,4 +67,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, AsksServiceTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 std::string Errno(const char* what) {
@@ -148,4 +149,5 @@ ErrorOr<CaseCost> MeasureCase(SimulatedTarget& target, const Plan& plan, TraceLe
   return cost;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

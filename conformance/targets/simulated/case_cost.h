@@ -16,7 +16,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct CaseCost {
   double system_calls = 0;     // for each case, of all threads of the worker
@@ -29,4 +30,5 @@ struct CaseCost {
 [[nodiscard]] ErrorOr<CaseCost> MeasureCase(SimulatedTarget& target, const Plan& plan,
                                             TraceLevel level, uint32_t cases);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

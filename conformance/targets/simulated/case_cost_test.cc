@@ -5,7 +5,8 @@
 
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr uint32_t kCases = 500;
@@ -109,4 +110,5 @@ TEST(CaseCost, IsNextToNothingAlsoForALibraryThatTouchesAMebibyteOfStack) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

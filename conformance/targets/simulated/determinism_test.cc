@@ -6,7 +6,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // Keeps the other core busy while it exists.
@@ -86,4 +87,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, DeterminismTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

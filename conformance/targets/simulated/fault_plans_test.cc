@@ -24,7 +24,8 @@
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr char kFolder[] = "fixtures/plans/faults";
@@ -227,4 +228,5 @@ TEST(FaultPlans, EachSaysWhatItShows) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr char kEventLoop[] = "conformance/targets/event_loop_library.so";
@@ -62,4 +63,5 @@ TEST(InWorlds, FaultsStrikeAndTasksRun) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/host/process/imports.h"
 #include "sim/trace/ending.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // Returns the loaded files of a worker that belong to the target: the library, libqb and corosync's
@@ -63,4 +64,5 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
   return in_worlds_->WorkerTarget::Run(plan, level);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

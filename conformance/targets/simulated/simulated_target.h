@@ -15,7 +15,8 @@
 #include "conformance/targets/worker_target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 class SimulatedTarget : public WorkerTarget {
  public:
@@ -31,4 +32,5 @@ class SimulatedTarget : public WorkerTarget {
   std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it
 };
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 std::string ErrorOf(const std::string& library) {
@@ -142,4 +143,5 @@ TEST(SimulatedTargetTest, ADayOfWaitingIsExact) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 constexpr char kCareless[] = "conformance/targets/stack_bytes.so";
@@ -88,4 +89,5 @@ INSTANTIATE_TEST_SUITE_P(Transports, StackBytesTest,
                          });
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "conformance/targets/simulated/simulated_target.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 inline constexpr char kWorkerForTest[] = "sim/host/worker";
 inline constexpr char kLibraryForTest[] = "../system/lib/x86_64-linux-gnu/libcmap.so.4";
@@ -62,4 +63,5 @@ inline std::vector<std::string> PlanFiles() {
   return files;
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/calls/c_library.h"
 #include "sim/calls/definitions.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 int ToC11(int error) {
@@ -48,7 +49,8 @@ size_t Within(size_t size, size_t room) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -5,7 +5,8 @@
 #include <csignal>
 #include <cstring>
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 sighandler_t SetHandler(int signal, sighandler_t handler, int flags) {
@@ -50,7 +51,8 @@ int Pause(int signal_or_mask, bool is_signal) {
 }
 
 }  // namespace
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

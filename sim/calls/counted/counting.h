@@ -18,7 +18,8 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/calls/virtual_path.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 inline constexpr size_t kNoLimit = SIZE_MAX;
 
@@ -70,4 +71,5 @@ int OnThreads(LibcCall id, RealCall real) {
   return error;
 }
 
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim

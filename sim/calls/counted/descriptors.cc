@@ -8,7 +8,8 @@
 #include "sim/calls/counted/counting.h"
 #include "sim/calls/definitions.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // The first `most` bytes of a message.
@@ -29,7 +30,8 @@ int DuplicateAt(LibcCall id, int fd, int at, RealCall real) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -11,7 +11,8 @@
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 volatile sig_atomic_t g_wait_ended = 0;
@@ -100,4 +101,5 @@ bool HearEndOfWait(bool hear) {
   return ended;
 }
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/calls/injector.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 struct RealClient {
   Injector* injector = nullptr;
@@ -62,4 +63,5 @@ void DelayReally(Nanos delay_ns);
 // Raises a real signal in this thread.
 void RaiseReally(int signal);
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #if !defined(__SANITIZE_ADDRESS__)
 #include "sim/calls/counted/counting.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // `is_new`: it is one block more.
@@ -20,7 +21,8 @@ void* Allocate(LibcCall id, RealCall real, bool is_new = true) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -4,7 +4,8 @@
 #include "sim/calls/counted/counting.h"
 #include "sim/calls/definitions.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 bool IsCountedPath(int folder, const char* path, VirtualPath& at) {
   if (!InClient() || IsEmptyPath(path)) return false;
@@ -30,7 +31,8 @@ bool IsCountedStream(DIR* given) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -5,7 +5,8 @@
 
 #include "sim/calls/c_library.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 struct RealCalls {
 #define COUNTED(how, name, ...) decltype(&::name) name = NextFunction{#name};
@@ -16,4 +17,5 @@ struct RealCalls {
 // A driver's process puts others in their place (g_real_calls).
 [[nodiscard]] inline const RealCalls& Real() { return RealOf<RealCalls>(); }
 
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim

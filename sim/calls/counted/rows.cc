@@ -7,7 +7,8 @@
 #include "sim/calls/definitions.h"
 #include "sim/calls/times.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // Passes on the result of a real call. In a world, remembers two descriptors that it has opened,
@@ -44,7 +45,8 @@ auto OnlyInWorld(LibcCall id, std::invoke_result_t<RealCall> failed, RealCall re
 }
 
 }  // namespace
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -8,7 +8,8 @@
 #include "sim/calls/definitions.h"
 #include "sim/calls/times.h"
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // Returns `time_is_up` if EndOfWaitSignal has ended the wait.
@@ -84,7 +85,8 @@ int CountedEpoll(LibcCall id, int fd, epoll_event* events, int most, Nanos timeo
 Nanos Jump() { return InClient() ? g_real_client.jump_ns : 0; }
 
 }  // namespace
-}  // namespace cmapsim::inline calls
+}  // namespace calls
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -19,7 +19,8 @@
 
 uint64_t cmapsim_outputs = 0;
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 namespace {
 
 // Calls whose result is a descriptor that the virtual host would have made.
@@ -334,4 +335,5 @@ int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*st
   return error;
 }
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

@@ -27,7 +27,8 @@
 // How often a program has written something by stdio (sim/process/program_output.cc).
 extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
 
-namespace cmapsim::inline calls {
+namespace cmapsim {
+inline namespace calls {
 
 struct WorldClient {
   SharedState& shared;
@@ -127,4 +128,5 @@ void ScheduleTurns(const Plan& plan);
 int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
                  void* argument);
 
-}  // namespace cmapsim::calls
+}  // namespace calls
+}  // namespace cmapsim

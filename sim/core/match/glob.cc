@@ -5,7 +5,8 @@
 #include <cwctype>
 #include <utility>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 // Checks the syntax of a glob, and writes it again for fnmatch. There a backslash stands before
@@ -103,4 +104,5 @@ bool Glob::Matches(std::string_view text) const {
   return fnmatch(pattern_.c_str(), std::string(text).c_str(), 0) == 0;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include <string_view>
 #include <tl/expected.hpp>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 class Glob {
  public:
@@ -35,4 +36,5 @@ class Glob {
   std::string pattern_;  // for fnmatch
 };
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include <string_view>
 #include <vector>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 struct Row {
@@ -96,4 +97,5 @@ TEST(Glob, WithManyStarsComesToAnEnd) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

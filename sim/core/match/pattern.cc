@@ -2,7 +2,8 @@
 
 #include <array>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 ErrorOr<Pattern> Pattern::Parse(const std::string& text, Case letters) {
   auto compiled = std::make_unique<regex_t>();
@@ -33,4 +34,5 @@ regmatch_t Pattern::Find(const std::string& text) const {
   return found ? match : regmatch_t{-1, -1};
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

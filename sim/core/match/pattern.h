@@ -15,7 +15,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 class Pattern {
  public:
@@ -34,4 +35,5 @@ class Pattern {
   std::shared_ptr<const regex_t> compiled_;
 };
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

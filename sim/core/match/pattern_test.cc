@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 TEST(Pattern, IsFoundAnywhereInAText) {
@@ -28,4 +29,5 @@ TEST(Pattern, SearchesBeyondANul) {
 TEST(Pattern, SaysWhyItIsWrong) { EXPECT_NE(Pattern::Parse("(").error(), ""); }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include <array>
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 ErrorOr<std::string> ReadAll(int fd, size_t most) {
   std::string text;
@@ -57,4 +58,5 @@ int KeepOnly(int kept) {
   return kFirst;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // Reads up to the end. Fails after more than `most` bytes, which the error gives in MiB.
 [[nodiscard]] ErrorOr<std::string> ReadAll(int fd, size_t most = SIZE_MAX);
@@ -29,4 +30,5 @@ namespace cmapsim::inline core {
 // closes it.
 int KeepOnly(int kept);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/core/real_machine.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 std::vector<std::string> ThreadsOf(pid_t pid) {
   std::vector<std::string> threads;
@@ -67,4 +68,5 @@ Nanos ProcessCpuTime(pid_t pid) {
   return pid > 0 && clock_getcpuclockid(pid, &clock) == 0 ? RealNow(clock) : 0;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 [[nodiscard]] inline std::string ProcOf(pid_t pid) { return "/proc/" + std::to_string(pid); }
 // The folder of each thread.
@@ -39,4 +40,5 @@ struct ProcStat {
 // Asks the process's clock, which is finer than StatOf. `pid` is of the caller's namespace.
 [[nodiscard]] Nanos ProcessCpuTime(pid_t pid);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

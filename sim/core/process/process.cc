@@ -11,7 +11,8 @@
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 std::vector<char*> Pointers(const std::vector<std::string>& words) {
   std::vector<char*> pointers(words.size() + 1);
@@ -108,4 +109,5 @@ std::optional<std::string> FindInPath(const std::string& name, std::string_view 
   return std::nullopt;
 }
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 
 // The words as exec(3) takes them, with a null pointer at the end. Valid as long as `words` is.
 [[nodiscard]] std::vector<char*> Pointers(const std::vector<std::string>& words);
@@ -58,4 +59,5 @@ struct EndedProcess {
 // Looks for a program in PATH, and then in the folders of `more`, which begins with a colon.
 [[nodiscard]] std::optional<std::string> FindInPath(const std::string& name, std::string_view more);
 
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/core/process/proc.h"
 
-namespace cmapsim::inline core {
+namespace cmapsim {
+inline namespace core {
 namespace {
 
 TEST(OutputOf, IsWhatTheProgramPrinted) {
@@ -42,4 +43,5 @@ TEST(StatOf, IsNotMisledByTheNameOfAThread) {
 }
 
 }  // namespace
-}  // namespace cmapsim::core
+}  // namespace core
+}  // namespace cmapsim

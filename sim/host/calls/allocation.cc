@@ -15,7 +15,8 @@
 #include "sim/host/memory/arena.h"
 #include "sim/host/memory/target_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 void* OrNoMemory(void* block) {
@@ -65,7 +66,8 @@ bool IsLoaded(const void* block) {
 bool Owned(const void* block) { return TargetArena() != nullptr && TargetArena()->Owns(block); }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

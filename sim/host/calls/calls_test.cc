@@ -11,7 +11,8 @@
 #include "sim/host/machine/test_host.h"
 #include "sim/host/process/imports.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 #define INTERPOSED(how, name, ...) ROW(name)
@@ -90,4 +91,5 @@ TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/calls/times.h"
 #include "sim/host/calls/host_call.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // sockets.cc
 int OpenSocket(VirtualHost& host, int domain, int type, int protocol);
@@ -95,4 +96,5 @@ Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* 
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
 ssize_t DrawBytes(VirtualHost& host, void* out, size_t size);
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

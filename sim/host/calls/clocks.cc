@@ -3,7 +3,8 @@
 
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 Nanos ClockNow(VirtualHost& host, clockid_t clock) {
@@ -49,7 +50,8 @@ int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
   return woken == Woken::kTimeout ? 0 : -EINTR;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -5,7 +5,8 @@
 #include "sim/calls/definitions.h"
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int flags) {
@@ -79,7 +80,8 @@ int Resize(VirtualFile& file, off_t size, bool only_grows) {
   return only_grows ? 0 : of_service->entry().Truncate(size);
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -19,7 +19,8 @@
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/client_ends.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 struct HostCall {
   VirtualHost& host = *g_host;
@@ -94,4 +95,5 @@ int OnPath(LibcCall id, const VirtualPath& at, Body body) {
   return static_cast<int>(call.Leave(result));
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

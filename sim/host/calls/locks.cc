@@ -2,7 +2,8 @@
 // wait reach the C library. A task that would have to wait is parked until another releases it.
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 // `take` returns EBUSY if it would have to wait.
@@ -97,4 +98,5 @@ int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)()) {
   return Unlocked(host, once, 0);
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include "sim/calls/call_lines.h"
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr unsigned kRingFiles = 0x3f;  // headers and data
@@ -121,7 +122,8 @@ int Unmap(VirtualHost& host, void* address, size_t size) {
   return Real().munmap(address, size) == 0 ? 0 : -errno;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -5,7 +5,8 @@
 
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 // Calls `attempt` again while it returns -EAGAIN, whenever the socket is `ready`.
@@ -98,7 +99,8 @@ ssize_t ReceiveMessage(HostCall& call, ServiceSocket& socket, msghdr& message, i
   return result;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -7,7 +7,8 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/epoll.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
@@ -104,4 +105,5 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
   return count;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

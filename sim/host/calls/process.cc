@@ -7,7 +7,8 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/memory/stack_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 [[noreturn]] void Exit(int status, void (*real)(int)) {
@@ -27,7 +28,8 @@ ssize_t DrawBytes(VirtualHost& host, void* out, size_t size) {
   return static_cast<ssize_t>(size);
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -5,7 +5,8 @@
 
 #include "sim/calls/c_library.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 struct LibraryCalls {
 #define INTERPOSED(how, name, ...) decltype(&::name) name = NextFunction{#name};
@@ -15,4 +16,5 @@ struct LibraryCalls {
 
 [[nodiscard]] inline const LibraryCalls& Real() { return RealOf<LibraryCalls>(); }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -1,7 +1,8 @@
 // Sets handlers and masks, and sends signals: see tasks/signals.h.
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 int SetAction(VirtualHost& host, int signal, const struct sigaction* action,
               struct sigaction* old) {
@@ -51,4 +52,5 @@ int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   return is_own ? 0 : -ESRCH;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr size_t kNameAt = offsetof(sockaddr_un, sun_path);
@@ -139,4 +140,5 @@ int SetOption(ServiceSocket& socket, int level, int option, const void* value, s
   return 0;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -1,7 +1,8 @@
 // Threads that a library starts, and their data. Each is a task.
 #include "sim/host/calls/carry_out.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // The other attributes of a library's thread, such as its stack, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
@@ -49,7 +50,8 @@ int YieldTurn(VirtualHost& host) {
   return 0;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -6,7 +6,8 @@
 
 #include "sim/host/calls/real_calls.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 int Descriptors::Open(std::unique_ptr<VirtualFile> file, int flags) {
   while (lowest_free_ < files_.size() && files_[lowest_free_] != nullptr) ++lowest_free_;
@@ -70,4 +71,5 @@ int Descriptors::Poll(std::span<pollfd> fds) {
   return count;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 
 #include "sim/host/files/virtual_file.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class Descriptors {
  public:
@@ -62,4 +63,5 @@ class Descriptors {
   int open_count_ = 0;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/host/service/stream_buffer.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 TEST(StreamBufferTest, HoldsAsManySmallMessagesAsTheKernel) {
@@ -82,4 +83,5 @@ TEST(DescriptorsTest, ARealFileThatClientCodeLeftOpenIsClosedAfterTheRun) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cerrno>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr uint32_t kAlways = EPOLLERR | EPOLLHUP;
@@ -89,4 +90,5 @@ int Epoll::Pretend(epoll_event* out, int most, uint32_t events) const {
   return count;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "sim/host/files/virtual_file.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class Epoll final : public VirtualFile {
  public:
@@ -51,4 +52,5 @@ class Epoll final : public VirtualFile {
   std::deque<Item*> queue_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

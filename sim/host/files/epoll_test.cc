@@ -10,7 +10,8 @@
 
 #include "sim/host/files/descriptors.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 struct TestFile final : VirtualFile {
@@ -253,4 +254,5 @@ TEST_F(EpollTest, AFaultReportsEverythingThatIsWatched) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

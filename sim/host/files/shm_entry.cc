@@ -6,7 +6,8 @@
 
 #include "sim/host/service/virtual_service.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 ShmEntry::ShmEntry(VirtualService& service, const VirtualPath& path)
     : service_(service),
@@ -118,4 +119,5 @@ dirent* OpenFolder::Next() {
   return next_ < entries_.size() ? &entries_[next_++] : nullptr;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/calls/virtual_path.h"
 #include "sim/host/files/virtual_file.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 struct VirtualConnection;
 class VirtualService;
@@ -73,4 +74,5 @@ class OpenFolder final : public VirtualFile {
   size_t next_ = 0;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class VirtualFile {
  public:
@@ -61,4 +62,5 @@ class VirtualFile {
   int holders_ = 1;  // its number, and the calls that wait for it
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

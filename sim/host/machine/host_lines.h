@@ -12,7 +12,8 @@
 #include "sim/host/machine/timeline.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class HostLines {
  public:
@@ -41,4 +42,5 @@ class HostLines {
   bool wanted_ = true;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

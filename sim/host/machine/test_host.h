@@ -19,7 +19,8 @@
 #include "sim/host/machine/virtual_host.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class TestHost {
  public:
@@ -64,4 +65,5 @@ class TestHost {
   VirtualHost host_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

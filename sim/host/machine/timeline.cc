@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 void Timeline::Begin(const Plan& plan) {
   now_ns_ = last_event_ns_ = worked_ns_ = 0;
@@ -66,4 +67,5 @@ void Timeline::HappenAll() {
   }
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

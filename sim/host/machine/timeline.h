@@ -17,7 +17,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 inline constexpr Nanos kForever = INT64_MAX;
 // What CLOCK_REALTIME and CLOCK_MONOTONIC show at the start of a run.
@@ -120,4 +121,5 @@ class Timeline {
   Scheduler pending_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/host/process/run_summary.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared)
     : trace_(trace),
@@ -188,4 +189,5 @@ void VirtualHost::Take(LibcCall call, Struck& struck) {
   waits_.Sleep(Now() + struck.delay_ns, "delay");
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -41,7 +41,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // A run is a livelock after kIdleCallsMax calls without progress, or kStillCallsMax calls
 // while virtual time stands still.
@@ -149,4 +150,5 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 // calls find it here. All other code gets it as a parameter.
 [[gnu::visibility("hidden")]] inline constinit VirtualHost* g_host = nullptr;
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include <cstdlib>
 #include <cstring>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr uint32_t kLargeClass = 0xffff;
@@ -229,4 +230,5 @@ void Arena::Reset() {
   live_blocks_ = 0;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

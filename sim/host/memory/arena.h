@@ -21,7 +21,8 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // Reports that the target's heap is broken and aborts, as the C library does.
 [[noreturn]] void AbortOfBrokenHeap();
@@ -101,4 +102,5 @@ class Arena {
   std::array<ZeroedBlock, kZeroedBlocks> zeroed_blocks_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

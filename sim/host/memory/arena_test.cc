@@ -8,7 +8,8 @@
 #include <cstring>
 #include <vector>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 bool All(const void* block, size_t size, unsigned char byte) {
@@ -138,4 +139,5 @@ RC_GTEST_PROP(ArenaTest, BlocksDoNotOverlap, ()) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

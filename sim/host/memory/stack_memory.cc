@@ -10,7 +10,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr uintptr_t kPageSize = 4096;
@@ -195,4 +196,5 @@ bool StackMemory::OnWrite(const void* address) {
   return Unprotect(first, last);
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -29,7 +29,8 @@
 #include <cstdint>
 #include <functional>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // Stacks lie where nothing else is mapped, at fixed distances. So a library that returns data from
 // its stack returns the same addresses in every process. The first stack is that of the first task.
@@ -99,4 +100,5 @@ void ForgetNearStack();
 // blocks all signals, because no page can be noted during such a call.
 void NoteNearStack();
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

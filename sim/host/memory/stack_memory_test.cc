@@ -8,7 +8,8 @@
 #include <cstring>
 #include <functional>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr size_t kSize = 1 << 20;  // libcmap's buffer
@@ -147,4 +148,5 @@ TEST(StackMemory, GivesBackLessAndLessOftenIfEachCaseIsDeep) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

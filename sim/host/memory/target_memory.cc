@@ -13,7 +13,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/stack_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr size_t kPage = 4096;
@@ -75,11 +76,13 @@ void CollectLocals(const struct dl_phdr_info& info) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 extern "C" void* __tls_get_addr(void* local);
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 void TouchTargetLocals() {
   for (const auto& [module, size] : g_local_modules) {
@@ -168,4 +171,5 @@ void TargetMemory::Restore() {
   arena_.Reset();
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

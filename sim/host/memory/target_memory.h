@@ -18,7 +18,8 @@
 
 #include "sim/host/memory/arena.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // The thread_local variables of the target, as the calling thread has them.
 class TargetLocals {
@@ -81,4 +82,5 @@ void TouchTargetLocals();
   return g_target_memory == nullptr ? nullptr : &g_target_memory->arena();
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

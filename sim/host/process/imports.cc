@@ -12,7 +12,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr size_t kMaxFileSize = size_t{256} << 20;
@@ -228,4 +229,5 @@ tl::expected<std::vector<Missing>, std::string> MissingCalls(
   return missing;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

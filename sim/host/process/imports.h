@@ -15,7 +15,8 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 struct DynamicSymbols {
   std::vector<std::string> imports;  // undefined functions and data, in the file's order
@@ -48,4 +49,5 @@ struct Missing {
 [[nodiscard]] tl::expected<std::vector<Missing>, std::string> MissingCalls(
     const std::vector<std::string>& files);
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include <string_view>
 #include <vector>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr char kFolder[] = "../system/lib/x86_64-linux-gnu/";
@@ -103,4 +104,5 @@ TEST(ImportsTest, DamagedFilesDoNoHarm) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 void AddCall(TraceWriter& line, size_t call, int64_t count) {
@@ -79,4 +80,5 @@ void WriteRunSummary(VirtualHost& host) {
   WriteLeft(host);
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

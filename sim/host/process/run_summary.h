@@ -12,10 +12,12 @@
 // connections, blocks of memory, and connections that the service still holds.
 #pragma once
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class VirtualHost;
 
 void WriteRunSummary(VirtualHost& host);
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

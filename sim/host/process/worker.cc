@@ -30,7 +30,8 @@
 #include "sim/host/memory/target_memory.h"
 #include "sim/plan/plan_codec.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 // The largest file that client code may write. A case that prints without end gets SIGXFSZ.
@@ -174,7 +175,8 @@ int Main(int argc, char** argv, StackMemory& stack) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim
 
 int main(int argc, char** argv) {
   cmapsim::KeepFreedMemory();

@@ -6,7 +6,8 @@
 
 #include "sim/host/service/virtual_service.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 ucred ServiceSocket::Peer() {
   constexpr ucred kNobody = {0, static_cast<uid_t>(-1), static_cast<gid_t>(-1)};
@@ -145,4 +146,5 @@ ServiceFile::ServiceFile(const ShmEntry& entry, int opener) : VirtualFile(kKind)
 
 void ServiceFile::OnClose() { entry_.connection().open &= ~(1U << entry_.kind()); }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/host/files/virtual_file.h"
 #include "sim/host/service/stream_buffer.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class VirtualService;
 
@@ -151,4 +152,5 @@ class ServiceFile final : public VirtualFile, public Recycled<ServiceFile> {
   const ShmEntry entry_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

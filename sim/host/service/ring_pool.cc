@@ -11,7 +11,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/wire/ring.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 // How many free blocks are kept. More are kept if they hold little memory, for plans with many
@@ -138,4 +139,5 @@ void RingPool::ReleaseAll() {
   for (; !used_.empty(); used_.pop_back()) Keep(used_.back());
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include <memory>
 #include <vector>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 enum RingIndex : int { kRequestRing = 0, kResponseRing = 1, kEventRing = 2 };
 inline constexpr int kRingCount = 3;
@@ -107,4 +108,5 @@ class RingPool {
   std::vector<RingBlock*> unmapped_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

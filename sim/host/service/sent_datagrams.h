@@ -13,7 +13,8 @@
 #include <cstdint>
 #include <deque>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // net.unix.max_dgram_qlen + 1 (10 by default).
 inline constexpr size_t kUnconnectedQueue = 11;
@@ -56,4 +57,5 @@ class SentDatagrams {
   size_t held_ = 0;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

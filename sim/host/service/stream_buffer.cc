@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cstring>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 void StreamBuffer::Push(const void* data, size_t size) {
   if (!lent_.empty()) {
@@ -53,4 +54,5 @@ void StreamBuffer::Clear() {
   accounted_ = 0;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

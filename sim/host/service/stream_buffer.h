@@ -7,7 +7,8 @@
 #include <string_view>
 #include <vector>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class StreamBuffer {
  public:
@@ -42,4 +43,5 @@ class StreamBuffer {
   size_t accounted_ = 0;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

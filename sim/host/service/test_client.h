@@ -21,7 +21,8 @@
 #include "sim/host/service/virtual_service.h"
 #include "sim/wire/setup.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 inline std::string Message(wire::Operation operation, size_t size, std::string_view key) {
   std::string bytes(size, '\0');
@@ -212,4 +213,5 @@ class ServiceTest : public testing::TestWithParam<Transport> {
   return info.param == Transport::kShm ? "Shm" : "Socket";
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

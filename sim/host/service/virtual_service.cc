@@ -11,7 +11,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr int kFirstPid = 1000;
@@ -196,4 +197,5 @@ cmap::CsError VirtualService::CarryOut(const Step& step) {
   return result;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -40,7 +40,8 @@
 #include "sim/wire/messages.h"
 #include "sim/wire/ring.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // In a run, this many connections get a number of their own. Later connections reuse the numbers of
 // those that are gone.
@@ -239,4 +240,5 @@ class VirtualService : private server::Endpoint::Below {
   char* control_pages_ = nullptr;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

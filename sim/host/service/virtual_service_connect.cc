@@ -9,7 +9,8 @@
 #include "sim/host/service/virtual_service.h"
 #include "sim/host/tasks/signals.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 unsigned Bit(FileKind kind, int ring) { return 1U << (static_cast<int>(kind) + ring); }
@@ -253,4 +254,5 @@ void VirtualService::Disconnect(int index) {
   if (c.stream != nullptr) c.stream->End(c.wakeups > 0);
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/host/service/test_client.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 using cmap::CsError;
@@ -206,4 +207,5 @@ TEST_P(EventsOverSharedMemory, EachEventSendsAByteThatWaitsForRoom) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

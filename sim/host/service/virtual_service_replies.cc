@@ -9,7 +9,8 @@
 #include "sim/wire/message_faults.h"
 #include "sim/wire/messages.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 Nanos VirtualService::Now() { return time_.Now(); }
 
@@ -97,4 +98,5 @@ void VirtualService::FlushQueues() {
   }
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/wire/answer.h"
 #include "sim/wire/messages.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 bool VirtualService::IsFull(int index, size_t buffer) {
   VirtualConnection& c = connection(index);
@@ -98,4 +99,5 @@ void VirtualService::Handle(int index, std::string_view message) {
   });
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

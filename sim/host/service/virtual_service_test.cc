@@ -10,7 +10,8 @@
 
 #include "sim/host/service/test_client.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 using cmap::CsError;
@@ -555,4 +556,5 @@ TEST_P(ServiceOverSharedMemory, CuttingAFileShortKillsTheServiceAtTheNextRequest
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

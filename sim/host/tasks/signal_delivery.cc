@@ -5,7 +5,8 @@
 #include "sim/calls/caller.h"
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 void SignalDelivery::Raise(int signal) {
   if (!signals_.Ignored(signal, tasks_.first())) signals_.Raise(signal);
@@ -60,4 +61,5 @@ void SignalDelivery::RunHandler(int signal, const struct sigaction& action) {
   me.blocked_signals = blocked;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/host/tasks/signals.h"
 #include "sim/host/tasks/tasks.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class SignalDelivery {
  public:
@@ -37,4 +38,5 @@ class SignalDelivery {
   Signals& signals_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <bit>
 #include <cstring>
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 uint64_t MaskOf(const sigset_t& set) {
   uint64_t mask = 0;
@@ -47,4 +48,5 @@ int Signals::Take(ClientThread& task) {
   return signal;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "sim/host/tasks/tasks.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 inline constexpr int kSignalMax = 64;
 // The pid that client code sees for its own process.
@@ -65,4 +66,5 @@ class Signals {
   bool touched_ = false;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

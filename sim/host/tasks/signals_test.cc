@@ -7,7 +7,8 @@
 
 #include "sim/host/machine/test_host.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 struct sigaction Handler(void (*handler)(int), int flags = 0) {
@@ -334,4 +335,5 @@ TEST_F(DeliveredSignals, WithoutAHandlerTheRunEnds) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

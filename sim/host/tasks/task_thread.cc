@@ -8,7 +8,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/target_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 constexpr size_t kSignalStackSize = 65536;
@@ -78,4 +79,5 @@ void TaskThread::Serve() {
   }
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 
 #include "sim/host/memory/stack_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // Waits for a post, whatever signals come.
 void AwaitPost(sem_t& semaphore);
@@ -54,4 +55,5 @@ class TaskThread {
   bool lives_ = false;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/target_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 Tasks::Tasks() {
   tasks_.push_back(std::make_unique<ClientThread>());
   Real().sem_init(&first().own_turn, 0, 0);
@@ -198,4 +199,5 @@ ClientThread* Tasks::FindThread(pthread_t thread) {
   return nullptr;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -28,7 +28,8 @@
 #include "sim/core/time.h"
 #include "sim/host/tasks/task_thread.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 // How a wait ended.
 enum class Woken : uint8_t {
@@ -151,4 +152,5 @@ class Tasks {
   std::function<ClientThread&(ClientThread&)> choose_;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

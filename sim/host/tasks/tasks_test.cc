@@ -11,7 +11,8 @@
 #include "sim/host/machine/test_host.h"
 #include "sim/host/memory/stack_memory.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 namespace {
 
 std::string g_told;  // what tasks did, in order; outlives frames that are left
@@ -401,4 +402,5 @@ TEST_F(HostTasks, AKeysDestructorRunsAtTheEndOfItsTask) {
 }
 
 }  // namespace
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/calls/caller.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines)
     : run_(run), time_(time), tasks_(tasks), signals_(signals), lines_(lines) {
@@ -194,4 +195,5 @@ Woken Waits::Park(const void* object, Nanos deadline_ns, const char* what) {
   return woken;
 }
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "sim/host/tasks/signal_delivery.h"
 #include "sim/host/tasks/tasks.h"
 
-namespace cmapsim::inline host {
+namespace cmapsim {
+inline namespace host {
 
 class Waits {
  public:
@@ -102,4 +103,5 @@ class Waits {
   Parked* parked_ = nullptr;
 };
 
-}  // namespace cmapsim::host
+}  // namespace host
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 #include <cstddef>
 #include <iterator>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr ReleaseRow::Key kPortOfLink[] = {
@@ -45,4 +46,5 @@ std::optional<CorosyncRelease> FindRelease(std::string_view version) {
   return std::nullopt;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include <span>
 #include <string_view>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 // k3_1_10_24 is commit 65235a81, the 24th after 3.1.10. That is how it calls itself.
 enum class CorosyncRelease : uint8_t { k3_1_7, k3_1_8, k3_1_9, k3_1_10, k3_1_10_24 };
@@ -47,4 +48,5 @@ struct ReleaseRow {
 // `version` may have "v" before it, and the suffix of a package or of git behind it.
 [[nodiscard]] std::optional<CorosyncRelease> FindRelease(std::string_view version);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 const std::string kExpectedVersions = "expected one of 3.1.7, 3.1.8, 3.1.9, 3.1.10, 3.1.10.24";
@@ -59,4 +60,5 @@ TEST(Releases, InstalledBecomesTheVersionThatIsFound) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 std::string DurationProblem(std::string_view text) {
   constexpr std::array<std::string_view, 7> kUnits = {"ns", "us", "ms", "s", "m", "h", "d"};
@@ -23,4 +24,5 @@ std::string DurationProblem(std::string_view text) {
          "2h, 1.5s or 1h30m";
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -7,8 +7,10 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 [[nodiscard]] std::string DurationProblem(std::string_view text);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/core/words.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace form {
 namespace {
 
@@ -193,4 +194,5 @@ int32_t ErrorCode::Read(const YamlNode& node) {
 std::string ErrorCode::Text(int32_t error) { return CsErrorName(error); }
 
 }  // namespace form
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

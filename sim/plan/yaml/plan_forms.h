@@ -17,7 +17,8 @@
 #include "sim/plan/plan_fields.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace form {
 
 // A value or a list. Reader, writer and generators each have a function for the member's type.
@@ -191,4 +192,5 @@ void VisitField(FaultField field, F& fault, Visit visit) {
 
 using form::VisitField;
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

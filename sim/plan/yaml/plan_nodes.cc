@@ -6,7 +6,8 @@
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 constexpr std::string_view kDurationHelp = "a number and one of ns us ms s m h d, such as 250us";
@@ -150,4 +151,5 @@ const YamlNode& Fields::Needed(size_t index) const {
   return *Value(index);
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -22,7 +22,8 @@
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 struct Mistake {
   int line;
@@ -99,4 +100,5 @@ class Fields {
   std::vector<Found> found_;
 };
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 // Returns the version of the machine's corosync, or why there is none.
 using InstalledVersion = ErrorOr<std::string> (*)();
@@ -29,4 +30,5 @@ using InstalledVersion = ErrorOr<std::string> (*)();
 // operation needs.
 [[nodiscard]] std::string FormatPlan(const Plan& plan);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_forms.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 // FieldNames() has fault, nth, from and one_in first, then all FaultFields in their order, and
@@ -120,4 +121,5 @@ void AppendFault(const Fault& fault, std::string& out) {
   out += '}';
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -8,10 +8,12 @@
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 
 // Throws a Mistake (plan_nodes.h).
 [[nodiscard]] Fault ReadFault(const YamlNode& node);
 void AppendFault(const Fault& fault, std::string& out);
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 // Of keys with one name the last one counts, and a text may name a key only once.
@@ -165,4 +166,5 @@ std::string FormatPlan(const Plan& plan) {
   return out;
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

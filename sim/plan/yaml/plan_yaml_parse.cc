@@ -11,7 +11,8 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 // A plan is a map with a list of maps. The steps of a task are a list and a map deeper. Each
@@ -417,4 +418,5 @@ ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
   }
 }
 
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

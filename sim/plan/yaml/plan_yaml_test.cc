@@ -6,7 +6,8 @@
 #include "sim/plan/plan_generators.h"
 #include "sim/plan/yaml/duration_problem.h"
 
-namespace cmapsim::inline plan {
+namespace cmapsim {
+inline namespace plan {
 namespace {
 
 // A plan of these steps.
@@ -384,4 +385,5 @@ TEST(PlanYaml, RefusesFirstKeysThatNoCorosyncCouldHold) {
 }
 
 }  // namespace
-}  // namespace cmapsim::plan
+}  // namespace plan
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include <cstring>
 #include <string_view>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 constexpr int kFramesMax = 48;
@@ -83,4 +84,5 @@ void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) 
   write({line, out.at});
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -10,9 +10,11 @@
 
 #include <string_view>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // Calls `write` once, with the whole line.
 void NoteCallStack(std::string_view word, void (*write)(std::string_view line));
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include <cstring>
 #include <iterator>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 constexpr int kMostFrames = 40;
@@ -73,4 +74,5 @@ void RecordFrames(SharedState& shared, const void* context) {
   shared.crash_size.store(static_cast<uint32_t>(size), std::memory_order_release);
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -7,9 +7,11 @@
 
 #include "sim/client/worker_protocol.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // Writes the frames above the `context` that the handler got.
 void RecordFrames(SharedState& shared, const void* context);
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

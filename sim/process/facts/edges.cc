@@ -10,7 +10,8 @@
 
 #include "sim/process/facts/own_file.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 std::span<uint8_t> g_counters;
@@ -69,4 +70,5 @@ void WriteEdges(void (*write)(std::string_view text)) {
   flush();
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

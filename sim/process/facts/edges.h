@@ -10,11 +10,13 @@
 
 #include <string_view>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 void FindEdges();
 // Writes nothing if the program was not built for this. Allocates nothing, so a signal handler may
 // call it.
 void WriteEdges(void (*write)(std::string_view text));
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/process/facts/own_file.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 constexpr std::string_view kBreakpoint = "\xcc";  // int3
@@ -66,4 +67,5 @@ bool HookEntry(const std::vector<std::string>& functions, void (*hook)()) {
   return true;
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

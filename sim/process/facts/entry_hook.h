@@ -13,8 +13,10 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 [[nodiscard]] bool HookEntry(const std::vector<std::string>& functions, void (*hook)());
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 
 #include "sim/calls/counted/real_calls.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 OwnFile::OwnFile() {
   const int fd = Real().openat(AT_FDCWD, "/proc/self/exe", O_RDONLY | O_CLOEXEC);
@@ -77,4 +78,5 @@ void WriteCode(char* at, std::string_view bytes) {
   mprotect(page, size, PROT_READ | PROT_EXEC);
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

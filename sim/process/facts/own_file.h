@@ -12,7 +12,8 @@
 #include <span>
 #include <string_view>
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 class OwnFile {
  public:
@@ -37,4 +38,5 @@ class OwnFile {
 // Changes code, although its pages are write-protected.
 void WriteCode(char* at, std::string_view bytes);
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 struct KnownAddress {
@@ -94,4 +95,5 @@ void NotePlace(LibcCall call) {
   state.Note("\n");
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -8,9 +8,11 @@
 
 #include "sim/plan/host_calls.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // Notes the call that was just counted, if it is the first of its function from its place.
 void NotePlace(LibcCall call);
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

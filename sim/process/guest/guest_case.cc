@@ -20,7 +20,8 @@
 #include "sim/process/world_program.h"
 #include "sim/world/guest/guest_world.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 namespace {
 
 // As on the virtual host. But a world counts a call of the C library, and its system call too.
@@ -240,4 +241,5 @@ bool GuestCase::JoinTask(int32_t number) {
 
 int32_t GuestCase::RunningTask() { return RunningThread().task; }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // Tells the command that this process is ready, and forks for each plan. Returns only in the new
 // process, which has joined a new world. `own_file` is the caller's, in a folder of sim/. `preload`
@@ -61,4 +62,5 @@ class GuestCase : public ClientEnvironment {
   pthread_cond_t task_ended_ = PTHREAD_COND_INITIALIZER;
 };
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/world/guest/guest_world.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 void SleepInWorld(Nanos duration_ns) {
   World& world = TheWorld();
@@ -51,4 +52,5 @@ void NoteLeft(int64_t heap_blocks) {
   fields.copy(world.guest.left.data(), world.guest.left.size() - 1);
 }
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
 
-namespace cmapsim::inline process {
+namespace cmapsim {
+inline namespace process {
 
 // Sleeps for the whole time, whatever signals come. That is no stall.
 void SleepInWorld(Nanos duration_ns);
@@ -21,4 +22,5 @@ void SleepInWorld(Nanos duration_ns);
 // Notes what the guest has left open, for the trace's line `left`.
 void NoteLeft(int64_t heap_blocks);
 
-}  // namespace cmapsim::process
+}  // namespace process
+}  // namespace cmapsim

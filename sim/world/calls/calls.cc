@@ -25,7 +25,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/work.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 struct Row {
@@ -188,4 +189,5 @@ void Finish(const Call& call, long result) {
   registers[REG_RIP] -= kCallSize;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/world/signals.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 struct Call {
   long number;
@@ -55,4 +56,5 @@ void Finish(const Call& call, long result);
 #undef CMAPSIM_MISSING
 #undef CMAPSIM_CALL
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -30,7 +30,8 @@
 #include "sim/world/network.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kAtomic = 4096;  // PIPE_BUF: a pipe that has room takes so much at once
@@ -317,4 +318,5 @@ long Flock(Call& call) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

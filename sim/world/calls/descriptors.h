@@ -3,7 +3,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 [[nodiscard]] bool IsReady(int fd, short events);
 [[nodiscard]] bool IsNonblocking(int fd);
@@ -14,4 +15,5 @@ void RememberOutside();
 // Programs must not close these.
 [[nodiscard]] bool IsOwnDescriptor(int fd);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Sends or receives without blocking, again and again until the call would be done. Messages with a
 // header are sent whole or not at all.
@@ -41,4 +42,5 @@ long Exchange(const Call& call, int flags, bool sends, Try attempt) {
   }
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "sim/world/files/saving.h"
 #include "sim/world/kernel.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // The argument with the name that the call creates, removes or changes.
@@ -80,4 +81,5 @@ long Rename(Call& call) {
   return error != 0 ? error : call.Pass();
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

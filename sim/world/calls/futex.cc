@@ -11,7 +11,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kInPage = 4095;
@@ -136,4 +137,5 @@ long Futex(Call& call) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

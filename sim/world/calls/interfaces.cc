@@ -16,7 +16,8 @@
 #include "sim/world/network.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kFirstRequest = 0x8900;
@@ -116,4 +117,5 @@ long ControlInterface(const Call& call) {
   }
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kOwn = MAP_PRIVATE | MAP_ANONYMOUS;
@@ -108,4 +109,5 @@ long SetHeapEnd(Call& call) {
   return static_cast<long>(heap);
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

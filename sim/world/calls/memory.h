@@ -3,7 +3,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 inline constexpr uint64_t kFirstMapping = 0x7e9000000000;
 
@@ -15,4 +16,5 @@ void LeaveHeapToKernel();
 [[nodiscard]] uint64_t NextAddress();
 [[nodiscard]] uint64_t HeapEnd();
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

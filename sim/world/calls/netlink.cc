@@ -13,7 +13,8 @@
 #include "sim/world/calls/network_calls.h"
 #include "sim/world/network.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // Messages in the order in which they are read.
@@ -184,4 +185,5 @@ long AskNetlink(const NetworkSocket& socket, const char* request, size_t size) {
   return 0;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "sim/world/network.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr size_t kMostPayload = 65507;
@@ -548,4 +549,5 @@ long MakeNetworkSocket(const Call& call) {
   return fd;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/world/calls/calls.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Whether a call with this number sends one message, or some bytes.
 [[nodiscard]] bool IsSend(long number);
@@ -38,4 +39,5 @@ namespace cmapsim::inline world {
 // Gives a datagram that was received the control messages that the socket's options ask for.
 void WriteControl(NetworkSocket& socket, const DatagramHead& head, msghdr& message);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

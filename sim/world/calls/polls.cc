@@ -19,7 +19,8 @@
 #include "sim/world/network.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // What the epoll instances of this process watch.
@@ -244,4 +245,5 @@ long AwaitSignal(Call& call) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

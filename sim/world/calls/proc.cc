@@ -18,7 +18,8 @@
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr std::string_view kDigits = "0123456789";
@@ -247,4 +248,5 @@ long ListFolder(Call& call) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

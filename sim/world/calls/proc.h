@@ -3,9 +3,11 @@
 
 #include <string_view>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Opens such a file with what the world's programs see. `name` is the kernel's. 0: it is another.
 [[nodiscard]] long OpenProcFile(std::string_view name);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -33,7 +33,8 @@
 #include "sim/world/shortage.h"
 #include "sim/world/snapshot/snapshot.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // Since Linux 5.11: PR_SET_SYSCALL_USER_DISPATCH
@@ -617,4 +618,5 @@ long OfProcess(Call& call) {
   return call.Pass();
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Where the starter itself is linked (BUILD). Only calls from there reach the kernel.
 inline constexpr uint64_t kStarterAddress = 0x7e8000000000;
@@ -22,4 +23,5 @@ void GiveUpRobustLocks();
 // Returns to the program as from a signal.
 extern "C" [[noreturn]] void CmapsimResume(ucontext_t* context);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 void NeedNamespace(const Call& call) {
@@ -91,4 +92,5 @@ long UseSemaphores(Call& call) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -48,7 +48,8 @@ CmapsimShortcut:
   jmp *%rcx
 )");
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 static_assert(offsetof(OwnThread, shortcut_stack) == 8);
@@ -187,4 +188,5 @@ bool TakeUnfinished(Call& call, long& result) {
   return true;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

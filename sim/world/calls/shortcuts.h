@@ -16,7 +16,8 @@
 #include "sim/world/calls/memory.h"
 #include "sim/world/kernel.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // A jump reaches 2 GiB, so their code is right below the libraries.
 inline constexpr uint64_t kShortcutsSize = 8 * kPage;
@@ -29,4 +30,5 @@ void CountPlace(const Call& call);
 // If `call` only finishes what a shortcut has carried out, it becomes that call.
 [[nodiscard]] bool TakeUnfinished(Call& call, long& result);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

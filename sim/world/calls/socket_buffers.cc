@@ -17,7 +17,8 @@
 #include "sim/world/shortage.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr unsigned kStockLimit = 212'992;
@@ -188,4 +189,5 @@ long GoBeyondRealBuffer(Call& call, CallFunction carry_out, long result) {
   return result == kStandInSize ? ReceiveLarge(call) : result;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

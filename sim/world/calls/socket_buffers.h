@@ -10,7 +10,8 @@
 
 #include "sim/world/calls/calls.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // For setsockopt(2) and getsockopt(2).
 [[nodiscard]] bool IsAboutBuffer(const Call& call);
@@ -22,4 +23,5 @@ namespace cmapsim::inline world {
 // After `carry_out` has given `result`, for any call. Returns the result that the program gets.
 [[nodiscard]] long GoBeyondRealBuffer(Call& call, CallFunction carry_out, long result);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/network.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // With the values that Linux gives a new socket.
@@ -181,4 +182,5 @@ long GetNetworkOption(Call& call, NetworkSocket& socket) {
   return 0;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "sim/world/nodes/users.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 int OptionOf(int fd, int option) {
@@ -237,4 +238,5 @@ long ReceiveMessages(Call& call) {
   return count;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include "sim/world/nodes/users.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written) {
@@ -255,4 +256,5 @@ long GetProcessor(Call& call) {
   return 0;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/work.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr int kAlarm = -1;  // the id of the timer of alarm and setitimer
@@ -217,4 +218,5 @@ long GetDescriptorTimer(Call& call) {
   return 0;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // A bit for each node, by its index in the plan.
 using NodeSet = uint32_t;
@@ -168,4 +169,5 @@ struct ClusterPlan {
   bool operator==(const ClusterPlan&) const = default;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

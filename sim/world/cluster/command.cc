@@ -16,7 +16,8 @@
 
 #include "sim/world/cluster/recorder.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 class RunningCommand {
@@ -140,4 +141,5 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   _exit(0);
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

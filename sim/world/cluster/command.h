@@ -7,8 +7,10 @@
 
 #include "sim/world/cluster/events.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 [[noreturn]] void BecomeCommand(int node, const std::string& command, Source source, int index);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

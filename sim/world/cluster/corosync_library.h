@@ -12,7 +12,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Between two tries of what the daemon does not take at present.
 inline constexpr Nanos kReconnect = 20 * kMillisecond;
@@ -35,4 +36,5 @@ class CorosyncLibrary {
   void* library_;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr auto kWords = std::to_array<std::string_view>(
@@ -42,4 +43,5 @@ std::optional<ClusterEvent> ParseEvent(std::string_view line) {
   return event;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

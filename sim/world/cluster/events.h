@@ -13,7 +13,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Beside each: its numbers, and its text.
 enum class Happening : uint8_t {
@@ -99,4 +100,5 @@ struct ClusterEvent {
 // Nothing: the line is no event.
 [[nodiscard]] std::optional<ClusterEvent> ParseEvent(std::string_view line);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/world/cluster/recorder.h"
 #include "sim/world/service/corosync_service.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // Between two looks at what wakes nobody: the seats of the watches, and the files of `once`.
@@ -280,4 +281,5 @@ int LeadCluster(World& world, std::span<const std::string> words) {
   return 0;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

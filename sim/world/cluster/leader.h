@@ -9,9 +9,11 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Returns the exit status, which is 0 whatever corosync does.
 [[nodiscard]] int LeadCluster(World& world, std::span<const std::string> words);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include "sim/world/cluster/recorder.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // corosync's default for `max_network_delay`.
@@ -89,4 +90,5 @@ const char* TroubleOfLinks(NodeSet nodes) {
   return nullptr;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -3,7 +3,8 @@
 
 #include "sim/world/cluster/cluster_plan.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // For the steps up to Verb::kDown. Records whom each node reaches then.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
@@ -13,4 +14,5 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 // Why corosync need not form lasting memberships of these nodes. nullptr: it must.
 [[nodiscard]] const char* TroubleOfLinks(NodeSet nodes);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/world/service/corosync_service.h"
 #include "sim/world/service/virtual_time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr int kLeadersNode = kMostNodes;
@@ -295,4 +296,5 @@ bool ClusterNode::HasForeignDaemon() const {
   });
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

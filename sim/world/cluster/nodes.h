@@ -17,7 +17,8 @@
 #include "sim/world/cluster/orders.h"
 #include "sim/world/cluster/watch.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 class ClusterNode {
  public:
@@ -83,4 +84,5 @@ class ClusterNode {
   Nanos paused_until_ = 0;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // Writes fields as words, or reads them: one list of fields serves both.
@@ -77,4 +78,5 @@ Orders DecodeOrders(std::span<const std::string> words) {
   return orders;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/core/time.h"
 #include "sim/world/cluster/cluster_plan.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // What follows from the timeouts in corosync.conf.
 struct Timing {
@@ -33,4 +34,5 @@ struct Orders {
 // The words must be those of EncodeOrders. What only the judge needs is not among them.
 [[nodiscard]] Orders DecodeOrders(std::span<const std::string> words);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/world/cluster/events.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // From the first event that does not fit, none is written: a gap would look like a defect.
 inline void Note(int node, Happening kind, std::vector<int64_t> numbers = {},
@@ -26,4 +27,5 @@ inline void Note(int node, Happening kind, std::vector<int64_t> numbers = {},
   size += line.copy(trace + kTraceTextOffset + size, kLongestEvent);
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

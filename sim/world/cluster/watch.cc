@@ -19,7 +19,8 @@
 #include "sim/world/service/corosync_client.h"
 #include "sim/world/service/virtual_time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // As corosync/cpg.h and corosync/quorum.h, which are in packages of their own.
@@ -269,4 +270,5 @@ void Watch(int node, Talk talk, Seat& seat) {
   watcher.Run();
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include "sim/world/cluster/cluster_plan.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Memory that the watch and the leader share.
 struct Seat {
@@ -31,4 +32,5 @@ inline constexpr int kWake = SIGUSR1;
 // kWake must be blocked.
 [[noreturn]] void Watch(int node, Talk talk, Seat& seat);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

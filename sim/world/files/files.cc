@@ -12,7 +12,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr long kLargestCompared = 64 << 10;
@@ -103,4 +104,5 @@ bool IsOfMachinesLibqb(int folder, const char* name) {
   return whole.view().starts_with("/dev/shm/qb-");
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 
 #include "sim/world/kernel.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // What the kernel calls the file behind a descriptor, or the working directory for AT_FDCWD.
 void NameOfDescriptor(long fd, Path& name);
@@ -30,4 +31,5 @@ void NoteWriting(int folder, const char* name, bool replaces);
 // has no /dev/shm of its own, by a link or a relative name.
 [[nodiscard]] bool IsOfMachinesLibqb(int folder, const char* name);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

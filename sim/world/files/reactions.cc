@@ -18,7 +18,8 @@
 #include "sim/world/names.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // A socket for the log stays unconnected, and has this SO_RCVLOWAT. So the kernel remembers it
@@ -127,4 +128,5 @@ long AnswerForSystemLog(const Call& call, long result) {
   }
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/world/calls/calls.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Before a call, whose names of files are the kernel's.
 void NoteReaction(const Call& call);
@@ -18,4 +19,5 @@ void NoteReaction(const Call& call);
 // there. Returns the result that the program gets.
 [[nodiscard]] long AnswerForSystemLog(const Call& call, long result);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

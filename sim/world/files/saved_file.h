@@ -7,7 +7,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // The path and the content follow it.
 struct SavedFile {
@@ -25,4 +26,5 @@ struct SavedFile {
 // Of all records of one run. They are in memory.
 inline constexpr uint64_t kMostSavedBytes = uint64_t{1} << 30;
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/world/turn.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // An entry of a directory of the machine.
@@ -229,4 +230,5 @@ long SaveBeforeRename(int from_folder, const char* from, int to_folder, const ch
   return 0;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 // Names are the kernel's, and begin at the directory `folder`, as for openat(2).
 #pragma once
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // The program will write to what the name leads to, or create it.
 void SaveContent(int folder, const char* name);
@@ -17,4 +18,5 @@ void SaveBeforeCreation(int folder, const char* name);
 [[nodiscard]] long SaveBeforeRename(int from_folder, const char* from, int to_folder,
                                     const char* to, int flags);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

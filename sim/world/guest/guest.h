@@ -13,7 +13,8 @@
 #include <atomic>
 #include <cstdint>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 struct Guest {
   // Set by the owner.
@@ -42,4 +43,5 @@ inline constexpr char kOrdersSocket[] = "\0cmapsim-orders";
 enum class Visit : long { kBegins = 1, kEnds = 2 };
 using VisitFunction = long (*)(Visit visit, const char* vdso);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

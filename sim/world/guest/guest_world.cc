@@ -28,7 +28,8 @@
 #include "sim/world/record.h"
 #include "sim/world/service/corosync_state.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint64_t kPage = 4096;
@@ -354,4 +355,5 @@ void NoteEnding(std::string_view ending) {
   text[ending.copy(text.data(), text.size() - 1)] = '\0';
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

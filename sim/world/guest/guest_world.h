@@ -28,7 +28,8 @@
 #include "sim/world/making/new_world.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // The folder `sim` of cmapsim's files, for a file in one of its folders.
 [[nodiscard]] std::string SimFolderOf(const std::string& file);
@@ -116,4 +117,5 @@ void ExpectWait(Nanos duration_ns);
 // The ending of the trace, if the guest ends now.
 void NoteEnding(std::string_view ending);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -25,7 +25,8 @@
 #include "sim/world/signals.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // What the process had on the real host.
@@ -228,4 +229,5 @@ void LeaveWorld(const char* vdso) {
   Renumber(Me().number, Me().pid);
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -1,7 +1,8 @@
 // The starter's part for a guest (guest.h).
 #pragma once
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // In the first process, before the world begins. It returns in a child. The parent stays outside:
 // at the world's end it kills all processes and removes the files. The world also ends when the
@@ -16,4 +17,5 @@ void KeepWorld();
 // Back to the real host. The other threads of this process end.
 void LeaveWorld(const char* vdso);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/world/making/new_world.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 bool IsHalted(const Thread& thread) {
@@ -263,4 +264,5 @@ bool IsWorn() {
   return TheWorld().now > kTenYears || TheWorld().processes > kMostProcesses;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

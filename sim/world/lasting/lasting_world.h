@@ -17,7 +17,8 @@
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 struct LastingStart {
   std::string starter;
@@ -106,4 +107,5 @@ void ReuseNumbers();
 // Whether time or process numbers are nearly used up.
 [[nodiscard]] bool IsWorn();
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

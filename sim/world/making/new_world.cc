@@ -12,7 +12,8 @@
 #include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // What a world needs before it can notice a shortage itself (sim/world/shortage.h).
@@ -126,4 +127,5 @@ ErrorOr<pid_t> NewWorld::Spawn(const std::string& starter, const std::vector<std
   return pid;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/core/error_or.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Makes a folder in /dev/shm, which becomes the /dev/shm of a world. Returns its path.
 [[nodiscard]] ErrorOr<std::string> MakeWorldFolder();
@@ -63,4 +64,5 @@ class NewWorld {
   int preload_ = -1;
 };
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

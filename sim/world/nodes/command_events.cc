@@ -6,7 +6,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // As Note of cluster/recorder.h, which needs a C library.
@@ -39,4 +40,5 @@ void RecordSignal(int pid, int signal) {
   if (receiver->command != Me().command) RecordOfCommand(*receiver, "signal", signal);
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -2,11 +2,13 @@
 // The shell of a command does not see the end of each process, nor who sends a signal.
 #pragma once
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // This process is about to end by the signal.
 void RecordCrash(int signal);
 // This process is about to send the signal.
 void RecordSignal(int pid, int signal);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint32_t kUnchangedId = ~0U;
@@ -78,4 +79,5 @@ long ChangeOwner(Call& call) {
   return call.Pass();
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include <cstdint>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Each process can use each file of the caller, so it sees files as its own.
 void SimulateOwner(uint32_t& user, uint32_t& group);
@@ -15,4 +16,5 @@ void SimulateCredentials(ucred& credentials);
 // Gives them the ids that the kernel accepts.
 void RestoreCredentials(ucred& credentials);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -4,7 +4,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 using Section = ConfigurationFile::Section;
@@ -132,4 +133,5 @@ std::optional<std::string> SettingOf(const Value& value) {
   return text.substr(colon + 1);
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "sim/core/value.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 class ConfigurationFile {
  public:
@@ -42,4 +43,5 @@ class ConfigurationFile {
 // The value as the file has it. Nothing: it is neither an integer nor a string of one line.
 [[nodiscard]] std::optional<std::string> SettingOf(const Value& value);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <gtest/gtest.h>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr char kFile[] =
@@ -48,4 +49,5 @@ TEST(ConfigurationFile, HasOnlyIntegersAndLines) {
 }
 
 }  // namespace
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

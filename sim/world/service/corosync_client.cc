@@ -11,7 +11,8 @@
 #include "sim/world/cluster/corosync_library.h"
 #include "sim/world/service/virtual_time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 template <typename Function>
@@ -165,4 +166,5 @@ std::string CorosyncClient::CarryOut(const Step& step) {
   }));
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 class CorosyncClient {
  public:
@@ -57,4 +58,5 @@ class CorosyncClient {
   bool connected_ = false;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

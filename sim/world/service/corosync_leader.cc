@@ -21,7 +21,8 @@
 #include "sim/world/service/corosync_service.h"
 #include "sim/world/service/program_processes.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 bool IsOfPeer(const Step& step) {
@@ -255,4 +256,5 @@ void CorosyncLeader::TakeAsPeer(int64_t index) {
   state_.prepares = false;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "sim/world/service/service_trace.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 class CorosyncLeader {
  public:
@@ -68,4 +69,5 @@ class CorosyncLeader {
   int asked_ = 0;                       // steps that they have not taken yet
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/world/service/corosync_leader.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 bool Receive(int fd, void* bytes, size_t size) {
@@ -78,4 +79,5 @@ std::string CorosyncLeader::Obey(const Step& step) {
   return result;
 }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/world/service/service_plan.h"
 #include "sim/world/service/virtual_time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr char kLog[] = "/var/log/corosync/corosync.log";
@@ -196,4 +197,5 @@ int ServeCorosync(World& world, int ready, int input) {
   _exit(0);  // the peers' thread may wait
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // The calling process goes on on this node: names of files and sockets are the node's.
 void MoveTo(World& world, int node);
@@ -26,4 +27,5 @@ void TellEnd(World& world, int node, int status, bool with_log);
 // ServiceTrace.
 [[nodiscard]] int ServeCorosync(World& world, int ready, int input);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

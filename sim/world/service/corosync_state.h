@@ -11,7 +11,8 @@
 #include "sim/server/server_faults.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // In a daemon's environment: its shim serves the program of the world.
 inline constexpr char kServesWorld[] = "CMAPSIM_SERVES_WORLD";
@@ -38,4 +39,5 @@ static_assert(sizeof(CorosyncState) <= sizeof(World::of_corosync));
   return *reinterpret_cast<CorosyncState*>(world.of_corosync.data());
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/world/service/virtual_time.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // Their names, by number.
@@ -71,4 +72,5 @@ void AwaitOthers() {
   TraceProcesses();
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

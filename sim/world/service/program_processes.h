@@ -7,7 +7,8 @@
 
 #include <sys/types.h>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Writes a line of the host level with those that are alive.
 void TraceProcesses();
@@ -20,4 +21,5 @@ void TraceProcesses();
 // the others may go on until some seconds after it. Then it traces those that are left.
 void AwaitOthers();
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 Plan AwaitPlan(int ready) {
   if (write(ready, &kServiceReady, 1) != 1) _exit(1);
@@ -29,4 +30,5 @@ void GiveUp(const std::string& why) {
   _exit(1);
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

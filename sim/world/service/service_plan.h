@@ -9,7 +9,8 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 inline constexpr char kServiceReady = '!';
 
@@ -18,4 +19,5 @@ inline constexpr char kServiceReady = '!';
 // Says why, and ends the world.
 [[noreturn]] void GiveUp(const std::string& why);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "sim/world/record.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 char* TraceMemory() { return reinterpret_cast<char*>(kWorldAddress + kTraceAt); }
@@ -125,4 +126,5 @@ void ServiceTrace::Reach(const Step& step) {
 
 void StoreKeys(std::optional<std::vector<FirstKey>> keys) { PutKeys(std::move(keys), TheWorld()); }
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

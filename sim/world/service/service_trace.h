@@ -15,7 +15,8 @@
 #include "sim/plan/plan.h"
 #include "sim/server/surroundings.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 class ServiceTrace : public server::Surroundings {
  public:
@@ -50,4 +51,5 @@ class ServiceTrace : public server::Surroundings {
 // The keys that the service has at the end, for the command.
 void StoreKeys(std::optional<std::vector<FirstKey>> keys);
 
-}  // namespace cmapsim::world
+}  // namespace world
+}  // namespace cmapsim

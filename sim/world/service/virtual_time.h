@@ -7,7 +7,8 @@
 
 #include "sim/core/time.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 [[nodiscard]] inline Nanos Now() {
   timespec now = {};
@@ -22,4 +23,5 @@ inline void Sleep(Nanos duration) {
   }
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

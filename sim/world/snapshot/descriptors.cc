@@ -15,7 +15,8 @@
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr uint32_t kLast = ~0U;
@@ -194,4 +195,5 @@ bool KeptDescriptors::PutBack(int twin) {
   return true;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

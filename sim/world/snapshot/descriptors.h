@@ -15,7 +15,8 @@
 
 #include "sim/world/snapshot/state.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // All zeros at first.
 class KeptDescriptors {
@@ -52,4 +53,5 @@ class KeptDescriptors {
   std::array<pollfd, kMost> polled_;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 void Settle() { Wait(kNothing, TheWorld().now); }
 
@@ -35,4 +36,5 @@ void OpenGate() {
   world.calls_at_move = world.calls;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 // The gate also opens if the program connects or waits before main, or if its main is not known.
 #pragma once
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Returns when no other thread can run before time moves.
 void Settle();
@@ -18,4 +19,5 @@ void OpenGate();
 // Only lets the service begin. Returns false if it has begun before.
 bool UnlockGate();
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/world/names.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 constexpr int kBoth = PROT_READ | PROT_WRITE;
@@ -248,4 +249,5 @@ bool KeptPages::PutBack(int twin) {
   return whole;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

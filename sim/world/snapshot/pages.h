@@ -12,7 +12,8 @@
 
 #include "sim/world/snapshot/state.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // This memory does not go back: what a process keeps, the stacks on which threads sleep, and
 // shortcuts.
@@ -75,4 +76,5 @@ class KeptPages {
   alignas(kPage) std::array<Page, kMostPages> pages_;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

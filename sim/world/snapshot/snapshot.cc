@@ -19,7 +19,8 @@
 #include "sim/world/snapshot/pages.h"
 #include "sim/world/turn.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 namespace {
 
 // All that a process keeps. It does not go back itself.
@@ -323,4 +324,5 @@ int WaitForResting(int number, int* status) {
   return 0;
 }
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

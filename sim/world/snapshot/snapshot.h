@@ -16,7 +16,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // Values of Thread::go, beside kHasTurn. The thread sets 0 when it has obeyed.
 enum Order : uint32_t { kKeep = 2, kGoBack, kEndThread };
@@ -39,4 +40,5 @@ void NoteLoss();
 // As wait4(2), for a child that rests. 0: there is none.
 [[nodiscard]] int WaitForResting(int number, int* status);
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 #include <atomic>
 #include <cstdint>
 
-namespace cmapsim::inline world {
+namespace cmapsim {
+inline namespace world {
 
 // In the order in which a run comes by.
 enum class SnapshotPlace : uint8_t {
@@ -49,4 +50,5 @@ struct SnapshotState {
   uint32_t used_folders;
 };
 
-}  // namespace cmapsim::inline world
+}  // namespace world
+}  // namespace cmapsim

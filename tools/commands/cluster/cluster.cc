@@ -17,7 +17,8 @@
 #include "tools/commands/output.h"
 #include "tools/commands/program/run_bounds.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct ClusterOptions {
@@ -153,4 +154,5 @@ Command AddCluster(CommandLine& line) {
   return {&cluster, [options] { return StatusFor(options->verdict, Cluster(*options)); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include "conformance/report/results/result_file.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Returns whether the file is about clusters.
@@ -53,4 +54,5 @@ std::optional<ErrorOr<std::string>> PageOfClusters(const std::vector<std::string
   return FormatClusterPage(remarks, runs);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -20,7 +20,8 @@
 #include "tools/commands/runfiles.h"
 #include "tools/commands/world/world_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The leader follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
@@ -166,4 +167,5 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   return run;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/world/real_corosync.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct BuildOptions {
   std::string corosync = kMachinesCorosync;
@@ -52,4 +53,5 @@ struct ClusterRun {
 [[nodiscard]] ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                              const ClusterRunOptions& options = {});
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

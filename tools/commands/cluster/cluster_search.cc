@@ -27,7 +27,8 @@
 #include "tools/commands/runfiles.h"
 #include "tools/commands/version.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 bool IsAboutEnd(const std::string& unjudged) {
@@ -342,4 +343,5 @@ std::string Fitted(const std::string& text) {
   return fitted;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

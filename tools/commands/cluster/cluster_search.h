@@ -11,7 +11,8 @@
 
 #include "tools/commands/cluster/cluster_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Which findings count, and what the exit status is for.
 struct VerdictOptions {
@@ -61,4 +62,5 @@ struct ClusterSearch {
 // Within 80 columns, or those of the terminal.
 [[nodiscard]] std::string Fitted(const std::string& text);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "conformance/targets/memory_file.h"
 #include "tools/commands/interrupt.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // A world stays on the processor on which it begins. Where each is needed, two must not meet.
@@ -109,4 +110,5 @@ ErrorOr<void> InProcesses(int64_t count, int jobs, const std::function<std::stri
   return {};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -11,11 +11,13 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // The caller must have no threads, and no other children. After Ctrl-C it returns at once.
 [[nodiscard]] ErrorOr<void> InProcesses(
     int64_t count, int jobs, const std::function<std::string(int64_t)>& work,
     const std::function<bool(int64_t, const std::string&)>& take);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 bool NeedsOtherBuild(const ClusterPlan& plan) {
@@ -66,4 +67,5 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   }
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

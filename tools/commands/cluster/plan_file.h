@@ -11,7 +11,8 @@
 #include "sim/world/cluster/cluster_plan.h"
 #include "tools/commands/cluster/cluster_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct ClusterPlanFile {
   ClusterPlan plan;
@@ -22,4 +23,5 @@ struct ClusterPlanFile {
 // Prints a note for each part of the plan that will not have its likely intended effect.
 void SayNotes(const ClusterPlanFile& file, const Builds& builds);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr int64_t kMostRuns = 1'000'000'000;
@@ -262,4 +263,5 @@ std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> 
   return Command{&command, [options, run] { return StatusFor(options->common.verdict, run()); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

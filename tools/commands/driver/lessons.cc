@@ -10,7 +10,8 @@
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kHead = "cmapsim: 1\nsteps:\n- {op: initialize}\n";
@@ -133,4 +134,5 @@ ErrorOr<Tried> Try(const Lesson& lesson, Target& target) {
   return Tried{};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "conformance/targets/target.h"
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct Lesson {
   std::string functions;  // "cmap_set, cmap_get"
@@ -34,4 +35,5 @@ struct Tried {
 // Fails if the target cannot be run.
 [[nodiscard]] ErrorOr<Tried> Try(const Lesson& lesson, Target& target);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

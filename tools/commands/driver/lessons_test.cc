@@ -4,7 +4,8 @@
 
 #include "conformance/targets/simulated/test_support.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The genuine library passes all lessons for drivers.
@@ -35,4 +36,5 @@ TEST(Lessons, ReportWhatDiffers) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

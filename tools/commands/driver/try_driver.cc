@@ -14,7 +14,8 @@
 #include "tools/commands/output.h"
 #include "tools/commands/runfiles.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // No lesson has so many lines.
@@ -102,4 +103,5 @@ Command AddDriverTest(CommandLine& line) {
   return {&test, [options] { return Run(*options); }};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

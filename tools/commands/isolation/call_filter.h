@@ -18,7 +18,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct CallFilterOptions {
   // Also filters calls that open, move or remove files by name. Needed if the program sees the
@@ -36,4 +37,5 @@ using CallFilter = std::vector<sock_filter>;
 // EPERM: the kernel (before Linux 5.5) or the container does not offer it.
 [[nodiscard]] int InstallCallFilter(const CallFilter& filter);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "tools/commands/isolation/launcher.h"
 #include "tools/commands/isolation/messages.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr char kRemedy[] =
@@ -171,4 +172,5 @@ void Isolation::Kill() {
   SendMessage(control_, &request, sizeof request);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

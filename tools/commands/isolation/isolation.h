@@ -32,7 +32,8 @@
 #include "sim/core/error_or.h"
 #include "sim/sandbox/keeper.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct IsolatedStart {
   std::string program;                 // a path
@@ -89,4 +90,5 @@ class Isolation {
   Sandbox sandbox_;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -26,7 +26,8 @@
 #include "tools/commands/isolation/messages.h"
 #include "tools/commands/isolation/supervisor.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The launcher's own descriptors are above those that programs have.
@@ -330,4 +331,5 @@ void LaunchPrograms(int control, const LauncherOptions& options) {
   _exit(0);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 
 #include "tools/commands/isolation/call_filter.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct LauncherOptions {
   CallFilter call_filter;  // empty: programs are not watched
@@ -59,4 +60,5 @@ struct LauncherReply {
 
 [[noreturn]] void LaunchPrograms(int control, const LauncherOptions& options);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

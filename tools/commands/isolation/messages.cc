@@ -4,7 +4,8 @@
 
 #include <cerrno>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr size_t kMaxBytes = 64 * 1024;
@@ -63,4 +64,5 @@ bool ReceiveMessage(int socket, Message& received) {
   return true;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct Message {
   std::string bytes;
@@ -35,4 +36,5 @@ bool SendMessage(int socket, const void* header, size_t size, const std::string&
 // Waits for a message. Returns false if the other end is closed (errno is 0), or if the call fails.
 bool ReceiveMessage(int socket, Message& message);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct Phrases {
@@ -69,4 +70,5 @@ std::vector<std::string> IsolationRecord::Sentences() const {
   return sentences;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

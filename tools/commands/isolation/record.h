@@ -15,7 +15,8 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 enum class Refused {
   kConnection,  // to a corosync service; `what`: which
@@ -50,4 +51,5 @@ class IsolationRecord {
   std::map<Refused, Refusals> refusals_;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

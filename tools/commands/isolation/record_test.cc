@@ -4,7 +4,8 @@
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 using Lines = std::vector<std::string>;
@@ -35,4 +36,5 @@ TEST(IsolationRecordTest, MemoryIsBounded) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -21,7 +21,8 @@
 #include "sim/sandbox/cluster_names.h"
 #include "sim/sandbox/processes.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Calls by the x32 entry have this bit in their number. Their architecture is x86-64.
@@ -237,4 +238,5 @@ Supervisor::Answer Supervisor::DecideSignal(pid_t process, pid_t target, int sig
   return {.done = true};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 
 #include "tools/commands/isolation/record.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 class Supervisor {
  public:
@@ -71,4 +72,5 @@ class Supervisor {
   IsolationRecord record_;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 
 #include "sim/core/text.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::string_view FileName(std::string_view path) { return path.substr(path.rfind('/') + 1); }
@@ -95,4 +96,5 @@ std::vector<std::string> DescribeFrames(const std::vector<std::string>& frames) 
   return described;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -8,9 +8,11 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // `frames` are those of a ProgramRun. Texts that are not frames are left out.
 [[nodiscard]] std::vector<std::string> DescribeFrames(const std::vector<std::string>& frames);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -5,7 +5,8 @@
 
 #include "sim/core/words.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 ErrorOr<std::string> ReadVariable(const std::string& text) {
   const size_t end = text.find('=');
@@ -42,4 +43,5 @@ std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& adde
   return own;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Parses the text of an --env and returns "NAME=value".
 [[nodiscard]] ErrorOr<std::string> ReadVariable(const std::string& text);
@@ -18,4 +19,5 @@ namespace cmapsim::inline tools {
 // If `added` has a name twice, the last one counts.
 [[nodiscard]] std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& added);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 #include <array>
 #include <cstdint>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr uint64_t kKibi = 1024;
@@ -60,4 +61,5 @@ ErrorOr<void> CheckLimits() {
   return {};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

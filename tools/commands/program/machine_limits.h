@@ -9,10 +9,12 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Raises the soft limits that are too low, for this process and its children. The error names the
 // limit, its value, the least value, and the ulimit that sets it.
 [[nodiscard]] ErrorOr<void> CheckLimits();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr size_t kMostOfAKind = 10;
@@ -77,4 +78,5 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace) {
   return notes;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -13,10 +13,12 @@
 
 #include "sim/plan/plan.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Notes on faults, and on steps of others that are not in a reaction. At most ten of a kind are
 // listed; the others are counted.
 [[nodiscard]] std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

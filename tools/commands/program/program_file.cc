@@ -10,7 +10,8 @@
 #include <cstring>
 #include <string_view>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Enough bytes for the headers of a program, or the first line of a script.
@@ -116,4 +117,5 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
   return true;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

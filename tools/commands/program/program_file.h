@@ -9,10 +9,12 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Returns false for a static program. For a script, checks the interpreter. The error continues a
 // sentence that begins with the file's name.
 [[nodiscard]] ErrorOr<bool> TakesPreload(const std::string& path);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include <string_view>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The tables of strings of an ELF file, each string between NULs. Those that the file lacks are
@@ -76,4 +77,5 @@ ProgramKind KindOf(const std::string& path) {
   return kind;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct ProgramKind {
   // Libraries that the dynamic linker must load before ours, each with a space behind
@@ -22,4 +23,5 @@ struct ProgramKind {
 // For a file that is not ELF, such as a script, nothing is set.
 [[nodiscard]] ProgramKind KindOf(const std::string& path);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -10,7 +10,8 @@
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 std::string FrameLines(const ProgramRun& run) {
   std::string lines;
@@ -59,4 +60,5 @@ ErrorOr<std::string> FindExecutable(const std::string& name) {
                " in PATH; give its path, or install what it belongs to");
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

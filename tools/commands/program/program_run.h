@@ -11,7 +11,8 @@
 #include "sim/plan/plan.h"
 #include "tools/commands/isolation/isolation.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct ProgramRun {
   std::string trace;     // with its ending
@@ -43,4 +44,5 @@ struct ProgramRun {
 // Returns the path of a program. A name without a slash is searched in PATH and the sbin folders.
 [[nodiscard]] ErrorOr<std::string> FindExecutable(const std::string& name);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -18,7 +18,8 @@
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/target/identity.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr int64_t kMostSeconds = 3600;
@@ -272,4 +273,5 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
   return results.status;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -22,7 +22,8 @@
 #include "tools/commands/search/expectation_options.h"
 #include "tools/commands/world/world_program.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // The options as they were given.
 struct ProgramLine {
@@ -84,4 +85,5 @@ struct ProgramFindings {
 [[nodiscard]] ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& found,
                                         const std::string& folder);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

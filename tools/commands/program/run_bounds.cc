@@ -10,7 +10,8 @@
 #include "sim/world/world.h"
 #include "tools/commands/exit_status.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Programs sleep for longer than tests do.
@@ -213,4 +214,5 @@ std::string FormatSize(uint64_t bytes) {
   return std::to_string(bytes) + " bytes";
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

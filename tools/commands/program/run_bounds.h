@@ -18,7 +18,8 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/program/program_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // The options as they were given; empty if not given.
 struct BoundOptions {
@@ -63,4 +64,5 @@ struct RunBounds {
 [[nodiscard]] std::optional<uint64_t> ParseSize(std::string_view text);
 [[nodiscard]] std::string FormatSize(uint64_t bytes);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

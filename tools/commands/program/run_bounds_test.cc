@@ -4,7 +4,8 @@
 
 #include "tools/commands/exit_status.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 TEST(RunBounds, ComeFromTheUserThenThePlanThenTheDefault) {
@@ -75,4 +76,5 @@ TEST(RunBounds, SizesHaveUnitsOf1024) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

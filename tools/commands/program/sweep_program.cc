@@ -21,7 +21,8 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/status_screen.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr int32_t kMostShards = 10'000;
@@ -201,4 +202,5 @@ int SweepProgramCommand(const ProgramSweepLine& options, int jobs, const std::st
   return status ? *status : Trouble(status.error());
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

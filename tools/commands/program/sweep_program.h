@@ -9,7 +9,8 @@
 
 #include "tools/commands/program/program_search.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct ProgramSweepLine {
   ProgramLine program;
@@ -27,4 +28,5 @@ void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options);
 [[nodiscard]] int SweepProgramCommand(const ProgramSweepLine& options, int jobs,
                                       const std::string& folder);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -15,7 +15,8 @@
 #include "tools/commands/program/program_kind.h"
 #include "tools/commands/program/program_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
@@ -90,4 +91,5 @@ ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
   return ShellStatus(end.status);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

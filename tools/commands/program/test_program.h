@@ -16,7 +16,8 @@
 #include "tools/commands/isolation/isolation.h"
 #include "tools/commands/world/real_corosync.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct TestProgram {
   std::string preload;
@@ -37,4 +38,5 @@ struct TestProgram {
 // Returns the exit status, or 128 plus the number of the signal that ended the program.
 [[nodiscard]] ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

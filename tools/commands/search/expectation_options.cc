@@ -9,7 +9,8 @@
 #include "tools/commands/read_file.h"
 #include "tools/commands/search/run_check.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr size_t kMaxDepth = 4;
@@ -130,4 +131,5 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
   return given;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -24,7 +24,8 @@
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // The options as they were given.
 struct ExpectationOptions {
@@ -46,4 +47,5 @@ struct GivenExpectations {
 
 [[nodiscard]] ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -2,7 +2,8 @@
 
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 ErrorOr<Expectations> ReadExpectations(const std::string& path) {
   if (path.empty()) return CorosyncExpectations();
@@ -16,4 +17,5 @@ void TakeVersions(const Expectations& expectations, LibraryFile& library) {
   if (!expectations.libqb.empty()) library.libqb = expectations.libqb;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include "sim/core/error_or.h"
 #include "tools/commands/target/library.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Reads the expectations from the file, or returns those of corosync 3.1 if `path` is empty. The
 // error names the option.
@@ -17,4 +18,5 @@ namespace cmapsim::inline tools {
 // Versions in the file replace those that the build's packages have.
 void TakeVersions(const Expectations& expectations, LibraryFile& library);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

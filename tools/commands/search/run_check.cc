@@ -7,7 +7,8 @@
 #include "conformance/targets/memory_file.h"
 #include "sim/core/process/process.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // A check that hangs must not hang the search.
@@ -47,4 +48,5 @@ std::string RunCheck::operator()(const ProgramOutcome& run) const {
          (said.empty() ? "" : ": " + said);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 
 #include "conformance/programs/outcome.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 class RunCheck {
  public:
@@ -27,4 +28,5 @@ class RunCheck {
   std::string command_;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include <cmath>
 #include <utility>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::chrono::milliseconds kBetweenDraws{200};
@@ -107,4 +108,5 @@ void StatusScreen::End() {
   drawn_ = 0;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

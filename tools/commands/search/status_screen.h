@@ -17,7 +17,8 @@
 #include "conformance/programs/judge_program.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct SearchStatus {
   int64_t runs = 0;
@@ -58,4 +59,5 @@ class StatusScreen {
   size_t drawn_ = 0;  // lines
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

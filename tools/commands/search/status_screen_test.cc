@@ -4,7 +4,8 @@
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::string TextOf(const SearchStatus& status, double seconds) {
@@ -34,4 +35,5 @@ TEST(StatusRows, ShowTheTimeLeftOfASearchThatEndsByTime) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

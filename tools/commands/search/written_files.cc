@@ -8,7 +8,8 @@
 #include <optional>
 #include <system_error>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr uintmax_t kLargest = 64 << 10;
@@ -46,4 +47,5 @@ std::string WrittenFiles::Lines() const {
   return lines;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 #include <string>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 class WrittenFiles {
  public:
@@ -22,4 +23,5 @@ class WrittenFiles {
   std::set<std::string> paths_;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 
 #include "sim/core/process/files.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // libtool's scripts, such as exec/corosync, are meant for calls by hand, because they may link
@@ -79,4 +80,5 @@ BuildTree LookIntoTree(const std::string& folder) {
 std::string PlacesOfDaemon() { return Listed(kDaemons, ""); }
 std::string PlacesOfLibrary() { return Listed(kLibraries, "/" + std::string(kLibrary)); }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

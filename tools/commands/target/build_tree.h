@@ -9,7 +9,8 @@
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct BuildTree {
   std::string daemon;
@@ -26,4 +27,5 @@ struct BuildTree {
 [[nodiscard]] std::string PlacesOfDaemon();
 [[nodiscard]] std::string PlacesOfLibrary();
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

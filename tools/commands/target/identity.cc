@@ -16,7 +16,8 @@
 #include "tools/commands/target/own_command.h"
 #include "tools/commands/version.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Libraries that belong to corosync, by the beginning of their file's name.
@@ -129,4 +130,5 @@ Identity IdentityOf(const TestSetup& setup, bool live, std::string command) {
   return identity;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

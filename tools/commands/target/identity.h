@@ -12,11 +12,13 @@
 #include "conformance/report/identity.h"
 #include "tools/commands/target/target_options.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // `live`: whether the daemon takes part.
 [[nodiscard]] Identity IdentityOf(const TestSetup& setup, bool live, std::string command);
 // For a client program, with those libraries it loads that belong to corosync.
 [[nodiscard]] Identity IdentityOfProgram(const std::string& program, std::string command);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -23,7 +23,8 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kName = "libcmap.so.4";
@@ -284,4 +285,5 @@ ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned) {
   return library;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

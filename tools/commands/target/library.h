@@ -12,7 +12,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct LibraryFile {
   std::string path;
@@ -50,4 +51,5 @@ struct LinkedLibrary {
 // The upstream version of a Debian version: "3.1.7" for "3.1.7-1+deb12u2".
 [[nodiscard]] std::string UpstreamVersion(const std::string& debian_version);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

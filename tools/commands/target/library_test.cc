@@ -6,7 +6,8 @@
 
 #include "tools/commands/runfiles.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 TEST(UpstreamVersion, IsWithoutEpochAndRevision) {
@@ -44,4 +45,5 @@ TEST(FindWorker, SaysHowToBuildAMissingWorker) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -13,7 +13,8 @@
 #include "sim/core/text.h"
 #include "tools/commands/runfiles.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kOwnName = "cmapsim";
@@ -59,4 +60,5 @@ std::string CommitOfBuild() {
           .value_or(""));
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // The shell's word for a command that was called as `argv0`. It is "cmapsim" if a shell finds the
 // command in `path`, a list as in PATH. Otherwise it is the command's absolute path.
@@ -22,4 +23,5 @@ namespace cmapsim::inline tools {
 // or if it is a part of another workspace.
 [[nodiscard]] std::string SourcesOf(const std::string& built);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

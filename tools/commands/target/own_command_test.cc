@@ -5,7 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::string NewFile(const std::string& place, const std::string& text = "") {
@@ -39,4 +40,5 @@ TEST(SourcesOfTest, AreNamedByBazelsOutputFolder) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

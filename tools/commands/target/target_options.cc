@@ -24,7 +24,8 @@
 #include "tools/commands/runfiles.h"
 #include "tools/commands/target/build_tree.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kInstallCorosync =
@@ -274,4 +275,5 @@ OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
   return AsTarget(LiveTarget::Open(spec));
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/target/library.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 struct TargetOptions {
   std::string library;               // empty: the machine's
@@ -63,4 +64,5 @@ struct TestSetup {
 // --service-command accepts no clients.
 [[nodiscard]] ErrorOr<TestSetup> PrepareBench(const TargetOptions& options);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

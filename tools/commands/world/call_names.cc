@@ -5,7 +5,8 @@
 #include <cstdlib>
 #include <memory>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 std::string NameOfCall(int number) {
   const std::unique_ptr<char, decltype(&std::free)> name(
@@ -13,4 +14,5 @@ std::string NameOfCall(int number) {
   return name == nullptr ? std::to_string(number) : name.get();
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -5,9 +5,11 @@
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // A number if the name is not known.
 [[nodiscard]] std::string NameOfCall(int number);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -7,7 +7,8 @@
 
 #include "sim/world/world.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::string>& arguments) {
   constexpr int kHighest = 1023;
@@ -27,4 +28,5 @@ std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::str
   return stand_ins;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

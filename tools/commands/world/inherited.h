@@ -6,11 +6,13 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Returns pairs of a descriptor of /dev/null and the number at which each run of a search gets it.
 // Files that are open for reading stay, and so does what an argument names: "/dev/fd/63".
 [[nodiscard]] std::vector<std::pair<int, int>> StandInsForInherited(
     const std::vector<std::string>& arguments);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -22,7 +22,8 @@
 #include "tools/commands/runfiles.h"
 #include "tools/commands/target/build_tree.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr std::string_view kShim = "conformance/targets/service_shim.so";
@@ -272,4 +273,5 @@ ErrorOr<void> RealCorosync::TakePlan(const Plan& plan, const std::string& file) 
   return {};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -16,7 +16,8 @@
 #include "sim/plan/plan.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // What --corosync alone means.
 inline constexpr char kMachinesCorosync[] = "machine";
@@ -70,4 +71,5 @@ class RealCorosync {
 // Fails if there is no such build, or if the configuration cannot be read.
 [[nodiscard]] ErrorOr<RealCorosync> FindRealCorosync(const RealCorosyncOptions& options);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "conformance/programs/outcome.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 std::string LinesBelowRun(const std::string& folder) {
   namespace fs = std::filesystem;
@@ -32,4 +33,5 @@ std::string LinesBelowRun(const std::string& folder) {
   return lines;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -3,9 +3,11 @@
 
 #include <string>
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Returns their lines for ProgramOutcome::files. `folder`: that of a world whose run is over.
 [[nodiscard]] std::string LinesBelowRun(const std::string& folder);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

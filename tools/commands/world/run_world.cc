@@ -7,7 +7,8 @@
 #include "tools/commands/program/program_kind.h"
 #include "tools/commands/program/program_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddFlag("--corosync", options.build, kMachinesCorosync,
@@ -49,4 +50,5 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
   return prepared;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

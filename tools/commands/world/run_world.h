@@ -14,7 +14,8 @@
 #include "tools/commands/world/real_corosync.h"
 #include "tools/commands/world/world_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // --corosync and --config.
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options);
@@ -36,4 +37,5 @@ struct PreparedWorld {
 // Finds the program and the daemon. Fails if one of them cannot carry out the plan.
 [[nodiscard]] ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -19,7 +19,8 @@
 #include "sim/core/process/files.h"
 #include "sim/world/files/saved_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr mode_t kPermissions = 07777;
@@ -195,4 +196,5 @@ ErrorOr<void> RestoreSavedFiles(int saved) {
   return Error(failures);
 }
 
-}  // namespace cmapsim::inline tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -6,7 +6,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Whether the program was about to change a file.
 [[nodiscard]] bool HasSavedFiles(int saved);
@@ -14,4 +15,5 @@ namespace cmapsim::inline tools {
 // restored, and where its content is.
 [[nodiscard]] ErrorOr<void> RestoreSavedFiles(int saved);
 
-}  // namespace cmapsim::inline tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -12,7 +12,8 @@
 #include "sim/world/record.h"
 #include "tools/commands/world/call_names.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Whether a thread waits for what others could do: an event, a signal, a request. One that waits
@@ -122,4 +123,5 @@ ErrorOr<WorldRun> ReadWorld(const World& world, const WorldStart& start,
   return ended;
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -8,7 +8,8 @@
 #include "sim/world/world.h"
 #include "tools/commands/world/world_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // `stopped`: the ending of a world that the command has ended, or empty.
 [[nodiscard]] ErrorOr<WorldRun> ReadWorld(const World& world, const WorldStart& start,
@@ -16,4 +17,5 @@ namespace cmapsim::inline tools {
 // A line for each system call. `file` has the records that the world had no room for.
 [[nodiscard]] std::string LogOf(const World& world, const MemoryFile& file);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

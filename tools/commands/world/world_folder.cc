@@ -13,7 +13,8 @@
 #include "sim/world/making/new_world.h"
 #include "tools/commands/world/saved_files.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // Processes of the world may still run and make files.
@@ -71,4 +72,5 @@ WorldFolder::~WorldFolder() {
   if (remover_ > 0) waitpid(remover_, nullptr, 0);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

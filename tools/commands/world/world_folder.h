@@ -10,7 +10,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 class WorldFolder {
  public:
@@ -30,4 +31,5 @@ class WorldFolder {
   pid_t remover_ = -1;
 };
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

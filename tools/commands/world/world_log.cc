@@ -5,7 +5,8 @@
 #include "sim/core/text.h"
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 std::string_view TakeCall(std::string_view& log) {
@@ -40,4 +41,5 @@ std::string FirstDifference(std::string_view earlier, std::string_view log) {
   return {};
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -9,7 +9,8 @@
 
 #include "sim/core/error_or.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 // Fails if the file is not what --world-log writes.
 [[nodiscard]] ErrorOr<std::string> ReadWorldLog(const std::string& path);
@@ -17,4 +18,5 @@ namespace cmapsim::inline tools {
 // Empty if the logs have the same calls.
 [[nodiscard]] std::string FirstDifference(std::string_view earlier, std::string_view log);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

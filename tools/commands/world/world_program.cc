@@ -20,7 +20,8 @@
 #include "tools/commands/world/run_files.h"
 #include "tools/commands/world/saved_files.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 // The trackers that the program has not deleted, on connections that it has not closed.
@@ -359,4 +360,5 @@ std::string WorldProgram::WhySlow() const {
   return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
 }
 
-}  // namespace cmapsim::inline tools
+}  // namespace tools
+}  // namespace cmapsim

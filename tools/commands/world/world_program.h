@@ -32,7 +32,8 @@
 #include "tools/commands/world/run_world.h"
 #include "tools/commands/world/world_run.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 inline constexpr char kFirstCmapCall[] = "first-cmap-call";
 
@@ -109,4 +110,5 @@ class WorldProgram : public ProgramRunner {
     const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
     const std::string& snapshot);
 
-}  // namespace cmapsim::inline tools
+}  // namespace tools
+}  // namespace cmapsim

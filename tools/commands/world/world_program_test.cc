@@ -9,7 +9,8 @@
 
 #include "sim/plan/yaml/plan_yaml.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 struct ProgramRow {
@@ -201,4 +202,5 @@ TEST(WorldProgram, SurvivesHarmfulPrograms) {
 }
 
 }  // namespace
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

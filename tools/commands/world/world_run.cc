@@ -20,7 +20,8 @@
 #include "tools/commands/runfiles.h"
 #include "tools/commands/world/world_end.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr int kLookMs = 20;
@@ -225,4 +226,5 @@ ErrorOr<WorldRun> RunInWorld(const WorldStart& start) {
   return (*worlds)->Run(start);
 }
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -26,7 +26,8 @@
 #include "tools/commands/world/world_folder.h"
 #include "tools/commands/world/world_snapshot.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 [[nodiscard]] inline bool StrikesCorosync(const Fault& fault) {
   return std::string_view(fault.process.data()) == "corosync";
@@ -115,4 +116,5 @@ class Worlds {
 
 [[nodiscard]] ErrorOr<WorldRun> RunInWorld(const WorldStart& start);
 
-}  // namespace cmapsim::tools
+}  // namespace tools
+}  // namespace cmapsim

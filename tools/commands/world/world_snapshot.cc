@@ -14,7 +14,8 @@
 
 #include "tools/commands/read_file.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 namespace {
 
 constexpr uintptr_t kPage = 4096;
@@ -158,4 +159,5 @@ bool WorldSnapshot::PutBack() {
          });
 }
 
-}  // namespace cmapsim::inline tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -17,7 +17,8 @@
 #include "sim/plan/plan.h"
 #include "sim/world/world.h"
 
-namespace cmapsim::inline tools {
+namespace cmapsim {
+inline namespace tools {
 
 class WorldSnapshot {
  public:
@@ -49,4 +50,5 @@ class WorldSnapshot {
   std::vector<std::pair<ProgramName, CallCounts>> counts_;  // no name: of the first process
 };
 
-}  // namespace cmapsim::inline tools
+}  // namespace tools
+}  // namespace cmapsim

@@ -14,7 +14,8 @@
 #include "sim/plan/operations.h"
 #include "sim/trace/line.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // The text after "<name>:\t".
@@ -120,4 +121,5 @@ bool IsRequest(std::string_view operation) {
   return op && AsksService(*op);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

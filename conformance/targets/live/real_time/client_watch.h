@@ -13,7 +13,8 @@
 #include "sim/core/process/proc.h"
 #include "sim/core/time.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct ProcessState {
   char state = '?';     // R, S, D, T, Z as in proc(5); '?': there is no such process
@@ -58,4 +59,5 @@ class StuckDaemonWatch {
 // Tells whether the operation waits for a reply of the service.
 [[nodiscard]] bool IsRequest(std::string_view operation);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -11,7 +11,8 @@
 #include <cstdlib>
 #include <ctime>
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 TEST(OperationUnderWay, ReadsTheClientsLastLine) {
@@ -144,4 +145,5 @@ TEST(StuckDaemonWatch, LooksLessOftenWhereDaemonsAreKnownToGetStuck) {
 }
 
 }  // namespace
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

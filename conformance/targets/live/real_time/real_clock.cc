@@ -11,7 +11,8 @@
 #include "sim/calls/counted/live_client.h"
 #include "sim/sandbox/processes.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 namespace {
 
 // The time between two checks of a client that writes no line.
@@ -249,4 +250,5 @@ std::unique_ptr<CaseClock> MakeRealClock(const RunningCase& running, const Patie
   return std::make_unique<RealClock>(running, patience);
 }
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim

@@ -25,7 +25,8 @@
 
 #include "conformance/targets/live/case_clock.h"
 
-namespace cmapsim::inline targets {
+namespace cmapsim {
+inline namespace targets {
 
 struct Patience {
   std::chrono::milliseconds case_timeout{10'000};
@@ -37,4 +38,5 @@ struct Patience {
 [[nodiscard]] std::unique_ptr<CaseClock> MakeRealClock(const RunningCase& running,
                                                        const Patience& patience);
 
-}  // namespace cmapsim::targets
+}  // namespace targets
+}  // namespace cmapsim
