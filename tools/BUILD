@@ -15,8 +15,8 @@ cc_binary(
         "//sim/process:libcmapsim_preload.so",
         "//sim/server:corosync",
         "//sim/testing:libcmapsim_tests.so",
-        "//sim/world:first_process",
-        "//sim/world:starter",
+        "//sim/init:first_process",
+        "//sim/kernel",
     ],
     deps = [":for_bazel"],
 )
@@ -220,9 +220,9 @@ TESTS = {
         "//fixtures/programs:ends",
         "//fixtures/programs:reconnecting",
         "//fixtures/programs:signal_names",
-        "//sim/world:calls_test_program",
-        "//sim/world:network_test_program",
-        "//sim/world:without_dispatch",
+        "//sim/kernel/tests:calls_test_program",
+        "//sim/kernel/tests:network_test_program",
+        "//sim/kernel/tests:without_dispatch",
     ],
     "serve_hostile_test": ["//fixtures/programs:hostile"],
     "serve_test": [

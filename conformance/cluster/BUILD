@@ -14,7 +14,6 @@ cc_room(
     srcs = [":checked_texts"],
     deps = [
         "//conformance/search",
-        "//sim/world",
         "@system//:fmt",
         "@system//:nlohmann_json",
     ],

@@ -24,20 +24,20 @@ ClusterFinding FindingIn(const ClusterEvent& event) {
   return {id, std::string(text), event.at, static_cast<NodeSet>(event.number(0))};
 }
 
-const ClusterEvent* ClusterTrace::First(Happening kind) const {
+const ClusterEvent* ClusterTrace::First(EventKind kind) const {
   const auto found = std::ranges::find(events, kind, &ClusterEvent::kind);
   return found == events.end() ? nullptr : &*found;
 }
 
 Nanos ClusterTrace::formed() const {
-  const ClusterEvent* const event = First(Happening::kFormed);
+  const ClusterEvent* const event = First(EventKind::kFormed);
   return event == nullptr ? 0 : event->at;
 }
 
 std::vector<ClusterFinding> ClusterTrace::findings() const {
   std::vector<ClusterFinding> found;
   for (const ClusterEvent& event : events) {
-    if (event.kind == Happening::kFinding) found.push_back(FindingIn(event));
+    if (event.kind == EventKind::kFinding) found.push_back(FindingIn(event));
   }
   return found;
 }
@@ -45,7 +45,7 @@ std::vector<ClusterFinding> ClusterTrace::findings() const {
 std::vector<std::string> ClusterTrace::unjudged() const {
   std::vector<std::string> sentences;
   for (const ClusterEvent& event : events) {
-    if (event.kind == Happening::kRemark && event.text.find(kNotJudged) != std::string::npos) {
+    if (event.kind == EventKind::kRemark && event.text.find(kNotJudged) != std::string::npos) {
       sentences.push_back(event.text);
     }
   }
@@ -67,7 +67,7 @@ std::string ClusterTrace::NamesOf(NodeSet nodes) const {
 
 std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line) {
   auto event = ParseEvent(line);
-  if (!event || event->kind != Happening::kStep) return event;
+  if (!event || event->kind != EventKind::kStep) return event;
   ClusterStep step = plan.steps.at(static_cast<size_t>(event->number(0)));
   event->numbers.push_back(step.nodes != 0 ? step.nodes | step.others : plan.all());
   if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
@@ -89,12 +89,12 @@ ClusterTrace ReadEvents(const ClusterPlan& plan, std::string_view text) {
 std::string FormatClusterTrace(const ClusterTrace& trace) {
   std::string text = std::string(kTraceHead) + "\n";
   for (int node = 0; node < std::ssize(trace.names); ++node) {
-    text += FormatEvent({.node = node, .kind = Happening::kName, .text = trace.NameOf(node)});
+    text += FormatEvent({.node = node, .kind = EventKind::kName, .text = trace.NameOf(node)});
   }
   std::map<int, Nanos> next_message;
   for (const ClusterEvent& event : trace.events) {
-    if (event.kind == Happening::kLog) continue;
-    if (event.kind == Happening::kGot) {
+    if (event.kind == EventKind::kLog) continue;
+    if (event.kind == EventKind::kGot) {
       if (event.at < next_message[event.node]) continue;
       next_message[event.node] = event.at + kSecond / 10;
     }
@@ -113,7 +113,7 @@ std::optional<ClusterTrace> ParseClusterTrace(std::string_view text) {
   while (!text.empty()) {
     auto event = ParseEvent(next_line());
     if (!event) return std::nullopt;
-    if (event->kind != Happening::kName) {
+    if (event->kind != EventKind::kName) {
       trace.events.push_back(std::move(*event));
     } else if (std::ssize(trace.names) < kMostPlannedNodes) {
       trace.names.push_back(std::move(event->text));

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/world/cluster/cluster_plan.h"
-#include "sim/world/cluster/events.h"
+#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/trace/cluster/events.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -34,7 +34,7 @@ struct ClusterTrace {
   std::vector<ClusterEvent> events;  // by time
 
   // nullptr: there is none.
-  [[nodiscard]] const ClusterEvent* First(Happening kind) const;
+  [[nodiscard]] const ClusterEvent* First(EventKind kind) const;
   // The instant at which the plan's time begins.
   [[nodiscard]] Nanos formed() const;
   [[nodiscard]] std::vector<ClusterFinding> findings() const;

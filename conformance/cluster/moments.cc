@@ -36,11 +36,11 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   int64_t last_step = -1;
   std::map<std::pair<int, Phase>, int> seen;  // since that step
   for (const ClusterEvent& event : baseline.events) {
-    if (event.kind == Happening::kStep) {
+    if (event.kind == EventKind::kStep) {
       last_step = event.number(0);
       seen.clear();
     }
-    if (event.kind != Happening::kPhase || last_step < 0) continue;
+    if (event.kind != EventKind::kPhase || last_step < 0) continue;
     const auto phase = static_cast<Phase>(event.number(0));
     const int nth = ++seen[{event.node, phase}];
     for (ClusterStep trouble : troubles) {

@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Follows which links are cut, as sim/world/cluster/links.cc does.
+// Follows which links are cut, as sim/init/cluster/links.cc does.
 class CutFollower {
  public:
   CutFollower(const ClusterPlan& plan, int rings) : plan_(plan), rings_(rings) {}

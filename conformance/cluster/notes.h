@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/cluster/plan_source.h"
-#include "sim/world/cluster/cluster_plan.h"
+#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -11,7 +11,7 @@
 
 #include "conformance/cluster/plan_source.h"
 #include "sim/core/error_or.h"
-#include "sim/world/cluster/cluster_plan.h"
+#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace cluster {

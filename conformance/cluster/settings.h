@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/world/cluster/cluster_plan.h"
-#include "sim/world/cluster/orders.h"
+#include "sim/plan/cluster/cluster_plan.h"
+#include "sim/plan/cluster/cluster_scenario.h"
 
 namespace cmapsim {
 inline namespace cluster {

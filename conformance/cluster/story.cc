@@ -20,29 +20,29 @@ std::string EndText(int status) {
 // Empty: people need not read it.
 std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool verbose) {
   switch (event.kind) {
-    case Happening::kQuorum:
+    case EventKind::kQuorum:
       return (event.number(0) != 0 ? "quorate: " : "not quorate: ") +
              trace.NamesOf(static_cast<NodeSet>(event.number(1)));
-    case Happening::kStep:
-    case Happening::kRemark:
+    case EventKind::kStep:
+    case EventKind::kRemark:
       return event.text;
-    case Happening::kMissed:
+    case EventKind::kMissed:
       return "the next step has waited for its phase in vain";
-    case Happening::kEnd:
+    case EventKind::kEnd:
       return EndText(static_cast<int>(event.number(0)));
-    case Happening::kOutput:
+    case EventKind::kOutput:
       return "| " + event.text;
-    case Happening::kStatus:
+    case EventKind::kStatus:
       return event.number(2) == 0 ? "" : fmt::format("| exit status {}", event.number(2));
-    case Happening::kRefused:
+    case EventKind::kRefused:
       return "corosync answers " + event.text;
-    case Happening::kFinding:
+    case EventKind::kFinding:
       return fmt::format("! {}: {}", FindingIn(event).id, FindingIn(event).text);
-    case Happening::kReport:
+    case EventKind::kReport:
       return verbose ? "" : "> " + event.text;
-    case Happening::kLog:
+    case EventKind::kLog:
       return verbose ? "> " + event.text : "";
-    case Happening::kView: {
+    case EventKind::kView: {
       std::string text = "group:";
       for (const int64_t process : event.numbers) {
         text +=
@@ -58,7 +58,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
 }  // namespace
 
 std::string ClusterStory::Continue(const ClusterTrace& trace) {
-  if (!formed_ && trace.First(Happening::kFormed) == nullptr) return {};
+  if (!formed_ && trace.First(EventKind::kFormed) == nullptr) return {};
   return Finish(trace);
 }
 
@@ -70,19 +70,19 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
   std::string text;
   for (; told_ < trace.events.size(); ++told_) {
     const ClusterEvent& event = trace.events[told_];
-    if (event.kind == Happening::kFormed) {
+    if (event.kind == EventKind::kFormed) {
       begun_ = true;
       for (const auto& [node, line] : quorum_) text += fit_(whole(event.at, node, line));
     }
-    if (event.kind == Happening::kStart) quorum_.erase(event.node);
+    if (event.kind == EventKind::kStart) quorum_.erase(event.node);
     const std::string line = StoryOf(trace, event, verbose_);
     if (line.empty()) continue;
-    if (event.kind == Happening::kQuorum) {
+    if (event.kind == EventKind::kQuorum) {
       if (std::exchange(quorum_[event.node], line) == line) continue;
       if (!begun_ && !verbose_) continue;
     }
-    const bool foreign = event.kind == Happening::kOutput || event.kind == Happening::kLog ||
-                         event.kind == Happening::kReport;
+    const bool foreign = event.kind == EventKind::kOutput || event.kind == EventKind::kLog ||
+                         event.kind == EventKind::kReport;
     text += foreign ? whole(event.at, event.node, line) : fit_(whole(event.at, event.node, line));
   }
   return text;

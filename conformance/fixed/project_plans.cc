@@ -10,7 +10,8 @@
 namespace cmapsim {
 inline namespace spec {
 extern const EmbeddedTexts kErrorPlanTexts;
-}
+}  // namespace spec
+}  // namespace cmapsim
 
 namespace cmapsim {
 inline namespace fixed {

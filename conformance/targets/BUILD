@@ -47,7 +47,7 @@ cc_binary(
     srcs = LIVE_WORKER,
     data = [
         ":service_shim.so",
-        "//sim/world:starter",
+        "//sim/kernel",
     ],
     # The dynamic linker must find these definitions of the C library's names before the C library's
     # own.

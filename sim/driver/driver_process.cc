@@ -116,7 +116,7 @@ class DriverProcess {
   void NoteConnect(const sockaddr* address) {
     const auto* const local = reinterpret_cast<const sockaddr_un*>(address);
     if (address->sa_family != AF_UNIX || local->sun_path[0] != '\0') return;
-    if (std::strcmp(local->sun_path + 1, kOrdersSocket + 1) == 0) return;
+    if (std::strcmp(local->sun_path + 1, kRequestSocket + 1) == 0) return;
     Refuse(std::string("the driver connects to the socket ") + (local->sun_path + 1) +
            " of this machine: expected {\"enter\":true} before each call of the implementation");
   }

@@ -2,7 +2,7 @@ load("//tools/bazel:room.bzl", "cc_library", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "plan",
-    # The starter of a world links these two, and has no C library.
+    # The kernel of a world links these two, and has no C library.
     apart = [
         "fault.cc",
         "host_calls.cc",

@@ -60,8 +60,8 @@ cc_binary(
     data = [
         ":libcmapsim_preload.so",
         "//sim/server:corosync",
-        "//sim/world:first_process",
-        "//sim/world:starter",
+        "//sim/init:first_process",
+        "//sim/kernel",
     ],
     linkopts = ["-rdynamic"],
     deps = [

@@ -24,9 +24,9 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/calls/definitions.h"
 #include "sim/core/value.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace process {

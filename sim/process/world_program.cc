@@ -15,14 +15,14 @@
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/process/facts/call_stack.h"
 #include "sim/process/facts/crash_record.h"
 #include "sim/process/facts/edges.h"
 #include "sim/process/facts/entry_hook.h"
 #include "sim/process/facts/places.h"
 #include "sim/process/program_end.h"
-#include "sim/world/record.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace process {
@@ -50,8 +50,8 @@ void NoteEnd() {
   WriteEdges(&Note);
 }
 
-// The world ends (sim/world/closing.h), or the process crashes.
-void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
+// The world ends (sim/kernel/closing.h), or the process crashes.
+void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kHarness);
   World& world = TheWorld();
   if (signal == kCloseSignal) {
@@ -59,7 +59,7 @@ void SayLastWords(int signal, siginfo_t* /*information*/, void* context) {
     if (world.turn == world.detail) NoteStack("ended ");
     NoteEnd();
     std::fflush(nullptr);
-    AskStarter(kSaidLastWords);
+    CallKernel(kFlushed);
   }
   if (world.of_program.crash == 0) {
     world.of_program.crash = signal;
@@ -89,7 +89,7 @@ void ReachFunction() {
   if (!IsFirstProcess()) return;
   const Unnoticed unnoticed;
   const uint64_t plans = TheWorld().plans;
-  AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
+  CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
   if (plans == TheWorld().plans) return;
   const Caller caller = t_client;
   const int error = errno;
@@ -119,8 +119,8 @@ void CountCalls() {
       program_invocation_short_name != std::string_view("env")) {
     if (world.of_program.takes_notes) FindEdges();
     HookFunction();
-    AskStarter(kReachPlace, static_cast<long>(SnapshotPlace::kMain));
-    AskStarter(kOpenGate);
+    CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kMain));
+    CallKernel(kOpenGate);
   }
   char* const begin = reinterpret_cast<char*>(kWorldAddress);
   auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
@@ -161,7 +161,7 @@ void CountCalls() {
     if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });
   Thread& me = RunningThread();
-  me.last_words = reinterpret_cast<uint64_t>(&SayLastWords);
+  me.exit_handler = reinterpret_cast<uint64_t>(&FlushAtExit);
   me.work = {};  // the dynamic linker takes no time
   SetClient(Caller::kClient);
 }

@@ -15,11 +15,11 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/process/guest/guest_client.h"
 #include "sim/process/world_program.h"
 #include "sim/world/guest/guest_world.h"
-#include "sim/world/record.h"
 
 namespace cmapsim {
 inline namespace testing {
@@ -73,7 +73,7 @@ void Body::Run(void (*body)(void* context), void* context) {
       if (signal == kCloseSignal) Trap();
       Real().raise(signal);
     };
-    RunningThread().last_words = reinterpret_cast<uint64_t>(trap);
+    RunningThread().exit_handler = reinterpret_cast<uint64_t>(trap);
   }
   SetClient(Caller::kClient);
   try {

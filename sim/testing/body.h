@@ -1,4 +1,4 @@
-// The body of one test, as the guest of a world (sim/world/guest/guest.h).
+// The body of one test, as the guest of a world (sim/kernel/shared/adopted_process.h).
 //
 //   Body body(reports, plan, nullptr);      // in the body's process, which has joined the world
 //   body.Run(function, context);            // returns when the function has returned

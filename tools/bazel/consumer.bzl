@@ -20,6 +20,6 @@ def consumer_copts():
         return []
     package = native.package_name()
 
-    # With -c opt, Bazel leaves out -fPIC for executables. The starter's address needs it.
+    # With -c opt, Bazel leaves out -fPIC for executables. The address of a world's kernel needs it.
     copts = ["-std=c++20", "-fPIC", "-O2" if package.startswith(_HOT) else "-O1"]
     return copts + (["-fno-semantic-interposition"] if package.startswith(_NOT_INTERPOSED) else [])

@@ -46,8 +46,8 @@ inline constexpr std::string_view kTestHost = "sim/testing/libcmapsim_tests.so";
 // The library for drivers.
 inline constexpr std::string_view kDriverHost = "sim/driver/libcmapsim_driver.so";
 // The two programs with which a world begins.
-inline constexpr std::string_view kWorldStarter = "sim/world/starter";
-inline constexpr std::string_view kWorldFirstProcess = "sim/world/first_process";
+inline constexpr std::string_view kWorldKernel = "sim/kernel/kernel";
+inline constexpr std::string_view kWorldFirstProcess = "sim/init/first_process";
 [[nodiscard]] ErrorOr<std::string> FindPreload(std::string_view place = kProgramHost);
 
 // Searches PATH and also /usr/sbin, which is usually only in an administrator's PATH.

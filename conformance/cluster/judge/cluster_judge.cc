@@ -23,15 +23,15 @@ void ClusterJudge::Read(std::string_view lines) {
     if (!event) continue;
     now_ = event->at;
     trace_.events.push_back(std::move(*event));
-    if (trace_.events.back().kind == Happening::kGot) continue;
+    if (trace_.events.back().kind == EventKind::kGot) continue;
     for (const auto& judge : judges_) judge->Take(trace_.events.back());
     AddVerdicts();
   }
 }
 
 void ClusterJudge::Finish(const std::string& ending) {
-  using enum Happening;
-  const auto has = [&](Happening kind) { return trace_.First(kind) != nullptr; };
+  using enum EventKind;
+  const auto has = [&](EventKind kind) { return trace_.First(kind) != nullptr; };
   const bool whole = std::ranges::any_of(std::array{kCalm, kRestless, kUnjudged}, has);
   if (ending == "exit 0" && !whole && !has(kStorm)) {
     verdicts_.GiveUp(
@@ -54,8 +54,8 @@ void ClusterJudge::AddVerdicts() {
   for (ClusterEvent& event : verdicts_.Take()) {
     const std::string id = event.text.substr(0, event.text.find(' '));
     const auto allows = [&](const std::string& glob) { return MatchesId(glob, id); };
-    if (event.kind == Happening::kFinding && std::ranges::any_of(case_.plan.allow, allows)) {
-      event = {event.at, event.node, Happening::kRemark, {}, "allowed: " + event.text};
+    if (event.kind == EventKind::kFinding && std::ranges::any_of(case_.plan.allow, allows)) {
+      event = {event.at, event.node, EventKind::kRemark, {}, "allowed: " + event.text};
     }
     trace_.events.push_back(std::move(event));
   }

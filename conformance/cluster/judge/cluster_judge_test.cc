@@ -37,9 +37,9 @@ Judged JudgeEvents(const std::string& events, const std::string& more_plan = "",
   }
   ClusterJudge judge({*plan, RulesOf(*plan, plan->corosync), source});
   judge.Read(text);
-  const auto has = [&](Happening kind) { return judge.trace().First(kind) != nullptr; };
-  if (!has(Happening::kCalm) && !has(Happening::kRestless) && !has(Happening::kStorm)) {
-    judge.Read(FormatEvent({judge.trace().events.back().at, kNoNode, Happening::kUnjudged}));
+  const auto has = [&](EventKind kind) { return judge.trace().First(kind) != nullptr; };
+  if (!has(EventKind::kCalm) && !has(EventKind::kRestless) && !has(EventKind::kStorm)) {
+    judge.Read(FormatEvent({judge.trace().events.back().at, kNoNode, EventKind::kUnjudged}));
   }
   judge.Finish(ending);
   Judged judged = {{}, judge.trouble() ? judge.trouble()->line : "", judge.trace().unjudged()};

@@ -78,27 +78,27 @@ class CommandJudge : public EventJudge {
   void Take(const ClusterEvent& event) override {
     JudgeErrors(event.at - kLogDelay);
     switch (event.kind) {
-      case Happening::kStep:
+      case EventKind::kStep:
         return OnStep(static_cast<size_t>(event.number(0)));
-      case Happening::kRuns:
+      case EventKind::kRuns:
         return Begin(KeyOf(event));
-      case Happening::kOutput:
+      case EventKind::kOutput:
         return OnOutput(event, commands_[KeyOf(event)]);
-      case Happening::kStatus:
+      case EventKind::kStatus:
         return OnStatus(event, commands_[KeyOf(event)]);
-      case Happening::kCrash:
+      case EventKind::kCrash:
         return OnCrash(event, commands_[KeyOf(event)]);
-      case Happening::kSignal:
+      case EventKind::kSignal:
         commands_[KeyOf(event)].signals.insert(static_cast<int>(event.number(2)));
         return;
-      case Happening::kKill:
+      case EventKind::kKill:
         return OnKill(event);
-      case Happening::kLog:
+      case EventKind::kLog:
         if (TellsShutdown(event.text)) LoseDaemon(event.node, /*unnoticed=*/true);
         return;
-      case Happening::kStop:
-      case Happening::kEnd:
-        return LoseDaemon(event.node, event.kind == Happening::kEnd);
+      case EventKind::kStop:
+      case EventKind::kEnd:
+        return LoseDaemon(event.node, event.kind == EventKind::kEnd);
       default:
         return;
     }

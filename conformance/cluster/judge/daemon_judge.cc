@@ -53,32 +53,32 @@ class DaemonJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     JudgeRefusals(event.at - kLogDelay);
-    if (event.kind == Happening::kFormed) formed_ = true;
-    if (event.kind == Happening::kStep) OnStep(event);
-    if (event.kind == Happening::kRuns) has_commands_ = true;
+    if (event.kind == EventKind::kFormed) formed_ = true;
+    if (event.kind == EventKind::kStep) OnStep(event);
+    if (event.kind == EventKind::kRuns) has_commands_ = true;
     if (event.node == kNoNode) return;
     DaemonHome& home = HomeOf(event.node);
     switch (event.kind) {
-      case Happening::kStart:
+      case EventKind::kStart:
         home.daemon = {.runs = true, .was_down = home.down};
         home.file += std::exchange(home.next_sections, {});
         return;
-      case Happening::kStop:
+      case EventKind::kStop:
         home.daemon.stops = true;
         return;
-      case Happening::kPhase:
+      case EventKind::kPhase:
         if (static_cast<Phase>(event.number(0)) == Phase::kMembership) home.daemon.joined = true;
         if (static_cast<Phase>(event.number(0)) != Phase::kReady) return;
         if (!std::exchange(home.daemon.served, true)) home.unproven = false;
         return;
-      case Happening::kLog:
+      case EventKind::kLog:
         return OnLog(event, home);
-      case Happening::kRefused:
+      case EventKind::kRefused:
         return refusals_.push_back(event);
-      case Happening::kEnd:
-      case Happening::kKill:
+      case EventKind::kEnd:
+      case EventKind::kKill:
         Report(home.daemon.sanitizer.Finish(), home.daemon, event.at);
-        if (event.kind == Happening::kEnd) OnEnd(event, home);
+        if (event.kind == EventKind::kEnd) OnEnd(event, home);
         home.daemon.runs = false;
         return;
       default:

@@ -55,12 +55,12 @@ class GroupJudge {
   GroupJudge(const ClusterTrace& trace, Verdicts& verdicts) : trace_(trace), verdicts_(verdicts) {
     std::map<int, Phase> synchronised;  // how far each daemon has come in its last membership
     for (const ClusterEvent& event : trace.events) {
-      if (event.kind == Happening::kGot) delivered_.emplace(MessageIn(event), event.at);
+      if (event.kind == EventKind::kGot) delivered_.emplace(MessageIn(event), event.at);
       const auto phase = static_cast<Phase>(event.number(0));
-      if (event.kind == Happening::kPhase && phase >= Phase::kMembership)
+      if (event.kind == EventKind::kPhase && phase >= Phase::kMembership)
         synchronised[event.node] = phase;
       const size_t at =
-          event.kind == Happening::kLog ? event.text.find(kNewRing) : std::string::npos;
+          event.kind == EventKind::kLog ? event.text.find(kNewRing) : std::string::npos;
       if (at == std::string::npos) continue;
       std::string_view rest = std::string_view(event.text).substr(at + kNewRing.size());
       const std::string ring(TakeTo(rest, ")"));
@@ -89,12 +89,12 @@ class GroupJudge {
   }
 
   void Hear(const ClusterEvent& event) {
-    if (event.kind == Happening::kWatch) {
+    if (event.kind == EventKind::kWatch) {
       living_[event.node] = &hearers_.emplace_back(Hearer{event.number(0)});
     }
-    if (event.kind == Happening::kBlind) living_.erase(event.node);
-    if (event.kind == Happening::kCalm) JudgeEnd(event);
-    if (event.kind == Happening::kLook) {
+    if (event.kind == EventKind::kBlind) living_.erase(event.node);
+    if (event.kind == EventKind::kCalm) JudgeEnd(event);
+    if (event.kind == EventKind::kLook) {
       for (const auto& [node, hearer] : living_) {
         hearer->last_said = 0;
         hearer->listened = hearer->view.contains(hearer->self);
@@ -105,24 +105,24 @@ class GroupJudge {
     Hearer& hearer = *found->second;
     const Process sender = event.number(0);
     switch (event.kind) {
-      case Happening::kQuorum:
+      case EventKind::kQuorum:
         hearer.members = static_cast<NodeSet>(event.number(1));
         return;
-      case Happening::kLast:
+      case EventKind::kLast:
         hearer.last_said = event.number(0);
         return;
-      case Happening::kRing:
+      case EventKind::kRing:
         return OnRing(hearer, event);
-      case Happening::kJoins:
+      case EventKind::kJoins:
         return OnJoin(hearer, event);
-      case Happening::kView:
+      case EventKind::kView:
         hearer.view = {event.numbers.begin(), event.numbers.end()};
         return;
-      case Happening::kLeft:
+      case EventKind::kLeft:
         return OnLeave(hearer, event);
-      case Happening::kGot:
+      case EventKind::kGot:
         return OnMessage(hearer, event);
-      case Happening::kBroken:
+      case EventKind::kBroken:
         hearer.last.erase(sender);
         return Find(event, "group.whole", "gets a damaged message of " + NameOf(sender), sender);
       default:

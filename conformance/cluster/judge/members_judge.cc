@@ -38,7 +38,7 @@ class MembersJudge : public EventJudge {
     } else {
       OfNode(event, At(event.node));
     }
-    if (event.kind == Happening::kQuorum) LookForSplit(event.at);
+    if (event.kind == EventKind::kQuorum) LookForSplit(event.at);
   }
   void Finish(Nanos /*now*/, bool /*whole*/) override {}
 
@@ -81,26 +81,26 @@ class MembersJudge : public EventJudge {
 
   void OfCluster(const ClusterEvent& event) {
     switch (event.kind) {
-      case Happening::kUnformed:
+      case EventKind::kUnformed:
         return TellUnformed();
-      case Happening::kLook:
+      case EventKind::kLook:
         for (NodeState& node : nodes_) node.cmap.reset();
         return;
-      case Happening::kTwice: {
+      case EventKind::kTwice: {
         const auto nodes = static_cast<NodeSet>(event.number(1));
         return verdicts_.Find(event, "resource.once",
                               plan_.once.at(static_cast<size_t>(event.number(0))) +
                                   " is on several nodes: " + trace_.NamesOf(nodes),
                               nodes);
       }
-      case Happening::kStorm:
+      case EventKind::kStorm:
         return verdicts_.Find(event, "daemon.storm",
                               fmt::format("{} datagrams in one second", event.number(0)));
-      case Happening::kUnjudged:
+      case EventKind::kUnjudged:
         return verdicts_.LeaveOut(event, kEndOfRun, event.text);
-      case Happening::kRestless:
+      case EventKind::kRestless:
         return JudgeUnrest(event);
-      case Happening::kCalm:
+      case EventKind::kCalm:
         for (int i = 0; i < plan_.size(); ++i) {
           if (At(i).runs) JudgeCalm({event.at, i}, At(i));
         }
@@ -112,39 +112,39 @@ class MembersJudge : public EventJudge {
 
   void OfNode(const ClusterEvent& event, NodeState& node) {
     switch (event.kind) {
-      case Happening::kStart:
+      case EventKind::kStart:
         node = {.runs = true, .reach = node.reach, .held_until = node.held_until};
         return;
-      case Happening::kStop:
+      case EventKind::kStop:
         node.stops = true;
         return;
-      case Happening::kKill:
+      case EventKind::kKill:
         node = {.reach = node.reach};
         return;
-      case Happening::kEnd:
+      case EventKind::kEnd:
         node = {.reach = node.reach, .held_until = node.held_until};
         return;
-      case Happening::kReach:
+      case EventKind::kReach:
         node.reach = static_cast<NodeSet>(event.number(0));
         return;
-      case Happening::kHeld:
+      case EventKind::kHeld:
         node.held_until = std::max(node.held_until, event.number(0));
         return;
-      case Happening::kPhase:
+      case EventKind::kPhase:
         node.phase = static_cast<Phase>(event.number(0));
         node.phase_at = event.at;
         return;
-      case Happening::kBlind:
-      case Happening::kQuorum: {
+      case EventKind::kBlind:
+      case EventKind::kQuorum: {
         const std::pair view(event.number(0) != 0, static_cast<NodeSet>(event.number(1)));
         if (view != std::pair(node.quorate, node.members)) node.since = event.at;
         std::tie(node.quorate, node.members) = view;
         return;
       }
-      case Happening::kCmap:
+      case EventKind::kCmap:
         node.cmap = static_cast<NodeSet>(event.number(0));
         return;
-      case Happening::kSpins:
+      case EventKind::kSpins:
         return verdicts_.Find(event, "daemon.spin", "corosync never waits, though nothing happens");
       default:
         return;

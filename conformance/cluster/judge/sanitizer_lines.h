@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/world/cluster/events.h"
+#include "sim/trace/cluster/events.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -32,13 +32,13 @@ class Verdicts {
             NodeSet nodes = 0, const std::vector<std::string>& report = {}) {
     if (!ids_.insert(id).second) return;
     if (at.node != kNoNode) nodes |= Only(at.node);
-    events_.push_back({at.at, at.node, Happening::kFinding, {nodes}, id + " " + text});
+    events_.push_back({at.at, at.node, EventKind::kFinding, {nodes}, id + " " + text});
     for (const std::string& line : report) {
-      events_.push_back({at.at, at.node, Happening::kReport, {}, line});
+      events_.push_back({at.at, at.node, EventKind::kReport, {}, line});
     }
   }
   void Remark(const ClusterEvent& at, const std::string& text) {
-    if (ids_.insert(text).second) events_.push_back({at.at, at.node, Happening::kRemark, {}, text});
+    if (ids_.insert(text).second) events_.push_back({at.at, at.node, EventKind::kRemark, {}, text});
   }
   void LeaveOut(const ClusterEvent& at, std::string_view what, const std::string& why) {
     Remark(at, std::string(what).append(kNotJudged).append(why));

@@ -212,26 +212,26 @@ class Picture {
   }
 
   void Take(const ClusterEvent& event) {
-    if (event.kind == Happening::kStep) DrawStep(event);
-    if (event.kind == Happening::kFinding) DrawFinding(event);
+    if (event.kind == EventKind::kStep) DrawStep(event);
+    if (event.kind == EventKind::kFinding) DrawFinding(event);
     if (event.node == kNoNode || event.node >= std::ssize(lanes_)) return;
     Lane& lane = At(event.node);
-    if (event.kind == Happening::kGot && event.at >= begin_) {
+    if (event.kind == EventKind::kGot && event.at >= begin_) {
       below_ += fmt::format(R"(<path class="got" d="M{:.1f} {}v7"/>)", X(event.at),
                             Y(event.node) + kBand + 6);
     }
-    if (event.kind == Happening::kHeld) {
+    if (event.kind == EventKind::kHeld) {
       lane.held_until = event.number(0);
       above_ += Box("held", event.at, lane.held_until, Y(event.node) - 5, 4, "stands still");
     }
-    const bool ends = event.kind == Happening::kEnd || event.kind == Happening::kKill;
-    const bool phase = event.kind == Happening::kPhase;
+    const bool ends = event.kind == EventKind::kEnd || event.kind == EventKind::kKill;
+    const bool phase = event.kind == EventKind::kPhase;
     if (ends || (phase && event.number(0) == static_cast<int>(Phase::kReady))) {
       EndForming(event.node, event.at);
     } else if (phase && lane.forming_since < 0) {
       lane.forming_since = event.at;
     }
-    if (ends || event.kind == Happening::kQuorum) {
+    if (ends || event.kind == EventKind::kQuorum) {
       lane.quorate = !ends && event.number(0) != 0;
       lane.members = ends ? 0 : static_cast<NodeSet>(event.number(1));
     }
@@ -258,8 +258,8 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
   for (const ShownRun& run : runs) {
     page += "<h2>" + Html(run.title) + "</h2>\n";
     for (const ClusterEvent& event : run.trace.events) {
-      if (event.kind != Happening::kFinding && event.kind != Happening::kRemark) continue;
-      const bool found = event.kind == Happening::kFinding;
+      if (event.kind != EventKind::kFinding && event.kind != EventKind::kRemark) continue;
+      const bool found = event.kind == EventKind::kFinding;
       const size_t end = found ? std::min(event.text.find(' '), event.text.size()) : 0;
       page += fmt::format(R"(<p class="{}">{} s: {} {}{}</p>)"
                           "\n",

@@ -19,14 +19,14 @@
 
 #include "conformance/targets/daemon/libqb_calls.h"
 #include "conformance/targets/daemon/service_shim.h"
+#include "sim/init/service/corosync_state.h"
+#include "sim/init/service/service_trace.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/server/server_faults.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 #include "sim/wire/messages.h"
 #include "sim/wire/setup.h"
-#include "sim/world/record.h"
-#include "sim/world/service/corosync_state.h"
-#include "sim/world/service/service_trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -54,7 +54,7 @@ inline namespace targets {
 namespace {
 
 constexpr int kWrongUse = 2;
-constexpr char kStarter[] = "sim/world/starter";
+constexpr char kKernel[] = "sim/kernel/kernel";
 
 struct Options {
   int control_fd = -1;
@@ -286,7 +286,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
     return 1;
   }
   const auto status =
-      RunLastingWorld({.starter = self.parent_path().parent_path().parent_path() / kStarter,
+      RunLastingWorld({.kernel = self.parent_path().parent_path().parent_path() / kKernel,
                        .words = std::move(words),
                        .link = options.control_fd,
                        .processor_limit_ns = options.patience.cpu_limit.count() * kMillisecond,

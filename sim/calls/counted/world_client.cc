@@ -14,8 +14,8 @@
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/turns.h"
-#include "sim/world/record.h"
-#include "sim/world/world.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
 
 uint64_t cmapsim_outputs = 0;
 
@@ -59,7 +59,7 @@ void TakeTurns() {
   const Thread& me = RunningThread();
   std::vector<const Thread*> others;
   for (const Thread& thread : UsedThreads()) {
-    const bool woken = thread.looks || thread.deadline <= TheWorld().now;
+    const bool woken = thread.needs_poll || thread.deadline <= TheWorld().now;
     const bool can_run = thread.state == State::kReady || (thread.state == State::kWaits && woken);
     if (can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task)) {
       others.push_back(&thread);
@@ -71,7 +71,7 @@ void TakeTurns() {
     TraceWriter& line = WorldLine('|').Word("switch").Field("from", me.task).Field("to", next.task);
     line.Field("at", g_world_client->calls).End();
   }
-  AskStarter(kSwitch, &next - UsedThreads().data());
+  CallKernel(kSwitch, &next - UsedThreads().data());
 }
 
 bool Allocates(LibcCall call) {
@@ -111,7 +111,7 @@ void PayCall() {
   if (!me.of_program) return;
   if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs) me.work.idle = 0;
   me.work.AddCall(TheWorld().of_program.call_cost);
-  if (me.work.of_turn >= kCallsOfATurn) AskStarter(kEndTurn);
+  if (me.work.of_turn >= kCallsOfATurn) CallKernel(kEndTurn);
 }
 
 void CountWork(LibcCall call) {
@@ -120,7 +120,7 @@ void CountWork(LibcCall call) {
   PayCall();
   if (me.work.idle > kMostIdleCalls) ++TheWorld().of_program.untraced;
   if (client.last_task > 0 && IsFirstProcess() && OwnTurns().armed()) TakeTurns();
-  if (client.trace.full()) AskStarter(kTraceIsFull);
+  if (client.trace.full()) CallKernel(kTraceIsFull);
   ++client.shared.calls;
   me.libc_call = static_cast<int>(call) + 1;
 }

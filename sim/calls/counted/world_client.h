@@ -1,4 +1,4 @@
-// A program in a world (sim/world/world.h). Like those of a client beside a real service, its calls
+// A program in a world (sim/kernel/shared/memory.h). Like those of a client beside a real service, its calls
 // are counted and struck by faults, and then they are real. But the same calls count as on
 // the virtual host, and the trace shows them.
 //
@@ -20,9 +20,9 @@
 #include "sim/calls/injector.h"
 #include "sim/client/trace_writer.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/kernel/shared/program_state.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
-#include "sim/world/program_state.h"
 
 // How often a program has written something by stdio (sim/process/program_output.cc).
 extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
@@ -102,7 +102,7 @@ void SetCounted(int fd, bool counted);
 void AwaitUnlock(pthread_spinlock_t* lock);
 void NoteUnlock(pthread_spinlock_t* lock);
 
-// A call that no fault counts. It takes time too, and may end the turn (sim/world/work.h).
+// A call that no fault counts. It takes time too, and may end the turn (sim/kernel/work.h).
 void WorkInWorld();
 // Before a call: counts it, and returns what strikes it. Delays, jumps of the clock and signals are
 // taken care of.

@@ -11,7 +11,7 @@
 #include <string_view>
 
 #include "sim/calls/counted/world_client.h"
-#include "sim/world/world.h"
+#include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -164,7 +164,7 @@ void GuestCase::End(std::string_view ending) {
 // Each line of the client asks for the time first.
 Nanos GuestCase::Now() {
   g_world_client->trace.Follow();
-  if (g_world_client->trace.full()) AskStarter(kTraceIsFull);
+  if (g_world_client->trace.full()) CallKernel(kTraceIsFull);
   return TheWorld().now - TheWorld().program_start;
 }
 

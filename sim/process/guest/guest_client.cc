@@ -5,8 +5,8 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/world/guest/guest_world.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -1,4 +1,4 @@
-// What the harness does in the guest of a world (sim/world/guest/guest.h), whose calls are counted
+// What the harness does in the guest of a world (sim/kernel/shared/adopted_process.h), whose calls are counted
 // (world_program.h).
 //
 //   SleepInWorld(kHour);

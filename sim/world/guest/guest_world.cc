@@ -23,10 +23,10 @@
 #include <utility>
 #include <vector>
 
+#include "sim/init/service/corosync_state.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
-#include "sim/world/record.h"
-#include "sim/world/service/corosync_state.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -52,7 +52,7 @@ bool MapSegment(int fd, const Elf64_Phdr& segment) {
 }
 
 // Once for a process and its children.
-ErrorOr<VisitFunction> MapStarter(const std::string& path) {
+ErrorOr<VisitFunction> MapKernel(const std::string& path) {
   static VisitFunction entry = nullptr;
   if (entry != nullptr) return entry;
   struct {
@@ -112,7 +112,7 @@ std::string Ask(const Plan& plan, int64_t step) {
   const auto size = static_cast<uint32_t>(order.size());
   order.insert(0, reinterpret_cast<const char*>(&size), sizeof size).insert(0, 1, '\0');
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
-  std::memcpy(address.sun_path, kOrdersSocket, sizeof kOrdersSocket);
+  std::memcpy(address.sun_path, kRequestSocket, sizeof kRequestSocket);
   const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   bool works = connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
   for (std::string_view rest = order; works && !rest.empty();) {
@@ -142,12 +142,12 @@ std::string SimFolderOf(const std::string& file) {
 
 ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
                                                        const GuestOptions& options) {
-  const std::string starter = options.folder + "/world/starter";
-  if (const auto mapped = MapStarter(starter); !mapped) return Error(mapped.error());
+  const std::string kernel = options.folder + "/kernel/kernel";
+  if (const auto mapped = MapKernel(kernel); !mapped) return Error(mapped.error());
   const auto folder = MakeWorldFolder();
   if (!folder) return Error(folder.error());
   std::unique_ptr<GuestWorld> made(new GuestWorld);
-  const auto started = made->Start(plan, options, starter, *folder);
+  const auto started = made->Start(plan, options, kernel, *folder);
   if (started) return made;
   std::error_code error;
   std::filesystem::remove_all(*folder, error);
@@ -155,13 +155,13 @@ ErrorOr<std::unique_ptr<GuestWorld>> GuestWorld::Begin(const Plan& plan,
 }
 
 ErrorOr<void> GuestWorld::Start(const Plan& plan, const GuestOptions& options,
-                                const std::string& starter, const std::string& folder) {
+                                const std::string& kernel, const std::string& folder) {
   auto made = NewWorld::Make(folder, options.folder + "/" + options.preload);
   if (!made) return Error(made.error());
   made_ = std::move(*made);
   World& world = *(world_ = &made_->world());
   if (auto put = PutPlan(plan, world); !put) return Error(put.error());
-  starter.copy(world.guest.starter.data(), world.guest.starter.size() - 1);
+  kernel.copy(world.guest.kernel.data(), world.guest.kernel.size() - 1);
   world.guest.is_plan_client = options.is_plan_client;
   world.has_program = true;
   world.traces = options.traces;
@@ -181,7 +181,7 @@ ErrorOr<void> GuestWorld::Start(const Plan& plan, const GuestOptions& options,
     if (auto done = CopyCorosync(options.corosync, folder, plan.transport, world); !done)
       return done;
   }
-  return Spawn(starter, options.folder + "/world/first_process");
+  return Spawn(kernel, options.folder + "/init/first_process");
 }
 
 GuestWorld::~GuestWorld() {
@@ -192,15 +192,14 @@ GuestWorld::~GuestWorld() {
   if (link_ >= 0) close(link_);
 }
 
-ErrorOr<void> GuestWorld::Spawn(const std::string& starter, const std::string& first) {
+ErrorOr<void> GuestWorld::Spawn(const std::string& kernel, const std::string& first) {
   std::array<int, 2> ends;
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError("cannot make a socket pair");
   }
   link_ = AboveWorld(ends[0]);
-  const auto keeper =
-      made_->Spawn(starter, StarterWords(first, {"cmapsim-first", "guest", "guest"}),
-                   {"LC_ALL=C", "TZ=UTC"}, ends[1]);
+  const auto keeper = made_->Spawn(kernel, KernelWords(first, {"cmapsim-first", "guest", "guest"}),
+                                   {"LC_ALL=C", "TZ=UTC"}, ends[1]);
   close(ends[1]);
   if (!keeper) return Error(keeper.error());
   keeper_ = *keeper;
@@ -209,7 +208,7 @@ ErrorOr<void> GuestWorld::Spawn(const std::string& starter, const std::string& f
 
 ErrorOr<void> GuestWorld::Visit() {
   made_->PlaceDescriptors();
-  const long result = (*MapStarter({}))(Visit::kBegins, Vdso());
+  const long result = (*MapKernel({}))(Visit::kBegins, Vdso());
   if (result == 0) return {};
   world_->detail = static_cast<int>(-result);
   End(WorldEnd::kRefused);
@@ -233,7 +232,7 @@ ErrorOr<void> GuestWorld::JoinAsOwner() {
 
 ErrorOr<GuestEnd> GuestWorld::Leave() {
   world_->closed_at = world_->now;
-  (*MapStarter({}))(Visit::kEnds, Vdso());
+  (*MapKernel({}))(Visit::kEnds, Vdso());
   auto end = Read(0);
   for (int fd = kFirstOwnFd; fd <= kMemoryFd; ++fd) close(fd);
   return end;

@@ -24,9 +24,9 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
 #include "sim/world/making/new_world.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -42,7 +42,7 @@ struct GuestOptions {
   std::string preload;  // below it: the library for the programs that the guest executes
   // A folder with what a world beside the real corosync begins with. Empty: it is simulated.
   std::string corosync = {};
-  bool is_plan_client = false;  // as in Guest
+  bool is_plan_client = false;  // as in AdoptedProcess
   bool traces = true;           // the trace has the host level
   Nanos call_ns = 0;            // what a call costs
   Nanos horizon_ns = 0;         // after the last request or step of others the run is a stall
@@ -83,8 +83,8 @@ class GuestWorld {
  private:
   GuestWorld() = default;
   [[nodiscard]] ErrorOr<void> Start(const Plan& plan, const GuestOptions& options,
-                                    const std::string& starter, const std::string& folder);
-  [[nodiscard]] ErrorOr<void> Spawn(const std::string& starter, const std::string& first);
+                                    const std::string& kernel, const std::string& folder);
+  [[nodiscard]] ErrorOr<void> Spawn(const std::string& kernel, const std::string& first);
   [[nodiscard]] ErrorOr<void> Visit();
   // Returns false if the keeper has not ended in that time.
   [[nodiscard]] bool AwaitKeeper(int timeout_ms);

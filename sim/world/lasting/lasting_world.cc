@@ -20,8 +20,8 @@
 #include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/world/making/new_world.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -95,7 +95,7 @@ std::string WhyEnded(const World& world) {
 }
 
 bool CanRun(const Thread& thread) {
-  const bool woken = thread.looks || thread.deadline <= TheWorld().now;
+  const bool woken = thread.needs_poll || thread.deadline <= TheWorld().now;
   return !thread.stopped &&
          (thread.state == State::kReady || (thread.state == State::kWaits && woken));
 }
@@ -122,7 +122,7 @@ ErrorOr<int> RunLastingWorld(const LastingStart& start) {
   world.processor_limit = kNever;
   world.corosync = {'-'};  // the first process starts it
   fcntl(start.link, F_SETFD, FD_CLOEXEC);
-  const auto first = (*made)->Spawn(start.starter, StarterWords(start.words[0], start.words),
+  const auto first = (*made)->Spawn(start.kernel, KernelWords(start.words[0], start.words),
                                     OwnVariables(), start.link);
   if (!first) return Error(first.error());
   constexpr int kLookMs = 20;
@@ -212,7 +212,7 @@ GroupLook LookAtGroup(pid_t group) {
     if (thread.state == State::kFree || getpgid(thread.process) != group) continue;
     if (thread.process == group) (thread.stopped ? some_stand : some_go_on) = true;
     if (thread.stopped) continue;
-    const bool waits = thread.state == State::kWaits && !thread.looks;
+    const bool waits = thread.state == State::kWaits && !thread.needs_poll;
     const bool goes_on = thread.awaits == kNothing || (thread.awaits & kBusy) != 0;
     look.busy = look.busy || (thread.state == State::kWaits && goes_on);
     due = std::min(due, waits ? thread.deadline : TheWorld().now);

@@ -1,7 +1,7 @@
 // A world (world.h) that lasts over many cases. Its first process is a program of cmapsim's own,
 // which starts a service and its clients, and leads them.
 //
-//   auto status = RunLastingWorld({.starter = starter, .words = {self}, .link = fd});   // outside
+//   auto status = RunLastingWorld({.kernel = kernel, .words = {self}, .link = fd});   // outside
 //
 //   const FreeWork free_work(true);                      // inside, in the first process
 //   if (LookAtGroup(client).left_ns < 0) ...             // only others can wake the client
@@ -21,7 +21,7 @@ namespace cmapsim {
 inline namespace world {
 
 struct LastingStart {
-  std::string starter;
+  std::string kernel;
   std::vector<std::string> words;  // of the first process, which has this one's environment
   // Becomes its standard input. While it waits for that, virtual time stands still.
   int link = -1;

@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace world {
 namespace {
 
-// What a world needs before it can notice a shortage itself (sim/world/shortage.h).
+// What a world needs before it can notice a shortage itself (sim/kernel/shortage.h).
 ErrorOr<void> CheckLimitsForWorld() {
   constexpr rlim_t kLeastDescriptors = 256;
   rlimit limit = {};
@@ -42,8 +42,8 @@ ErrorOr<std::string> MakeWorldFolder() {
   return path;
 }
 
-std::vector<std::string> StarterWords(const std::string& program,
-                                      std::vector<std::string> arguments) {
+std::vector<std::string> KernelWords(const std::string& program,
+                                     std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), {"cmapsim-world", program, program});
   return arguments;
 }
@@ -99,7 +99,7 @@ void NewWorld::CloseDescriptors() {
   if (preload_ >= 0) close(std::exchange(preload_, -1));
 }
 
-ErrorOr<pid_t> NewWorld::Spawn(const std::string& starter, const std::vector<std::string>& words,
+ErrorOr<pid_t> NewWorld::Spawn(const std::string& kernel, const std::vector<std::string>& words,
                                const std::vector<std::string>& variables, int link) const {
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
@@ -119,11 +119,11 @@ ErrorOr<pid_t> NewWorld::Spawn(const std::string& starter, const std::vector<std
     posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   }
   pid_t pid = -1;
-  const int error = posix_spawn(&pid, starter.c_str(), &actions, &attributes,
-                                Pointers(words).data(), Pointers(variables).data());
+  const int error = posix_spawn(&pid, kernel.c_str(), &actions, &attributes, Pointers(words).data(),
+                                Pointers(variables).data());
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
-  if (error != 0) return Error("cannot start " + starter + ": " + std::strerror(error));
+  if (error != 0) return Error("cannot start " + kernel + ": " + std::strerror(error));
   return pid;
 }
 

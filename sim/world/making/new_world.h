@@ -3,10 +3,10 @@
 //   const auto folder = MakeWorldFolder();
 //   const auto made = NewWorld::Make(*folder, preload);
 //   (*made)->world().until = kHour;
-//   const auto first = (*made)->Spawn(starter, StarterWords(program, {"name"}), variables, link);
+//   const auto first = (*made)->Spawn(kernel, KernelWords(program, {"name"}), variables, link);
 //
 // Somebody must end its processes and remove its folder: the keeper of a sandbox
-// (sim/sandbox/keeper.h) and the world's owner, or for a guest the starter (guest/visit.h).
+// (sim/sandbox/keeper.h) and the world's owner, or for a guest the kernel (guest/visit.h).
 #pragma once
 
 #include <sys/types.h>
@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/world/world.h"
+#include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -25,9 +25,9 @@ inline namespace world {
 // Makes a folder in /dev/shm, which becomes the /dev/shm of a world. Returns its path.
 [[nodiscard]] ErrorOr<std::string> MakeWorldFolder();
 
-// The starter's arguments, to start `program` as the first process. `arguments` begin with argv[0].
-[[nodiscard]] std::vector<std::string> StarterWords(const std::string& program,
-                                                    std::vector<std::string> arguments);
+// The kernel's arguments, to start `program` as the first process. `arguments` begin with argv[0].
+[[nodiscard]] std::vector<std::string> KernelWords(const std::string& program,
+                                                   std::vector<std::string> arguments);
 
 // Moves a descriptor above those of a world, so that no dup2 overwrites it.
 [[nodiscard]] int AboveWorld(int fd);
@@ -50,8 +50,8 @@ class NewWorld {
   // Gives them these numbers in this process, which is about to enter the world.
   void PlaceDescriptors();
 
-  // Starts the starter as a child of this process. `link` becomes its standard input.
-  [[nodiscard]] ErrorOr<pid_t> Spawn(const std::string& starter,
+  // Starts the kernel as a child of this process. `link` becomes its standard input.
+  [[nodiscard]] ErrorOr<pid_t> Spawn(const std::string& kernel,
                                      const std::vector<std::string>& words,
                                      const std::vector<std::string>& variables, int link) const;
 

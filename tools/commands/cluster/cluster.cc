@@ -74,7 +74,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   const auto follow = [&](const ClusterTrace& trace) { print(story.Continue(trace)); };
   const auto run = RunCluster(file.plan, builds, {file.source, options.log, follow});
   if (!run) return Error(run.error());
-  if (run->trace.First(Happening::kFormed) == nullptr) print(story.Finish(run->trace));
+  if (run->trace.First(EventKind::kFormed) == nullptr) print(story.Finish(run->trace));
   if (!written) return Error(written.error());
   return Conclude(options, *run);
 }

@@ -11,7 +11,7 @@
 #include "conformance/targets/memory_file.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
-#include "sim/world/cluster/orders.h"
+#include "sim/plan/cluster/cluster_scenario.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/environment.h"
@@ -59,16 +59,16 @@ bool CanBecomeOtherUsers() {
   return geteuid() == 0 && fchown(file.fd(), 1, 1) == 0;
 }
 
-ErrorOr<WorldRun> Lead(Orders orders, const RealCorosync& corosync, bool logs,
+ErrorOr<WorldRun> Lead(ClusterScenario scenario, const RealCorosync& corosync, bool logs,
                        std::function<bool(std::string_view)> follows) {
   const auto leader = FindPreload(kWorldFirstProcess);
   if (!leader) return Error(leader.error());
   Plan plan;
-  plan.seed = orders.plan.seed;
+  plan.seed = scenario.plan.seed;
   auto bounds = BoundsOf({.cpu_limit = "20s"}, plan, /*real_time=*/false);
   if (!bounds) return Error(bounds.error());
   bounds->until_ns = 36'500 * kDay;  // the leader has its own bounds
-  std::vector<std::string> arguments = EncodeOrders(std::move(orders));
+  std::vector<std::string> arguments = EncodeScenario(std::move(scenario));
   arguments.insert(arguments.begin(), kClusterLeader);
   return RunInWorld({.plan = plan,
                      .program = *leader,

@@ -182,11 +182,11 @@ class Searcher {
     const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
     bool is_its = false;  // the event is the finding, or of its report
     for (const ClusterEvent& event : trace.events) {
-      if (event.kind == Happening::kReport) {
+      if (event.kind == EventKind::kReport) {
         if (is_its) cause.report.push_back(event.text);
         continue;
       }
-      is_its = event.kind == Happening::kFinding && event.text.starts_with(cause.id + " ");
+      is_its = event.kind == EventKind::kFinding && event.text.starts_with(cause.id + " ");
       if (!is_its) continue;
       cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
                      event.text.substr(cause.id.size() + 1);

@@ -8,7 +8,7 @@
 
 #include "conformance/cluster/plan_source.h"
 #include "sim/core/error_or.h"
-#include "sim/world/cluster/cluster_plan.h"
+#include "sim/plan/cluster/cluster_plan.h"
 #include "tools/commands/cluster/cluster_run.h"
 
 namespace cmapsim {

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "sim/core/text.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/yaml/duration_problem.h"
 #include "sim/trace/ending.h"
-#include "sim/world/world.h"
 #include "tools/commands/exit_status.h"
 
 namespace cmapsim {

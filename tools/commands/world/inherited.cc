@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/world/world.h"
+#include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace tools {

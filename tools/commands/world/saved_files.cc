@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "sim/core/process/files.h"
-#include "sim/world/files/saved_file.h"
+#include "sim/kernel/shared/saved_file.h"
 
 namespace cmapsim {
 inline namespace tools {

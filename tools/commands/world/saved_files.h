@@ -1,4 +1,4 @@
-// Undoes what a run of a search has done to the machine's files (sim/world/files/saved_file.h).
+// Undoes what a run of a search has done to the machine's files (sim/kernel/shared/saved_file.h).
 //
 //   MemoryFile saved("cmapsim-saved");       // the world has it as kSavedFd
 //   if (HasSavedFiles(saved.fd())) restored = RestoreSavedFiles(saved.fd());

@@ -6,10 +6,10 @@
 
 #include "sim/client/worker_protocol.h"
 #include "sim/core/text.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/ending.h"
-#include "sim/world/record.h"
 #include "tools/commands/world/call_names.h"
 
 namespace cmapsim {

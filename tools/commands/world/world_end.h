@@ -5,7 +5,7 @@
 
 #include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
-#include "sim/world/world.h"
+#include "sim/kernel/shared/memory.h"
 #include "tools/commands/world/world_run.h"
 
 namespace cmapsim {

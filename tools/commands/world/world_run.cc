@@ -15,8 +15,8 @@
 #include "conformance/targets/kill_cause.h"
 #include "conformance/targets/memory_file.h"
 #include "sim/core/real_machine.h"
-#include "sim/world/record.h"
-#include "sim/world/world.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
 #include "tools/commands/runfiles.h"
 #include "tools/commands/world/world_end.h"
 
@@ -44,10 +44,10 @@ void SetUp(World& world, const WorldStart& start) {
   world.of_program.takes_notes = start.takes_notes;
 }
 
-IsolatedStart StartOf(const WorldStart& start, const std::string& starter,
+IsolatedStart StartOf(const WorldStart& start, const std::string& kernel,
                       const std::string& first) {
-  IsolatedStart isolated = {.program = starter,
-                            .arguments = StarterWords(first, {"cmapsim-first", start.program}),
+  IsolatedStart isolated = {.program = kernel,
+                            .arguments = KernelWords(first, {"cmapsim-first", start.program}),
                             .variables = start.variables};
   isolated.arguments.insert(isolated.arguments.end(), start.arguments.begin(),
                             start.arguments.end());
@@ -94,13 +94,13 @@ std::string WhyNotBegun(const World& world, const WorldStart& start) {
 ErrorOr<std::unique_ptr<Worlds>> Worlds::Make(int job) {
   NoteOutOfMemoryKills();
   std::unique_ptr<Worlds> worlds(new Worlds);
-  const auto starter = FindPreload(kWorldStarter);
-  if (!starter) return Error(starter.error());
+  const auto kernel = FindPreload(kWorldKernel);
+  if (!kernel) return Error(kernel.error());
   const auto first = FindPreload(kWorldFirstProcess);
   if (!first) return Error(first.error());
   auto folder = WorldFolder::Make(worlds->saved_files());
   if (!folder) return Error(folder.error());
-  worlds->starter_ = *starter;
+  worlds->kernel_ = *kernel;
   worlds->first_ = *first;
   worlds->processor_ = ProcessorOf(job);
   worlds->folder_ = std::move(*folder);
@@ -144,7 +144,7 @@ ErrorOr<void> Worlds::Begin(const WorldStart& start, SnapshotPlace place,
     if (auto put = start.corosync->PutInto(world, folder_->path()); !put) return put;
   }
   if (auto put = PutRun(start, world); !put) return put;
-  IsolatedStart isolated = StartOf(start, starter_, first_);
+  IsolatedStart isolated = StartOf(start, kernel_, first_);
   for (const auto& descriptor : made_->Descriptors(log_->fd(), saved_.fd())) {
     isolated.descriptors.push_back(descriptor);
   }
@@ -202,7 +202,7 @@ ErrorOr<std::optional<WorldRun>> Worlds::Await(const WorldStart& start) {
   }
   if (!lives_) snapshot_.reset();
   if (end.execution_error != 0) {
-    return Error("cannot start " + starter_ + ": " + strerror(end.execution_error));
+    return Error("cannot start " + kernel_ + ": " + strerror(end.execution_error));
   }
   if (world.reason[0] != '\0') return Error(world.reason.data());
   const bool was_killed =

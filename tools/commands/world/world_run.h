@@ -1,4 +1,4 @@
-// Runs a program in a world (sim/world/world.h), with the simulated CMAP service beside it.
+// Runs a program in a world (sim/kernel/shared/memory.h), with the simulated CMAP service beside it.
 //
 //   const auto run = RunInWorld({.plan = plan, .program = "/bin/sh", .arguments = {"sh"}});
 //   run->ending == "exit 0";
@@ -62,7 +62,7 @@ struct WorldStart {
 struct WorldRun {
   ProgramRun run;
   std::string log;    // a line for each system call
-  std::string notes;  // as in sim/world/program_state.h, without keys and trackers
+  std::string notes;  // as in sim/kernel/shared/program_state.h, without keys and trackers
   int crash = 0;      // the signal by which a process of the program has crashed first
   Obstacle obstacle = {};
 };
@@ -77,7 +77,7 @@ class Worlds {
   // Fails if the world could not begin, or if the program made a call that worlds do not know.
   [[nodiscard]] ErrorOr<WorldRun> Run(const WorldStart& start);
 
-  // Runs a world up to a place, and keeps it there (sim/world/snapshot/snapshot.h). Its plan must
+  // Runs a world up to a place, and keeps it there (sim/kernel/snapshot/snapshot.h). Its plan must
   // have no fault that strikes. Returns the run if it has ended instead: `obstacle` says why.
   [[nodiscard]] ErrorOr<std::optional<WorldRun>> TakeSnapshot(const WorldStart& start,
                                                               SnapshotPlace place,
@@ -100,7 +100,7 @@ class Worlds {
   // Nothing: the snapshot is taken.
   [[nodiscard]] ErrorOr<std::optional<WorldRun>> Await(const WorldStart& start);
 
-  std::string starter_;
+  std::string kernel_;
   std::string first_;
   int processor_ = -1;
   bool used_ = false;

@@ -1,4 +1,4 @@
-// The command's part of a snapshot (sim/world/snapshot/snapshot.h): the World, the world's folder,
+// The command's part of a snapshot (sim/kernel/snapshot/snapshot.h): the World, the world's folder,
 // and the files of its output.
 //
 //   WorldSnapshot snapshot(world, folder, {output, errors});    // after SnapshotNews::kTaken
@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
-#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -1,0 +1,53 @@
+#include "sim/corosync/configuration_file.h"
+
+#include <gtest/gtest.h>
+
+namespace cmapsim {
+inline namespace corosync {
+namespace {
+
+constexpr char kFile[] =
+    "# ours\r\ntotem {\r\n\ttoken : 3000\r\n interface {\n linknumber: 1\n mcastport: 7\n }\n}\n"
+    "nodelist {\n node {\n name: a\n }\n node {\n name: b\n }\n}\ntotem {\n token: 4000\n}\n";
+
+TEST(ConfigurationFile, SetsAKeyOnceInItsSection) {
+  ConfigurationFile file(kFile);
+  file.Set("totem.token", "5000");
+  file.Set("totem.interface.1.mcastport", "8");
+  file.Delete("nodelist.");
+  EXPECT_EQ(file.Text(),
+            "totem {\n  token: 5000\n  interface {\n    linknumber: 1\n    mcastport: 8\n  }\n}\n"
+            "totem {\n}\n");
+}
+
+TEST(ConfigurationFile, MakesTheSectionsThatAKeyNeeds) {
+  ConfigurationFile file("");
+  file.Set("quorum.device.model", "net");
+  file.Set("logging.logger_subsys.CMAP.debug", "on");
+  EXPECT_EQ(file.Text(),
+            "quorum {\n  device {\n    model: net\n  }\n}\n"
+            "logging {\n  logger_subsys {\n    subsys: CMAP\n    debug: on\n  }\n}\n");
+}
+
+TEST(ConfigurationFile, KeepsThePlacesOfNodesWhileItIsEdited) {
+  ConfigurationFile file(kFile);
+  file.Delete("nodelist.node.0.");
+  file.Set("nodelist.node.1.nodeid", "2");
+  file.Set("nodelist.node.2.name", "c");
+  const auto nodes = ConfigurationFile(file.Text()).Nodes();
+  using Settings = decltype(nodes[0].settings);
+  ASSERT_EQ(nodes.size(), 2U);
+  EXPECT_EQ(nodes[0].settings, (Settings{{"name", "b"}, {"nodeid", "2"}}));
+  EXPECT_EQ(nodes[1].settings, (Settings{{"name", "c"}}));
+}
+
+TEST(ConfigurationFile, HasOnlyIntegersAndLines) {
+  EXPECT_EQ(SettingOf(Value::Integer(ValueType::kUInt32, 7)), "7");
+  EXPECT_EQ(SettingOf({ValueType::kString, "a b"}), "a b");
+  EXPECT_EQ(SettingOf({ValueType::kString, "a\ntoken: 1"}), std::nullopt);
+  EXPECT_EQ(SettingOf({ValueType::kBinary, "a"}), std::nullopt);
+}
+
+}  // namespace
+}  // namespace corosync
+}  // namespace cmapsim

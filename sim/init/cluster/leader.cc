@@ -1,0 +1,290 @@
+#include "sim/init/cluster/leader.h"
+
+#include <poll.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <bit>
+#include <deque>
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "sim/init/cluster/links.h"
+#include "sim/init/cluster/nodes.h"
+#include "sim/init/cluster/recorder.h"
+#include "sim/init/corosync_library.h"
+#include "sim/init/program/corosync_service.h"
+#include "sim/plan/cluster/cluster_scenario.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+// Between two looks at what wakes nobody: the probe_states of the watches, and the files of `once`.
+constexpr Nanos kTick = 50 * kMillisecond;
+// Datagrams of a node in one second. A busy cluster has a tenth of it.
+constexpr uint64_t kStorm = 20'000;
+
+class Leader {
+ public:
+  Leader(World& world, ClusterScenario scenario, ProbeState* probe_states)
+      : world_(world),
+        scenario_(std::move(scenario)),
+        plan_(scenario_.plan),
+        timing_(scenario_.timing) {
+    for (int i = 0; i < plan_.size(); ++i) nodes_.emplace_back(scenario_, i, probe_states[i]);
+  }
+
+  void Lead() {
+    if (!Form()) return Note(kNoNode, EventKind::kUnformed);
+    formed_ = world_.now;
+    Note(kNoNode, EventKind::kFormed);
+    world_.turns = static_cast<uint32_t>(plan_.turns);
+    for (size_t i = 0; i < plan_.steps.size(); ++i) Take(plan_.steps[i], static_cast<int>(i));
+    Pass(formed_ + plan_.until);
+    for (const ClusterNode& node : nodes_) Pass(node.held_until());
+    End();
+  }
+
+ private:
+  ClusterNode& At(int node) { return nodes_[static_cast<size_t>(node)]; }
+
+  NodeSet Where(const std::function<bool(int)>& holds) const {
+    NodeSet found = 0;
+    for (int i = 0; i < plan_.size(); ++i) found |= holds(i) ? Only(i) : 0;
+    return found;
+  }
+  NodeSet Running() {
+    return Where([&](int i) { return At(i).runs(); });
+  }
+  bool ForAllRunning(const std::function<bool(int)>& holds) {
+    return Where([&](int i) { return At(i).runs() && !holds(i); }) == 0;
+  }
+
+  // Returns whether it came true in time.
+  bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
+    while (!comes_true()) {
+      if (world_.now >= deadline) return false;
+      Attend(deadline);
+    }
+    return true;
+  }
+  void Pass(Nanos deadline) {
+    while (world_.now < deadline) Attend(deadline);
+  }
+  void AwaitCommands() {
+    Await([&] { return std::ranges::none_of(nodes_, &ClusterNode::has_awaited); },
+          world_.now + timing_.patience);
+  }
+
+  // Waits for a daemon's log, and does what is due.
+  void Attend(Nanos deadline) {
+    std::vector<pollfd> logs;
+    deadline = std::min(deadline, next_tick_);
+    for (const ClusterNode& node : nodes_) {
+      logs.push_back({node.log(), POLLIN, 0});
+      if (node.paused_until() != 0) deadline = std::min(deadline, node.paused_until());
+    }
+    const Nanos left = std::max<Nanos>(deadline - world_.now, 1);
+    const timespec timeout = {left / kSecond, left % kSecond};
+    ppoll(logs.data(), logs.size(), &timeout, nullptr);
+    for (int i = 0; i < plan_.size(); ++i) {
+      At(i).GoOn();
+      if (logs[static_cast<size_t>(i)].revents == 0) continue;
+      At(i).ReadLog([&](Phase phase) {
+        last_phase_ = world_.now;
+        if (awaited_ == nullptr || awaited_->when != phase) return;
+        if (awaited_->at == 0 || Has(awaited_->at, i)) ++seen_;
+      });
+    }
+    if (world_.signals != signals_) Reap();
+    if (world_.now >= next_tick_) Tick();
+  }
+
+  void Reap() {
+    signals_ = world_.signals;
+    int status = 0;
+    for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+      for (ClusterNode& node : nodes_) node.Ended(pid, status);
+    }
+  }
+
+  void Tick() {
+    next_tick_ = (world_.now / kTick + 1) * kTick;
+    for (size_t i = 0; i < plan_.once.size(); ++i) {
+      const NodeSet with = Where([&](int node) { return At(node).HasFile(plan_.once[i]); });
+      if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
+      Note(kNoNode, EventKind::kTwice, {static_cast<int64_t>(i), with});
+    }
+    if (world_.now / kSecond != second_) {
+      second_ = world_.now / kSecond;
+      carried_ = world_.carried;
+    }
+    // The token alone takes as many turns as the links allow.
+    const auto turns = static_cast<uint64_t>(kSecond / std::max(plan_.latency, kMicrosecond));
+    const uint64_t carried = world_.carried - carried_;
+    if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
+    Note(kNoNode, EventKind::kStorm, {static_cast<int64_t>(carried)});
+    _exit(0);
+  }
+
+  bool Form() {
+    ChangeLinks(plan_, {.verb = Verb::kHeal});
+    for (int i = 0; i < plan_.size(); ++i) {
+      const PlannedNode& node = plan_.nodes[static_cast<size_t>(i)];
+      if (!node.later) At(i).Take({.verb = Verb::kStart}, 0);
+    }
+    const NodeSet started = Running();
+    const auto has_formed = [&](int i) {
+      const ProbeState& probe_state = At(i).probe_state();
+      return At(i).is_ready() && probe_state.quorate && probe_state.members == started &&
+             (plan_.talk == Talk::kNone || probe_state.group == started);
+    };
+    const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
+                             world_.now + timing_.patience);
+    if (!ended || Running() != started) return false;
+    for (ClusterNode& node : nodes_) {
+      if (node.runs()) node.SetKeys();
+    }
+    AwaitCommands();
+    return true;
+  }
+
+  void Take(const ClusterStep& step, int number) {
+    Pass(formed_ + step.after);
+    if (step.when != Phase::kNone) {
+      awaited_ = &step;
+      seen_ = 0;
+      if (!Await([&] { return seen_ >= step.nth; }, world_.now + 3 * timing_.detect)) {
+        Note(kNoNode, EventKind::kMissed, {number});
+      }
+      awaited_ = nullptr;
+    }
+    Pass(world_.now + step.wait);
+    Note(kNoNode, EventKind::kStep, {number});
+    if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
+    const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
+    if (step.verb == Verb::kSay) {
+      constexpr int64_t kInDatagram = 500;
+      asked_ += static_cast<uint64_t>(step.value * (step.size / kInDatagram + 8) * plan_.size());
+    }
+    for (int i = 0; i < plan_.size(); ++i) {
+      if (Has(nodes, i)) At(i).Take(step, number);
+    }
+    if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
+      At(std::countr_zero(nodes & Running())).Reload(number);
+    }
+  }
+
+  bool IsCalm(Nanos since) {
+    // A token that was lost before shows only when its timeout is over.
+    if (world_.now < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
+    const NodeSet running = Running();
+    return ForAllRunning([&](int i) {
+      return !At(i).stops() && At(i).is_ready() &&
+             At(i).probe_state().members == (ReachOf(i) & running);
+    });
+  }
+
+  bool HasAnswered(int node) {
+    const ProbeState& probe_state = At(node).probe_state();
+    return probe_state.answered == probe_state.look &&
+           (plan_.talk == Talk::kNone || probe_state.heard == probe_state.members);
+  }
+
+  // Waits for as long as the group gets messages, and then as long as patience lasts.
+  void AwaitGroup(const std::function<bool()>& comes_true) {
+    const auto count = [&] {
+      int64_t got = 0;
+      for (const ClusterNode& node : nodes_) got += node.probe_state().got;
+      return got;
+    };
+    for (int64_t before = -1; std::exchange(before, count()) != count();) {
+      if (Await(comes_true, world_.now + timing_.patience)) return;
+    }
+  }
+
+  // Gives the cluster time to come back, and asks each node what it sees.
+  bool ComesBack() {
+    const Nanos begin = world_.now;
+    for (int look = 1; Await([&] { return IsCalm(begin); }, begin + timing_.patience); ++look) {
+      const std::pair before(last_phase_, Running());
+      const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
+      // A process that is still joining would miss the last words of the others.
+      const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
+      Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
+            world_.now + timing_.patience);
+      Note(kNoNode, EventKind::kLook);
+      for (ClusterNode& node : nodes_) node.Look(look);
+      AwaitGroup(
+          [&] { return has_changed() || ForAllRunning([&](int i) { return HasAnswered(i); }); });
+      if (!has_changed()) return true;
+    }
+    return false;
+  }
+
+  void End() {
+    AwaitCommands();
+    const char* trouble = TroubleOfLinks(Running());
+    if (std::ranges::any_of(nodes_, &ClusterNode::HasForeignDaemon)) {
+      trouble = "a command has started a corosync";
+    }
+    if (trouble != nullptr) {
+      Pass(world_.now + 2 * timing_.detect);
+      return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
+    }
+    if (!ComesBack()) return Note(kNoNode, EventKind::kRestless);
+    for (int i = 0; i < plan_.size(); ++i) {
+      const Nanos spinning = At(i).Spinning();
+      if (spinning >= timing_.token) Note(i, EventKind::kSpins, {spinning});
+    }
+    Note(kNoNode, EventKind::kCalm);
+    for (size_t i = 0; i < plan_.oracles.size(); ++i) {
+      for (ClusterNode& node : nodes_) {
+        if (node.runs()) node.Run(plan_.oracles[i], Source::kOracle, static_cast<int>(i), true);
+      }
+    }
+    AwaitCommands();
+  }
+
+  World& world_;
+  const ClusterScenario scenario_;
+  const ClusterPlan& plan_;
+  const Timing& timing_;
+  std::deque<ClusterNode> nodes_;
+  std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
+  Nanos formed_ = 0;
+  Nanos next_tick_ = 0;
+  Nanos last_phase_ = 0;
+  const ClusterStep* awaited_ = nullptr;  // waits for its phase
+  int seen_ = 0;
+  uint64_t signals_ = 0;  // World::signals, which counts ends too, when it last looked for them
+  Nanos second_ = 0;
+  uint64_t carried_ = 0;  // when this second began
+  uint64_t asked_ = 0;    // datagrams that steps have asked for
+};
+
+}  // namespace
+
+int LeadCluster(World& world, std::span<const std::string> words) {
+  // It must go on when a node is frozen or killed.
+  MoveTo(world, kMostNodes);
+  world.is_cluster = true;
+  void* const probe_states = mmap(nullptr, sizeof(ProbeState) * kMostNodes, PROT_READ | PROT_WRITE,
+                                  MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  if (probe_states == MAP_FAILED) return 1;
+  // Once here, and not in each watch.
+  for (const char* const name : {"libquorum.so.5", "libcpg.so.4", "libcmap.so.4"}) {
+    static_cast<void>(CorosyncLibrary(name));
+  }
+  ClusterScenario scenario = DecodeScenario(words);
+  world.simulates_users = scenario.simulates_users;
+  Leader(world, std::move(scenario), static_cast<ProbeState*>(probe_states)).Lead();
+  return 0;
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,94 @@
+#include "sim/init/cluster/links.h"
+
+#include <algorithm>
+
+#include "sim/init/cluster/recorder.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+// corosync's default for `max_network_delay`.
+constexpr Nanos kLongestDelay = 50 * kMillisecond;
+
+Node& NodeAt(int node) { return TheWorld().node[static_cast<size_t>(node)]; }
+
+Link& LinkAt(int from, int to, int ring) {
+  return TheWorld()
+      .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
+}
+
+void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Link& link) {
+  if (step.is_partition()) link.cut = false;
+  if (!concerned) return;
+  if (step.verb == Verb::kCut) link.cut = true;
+  if (step.verb == Verb::kLatency) link.latency = step.value;
+  if (step.verb == Verb::kJitter) link.jitter = step.value;
+  if (step.verb == Verb::kLoss) link.loss = static_cast<uint32_t>(step.value);
+  if (step.verb == Verb::kMtu) link.mtu = static_cast<uint32_t>(step.value);
+  if (step.verb == Verb::kRate) link.rate = step.value;
+  if (step.verb != Verb::kHeal) return;
+  link = {};
+  link.latency = plan.latency;
+  link.jitter = plan.jitter;
+  link.loss = static_cast<uint32_t>(plan.loss);
+}
+
+bool IsOpen(int from, int to, int ring) {
+  return !NodeAt(from).down && !NodeAt(to).down && !LinkAt(from, to, ring).cut;
+}
+
+int RingsOf(int one, int other) { return std::min(NodeAt(one).addresses, NodeAt(other).addresses); }
+
+}  // namespace
+
+void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
+  for (int from = 0; from < plan.size(); ++from) {
+    if (step.is_on(from)) {
+      if (step.verb == Verb::kDown) NodeAt(from).down = true;
+      if (step.verb == Verb::kHeal) NodeAt(from).down = false;
+    }
+    for (int to = 0; to < plan.size(); ++to) {
+      for (int ring = 0; ring < NodeAt(to).addresses; ++ring) {
+        if (step.ring >= 0 && step.ring != ring) continue;
+        Change(plan, step, step.Concerns(from, to), LinkAt(from, to, ring));
+      }
+    }
+  }
+  for (int node = 0; node < plan.size(); ++node) Note(node, EventKind::kReach, {ReachOf(node)});
+}
+
+NodeSet ReachOf(int node) {
+  NodeSet reach = Only(node);
+  for (int other = 0; other < TheWorld().nodes; ++other) {
+    for (int ring = 0; ring < RingsOf(node, other); ++ring) {
+      if (IsOpen(node, other, ring) && IsOpen(other, node, ring)) reach |= Only(other);
+    }
+  }
+  return reach;
+}
+
+const char* TroubleOfLinks(NodeSet nodes) {
+  for (int from = 0; from < TheWorld().nodes; ++from) {
+    for (int to = 0; to < TheWorld().nodes; ++to) {
+      if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
+      if (Has(ReachOf(from), to) && (ReachOf(from) & nodes) != (ReachOf(to) & nodes)) {
+        return "some nodes reach each other only through others";
+      }
+      for (int ring = 0; ring < RingsOf(from, to); ++ring) {
+        if (!IsOpen(from, to, ring)) continue;
+        if (!IsOpen(to, from, ring)) return "a link works in one direction only";
+        const Link& link = LinkAt(from, to, ring);
+        if (link.loss != 0 || link.mtu != 0 || link.rate != 0 ||
+            link.latency + link.jitter > kLongestDelay) {
+          return "a link is still slow, lossy or of a smaller MTU";
+        }
+      }
+    }
+  }
+  return nullptr;
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,18 @@
+// The links between the nodes of a cluster, as its leader changes them.
+#pragma once
+
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// For the steps up to Verb::kDown. Records whom each node reaches then.
+void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
+
+// The nodes with which this one can talk in both directions, and itself.
+[[nodiscard]] NodeSet ReachOf(int node);
+// Why corosync need not form lasting memberships of these nodes. nullptr: it must.
+[[nodiscard]] const char* TroubleOfLinks(NodeSet nodes);
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,88 @@
+// One node of a cluster, as its leader sees it: its daemon, its watch, its commands and its files.
+//
+//   ClusterNode node(scenario, 2, probe_state);
+//   node.Take(step);                       // kill, stop, start, freeze, ...
+//   node.ReadLog(on_phase);                // when node.log() is readable
+//   node.Ended(pid, status);               // for each child of the leader
+#pragma once
+
+#include <sys/types.h>
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/init/cluster/probe.h"
+#include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/trace/cluster/events.h"
+
+namespace cmapsim {
+inline namespace init {
+
+class ClusterNode {
+ public:
+  ClusterNode(const ClusterScenario& scenario, int index, ProbeState& probe_state);
+
+  // `number`: the step's index in the plan.
+  void Take(const ClusterStep& step, int number);
+  // Lets its daemon read corosync.conf again, and so all daemons of its membership.
+  void Reload(int number);
+  void SetKeys();
+  // `awaited`: the run does not end before the command does.
+  void Run(const std::string& command, Source source, int number, bool awaited);
+  // Asks the watch for its last words.
+  void Look(int look);
+
+  void ReadLog(const std::function<void(Phase)>& on_phase);
+  void Ended(pid_t pid, int status);
+  // Ends a pause that is over.
+  void GoOn();
+
+  [[nodiscard]] int log() const { return log_; }
+  [[nodiscard]] const ProbeState& probe_state() const { return state_; }
+  [[nodiscard]] bool runs() const { return daemon_ > 0; }
+  [[nodiscard]] bool stops() const { return stops_; }
+  [[nodiscard]] bool has_probe() const { return probe_ > 0; }
+  [[nodiscard]] bool is_ready() const { return phase_ == Phase::kReady; }
+  [[nodiscard]] bool has_awaited() const { return !awaited_.empty(); }
+  [[nodiscard]] Nanos paused_until() const { return paused_until_; }
+  [[nodiscard]] Nanos held_until() const;
+  // `path` is below /run.
+  [[nodiscard]] bool HasFile(const std::string& path) const;
+  // For how long a thread of the daemon has not waited.
+  [[nodiscard]] Nanos Spinning() const;
+  // Whether a command has started a corosync here, of which the leader knows nothing.
+  [[nodiscard]] bool HasForeignDaemon() const;
+
+ private:
+  // Returns 0 in a new process on this node.
+  [[nodiscard]] pid_t Fork() const;
+  void Start(const ClusterStep& step);
+  void StartProbe();
+  void EndProbe();
+  void StartPrograms();
+  void Kill();
+  void Configure(const std::string& sections) const;
+
+  const ClusterScenario& scenario_;
+  const PlannedNode& planned_;
+  const int index_;
+  ProbeState& state_;
+  int build_ = planned_.build;
+  int configuration_ = -1;  // descriptors, because the leader is on another node
+  int run_folder_ = -1;
+  int log_ = -1;
+  std::string unread_;  // the beginning of a line
+  pid_t daemon_ = -1;
+  pid_t probe_ = -1;
+  std::vector<pid_t> awaited_;
+  Phase phase_ = Phase::kNone;
+  bool served_ = false;  // this daemon has been ready
+  bool stops_ = false;
+  std::optional<ClusterStep> next_start_;  // waits for the end of a daemon that stops
+  Nanos paused_until_ = 0;
+};
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,277 @@
+#include "sim/init/cluster/probe.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/init/cluster/recorder.h"
+#include "sim/init/corosync_client.h"
+#include "sim/init/corosync_library.h"
+#include "sim/init/virtual_time.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+// As corosync/cpg.h and corosync/quorum.h, which are in packages of their own.
+struct GroupName {
+  uint32_t length;
+  char value[128];
+};
+struct Address {
+  uint32_t node;
+  uint32_t pid;
+  uint32_t reason;
+};
+struct RingId {
+  uint32_t node;
+  uint64_t sequence;
+};
+constexpr uint32_t kByOwnCall = 1;  // CPG_REASON_JOIN
+constexpr int kAgreed = 2;          // one order for all
+constexpr int kDispatchAll = 2;     // what is there
+constexpr uint32_t kTrackCurrentAndChanges = 3;
+
+// All watches talk at the same instants, and when the group has changed: each message lets
+// corosync's token go around for a while, which costs more than the message.
+struct Pace {
+  Nanos pause;
+  int64_t in_a_row;
+};
+constexpr std::array<Pace, 3> kPaces = {{{kHour, 0}, {2 * kSecond, 3}, {kSecond, 20}}};
+constexpr int kBetweenDispatches = 50;
+// Long enough that some messages take several datagrams.
+constexpr size_t kLongest = 4000;
+
+struct Head {
+  uint32_t number;  // among those of its sender, from 1
+  uint32_t size;
+  int32_t look;  // the one that it answers, or 0
+};
+
+// Each byte depends on sender, number and place: parts of two messages never make a whole one.
+std::string MessageOf(const Head& head, uint32_t pid) {
+  std::string message(head.size, '\0');
+  uint32_t state = head.number * 2654435761U + pid;
+  for (char& byte : message) byte = static_cast<char>((state = state * 1664525 + 1013904223) >> 24);
+  std::memcpy(message.data(), &head, sizeof head);
+  return message;
+}
+
+// The callbacks have no context.
+struct {
+  int node = 0;
+  ProbeState* probe_state = nullptr;
+  bool has_news = false;  // the group has changed
+} own;
+
+int NodeOfId(uint32_t id) {
+  const World& world = TheWorld();
+  for (int node = 0; node < world.nodes; ++node) {
+    if (world.node[static_cast<size_t>(node)].id == id) return node;
+  }
+  return kStranger;
+}
+
+NodeSet NodesOfIds(std::span<const uint32_t> ids) {
+  NodeSet nodes = 0;
+  for (const uint32_t id : ids) nodes |= Only(NodeOfId(id));
+  return nodes;
+}
+
+int64_t ProcessOf(const Address& address) { return ProcessId(NodeOfId(address.node), address.pid); }
+
+void OnQuorum(uint64_t /*handle*/, uint32_t quorate, uint64_t /*ring*/, uint32_t count,
+              uint32_t* ids) {
+  own.probe_state->members = NodesOfIds({ids, count});
+  own.probe_state->quorate = quorate != 0;
+  Note(own.node, EventKind::kQuorum, {own.probe_state->quorate ? 1 : 0, own.probe_state->members});
+}
+
+void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* members, size_t count,
+              const Address* left, size_t left_count, const Address* joined, size_t joined_count) {
+  for (const Address& one : std::span(left, left_count)) {
+    Note(own.node, EventKind::kLeft, {ProcessOf(one)});
+  }
+  for (const Address& one : std::span(joined, joined_count)) {
+    if (one.reason == kByOwnCall) Note(own.node, EventKind::kJoins, {ProcessOf(one)});
+  }
+  std::vector<int64_t> view;
+  own.probe_state->group = 0;
+  for (const Address& one : std::span(members, count)) {
+    view.push_back(ProcessOf(one));
+    own.probe_state->group |= Only(NodeOfId(one.node));
+  }
+  Note(own.node, EventKind::kView, std::move(view));
+  own.has_news = true;
+}
+
+void OnRing(uint64_t /*handle*/, RingId ring, uint32_t count, const uint32_t* ids) {
+  Note(own.node, EventKind::kRing,
+       {ring.node, static_cast<int64_t>(ring.sequence), NodesOfIds({ids, count})});
+}
+
+void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, uint32_t pid,
+               void* bytes, size_t size) {
+  const int64_t sender = ProcessOf({node, pid, 0});
+  Head head = {};
+  if (size >= sizeof head) std::memcpy(&head, bytes, sizeof head);
+  if (size < sizeof head || head.size != size ||
+      MessageOf(head, pid) != std::string_view(static_cast<char*>(bytes), size)) {
+    return Note(own.node, EventKind::kBroken, {sender});
+  }
+  ++own.probe_state->got;
+  Note(own.node, EventKind::kGot, {sender, head.number});
+  if (head.look != 0 && head.look == own.probe_state->look)
+    own.probe_state->heard |= Only(NodeOfId(node));
+}
+
+[[noreturn]] void End() {
+  own.probe_state->members = 0;
+  Note(own.node, EventKind::kBlind);
+  _exit(0);
+}
+
+// A daemon that synchronises says CS_ERR_TRY_AGAIN.
+template <typename... Arguments>
+void Insist(const CorosyncLibrary& library, const char* name, Arguments... arguments) {
+  cs_error_t result = CS_OK;
+  while ((result = library.Call(name, arguments...)) == CS_ERR_TRY_AGAIN) Sleep(kReconnect);
+  if (result != CS_OK) End();
+}
+
+class Probe {
+ public:
+  Probe(Talk talk, ProbeState& probe_state)
+      : talks_(talk != Talk::kNone),
+        pace_(kPaces[static_cast<size_t>(talk)]),
+        state_(probe_state) {}
+
+  [[noreturn]] void Run() {
+    Connect();
+    for (;;) {
+      Insist(quorum_, "quorum_dispatch", quorum_handle_, kDispatchAll);
+      if (talks_) Insist(cpg_, "cpg_dispatch", cpg_handle_, kDispatchAll);
+      if (state_.answered != state_.look) Answer();
+      Await(Speak());
+    }
+  }
+
+ private:
+  void Connect() {
+    uint32_t type = 0;
+    auto* notify = &OnQuorum;
+    Insist(quorum_, "quorum_initialize", &quorum_handle_, &notify, &type);
+    Insist(quorum_, "quorum_trackstart", quorum_handle_, kTrackCurrentAndChanges);
+    Insist(quorum_, "quorum_fd_get", quorum_handle_, &polled_[0].fd);
+    if (!talks_) return;
+    struct {
+      int model = 1;
+      decltype(&OnMessage) deliver = &OnMessage;
+      decltype(&OnChange) change = &OnChange;
+      decltype(&OnRing) ring = &OnRing;
+      unsigned flags = 0;
+    } model;
+    GroupName name = {7, "cmapsim"};
+    Insist(cpg_, "cpg_model_initialize", &cpg_handle_, model.model, &model, nullptr);
+    Insist(cpg_, "cpg_join", cpg_handle_, &name);
+    Insist(cpg_, "cpg_fd_get", cpg_handle_, &polled_[1].fd);
+  }
+
+  void Answer() {
+    const int look = state_.look;
+    CorosyncClient client;
+    if (!client.Load()) End();
+    const NodeSet members = NodesOfIds(client.Members());
+    client.Disconnect();
+    if (look == state_.look) Note(own.node, EventKind::kCmap, {members});
+    state_.answered = look;
+  }
+
+  // Returns false if the daemon takes no message at present.
+  bool Say(int64_t size, int look) {
+    const size_t wanted = size != 0 ? static_cast<size_t>(size) : size_t{number_} * 977 % kLongest;
+    const Head head = {number_, static_cast<uint32_t>(std::max(wanted, sizeof(Head))), look};
+    std::string message = MessageOf(head, pid_);
+    const iovec part = {message.data(), message.size()};
+    if (cpg_.Call("cpg_mcast_joined", cpg_handle_, kAgreed, &part, 1U) != CS_OK) return false;
+    if (look != 0) Note(own.node, EventKind::kLast, {number_});
+    ++number_;
+    return true;
+  }
+
+  // Returns when it has more to say.
+  Nanos Speak() {
+    const Nanos now = TheWorld().now;
+    if (!Has(state_.group, own.node)) return now + kHour;
+    if (std::exchange(own.has_news, false) || now >= next_) {
+      if (state_.look == 0) owed_ = pace_.in_a_row;
+      next_ = (now / pace_.pause + 1) * pace_.pause;
+    }
+    for (int i = 0; i < kBetweenDispatches; ++i) {
+      if (state_.says > 0) {
+        if (!Say(state_.size, 0)) return now + kReconnect;
+        --state_.says;
+      } else if (owed_ > 0) {
+        if (!Say(0, 0)) return now + kReconnect;
+        --owed_;
+      } else if (const int look = state_.look; said_look_ != look) {
+        if (!Say(0, look)) return now + kReconnect;
+        said_look_ = look;
+      } else {
+        return next_;
+      }
+    }
+    return now;
+  }
+
+  void Await(Nanos instant) {
+    const Nanos left = std::max<Nanos>(instant - TheWorld().now, 0);
+    const timespec timeout = {left / kSecond, left % kSecond};
+    sigset_t none;
+    sigemptyset(&none);
+    ppoll(polled_.data(), polled_.size(), &timeout, &none);
+    if (((polled_[0].revents | polled_[1].revents) & POLLHUP) != 0) End();
+  }
+
+  const CorosyncLibrary quorum_{"libquorum.so.5"};
+  const CorosyncLibrary cpg_{"libcpg.so.4"};
+  const bool talks_;
+  const Pace pace_;
+  const uint32_t pid_ = static_cast<uint32_t>(getpid());
+  ProbeState& state_;
+  uint64_t quorum_handle_ = 0;
+  uint64_t cpg_handle_ = 0;
+  std::array<pollfd, 2> polled_ = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
+  uint32_t number_ = 1;
+  int64_t owed_ = 0;
+  Nanos next_ = 0;
+  int said_look_ = 0;
+};
+
+}  // namespace
+
+void RunProbe(int node, Talk talk, ProbeState& probe_state) {
+  own.node = node;
+  own.probe_state = &probe_state;
+  signal(kWake, [](int) {});
+  signal(SIGPIPE, SIG_IGN);
+  Probe watcher(talk, probe_state);
+  // libcpg prints a line whenever it waits between the parts of a long message.
+  dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+  Note(node, EventKind::kWatch, {ProcessId(node, getpid())});
+  watcher.Run();
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,36 @@
+// A process beside each daemon. It records what the daemon says of quorum and members. It also
+// joins the process group `cmapsim`, talks there, and records what it hears.
+//
+//   RunProbe(node, Talk::kLittle, probe_state);      // in a process of its own, until the daemon is gone
+#pragma once
+
+#include <signal.h>
+
+#include <cstdint>
+
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// Memory that the watch and the leader share.
+struct ProbeState {
+  // What the watch knows.
+  NodeSet members;
+  bool quorate;
+  NodeSet group;  // nodes with a process in it
+  int64_t got;    // messages
+  int answered;   // the last look at which it has asked CMAP
+  NodeSet heard;  // nodes whose message for this look has come
+  // What the leader wants. It then sends kWake.
+  int64_t says;  // messages
+  int64_t size;  // 0: many sizes
+  int look;
+};
+inline constexpr int kWake = SIGUSR1;
+
+// kWake must be blocked.
+[[noreturn]] void RunProbe(int node, Talk talk, ProbeState& probe_state);
+
+}  // namespace init
+}  // namespace cmapsim

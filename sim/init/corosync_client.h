@@ -1,0 +1,62 @@
+// A client of the world's corosync, by the libraries that belong to it.
+//
+//   CorosyncClient client;
+//   if (auto loaded = client.Load(); !loaded) ...          // what is missing
+//   client.IsQuorate();
+//   client.CarryOut(step);                                 // "CS_OK"
+#pragma once
+
+#include <corosync/cmap.h>
+
+#include <cstdint>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace init {
+
+class CorosyncClient {
+ public:
+  [[nodiscard]] tl::expected<void, std::string> Load();
+  // Whether the daemon takes clients and has quorum.
+  [[nodiscard]] bool IsQuorate();
+  // The ids of the nodes that `runtime.members` calls joined.
+  [[nodiscard]] std::vector<uint32_t> Members();
+  // get, set, delete, inc, dec, initialize or finalize. Connects again if the daemon was gone.
+  [[nodiscard]] std::string CarryOut(const Step& step);
+  // The result, and after CS_OK the value as a plan has it.
+  [[nodiscard]] std::string Get(const std::string& key);
+  // Asks the daemons of all nodes to read corosync.conf again.
+  [[nodiscard]] static cs_error_t Reload();
+  // Waits for some seconds until a daemon that has just been started takes clients.
+  void AwaitDaemon();
+  // Uses another daemon from now on.
+  void Disconnect();
+
+ private:
+  template <typename Operation>
+  cs_error_t Request(Operation operation);
+
+  decltype(&cmap_initialize) initialize_ = nullptr;
+  decltype(&cmap_finalize) finalize_ = nullptr;
+  decltype(&cmap_get) get_ = nullptr;
+  decltype(&cmap_set) set_ = nullptr;
+  decltype(&cmap_delete) delete_ = nullptr;
+  decltype(&cmap_inc) inc_ = nullptr;
+  decltype(&cmap_dec) dec_ = nullptr;
+  decltype(&cmap_iter_init) iter_init_ = nullptr;
+  decltype(&cmap_iter_next) iter_next_ = nullptr;
+  decltype(&cmap_iter_finalize) iter_finalize_ = nullptr;
+  // corosync/quorum.h is in a package of its own.
+  cs_error_t (*quorum_initialize_)(uint64_t*, void*, uint32_t*) = nullptr;
+  cs_error_t (*quorum_getquorate_)(uint64_t, int*) = nullptr;
+  cs_error_t (*quorum_finalize_)(uint64_t) = nullptr;
+  cmap_handle_t handle_ = 0;
+  bool connected_ = false;
+};
+
+}  // namespace init
+}  // namespace cmapsim

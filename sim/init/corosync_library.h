@@ -1,0 +1,40 @@
+// A library of the daemon's own version, whose functions have C's types.
+//
+//   const CorosyncLibrary quorum("libquorum.so.5");
+//   quorum.Call("quorum_finalize", handle);
+#pragma once
+
+#include <corosync/corotypes.h>
+#include <dlfcn.h>
+#include <unistd.h>
+
+#include <cstdio>
+
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// Between two tries of what the daemon does not take at present.
+inline constexpr Nanos kReconnect = 20 * kMillisecond;
+
+class CorosyncLibrary {
+ public:
+  // Ends the process if there is no such library.
+  explicit CorosyncLibrary(const char* name) : library_(dlopen(name, RTLD_NOW)) {
+    if (library_ != nullptr) return;
+    std::fprintf(stderr, "cmapsim: %s\n", dlerror());
+    _exit(1);
+  }
+  template <typename... Arguments>
+  cs_error_t Call(const char* name, Arguments... arguments) const {
+    const auto function = reinterpret_cast<cs_error_t (*)(Arguments...)>(dlsym(library_, name));
+    return function == nullptr ? CS_ERR_LIBRARY : function(arguments...);
+  }
+
+ private:
+  void* library_;
+};
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,76 @@
+#include "sim/init/program/program_processes.h"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <string>
+
+#include "sim/client/trace_writer.h"
+#include "sim/init/service/corosync_state.h"
+#include "sim/init/virtual_time.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/plan/fault.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+// Their names, by number.
+std::map<int, std::string> Alive() {
+  std::map<int, std::string> alive;
+  for (const Thread& thread : UsedThreads()) {
+    if (thread.state == State::kFree || !thread.of_program) continue;
+    if (thread.number != thread.process && alive.contains(thread.process)) continue;
+    std::string& name = alive[thread.process] = thread.program.data();
+    std::replace_if(name.begin(), name.end(), std::not_fn(&FitsProgramName), '_');
+  }
+  return alive;
+}
+
+}  // namespace
+
+void TraceProcesses() {
+  World& world = TheWorld();
+  if (!world.traces || world.program == 0) return;
+  char* const memory = reinterpret_cast<char*>(&world) + kTraceAt;
+  TraceWriter line(reinterpret_cast<SharedState*>(memory), memory + kTraceTextOffset,
+                   kTraceTextCapacity);
+  line.Follow();
+  const Nanos now = world.closing != WorldEnd::kNone ? world.closed_at : world.now;
+  line.Begin(now - world.program_start, '|').Word("processes");
+  const std::map<int, std::string> alive = Alive();
+  std::string names;
+  for (const auto& [number, name] : alive) names += (names.empty() ? "" : ",") + name;
+  line.Field("first", alive.contains(world.program) ? 1 : 0).Field("signs", world.of_program.signs);
+  line.Field("worked", world.of_program.worked);
+  if (world.of_program.reboots) line.Field("reboots", 1);
+  if (!names.empty()) line.Field("alive", names);
+  line.End();
+}
+
+pid_t Receiver() {
+  const std::map<int, std::string> alive = Alive();
+  return alive.empty() ? 0 : alive.begin()->first;
+}
+
+void AwaitOthers() {
+  constexpr Nanos kGrace = 10 * kSecond;
+  constexpr Nanos kPause = 250 * kMillisecond;
+  World& world = TheWorld();
+  const Nanos signal_ns = CorosyncStateOf(world).last_signal;
+  if (!HasCorosync(world)) return;
+  const Nanos until =
+      std::min(std::max(signal_ns, world.now) + kGrace, world.program_start + world.until - kPause);
+  while (signal_ns != 0 && world.closing == WorldEnd::kNone && world.now < until &&
+         Receiver() != 0) {
+    Sleep(kPause);
+    while (waitpid(-1, nullptr, WNOHANG) > 0) {
+    }
+  }
+  TraceProcesses();
+}
+
+}  // namespace init
+}  // namespace cmapsim

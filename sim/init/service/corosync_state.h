@@ -1,0 +1,43 @@
+// What the command, the leader of the real corosync (corosync_service.h) and the shim in its daemon
+// (conformance/targets/daemon/world_shim.cc) share. It outlives a daemon that is killed.
+//
+//   CorosyncStateOf(TheWorld()).lasting.restart_after_ns
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "sim/core/time.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/server/server_faults.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// In a daemon's environment: its shim serves the program of the world.
+inline constexpr char kServesWorld[] = "CMAPSIM_SERVES_WORLD";
+
+// All zeros at first.
+struct CorosyncState {
+  std::array<char, 4096> shim;  // its file: set by the command
+
+  // Set by the leader.
+  bool prepares;    // a new daemon does not have the plan's first keys yet
+  bool wants_keys;  // the program has ended: the shim stores the keys at the next request
+  Nanos sync_begin;
+  Nanos sync_end;
+  Nanos last_signal;  // of the plan; 0: it has none
+
+  // Set by the shim.
+  bool attached;  // it stands between the daemon and libqb
+  bool raised;    // a fault has killed or stopped it, and the leader has not seen that yet
+  server::LastingState lasting;
+};
+static_assert(sizeof(CorosyncState) <= sizeof(World::of_corosync));
+
+[[nodiscard]] inline CorosyncState& CorosyncStateOf(World& world) {
+  return *reinterpret_cast<CorosyncState*>(world.of_corosync.data());
+}
+
+}  // namespace init
+}  // namespace cmapsim

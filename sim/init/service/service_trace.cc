@@ -1,0 +1,130 @@
+#include "sim/init/service/service_trace.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <string>
+#include <utility>
+
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
+#include "sim/plan/fault.h"
+#include "sim/trace/trace.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+char* TraceMemory() { return reinterpret_cast<char*>(kWorldAddress + kTraceAt); }
+
+void NoteEvent() {
+  Nanos& last = TheWorld().of_program.last_event;
+  last = std::max(last, TheWorld().now);
+}
+
+}  // namespace
+
+ServiceTrace::ServiceTrace(const Plan& plan, int input)
+    : plans_(TheWorld().plans),
+      trace_(reinterpret_cast<SharedState*>(TraceMemory()), TraceMemory() + kTraceTextOffset,
+             kTraceTextCapacity),
+      input_(input),
+      inputs_left_(std::count_if(plan.steps.begin(), plan.steps.end(),
+                                 [](const Step& step) { return step.op == Op::kInput; })) {}
+
+TraceWriter& ServiceTrace::Line(char mark) {
+  trace_.Follow();
+  return trace_.Begin(TheWorld().program == 0 ? 0 : TheWorld().now - TheWorld().program_start,
+                      mark);
+}
+
+void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
+  if (fault >= faults_.size()) faults_ = FaultsOf(TheWorld()).faults;  // a guest may add some
+  const std::string name = FaultName(faults_.at(fault));
+  Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
+  if (ProgramState& state = TheWorld().of_program; state.NoteStrike()) ++state.unnoted_strikes;
+}
+
+void ServiceTrace::OnPoint(FaultKind kind, int64_t nth) {
+  TheWorld().of_program.points[static_cast<size_t>(kind)] = nth;
+}
+
+void ServiceTrace::OnEvent() { TheWorld().of_program.has_events = true; }
+
+const std::vector<Fault>* ServiceTrace::NewFaults() {
+  const World& world = TheWorld();
+  if (std::exchange(plans_, world.plans) == world.plans) return nullptr;
+  faults_ = FaultsOf(world).faults;
+  return &faults_;
+}
+
+void ServiceTrace::OnRefused(std::string_view service) {
+  TheWorld().of_program.Note("refused " + std::string(service) + "\n");
+}
+
+void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, int64_t nth) {
+  NoteEvent();
+  if (!TheWorld().traces) return;
+  std::string key;
+  std::string value;
+  if (!request.key.empty()) AppendTraceKey(request.key, key);
+  const bool sets = request.id == static_cast<int32_t>(wire::Operation::kSet);
+  if (sets) AppendTraceValue(request.type, request.value, value);
+  TraceWriter& line = Line('|').Word("service").Field("connection", connection);
+  line.Field("request", wire::OperationName(request.id));
+  if (!request.key.empty()) line.Field("key", key);
+  if (sets) line.Field("value", value);
+  line.Field("nth", nth).End();
+}
+
+void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool needs_ring,
+                             int64_t nth) {
+  NoteEvent();
+  if (!TheWorld().traces) return;
+  TraceWriter& line = Line('|').Word("service").Field("connection", connection);
+  line.Field("request", request);
+  if (needs_ring) line.Field("needs", "ring");
+  line.Field("nth", nth).End();
+}
+
+TraceWriter* ServiceTrace::OfCorosync(std::string_view word) {
+  if (!TheWorld().traces || TheWorld().closed_at != 0) return nullptr;
+  return &Line('|').Word("corosync").Word(word);
+}
+
+void ServiceTrace::OnStep(const Step& step, std::string_view result) {
+  NoteEvent();
+  Line('@').Int(step.id).Word(OpName(step.op)).Word(result).End();
+}
+
+void ServiceTrace::OnLastKeys(std::vector<FirstKey> keys) { StoreKeys(std::move(keys)); }
+
+void ServiceTrace::OnBacklog(bool waits) { TheWorld().guest.backlog = waits ? TheWorld().turn : 0; }
+
+void ServiceTrace::Reach(const Step& step) {
+  if (step.op == Op::kSignal) {
+    kill(TheWorld().program, step.signal);
+    return;
+  }
+  const std::string& bytes = step.value->bytes;
+  // The program may have closed its input. Nobody reads meanwhile, so waiting would not help.
+  const auto before = signal(SIGPIPE, SIG_IGN);
+  const ssize_t written = write(input_, bytes.data(), bytes.size());
+  const bool is_closed = written < 0 && errno != EAGAIN;
+  signal(SIGPIPE, before);
+  if (!is_closed && written != static_cast<ssize_t>(bytes.size())) {
+    std::fprintf(stderr, "cmapsim: standard input holds 64 KiB; some of the plan's is lost\n");
+  }
+  if (--inputs_left_ > 0 || input_ < 0) return;
+  close(input_);
+  input_ = -1;
+}
+
+void StoreKeys(std::optional<std::vector<FirstKey>> keys) { PutKeys(std::move(keys), TheWorld()); }
+
+}  // namespace init
+}  // namespace cmapsim

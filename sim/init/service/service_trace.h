@@ -1,0 +1,55 @@
+// What the service of a world does, in the trace of the world, and steps of others that reach the
+// program.
+//
+//   ServiceTrace trace(plan, input);         // `input`: the writing end of the program's standard
+//                                            // input, or -1
+//   server::Leader leader({.plan = plan, .surroundings = &trace});
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "sim/client/trace_writer.h"
+#include "sim/plan/plan.h"
+#include "sim/server/surroundings.h"
+
+namespace cmapsim {
+inline namespace init {
+
+class ServiceTrace : public server::Surroundings {
+ public:
+  ServiceTrace(const Plan& plan, int input);
+
+  void OnStrike(size_t fault, int64_t nth) override;
+  void OnPoint(FaultKind kind, int64_t nth) override;
+  void OnEvent() override;
+  [[nodiscard]] const std::vector<Fault>* NewFaults() override;
+  void OnRefused(std::string_view service) override;
+  void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) override;
+  void OnStep(const Step& step, std::string_view result) override;
+  void OnLastKeys(std::vector<FirstKey> keys) override;
+  void OnBacklog(bool waits) override;
+  void Reach(const Step& step) override;
+
+  // A request to another service of the real corosync, such as "cpg_join".
+  void OnRequest(int64_t connection, std::string_view request, bool needs_ring, int64_t nth);
+  // Begins the line "| corosync WORD". Null: the trace has no host level, or the program is over.
+  [[nodiscard]] TraceWriter* OfCorosync(std::string_view word);
+
+ private:
+  [[nodiscard]] TraceWriter& Line(char mark);
+
+  uint64_t plans_;  // World::plans, as last seen
+  std::vector<Fault> faults_;
+  TraceWriter trace_;
+  int input_;
+  int64_t inputs_left_ = 0;  // steps
+};
+
+// The keys that the service has at the end, for the command.
+void StoreKeys(std::optional<std::vector<FirstKey>> keys);
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,59 @@
+load("@rules_cc//cc:defs.bzl", "cc_binary")
+load("//tools/bazel:consumer.bzl", "consumer_copts")
+load("//tools/bazel:joined.bzl", "joined")
+load("//tools/bazel:room.bzl", "cc_library")
+
+package(default_visibility = ["//visibility:public"])
+
+cc_library(
+    name = "headers",
+    hdrs = glob(["**/*.h"]),
+    deps = [
+        ":calls_table",
+        "//sim/kernel/shared",
+    ],
+)
+
+cc_library(
+    name = "calls_table",
+    textual_hdrs = ["calls/calls.inc"],
+)
+
+# What each process of a world begins with. It has no C library, and stands where no program is.
+cc_binary(
+    name = "kernel",
+    srcs = joined(
+        "kernel",
+        glob(
+            ["**/*.cc"],
+            exclude = ["**/*_test.cc"],
+        ),
+        apart = ["syscall.cc"],
+    ),
+    copts = consumer_copts() + [
+        "-O2",
+        "-U_FORTIFY_SOURCE",
+        "-fno-asynchronous-unwind-tables",
+        "-fno-exceptions",
+        "-fno-profile-arcs",
+        "-fno-rtti",
+        "-fno-sanitize=all",
+        "-fno-stack-protector",
+        "-fno-test-coverage",
+        "-fno-threadsafe-statics",
+        # It runs on the stack of the program that it interrupts.
+        "-mno-red-zone",
+    ],
+    linkopts = [
+        "-fno-sanitize=all",
+        "-no-pie",
+        "-nostdlib",
+        "-static",
+        "-Wl,--no-relax",
+        "-Wl,-T,$(location :kernel.lds)",
+    ],
+    deps = [
+        ":headers",
+        ":kernel.lds",
+    ],
+)

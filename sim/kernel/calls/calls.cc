@@ -1,0 +1,194 @@
+#include "sim/kernel/calls/calls.h"
+
+#include <fcntl.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
+#include "sim/kernel/calls/network_calls.h"
+#include "sim/kernel/calls/socket_buffers.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/files/files.h"
+#include "sim/kernel/files/reactions.h"
+#include "sim/kernel/log.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/network.h"
+#include "sim/kernel/program.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/shortage.h"
+#include "sim/kernel/snapshot/gate.h"
+#include "sim/kernel/snapshot/snapshot.h"
+#include "sim/kernel/syscall.h"
+#include "sim/kernel/work.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+struct Row {
+  CallFunction function;
+  uint8_t paths;
+};
+
+long PassOn(Call& call) { return call.Pass(); }
+long Missing(Call& /*call*/) { return -ENOSYS; }
+
+// Since Linux 5.17. Programs do without newer calls, as on an older Linux.
+constexpr size_t kCalls = 450;
+constexpr std::array<Row, kCalls> kTable = [] {
+  std::array<Row, kCalls> table = {};
+#define CMAPSIM_CALL(name, paths, Function) table[SYS_##name] = {&Function, paths};
+#define CMAPSIM_PASS(name, paths) table[SYS_##name] = {&PassOn, paths};
+#define CMAPSIM_MISSING(name) table[SYS_##name] = {&Missing, 0};
+#include "sim/kernel/calls/calls.inc"
+#undef CMAPSIM_CALL
+#undef CMAPSIM_PASS
+#undef CMAPSIM_MISSING
+  return table;
+}();
+
+// /proc/self/exe stands for the program's file, but lstat(2) must find a link there.
+bool AsksForLinkToProgram(const Call& call, int argument) {
+  const int flags = call.number == SYS_newfstatat ? call.Int(3)
+                    : call.number == SYS_statx    ? call.Int(2)
+                                                  : 0;
+  if (call.number != SYS_lstat && (flags & AT_SYMLINK_NOFOLLOW) == 0) return false;
+  const char* const name = call.Pointer<const char>(argument);
+  return name != nullptr && std::string_view(name) == "/proc/self/exe";
+}
+
+// Gives the names of files to Linux as it has them. Returns 0 or -errno.
+long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
+  size_t room = 0;
+  for (int i = 0; paths >> i != 0; ++i) {
+    if ((paths >> i & 1) == 0 || AsksForLinkToProgram(call, i)) continue;
+    const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
+    call.arguments[i] = reinterpret_cast<uint64_t>(name);
+    if (!TheWorld().has_namespaces && Me().of_program &&
+        IsOfMachinesLibqb(call.FolderOf(i), name)) {
+      return -EACCES;
+    }
+  }
+  return 0;
+}
+
+}  // namespace
+
+Call CallOf(long number, const greg_t* registers) {
+  Own().registers = registers;
+  Own().program_stack = static_cast<uint64_t>(registers[REG_RSP]);
+  const auto at = [registers](int name) { return static_cast<uint64_t>(registers[name]); };
+  return {number, {at(REG_RDI), at(REG_RSI), at(REG_RDX), at(REG_R10), at(REG_R8), at(REG_R9)}};
+}
+
+int Call::FolderOf(int argument) const {
+  return argument > 0 && number >= SYS_openat ? Int(argument - 1) : AT_FDCWD;
+}
+
+long Call::Pass() const {
+  return Syscall(number, arguments[0], arguments[1], arguments[2], arguments[3], arguments[4],
+                 arguments[5]);
+}
+
+bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
+  if (const int signal = std::exchange(Me().raises, 0)) {
+    Syscall(SYS_tgkill, Me().pid, Me().tid, signal);
+    ++TheWorld().signals;
+  }
+  const SignalsRun run = TakeSignals(call);
+  Own().restarts = run.ran && run.restarts && restarts && deadline == kNever;
+  if (run.ran) return true;
+  // As on Linux, the caller looks for what it waits for before it looks for signals again.
+  Wait(awaits, deadline);
+  return Me().closes;
+}
+
+long OwnCall(Call& call) {
+  const uint64_t request = call.arguments[0];
+  if (request == kFlushed) {
+    for (;;) Wait(kNothing, kNever);
+  }
+  if (request == kTraceIsFull) EndWorld(WorldEnd::kTrace, Own().index);
+  if (request == kSwitch) {
+    SwitchTo(call.Int(1));
+    return 0;
+  }
+  if (request == kReachPlace) {
+    const auto place = static_cast<SnapshotPlace>(call.arguments[1]);
+    if (place == SnapshotPlace::kService) Settle();
+    ReachPlace(place);
+    return 0;
+  }
+  if (request == kAwaitGate || request == kPassGate || request == kOpenGate) {
+    (request == kAwaitGate ? &AwaitGate : request == kPassGate ? &PassGate : &OpenGate)();
+    return 0;
+  }
+  if (request == kLetOthersFinish) {
+    for (Thread& thread : UsedThreads()) {
+      if (thread.state == State::kWaits && thread.deadline <= TheWorld().now)
+        thread.needs_poll = true;
+    }
+    Own().empty_looks = 0;
+    Wait(kNothing, TheWorld().now);
+    return 0;
+  }
+  if (request != kEndTurn && request != kSpins) return -ENOSYS;
+  EndTurn(request);
+  return 0;
+}
+
+long Execute(Call& call) {
+  World& world = TheWorld();
+  const auto number = static_cast<size_t>(call.number);
+  // When a program's heap grows depends on what cmapsim has put there: on the plan's faults.
+  const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&
+                       !ForcesBuffer(call);
+  if (call.number != SYS_brk) ++world.calls;
+  if (world.gate != Gate::kOpen && Me().of_program &&
+      (call.number == SYS_socket || !StopsAtMain())) {
+    OpenGate();
+  }
+  constexpr size_t kOtherEntry = size_t{1} << 30;  // x32
+  if (number >= kOtherEntry || (number < kCalls && kTable[number].function == nullptr)) {
+    EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
+  }
+  Me().call = static_cast<int>(call.number);
+  const Row row = number < kCalls ? kTable[number] : Row{&Missing, 0};
+  std::array<uint64_t, 6> given;
+  std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
+  std::array<Path, 2> rooms;
+  if (world.holds > 0) SendHeldBytes();
+  long result = TranslateNames(call, row.paths, rooms);
+  if (result == 0) {
+    NoteReaction(call);
+    NetworkSocket* const socket = NetworkSocketOf(call);
+    result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
+    if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
+    if (result < 0) GiveUpIfShort(call, -result);
+    result = AnswerForSystemLog(call, result);
+  }
+  NoteCall(call.number, given, result);
+  call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
+  // Another thread would take the signal that has ended the call.
+  if (is_work) CountSystemCall(result == -EINTR);
+  Record(call.number, given, result);
+  return result;
+}
+
+void Finish(const Call& call, long result) {
+  greg_t* const registers = call.context->uc_mcontext.gregs;
+  registers[REG_RAX] = result;
+  std::memcpy(&call.context->uc_sigmask, &call.blocked, sizeof call.blocked);
+  if (std::exchange(Me().closes, false)) return void(FlushAtExit(kCloseSignal, *call.context));
+  EndOrStopBySignal(call);
+  if (!call.restarts) return;
+  registers[REG_RAX] = call.number;
+  registers[REG_RIP] -= kCallSize;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,322 @@
+// Calls that read, write and lock.
+#include "sim/kernel/calls/descriptors.h"
+
+#include <fcntl.h>
+#include <linux/close_range.h>
+#include <linux/magic.h>
+#include <poll.h>
+#include <sys/file.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/statfs.h>
+#include <sys/sysmacros.h>
+#include <sys/time.h>
+#include <sys/uio.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstddef>
+#include <string_view>
+#include <utility>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/network_calls.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/files/files.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/network.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint64_t kAtomic = 4096;  // PIPE_BUF: a pipe that has room takes so much at once
+
+uint64_t IdentityOf(const struct stat& status) {
+  return kernel::IdentityOf(status.st_dev, status.st_ino);
+}
+
+struct stat StatusOf(int fd) {
+  struct stat status = {};
+  Syscall(SYS_fstat, fd, &status);
+  return status;
+}
+
+Nanos SocketDeadline(int fd, int option) {
+  timeval timeout = {};
+  socklen_t size = sizeof timeout;
+  const long known = Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &timeout, &size);
+  if (known != 0 || (timeout.tv_sec == 0 && timeout.tv_usec == 0)) return kNever;
+  return TheWorld().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
+}
+
+// 0 when the descriptor is ready, or an error.
+long AwaitReady(const Call& call, int fd, short events) {
+  if (IsReady(fd, events) || IsNonblocking(fd)) return 0;
+  if (IsOutside(fd)) {
+    pollfd polled = {fd, events, 0};
+    Syscall(SYS_poll, &polled, 1, -1);
+    return 0;
+  }
+  const bool reads = events == POLLIN;
+  const Nanos deadline = SocketDeadline(fd, reads ? SO_RCVTIMEO : SO_SNDTIMEO);
+  while (!IsReady(fd, events)) {
+    if (TheWorld().now >= deadline) return -EAGAIN;
+    if (WaitInterrupted(call, reads ? kData : kRoom, deadline, true)) return -EINTR;
+  }
+  return 0;
+}
+
+// Makes a description not block, for one call. Nobody else runs meanwhile.
+class Nonblocking {
+ public:
+  explicit Nonblocking(int fd) : fd_(fd), flags_(Syscall(SYS_fcntl, fd, F_GETFL)) {
+    Syscall(SYS_fcntl, fd_, F_SETFL, flags_ | O_NONBLOCK);
+  }
+  ~Nonblocking() { Syscall(SYS_fcntl, fd_, F_SETFL, flags_); }
+  Nonblocking(const Nonblocking&) = delete;
+  Nonblocking& operator=(const Nonblocking&) = delete;
+
+ private:
+  int fd_;
+  long flags_;
+};
+
+// A write of more than a pipe or socket may have room for.
+long WriteInParts(Call& call) {
+  const int fd = call.Int(0);
+  const auto* const bytes = call.Pointer<const char>(1);
+  const uint64_t size = call.arguments[2];
+  uint64_t written = 0;
+  for (;;) {
+    long result = 0;
+    {
+      const Nonblocking nonblocking(fd);
+      result = Syscall(SYS_write, fd, bytes + written, size - written);
+    }
+    const long so_far = static_cast<long>(written);
+    if (result == -EPIPE) ++TheWorld().signals;
+    if (result > 0) {
+      written += static_cast<uint64_t>(result);
+      Wake(kData);
+      if (written == size) return static_cast<long>(size);
+    } else if (result != -EAGAIN) {
+      return written > 0 ? so_far : result;
+    }
+    if (WaitInterrupted(call, kRoom, kNever, true)) return written > 0 ? so_far : -EINTR;
+  }
+}
+
+void CountOutput(uint64_t bytes) {
+  World& world = TheWorld();
+  world.written += bytes;
+  if (world.output_limit != 0 && world.written > world.output_limit) {
+    EndWorld(WorldEnd::kOutput, Own().index);
+  }
+}
+
+bool IsRandomDevice(const struct stat& status) {
+  return S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 &&
+         (minor(status.st_rdev) == 8 || minor(status.st_rdev) == 9);
+}
+
+// The signals that a descriptor of signalfd gave, with the numbers that programs see.
+void TranslateSignals(int fd, void* bytes, uint64_t size) {
+  Text<64> link("/proc/self/fd/");
+  link << static_cast<uint64_t>(fd);
+  std::array<char, 64> name;
+  const long length = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
+  if (length <= 0 ||
+      std::string_view(name.data(), static_cast<size_t>(length)) != "anon_inode:[signalfd]") {
+    return;
+  }
+  auto* const signals = static_cast<signalfd_siginfo*>(bytes);
+  for (uint64_t i = 0; i < size / sizeof *signals; ++i) {
+    signals[i].ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signals[i].ssi_pid)));
+    signals[i].ssi_utime = signals[i].ssi_stime = 0;
+  }
+}
+
+void FillWithDraws(void* to, uint64_t size) {
+  auto* const bytes = static_cast<unsigned char*>(to);
+  for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(Draw());
+}
+
+}  // namespace
+
+bool IsReady(int fd, short events) {
+  if (fd < 0) return true;  // poll(2) passes over it, and the call itself fails
+  pollfd polled = {fd, events, 0};
+  return Syscall(SYS_poll, &polled, 1, 0) != 0;
+}
+
+bool IsNonblocking(int fd) {
+  const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
+  return flags >= 0 && (flags & O_NONBLOCK) != 0;
+}
+
+bool IsOutside(int fd) {
+  const auto& outside = TheWorld().outside;
+  return std::find(outside.begin(), outside.end(), IdentityOf(StatusOf(fd))) != outside.end();
+}
+
+void RememberOutside() {
+  for (int fd = 0; fd < 3; ++fd) {
+    TheWorld().outside[static_cast<size_t>(fd)] = IdentityOf(StatusOf(fd));
+  }
+}
+
+bool IsOwnDescriptor(int fd) { return fd >= kFirstOwnFd && fd <= kMemoryFd; }
+
+long Read(Call& call) {
+  if (const long error = AwaitReady(call, call.Int(0), POLLIN); error != 0) return error;
+  const long result = call.Pass();
+  if (result > 0 && call.number == SYS_read) {
+    const struct stat status = StatusOf(call.Int(0));
+    const auto size = static_cast<uint64_t>(result);
+    if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.idle = 0;
+    if (IsRandomDevice(status)) FillWithDraws(call.Pointer<void>(1), size);
+    // Only files without a name have no type.
+    if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
+      TranslateSignals(call.Int(0), call.Pointer<void>(1), size);
+    }
+  }
+  Wake(kRoom);
+  return result;
+}
+
+long Write(Call& call) {
+  const int fd = call.Int(0);
+  long result = 0;
+  const struct stat status = StatusOf(fd);
+  const mode_t mode = status.st_mode;
+  if (call.number == SYS_write && call.arguments[2] > kAtomic &&
+      (S_ISFIFO(mode) || S_ISSOCK(mode)) && !IsNonblocking(fd) && !IsOutside(fd)) {
+    result = WriteInParts(call);
+  } else {
+    result = AwaitReady(call, fd, POLLOUT);
+    if (result == 0) result = call.Pass();
+  }
+  if (result == -EPIPE) ++TheWorld().signals;
+  if (result > 0 && !S_ISSOCK(mode)) {
+    if ((mode & S_IFMT) != 0) Me().work.idle = 0;
+    NoteChange(status);
+    CountOutput(static_cast<uint64_t>(result));
+  }
+  Wake(kData);
+  if (fd <= 2) WakeOn(kMostNodes, kData);  // who leads a cluster reads the daemons' logs
+  return result;
+}
+
+// sendfile, splice and tee
+long Transfer(Call& call) {
+  const int from = call.Int(call.number == SYS_sendfile ? 1 : 0);
+  const int to = call.Int(call.number == SYS_sendfile ? 0 : call.number == SYS_splice ? 2 : 1);
+  // Programs read and write instead.
+  if (IsOutside(from) || IsOutside(to) || FindSocket(from) != nullptr ||
+      FindSocket(to) != nullptr) {
+    return -EINVAL;
+  }
+  const bool waits = call.number == SYS_sendfile ||
+                     (call.Int(call.number == SYS_splice ? 5 : 3) & SPLICE_F_NONBLOCK) == 0;
+  for (const auto& [fd, events] : {std::pair<int, short>(from, POLLIN), {to, POLLOUT}}) {
+    if (const long error = waits ? AwaitReady(call, fd, events) : 0; error != 0) return error;
+  }
+  const Nonblocking reader(from);
+  const Nonblocking writer(to);
+  const long result = call.Pass();
+  if (result == -EPIPE) ++TheWorld().signals;
+  if (result > 0) NoteChange(StatusOf(to));
+  Wake(kData | kRoom);
+  return result;
+}
+
+// libqb reserves 3 MiB for each connection, and uses a few pages of it. To get and free the others
+// takes longer than a short program's run. A program still notices a /dev/shm that is nearly full.
+// A guest does not: its plans and tests have hundreds of connections.
+long Allocate(Call& call) {
+  constexpr uint64_t kSpare = uint64_t{16} << 20;
+  struct statfs system = {};
+  const uint64_t end = call.arguments[2] + call.arguments[3];
+  const bool in_memory = call.Int(1) == 0 && static_cast<off_t>(end) > 0 &&
+                         Syscall(SYS_fstatfs, call.Int(0), &system) == 0 &&
+                         system.f_type == TMPFS_MAGIC;
+  const bool has_room =
+      end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
+  if (!in_memory || (!has_room && !TheWorld().guest.exists())) return call.Pass();
+  if (static_cast<off_t>(end) <= StatusOf(call.Int(0)).st_size) return 0;
+  return Syscall(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
+}
+
+long GetRandom(Call& call) {
+  FillWithDraws(call.Pointer<void>(0), call.arguments[1]);
+  return static_cast<long>(call.arguments[1]);
+}
+
+long Close(Call& call) {
+  if (IsOwnDescriptor(call.Int(0))) return -EBADF;
+  const long result = call.Pass();
+  Wake(kData | kRoom);
+  return result;
+}
+
+long CloseRange(Call& call) {
+  const uint64_t last = std::min<uint64_t>(call.arguments[1] & 0xffffffff, INT32_MAX);
+  uint64_t first = call.arguments[0] & 0xffffffff;
+  if (first > last) return -EINVAL;
+  if (first < kFirstOwnFd && last >= kFirstOwnFd) {
+    const long result = Syscall(call.number, first, kFirstOwnFd - 1, call.arguments[2]);
+    if (result < 0) return result;
+  }
+  if (last >= kFirstOwnFd) first = std::max<uint64_t>(first, kMemoryFd + 1);
+  const long result = first <= last ? Syscall(call.number, first, last, call.arguments[2]) : 0;
+  Wake(kData | kRoom);
+  return result;
+}
+
+long Duplicate(Call& call) {
+  if (IsOwnDescriptor(call.Int(1))) return -EBADF;
+  const long result = call.Pass();
+  Wake(kData | kRoom);
+  return result;
+}
+
+// FIOCLEX closes a descriptor at exec.
+long Control(Call& call) {
+  if (IsOwnDescriptor(call.Int(0))) return -EBADF;
+  return IsAboutInterfaces(call.arguments[1]) ? ControlInterface(call) : call.Pass();
+}
+
+long Fcntl(Call& call) {
+  if (IsOwnDescriptor(call.Int(0))) return -EBADF;
+  const int command = call.Int(1);
+  if (command == F_SETLKW || command == F_OFD_SETLKW) {
+    const int tries = command == F_SETLKW ? F_SETLK : F_OFD_SETLK;
+    for (;;) {
+      const long result = Syscall(call.number, call.Int(0), tries, call.arguments[2]);
+      if (result != -EAGAIN && result != -EACCES) return result;
+      if (WaitInterrupted(call, kData, kNever, true)) return -EINTR;
+    }
+  }
+  const long result = call.Pass();
+  if (command == F_SETLK || command == F_OFD_SETLK) Wake(kData);
+  return result;
+}
+
+long Flock(Call& call) {
+  for (;;) {
+    const long result = Syscall(call.number, call.Int(0), call.Int(1) | LOCK_NB);
+    if (result != -EAGAIN || (call.Int(1) & LOCK_NB) != 0) {
+      Wake(kData);
+      return result;
+    }
+    if (WaitInterrupted(call, kData, kNever, true)) return -EINTR;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,19 @@
+// What the kernel asks about descriptors.
+#pragma once
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+[[nodiscard]] bool IsReady(int fd, short events);
+[[nodiscard]] bool IsNonblocking(int fd);
+// A pipe, a socket or a terminal that was open before the world began.
+[[nodiscard]] bool IsOutside(int fd);
+// The first process remembers its descriptors.
+void RememberOutside();
+// Programs must not close these.
+[[nodiscard]] bool IsOwnDescriptor(int fd);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,46 @@
+// How calls on sockets wait.
+#pragma once
+
+#include <poll.h>
+#include <sys/socket.h>
+#include <sys/time.h>
+
+#include <cerrno>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Sends or receives without blocking, again and again until the call would be done. Messages with a
+// header are sent whole or not at all.
+template <typename Try>
+long Exchange(const Call& call, int flags, bool sends, Try attempt) {
+  const int fd = call.Int(0);
+  Nanos deadline = 0;
+  for (bool first = true;; first = false) {
+    const long result = attempt();
+    if (result != -EAGAIN || (flags & MSG_DONTWAIT) != 0 || IsNonblocking(fd)) return result;
+    if (IsOutside(fd)) {
+      pollfd polled = {fd, static_cast<short>(sends ? POLLOUT : POLLIN), 0};
+      Syscall(SYS_poll, &polled, 1, -1);
+      continue;
+    }
+    if (first) {
+      timeval timeout = {};
+      socklen_t size = sizeof timeout;
+      Syscall(SYS_getsockopt, fd, SOL_SOCKET, sends ? SO_SNDTIMEO : SO_RCVTIMEO, &timeout, &size);
+      const Nanos duration = timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
+      deadline = duration == 0 ? kNever : TheWorld().now + duration;
+    } else if (TheWorld().now >= deadline) {
+      return result;
+    }
+    if (WaitInterrupted(call, sends ? kRoom : kData, deadline, true)) return -EINTR;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

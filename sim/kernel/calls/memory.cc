@@ -1,0 +1,113 @@
+// Calls that map memory. The world chooses the addresses, so that they are the same in each run.
+#include "sim/kernel/calls/memory.h"
+
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint64_t kOwn = MAP_PRIVATE | MAP_ANONYMOUS;
+constexpr uint64_t kMostHeap = uint64_t{1} << 36;
+
+// Ranges that sanitizers take for a program's own, below what Linux uses.
+uint64_t next_mapping = kFirstMapping;
+constexpr uint64_t kHeap = 0x555700000000;
+uint64_t heap = kHeap;  // its end, as the program set it; 0: Linux has it
+
+uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
+
+// corosync writes 100 MB when it starts. In pages of 4 KiB their faults are most of that start, and
+// of the time that a snapshot takes to go back.
+constexpr uint64_t kLargePage = uint64_t{2} << 20;
+bool IsBesideCorosync() { return HasCorosync() && !Me().of_program; }
+bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && IsBesideCorosync(); }
+
+// The end of the memory that a heap with this end has.
+uint64_t MappedEnd(uint64_t end) {
+  return HasLargeHeap(end) ? (end + kLargePage - 1) & ~(kLargePage - 1) : Pages(end);
+}
+
+}  // namespace
+
+uint64_t TakeAddresses(uint64_t size) {
+  const uint64_t address = next_mapping;
+  next_mapping += Pages(size) + kPage;
+  return address;
+}
+
+void LeaveHeapToLinux() { heap = 0; }
+uint64_t NextAddress() { return next_mapping; }
+uint64_t HeapEnd() { return heap == 0 ? 0 : MappedEnd(heap); }
+
+long Map(Call& call) {
+  auto& [address, size, protection, flags, fd, offset] = call.arguments;
+  if ((flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0 || size == 0) return call.Pass();
+  // A frame that is too large for a thread's stack finds no other memory, as it mostly does not on
+  // Linux. That of cmap_dispatch has 1 MiB.
+  constexpr uint64_t kBelowStack = uint64_t{4} << 20;
+  if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
+  address = next_mapping;
+  flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
+  const long result = call.Pass();
+  if (result > 0) static_cast<void>(TakeAddresses(size));
+  if (result > 0 && flags == (kOwn | MAP_FIXED) && size >= 8 * kLargePage && IsBesideCorosync())
+    Syscall(SYS_madvise, result, size, MADV_HUGEPAGE);
+  return result;
+}
+
+long Remap(Call& call) {
+  const auto& [address, old_size, size, flags, target, unused] = call.arguments;
+  if (size <= old_size || flags != MREMAP_MAYMOVE) return call.Pass();
+  const long result =
+      Syscall(call.number, address, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, next_mapping);
+  if (result > 0) static_cast<void>(TakeAddresses(size));
+  return result;
+}
+
+// Locks nothing: that needs rights, and memory of the machine.
+long LockMemory(Call& call) {
+  const uint64_t begin = call.arguments[0] & ~(kPage - 1);
+  return Syscall(SYS_msync, begin, call.arguments[0] - begin + call.arguments[1], MS_ASYNC);
+}
+
+long LockAllMemory(Call& call) {
+  const int when = call.Int(0) & ~MCL_ONFAULT;
+  return when == 0 || (when & ~(MCL_CURRENT | MCL_FUTURE)) != 0 ? -EINVAL : 0;
+}
+
+// Programs do without. But the C library of a guest has seen rseq(2) work, and aborts if it fails.
+long RegisterSequences(Call& /*call*/) { return heap == 0 ? 0 : -ENOSYS; }
+
+long SetHeapEnd(Call& call) {
+  if (heap == 0) return call.Pass();
+  const uint64_t wanted = call.arguments[0];
+  if (wanted < kHeap || wanted > kHeap + kMostHeap) return static_cast<long>(heap);
+  const uint64_t old_end = MappedEnd(heap);
+  const uint64_t end = MappedEnd(wanted);
+  if (end > old_end) {
+    const long mapped =
+        Syscall(SYS_mmap, old_end, end - old_end, PROT_READ | PROT_WRITE, kOwn | MAP_FIXED, -1, 0);
+    if (mapped < 0) return static_cast<long>(heap);
+    if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, MADV_HUGEPAGE);
+  } else if (end < old_end) {
+    Syscall(SYS_munmap, end, old_end - end);
+  }
+  // What the heap gets again must be zeros.
+  const uint64_t kept = std::min(end, Pages(heap));
+  if (Pages(wanted) < kept)
+    std::memset(reinterpret_cast<void*>(Pages(wanted)), 0, kept - Pages(wanted));
+  heap = wanted;
+  return static_cast<long>(heap);
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

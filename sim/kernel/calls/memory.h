@@ -1,0 +1,20 @@
+// Where the memory of programs is.
+#pragma once
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+inline constexpr uint64_t kFirstMapping = 0x7e9000000000;
+
+// Addresses that nothing else gets, from there on.
+[[nodiscard]] uint64_t TakeAddresses(uint64_t size);
+// For a process that has a heap of Linux's already.
+void LeaveHeapToLinux();
+// The next of them, and the end of the heap's last page.
+[[nodiscard]] uint64_t NextAddress();
+[[nodiscard]] uint64_t HeapEnd();
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,249 @@
+// Calls that wait for descriptors, for time, or for a signal.
+#include <poll.h>
+#include <signal.h>
+#include <sys/epoll.h>
+#include <sys/select.h>
+#include <sys/time.h>
+#include <sys/timerfd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/network.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// What the epoll instances of this process watch.
+uint32_t epoll_awaits = kData;
+
+// A look without a wait that finds nothing costs time, and more each time in a row: libqb looks
+// again and again through the last millisecond of a timer.
+void CountEmptyLook() {
+  constexpr int kFree = 2;
+  constexpr int kMostDoublings = 9;
+  const int looks = ++Own().empty_looks;
+  if (const Nanos now = TheWorld().now; TheWorld().free_work) {
+    // libqb looks once for each priority of its jobs, and begins with any of them.
+    constexpr int kAllPriorities = 4;
+    if (looks > kAllPriorities) Wait(kData | kBusy, now - now % kMillisecond + kMillisecond);
+    return;
+  }
+  if (looks <= kFree || (TheWorld().guest.exists() && TheWorld().of_program.call_cost == 0)) return;
+  Wait(kNothing, TheWorld().now + (kMicrosecond << std::min(looks - kFree, kMostDoublings)));
+}
+
+// `look` asks Linux, and gets how long it may really wait, in milliseconds.
+template <typename Look>
+long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look) {
+  const bool waits = deadline > TheWorld().now;
+  for (;;) {
+    const long result = look(std::exchange(Me().waits_really, false) ? -1 : 0);
+    if (result != 0 || waits) Own().empty_looks = 0;
+    if (result != 0) return result;
+    if (TheWorld().now >= deadline) break;
+    if (WaitInterrupted(call, awaits, deadline, false)) return -EINTR;
+  }
+  if (!waits) CountEmptyLook();
+  return 0;
+}
+
+// ppoll, pselect6 and epoll_pwait have a mask of signals for the time of the wait.
+Call WithMask(const Call& call, const SignalMask* mask) {
+  Call masked = call;
+  if (mask != nullptr) masked.blocked = *mask;
+  masked.has_own_mask = masked.blocked != call.blocked;
+  return masked;
+}
+
+// A Unix socket hangs up when its peer has closed; TCP still takes bytes then. Returns how many
+// descriptors have events.
+long WithoutHangups(pollfd* polled, uint64_t count, long found) {
+  for (uint64_t i = 0; i < count && found > 0; ++i) {
+    if ((polled[i].revents & POLLHUP) == 0) continue;
+    const NetworkSocket* const socket = FindSocket(polled[i].fd);
+    if (socket == nullptr || !socket->connected || socket->ended) continue;
+    polled[i].revents = static_cast<short>(polled[i].revents & ~POLLHUP);
+    if (polled[i].revents == 0) --found;
+  }
+  return found;
+}
+
+long PollUntil(const Call& call, Nanos deadline) {
+  auto* const polled = call.Pointer<pollfd>(0);
+  const uint64_t count = call.arguments[1];
+  uint32_t awaits = kData;
+  for (uint64_t i = 0; i < count; ++i) {
+    if ((polled[i].events & POLLOUT) != 0) awaits |= kRoom;
+    if (polled[i].fd >= 0 && polled[i].fd < 3 && IsOutside(polled[i].fd)) awaits |= kOutside;
+  }
+  return LookUntil(call, awaits, deadline, [&](int really_ms) {
+    return WithoutHangups(polled, count, Syscall(SYS_poll, polled, count, really_ms));
+  });
+}
+
+long SelectUntil(const Call& call, Nanos deadline) {
+  const int count = call.Int(0);
+  const size_t size = static_cast<size_t>(count + 63) / 64 * 8;
+  std::array<fd_set, 3> wanted = {};
+  std::array<fd_set*, 3> sets = {};
+  if (count < 0 || size > sizeof(fd_set)) return -EINVAL;
+  for (size_t i = 0; i < sets.size(); ++i) {
+    sets[i] = call.Pointer<fd_set>(static_cast<int>(i) + 1);
+    if (sets[i] != nullptr) std::memcpy(&wanted[i], sets[i], size);
+  }
+  uint32_t awaits = sets[1] != nullptr ? kData | kRoom : kData;
+  for (int fd = 0; fd < std::min(count, 3); ++fd) {
+    if (FD_ISSET(fd, &wanted[0]) && IsOutside(fd)) awaits |= kOutside;
+  }
+  std::array<fd_set, 3> found = wanted;
+  const long result = LookUntil(call, awaits, deadline, [&](int really_ms) {
+    found = wanted;
+    timeval at_once = {};
+    const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
+    return Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once);
+  });
+  // After an error the sets are as before: Python uses them again after EINTR.
+  for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
+    if (sets[i] != nullptr) std::memcpy(sets[i], &found[i], size);
+  }
+  return result;
+}
+
+bool IsTimeout(const timespec* timeout) { return timeout == nullptr || IsTime(*timeout); }
+
+long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
+  while (TheWorld().now < deadline) {
+    if (!WaitInterrupted(call, kSignal, deadline, false)) continue;
+    if (TheWorld().now >= deadline && !Me().closes) break;
+    if (left != nullptr) *left = TimeOf(deadline - TheWorld().now);
+    return -EINTR;
+  }
+  return 0;
+}
+
+}  // namespace
+
+long Poll(Call& call) { return PollUntil(call, AfterMs(call.Int(2))); }
+
+long PollMasked(Call& call) {
+  if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
+  return PollUntil(WithMask(call, call.Pointer<SignalMask>(3)), After(call.Pointer<timespec>(2)));
+}
+
+// Linux writes the time that is left into the timeout (select(2)).
+long Select(Call& call) {
+  auto* const timeout = call.Pointer<timeval>(4);
+  if (timeout == nullptr) return SelectUntil(call, kNever);
+  if (timeout->tv_sec < 0 || timeout->tv_usec < 0) return -EINVAL;
+  const timespec duration = {timeout->tv_sec, timeout->tv_usec * 1000};
+  const Nanos deadline = After(&duration);
+  const long result = SelectUntil(call, deadline);
+  const timespec left = TimeOf(std::max<Nanos>(deadline - TheWorld().now, 0));
+  if (deadline != kNever) *timeout = {left.tv_sec, left.tv_nsec / 1000};
+  return result;
+}
+
+long SelectMasked(Call& call) {
+  auto* const timeout = call.Pointer<timespec>(4);
+  if (!IsTimeout(timeout)) return -EINVAL;
+  const auto* const mask = call.Pointer<SignalMask*>(5);
+  const Nanos deadline = After(timeout);
+  const long result = SelectUntil(WithMask(call, mask == nullptr ? nullptr : *mask), deadline);
+  if (deadline != kNever) *timeout = TimeOf(std::max<Nanos>(deadline - TheWorld().now, 0));
+  return result;
+}
+
+long EpollControl(Call& call) {
+  const auto* const event = call.Pointer<epoll_event>(3);
+  const int fd = call.Int(2);
+  if (call.Int(1) != EPOLL_CTL_DEL && event != nullptr) {
+    if ((event->events & EPOLLOUT) != 0) epoll_awaits |= kRoom;
+    if (fd < 3 && IsOutside(fd)) epoll_awaits |= kOutside;
+  }
+  const long result = call.Pass();
+  Wake(kData);
+  return result;
+}
+
+long EpollWait(Call& call) {
+  const auto* const mask = call.number == SYS_epoll_wait ? nullptr : call.Pointer<SignalMask>(4);
+  const bool exact = call.number == SYS_epoll_pwait2;
+  if (exact && !IsTimeout(call.Pointer<timespec>(3))) return -EINVAL;
+  const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
+  const auto look = [&](int really_ms) {
+    Me().epoll = call.Int(0) + 1;
+    Me().signals = TheWorld().signals;
+    return Syscall(SYS_epoll_wait, call.Int(0), call.arguments[1], call.Int(2), really_ms);
+  };
+  const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look);
+  Me().epoll = 0;
+  return result;
+}
+
+long Nanosleep(Call& call) {
+  if (call.arguments[0] == 0) return -EFAULT;
+  if (!IsTime(*call.Pointer<timespec>(0))) return -EINVAL;
+  return SleepUntil(call, After(call.Pointer<timespec>(0)), call.Pointer<timespec>(1));
+}
+
+long ClockNanosleep(Call& call) {
+  const auto* const time = call.Pointer<timespec>(2);
+  const int clock = call.Int(0);
+  constexpr int kOfThread = 4;  // a bit of the clocks below 0
+  if (!IsClock(clock) || (clock < 0 && (clock & kOfThread) != 0)) return -EINVAL;
+  if (clock >= CLOCK_THREAD_CPUTIME_ID && clock <= CLOCK_MONOTONIC_COARSE) return -EOPNOTSUPP;
+  if (time == nullptr) return -EFAULT;
+  if (!IsTime(*time)) return -EINVAL;
+  const bool absolute = call.Int(1) == TIMER_ABSTIME;
+  return absolute ? SleepUntil(call, AtTime(call.Int(0), *time), nullptr)
+                  : SleepUntil(call, After(time), call.Pointer<timespec>(3));
+}
+
+long Pause(Call& call) {
+  while (!WaitInterrupted(call, kSignal, kNever, false)) {
+  }
+  return -EINTR;
+}
+
+long Suspend(Call& call) {
+  const Call masked = WithMask(call, call.Pointer<SignalMask>(0));
+  while (!WaitInterrupted(masked, kSignal, kNever, false)) {
+  }
+  return -EINTR;
+}
+
+long AwaitSignal(Call& call) {
+  if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
+  const Nanos deadline = After(call.Pointer<timespec>(2));
+  // They are for this call, not for handlers.
+  const SignalMask blocked = call.blocked | *call.Pointer<SignalMask>(0);
+  const Call masked = WithMask(call, &blocked);
+  const timespec at_once = {};
+  for (;;) {
+    const long result =
+        Syscall(call.number, call.arguments[0], call.arguments[1], &at_once, call.arguments[3]);
+    if (result != -EAGAIN || TheWorld().now >= deadline) {
+      auto* const information = call.Pointer<siginfo_t>(1);
+      const bool has_sender =
+          result > 0 && information != nullptr && information->si_code != SI_TIMER;
+      if (has_sender) information->si_pid = NumberOf(information->si_pid);
+      if (result > 0 && information != nullptr) AddOverruns(*information);
+      if (has_sender && result == SIGCHLD) information->si_utime = information->si_stime = 0;
+      return result;
+    }
+    if (WaitInterrupted(masked, kSignal, deadline, false)) return -EINTR;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,27 @@
+// What the kernel does for a new program, thread or process.
+#pragma once
+
+#include <ucontext.h>
+
+#include "sim/kernel/scheduler.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Where the kernel itself is linked (BUILD). Only calls from there reach Linux.
+inline constexpr uint64_t kKernelAddress = 0x7e8000000000;
+inline constexpr uint64_t kKernelSize = uint64_t{1} << 32;
+
+// This thread's calls are caught from now on. Returns 0 or -errno.
+[[nodiscard]] long CatchCalls();
+// Gives this thread a stack for handlers of signals. That for shortcuts ends where it begins.
+[[nodiscard]] stack_t UseHandlerStack();
+
+// This thread ends: its robust mutexes tell the next owner so.
+void GiveUpRobustLocks();
+
+// Returns to the program as from a signal.
+extern "C" [[noreturn]] void CmapsimResume(ucontext_t* context);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,96 @@
+// Queues of messages, and shared memory and semaphores of System V. They outlive their processes,
+// and have names that all processes of a machine share. So a world has them only where it has a
+// namespace for them.
+#include <sys/ipc.h>
+#include <sys/sem.h>
+#include <sys/shm.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/memory.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+void NeedNamespace(const Call& call) {
+  if (!TheWorld().has_namespaces) EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
+}
+
+}  // namespace
+
+long OnSharedObject(Call& call) {
+  NeedNamespace(call);
+  const long result = call.Pass();
+  Wake(kData | kRoom);
+  return result;
+}
+
+long AttachMemory(Call& call) {
+  shmid_ds status = {};
+  if (call.arguments[1] == 0 && Syscall(SYS_shmctl, call.Int(0), IPC_STAT, &status) == 0) {
+    call.arguments[1] = TakeAddresses(status.shm_segsz);
+  }
+  return OnSharedObject(call);
+}
+
+// mq_timedsend and mq_timedreceive
+long UseQueue(Call& call) {
+  const auto* const until = call.Pointer<timespec>(4);
+  if (until != nullptr && !IsTime(*until)) return -EINVAL;
+  const Nanos deadline = until == nullptr ? kNever : AtTime(CLOCK_REALTIME, *until);
+  const timespec long_ago = {};
+  call.arguments[4] = reinterpret_cast<uint64_t>(&long_ago);
+  for (;;) {
+    const long result = call.Pass();
+    if (result >= 0) {
+      ++TheWorld().signals;  // mq_notify
+      Wake(kAnything);
+    }
+    if (result != -ETIMEDOUT || TheWorld().now >= deadline) return result;
+    if (WaitInterrupted(call, kData | kRoom, deadline, true)) return -EINTR;
+  }
+}
+
+// msgsnd and msgrcv
+long UseMessages(Call& call) {
+  NeedNamespace(call);
+  const int flags_at = call.number == SYS_msgsnd ? 3 : 4;
+  const bool waits = (call.Int(flags_at) & IPC_NOWAIT) == 0;
+  call.arguments[flags_at] |= IPC_NOWAIT;
+  for (;;) {
+    const long result = call.Pass();
+    if (result >= 0) Wake(kData | kRoom);
+    if (!waits || (result != -EAGAIN && result != -ENOMSG)) return result;
+    if (WaitInterrupted(call, kData | kRoom, kNever, false)) return -EINTR;
+  }
+}
+
+// semop and semtimedop
+long UseSemaphores(Call& call) {
+  NeedNamespace(call);
+  const auto* const timeout = call.number == SYS_semop ? nullptr : call.Pointer<timespec>(3);
+  if (timeout != nullptr && !IsTime(*timeout)) return -EINVAL;
+  const Nanos deadline = After(timeout);
+  const auto* const operations = call.Pointer<sembuf>(1);
+  const timespec at_once = {};
+  for (;;) {
+    const long result =
+        Syscall(SYS_semtimedop, call.Int(0), operations, call.arguments[2], &at_once);
+    if (result == 0) Wake(kData | kRoom);
+    if (result != -EAGAIN || TheWorld().now >= deadline ||
+        std::any_of(operations, operations + call.arguments[2],
+                    [](const sembuf& one) { return (one.sem_flg & IPC_NOWAIT) != 0; })) {
+      return result;
+    }
+    if (WaitInterrupted(call, kData | kRoom, deadline, false)) return -EINTR;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,192 @@
+#include "sim/kernel/calls/shortcuts.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstring>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "sim/kernel/scheduler.h"
+
+// R11 has the place of the program's `syscall`. The registers are pushed as in a gregset_t. The
+// kernel is built for SSE2, so fxsave keeps all others that it may change.
+asm(R"(
+.text
+1:
+  jmp *%r11  # the stack for shortcuts is in use
+.globl CmapsimShortcut
+CmapsimShortcut:
+  mov %gs:8, %rcx
+  jrcxz 1b
+  xchg %rcx, %rsp
+  movq $0, %gs:8
+  pushfq
+  .irp name, r11, rcx, rcx, rax, rdx, rbx, rbp, rsi, rdi, r15, r14, r13, r12, r11, r10, r9, r8
+  push %\name
+  .endr
+  mov %rsp, %rdi
+  sub $512, %rsp
+  fxsave64 (%rsp)
+  call CmapsimOnShortcut
+  fxrstor64 (%rsp)
+  add $512, %rsp
+  .irp name, r8, r9, r10, r11, r12, r13, r14, r15, rdi, rsi, rbp, rbx, rdx, rax, rcx
+  pop %\name
+  .endr
+  lea 24(%rsp), %rcx
+  mov %rcx, %gs:8
+  mov 16(%rsp), %r11
+  push %r11
+  popfq
+  mov 8(%rsp), %rcx
+  mov (%rsp), %rsp
+  jmp *%rcx
+)");
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+static_assert(offsetof(OwnThread, shortcut_stack) == 8);
+extern "C" void CmapsimShortcut();
+
+// Making one takes as long as so many save.
+constexpr uint8_t kOften = 16;
+// The number of a call that finishes one: security(2), which Linux does not have.
+constexpr long kFinishCall = 185;
+
+struct Shortcuts {
+  using Code = std::array<char, 32>;
+  static constexpr size_t kCounters = 4093;
+
+  std::array<uint8_t, kCounters> calls;  // by place; places may share one
+  uint16_t made;
+  alignas(kPage) std::array<Code, (kShortcutsSize - kPage) / sizeof(Code)> code;
+};
+Shortcuts* shortcuts = nullptr;
+
+struct Unfinished {
+  Call call;
+  long result;
+};
+// Only one thread runs between a shortcut and the call that finishes it.
+std::optional<Unfinished> unfinished;
+
+bool NeedsFrame(long number) {
+  constexpr std::array kCalls = {SYS_clone,        SYS_fork,          SYS_vfork,
+                                 SYS_ppoll,        SYS_pselect6,      SYS_epoll_pwait,
+                                 SYS_epoll_pwait2, SYS_rt_sigsuspend, SYS_rt_sigtimedwait};
+  return std::ranges::find(kCalls, number) != kCalls.end();
+}
+
+// Writes instructions.
+class Assembler {
+ public:
+  Assembler(char* room, uint64_t address) : room_(room), address_(address) {}
+
+  Assembler& operator<<(std::string_view bytes) {
+    size_ += bytes.copy(room_ + size_, bytes.size());
+    return *this;
+  }
+  template <typename Number>
+  Assembler& Add(Number number) {
+    return *this << std::string_view(reinterpret_cast<const char*>(&number), sizeof number);
+  }
+  // As the last part of an instruction.
+  Assembler& DistanceTo(uint64_t target) {
+    return Add(static_cast<int32_t>(target - (address_ + size_ + sizeof(int32_t))));
+  }
+  [[nodiscard]] std::string_view bytes() const { return {room_, size_}; }
+
+ private:
+  char* room_;
+  uint64_t address_;
+  size_t size_ = 0;
+};
+
+// The end of `code` from the instruction on that gives the call its number. Empty: it is not there.
+std::string_view FromNumberOn(std::string_view code, const Call& call) {
+  std::array<char, 5> room;
+  const std::string_view mov =
+      (Assembler(room.data(), 0) << "\xb8").Add(static_cast<uint32_t>(call.number)).bytes();
+  // For futexes `xor $NUMBER, %sil` may come between.
+  constexpr size_t kXor = 4;
+  const size_t between = code.substr(code.size() - kXor).starts_with("\x40\x80\xf6") ? kXor : 0;
+  const size_t at = code.size() - between - mov.size();
+  // With this byte before, it is the end of `mov $NUMBER, %r8d`.
+  const bool is_other = code[at - 1] == '\x41' && call.Int(4) == call.number;
+  return !is_other && code.substr(at).starts_with(mov) ? code.substr(at) : std::string_view();
+}
+
+// Through this file the code changes, and its mapping does not. Linux may refuse that.
+void MakeShortcut(const Call& call, uint64_t place) {
+  const long memory = Syscall(SYS_open, "/proc/self/mem", O_RDWR | O_CLOEXEC);
+  std::array<char, 10> before = {};
+  Syscall(SYS_pread64, memory, before.data(), before.size(), place - before.size());
+  const std::string_view moved = FromNumberOn({before.data(), before.size()}, call);
+  if (!moved.empty()) {
+    char* const code = shortcuts->code[shortcuts->made++].data();
+    Assembler shortcut(code, reinterpret_cast<uint64_t>(code));
+    (shortcut << moved << "\x4c\x8d\x1d").DistanceTo(place);       // lea PLACE(%rip), %r11
+    (shortcut << "\x48\xb9").Add(&CmapsimShortcut) << "\xff\xe1";  // mov $..., %rcx; jmp *%rcx
+    std::array<char, 5> jump;
+    const uint64_t begin = place - moved.size();
+    (Assembler(jump.data(), begin) << "\xe9").DistanceTo(reinterpret_cast<uint64_t>(code));
+    Syscall(SYS_pwrite64, memory, jump.data(), jump.size(), begin);
+  }
+  Syscall(SYS_close, memory);
+}
+
+extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
+  Call call = CallOf(static_cast<int>(registers[REG_RAX]), registers);
+  if (NeedsFrame(call.number)) return;
+  // As in the handler of kCallSignal.
+  const SignalMask all = ~SignalMask{0};
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, &call.blocked, kMaskSize);
+  const long result = Execute(call);
+  if (HasSignalsToRun(call)) {
+    unfinished = {call, result};
+    registers[REG_RAX] = kFinishCall;
+    call.blocked = ~kOwnSignals;
+  } else {
+    registers[REG_RAX] = result;
+    registers[REG_RIP] += kCallSize;
+  }
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &call.blocked, nullptr, kMaskSize);
+}
+
+}  // namespace
+
+void MapShortcuts() {
+  if (Syscall(SYS_mmap, kShortcutsAddress, kShortcutsSize, PROT_READ | PROT_WRITE | PROT_EXEC,
+              MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) > 0) {
+    shortcuts = reinterpret_cast<Shortcuts*>(kShortcutsAddress);
+  }
+}
+
+void CountPlace(const Call& call) {
+  const auto place = static_cast<uint64_t>(call.context->uc_mcontext.gregs[REG_RIP] - kCallSize);
+  if (shortcuts == nullptr || place - kShortcutsAddress > INT32_MAX || NeedsFrame(call.number)) {
+    return;
+  }
+  // A counter that overflows tries again, for the other places that share it.
+  const bool is_due = ++shortcuts->calls[place % Shortcuts::kCounters] == kOften;
+  if (is_due && shortcuts->made < shortcuts->code.size()) MakeShortcut(call, place);
+}
+
+bool TakeUnfinished(Call& call, long& result) {
+  if (call.number != kFinishCall || !unfinished) return false;
+  unfinished->call.context = call.context;
+  call = unfinished->call;
+  result = unfinished->result;
+  unfinished.reset();
+  return true;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,34 @@
+// Shortcuts: calls that reach the kernel without a signal, in a third of the time.
+//
+// If one place of a library has made kOften calls, its `mov $NUMBER, %eax` becomes a jump to the
+// kernel. The `syscall` behind it stays. A shortcut goes back there if it needs the frame of a
+// signal: before a call that begins a thread or has a mask, and after a call if a handler is due.
+//
+// A program notices no difference: a shortcut keeps its registers, and leaves its stack alone. So
+// shortcuts stay when a snapshot goes back.
+#pragma once
+
+#include <ucontext.h>
+
+#include <cstdint>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/memory.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// A jump reaches 2 GiB, so their code is right below the libraries.
+inline constexpr uint64_t kShortcutsSize = 8 * kPage;
+inline constexpr uint64_t kShortcutsAddress = kFirstMapping - kShortcutsSize;
+
+// Once for each program.
+void MapShortcuts();
+// Counts a call that came by a signal.
+void CountPlace(const Call& call);
+// If `call` only finishes what a shortcut has carried out, it becomes that call.
+[[nodiscard]] bool TakeUnfinished(Call& call, long& result);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,242 @@
+// Calls on sockets.
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/calls/exchange.h"
+#include "sim/kernel/calls/network_calls.h"
+#include "sim/kernel/calls/socket_buffers.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/files/saving.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/nodes/users.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+int OptionOf(int fd, int option) {
+  int value = 0;
+  socklen_t size = sizeof value;
+  Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &value, &size);
+  return value;
+}
+
+void ForLinux(ucred& credentials) {
+  credentials.pid = PidOf(credentials.pid);
+  RestoreCredentials(credentials);
+}
+
+void ForProgram(ucred& credentials) {
+  credentials.pid = NumberOf(credentials.pid);
+  SimulateCredentials(credentials);
+}
+
+// Processes tell each other their numbers: Linux checks and translates them.
+void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
+  auto* const begin = static_cast<char*>(message.msg_control);
+  for (size_t at = 0; at + sizeof(cmsghdr) <= message.msg_controllen;) {
+    auto& header = *reinterpret_cast<cmsghdr*>(begin + at);
+    if (header.cmsg_len < sizeof header) return;
+    if (header.cmsg_level == SOL_SOCKET && header.cmsg_type == SCM_CREDENTIALS) {
+      translate(*reinterpret_cast<ucred*>(CMSG_DATA(&header)));
+    }
+    at += CMSG_ALIGN(header.cmsg_len);
+  }
+}
+
+// The parts of a stream, until all is sent, or received with MSG_WAITALL.
+long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t* size) {
+  const int fd = call.Int(0);
+  const int flags = call.Int(3);
+  auto* const bytes = call.Pointer<char>(1);
+  const uint64_t wanted = call.arguments[2];
+  const bool whole = sends || (flags & MSG_WAITALL) != 0;
+  uint64_t done = 0;
+  for (;;) {
+    const long result = Exchange(call, flags, sends, [&] {
+      return Syscall(call.number, fd, bytes + done, wanted - done, flags | MSG_DONTWAIT, address,
+                     sends ? static_cast<uint64_t>(size == nullptr ? 0 : *size)
+                           : reinterpret_cast<uint64_t>(size));
+    });
+    if (result == -EPIPE) ++TheWorld().signals;
+    if (result <= 0) return done > 0 ? static_cast<long>(done) : result;
+    done += static_cast<uint64_t>(result);
+    Wake(sends ? kData : kRoom);
+    const bool more = whole && done < wanted && (flags & MSG_DONTWAIT) == 0;
+    if (!more || OptionOf(fd, SO_TYPE) != SOCK_STREAM || IsNonblocking(fd)) {
+      return static_cast<long>(done);
+    }
+  }
+}
+
+long SendHeader(const Call& call, const msghdr& given) {
+  msghdr message = given;
+  SocketName name = {};
+  if (const long error = LinuxSocketName(given.msg_name, given.msg_namelen, name); error != 0) {
+    return error;
+  }
+  if (given.msg_name != nullptr) {
+    message.msg_name = &name.address;
+    message.msg_namelen = name.size;
+  }
+  TranslateCredentials(message, &ForLinux);
+  const int flags = call.Int(call.number == SYS_sendmmsg ? 3 : 2);
+  const long result = Exchange(call, flags, true, [&] {
+    return Syscall(SYS_sendmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
+  });
+  TranslateCredentials(message, &ForProgram);
+  if (result == -EPIPE) ++TheWorld().signals;
+  Wake(kData);
+  return result;
+}
+
+long ReceiveHeader(const Call& call, msghdr& message, int flags) {
+  const socklen_t room = message.msg_namelen;
+  const size_t control = message.msg_controllen;
+  const long result = Exchange(call, flags, false, [&] {
+    message.msg_namelen = room;
+    message.msg_controllen = control;
+    return Syscall(SYS_recvmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
+  });
+  if (result < 0) return result;
+  TranslateCredentials(message, &ForProgram);
+  ProgramsSocketName(message.msg_name, &message.msg_namelen, room);
+  Wake(kRoom);
+  return result;
+}
+
+}  // namespace
+
+long Socket(Call& call) { return call.Int(0) == AF_UNIX ? call.Pass() : MakeNetworkSocket(call); }
+
+long Bind(Call& call) {
+  SocketName name = {};
+  const long error =
+      LinuxSocketName(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2]), name);
+  if (error != 0) return error == -ECONNREFUSED ? -EADDRINUSE : error;
+  const auto& local = reinterpret_cast<const sockaddr_un&>(name.address);
+  if (local.sun_family == AF_UNIX && local.sun_path[0] != '\0') {
+    SaveBeforeCreation(AT_FDCWD, local.sun_path);
+  }
+  const long result = Syscall(call.number, call.Int(0), &name.address, name.size);
+  if (result == 0) RememberSocket(name);
+  return result;
+}
+
+long Connect(Call& call) {
+  SocketName name = {};
+  if (const long error =
+          LinuxSocketName(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2]), name);
+      error != 0) {
+    return error;
+  }
+  const int fd = call.Int(0);
+  const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
+  for (;;) {
+    Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
+    const long result = Syscall(call.number, fd, &name.address, name.size);
+    Syscall(SYS_fcntl, fd, F_SETFL, flags);
+    Wake(kData);
+    // The listener's queue is full.
+    if (result != -EAGAIN || (flags & O_NONBLOCK) != 0) return result;
+    if (WaitInterrupted(call, kRoom, kNever, true)) return -EINTR;
+  }
+}
+
+long Accept(Call& call) {
+  const int fd = call.Int(0);
+  while (!IsReady(fd, POLLIN) && !IsNonblocking(fd)) {
+    if (WaitInterrupted(call, kData, kNever, true)) return -EINTR;
+  }
+  auto* const size = call.Pointer<socklen_t>(2);
+  const socklen_t room = size == nullptr ? 0 : *size;
+  const long result = call.Pass();
+  if (result >= 0) ProgramsSocketName(call.Pointer<void>(1), size, room);
+  Wake(kRoom);
+  return result;
+}
+
+long SocketNameOf(Call& call) {
+  auto* const size = call.Pointer<socklen_t>(2);
+  const socklen_t room = size == nullptr ? 0 : *size;
+  const long result = call.Pass();
+  if (result == 0) ProgramsSocketName(call.Pointer<void>(1), size, room);
+  return result;
+}
+
+long SetSocketOption(Call& call) { return IsAboutBuffer(call) ? SetBuffer(call) : call.Pass(); }
+
+long GetSocketOption(Call& call) {
+  if (IsAboutBuffer(call)) return GetBuffer(call);
+  const long result = call.Pass();
+  if (result == 0 && call.Int(1) == SOL_SOCKET && call.Int(2) == SO_PEERCRED) {
+    ucred credentials = {};
+    const size_t size = std::min<size_t>(*call.Pointer<socklen_t>(4), sizeof credentials);
+    std::memcpy(&credentials, call.Pointer<void>(3), size);
+    ForProgram(credentials);
+    std::memcpy(call.Pointer<void>(3), &credentials, size);
+  }
+  return result;
+}
+
+long SendTo(Call& call) {
+  SocketName name = {};
+  const auto* const address = call.Pointer<void>(4);
+  if (const long error = LinuxSocketName(address, static_cast<socklen_t>(call.arguments[5]), name);
+      error != 0) {
+    return error;
+  }
+  return ExchangeBytes(call, true, address == nullptr ? nullptr : &name.address,
+                       address == nullptr ? nullptr : &name.size);
+}
+
+long ReceiveFrom(Call& call) {
+  auto* const size = call.Pointer<socklen_t>(5);
+  const socklen_t room = size == nullptr ? 0 : *size;
+  const long result = ExchangeBytes(call, false, call.Pointer<void>(4), size);
+  if (result >= 0) ProgramsSocketName(call.Pointer<void>(4), size, room);
+  return result;
+}
+
+long SendMessage(Call& call) { return SendHeader(call, *call.Pointer<msghdr>(1)); }
+long ReceiveMessage(Call& call) {
+  return ReceiveHeader(call, *call.Pointer<msghdr>(1), call.Int(2));
+}
+
+long SendMessages(Call& call) {
+  auto* const messages = call.Pointer<mmsghdr>(1);
+  const auto count = static_cast<long>(call.arguments[2] & 0xffffffff);
+  for (long i = 0; i < count; ++i) {
+    const long result = SendHeader(call, messages[i].msg_hdr);
+    if (result < 0) return i > 0 ? i : result;
+    messages[i].msg_len = static_cast<unsigned>(result);
+  }
+  return count;
+}
+
+long ReceiveMessages(Call& call) {
+  auto* const messages = call.Pointer<mmsghdr>(1);
+  const auto count = static_cast<long>(call.arguments[2] & 0xffffffff);
+  const int flags = call.Int(3);
+  for (long i = 0; i < count; ++i) {
+    const bool at_once = i > 0 && (flags & MSG_WAITFORONE) != 0;
+    const long result =
+        ReceiveHeader(call, messages[i].msg_hdr, flags | (at_once ? MSG_DONTWAIT : 0));
+    if (result < 0) return i > 0 ? i : result;
+    messages[i].msg_len = static_cast<unsigned>(result);
+  }
+  return count;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,260 @@
+// Calls on files by name, on signals' settings, and on what the machine is like.
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/stat.h>
+#include <sys/sysinfo.h>
+#include <sys/sysmacros.h>
+#include <sys/utsname.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <string_view>
+#include <utility>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/calls/proc.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/files/files.h"
+#include "sim/kernel/files/saving.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/nodes/users.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written) {
+  const uint64_t device = makedev(status.stx_dev_major, status.stx_dev_minor);
+  const timespec seen = VirtualTime(device, status.stx_ino, {time.tv_sec, time.tv_nsec}, written);
+  time.tv_sec = seen.tv_sec;
+  time.tv_nsec = static_cast<uint32_t>(seen.tv_nsec);
+}
+
+// Opening one end of a named pipe waits for the other. Here the opener of the end that reads waits
+// until there is something to read, or the writer has gone.
+long OpenPipe(Call& call, int flags_at) {
+  const int flags = call.Int(flags_at);
+  call.arguments[flags_at] |= O_NONBLOCK;
+  long fd = 0;
+  while ((fd = call.Pass()) == -ENXIO) {
+    if (WaitInterrupted(call, kData | kRoom, kNever, true)) return -EINTR;
+  }
+  if (fd < 0) return fd;
+  Wake(kRoom);
+  while ((flags & O_ACCMODE) == O_RDONLY && !IsReady(static_cast<int>(fd), POLLIN)) {
+    if (!WaitInterrupted(call, kData, kNever, true)) continue;
+    Syscall(SYS_close, fd);
+    return -EINTR;
+  }
+  Syscall(SYS_fcntl, fd, F_SETFL, flags);
+  return fd;
+}
+
+}  // namespace
+
+long Open(Call& call) {
+  const int flags_at = call.number == SYS_openat ? 2 : 1;
+  const int folder = call.number == SYS_openat ? call.Int(0) : AT_FDCWD;
+  const auto* const name = call.Pointer<const char>(flags_at - 1);
+  const int flags = call.Int(flags_at);
+  struct stat status = {};
+  const bool may_wait = (flags & (O_NONBLOCK | O_PATH)) == 0 && (flags & O_ACCMODE) != O_RDWR;
+  if (may_wait && Syscall(SYS_newfstatat, folder, name, &status, 0) == 0 &&
+      S_ISFIFO(status.st_mode)) {
+    return OpenPipe(call, flags_at);
+  }
+  const std::string_view text = name == nullptr ? "" : name;
+  // The machine's settings are not the world's.
+  if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY &&
+      (text.starts_with("/sys/") || text.starts_with("/proc/sys/"))) {
+    return -EROFS;
+  }
+  if (const long made_up = OpenMadeUp(text); made_up != 0) return made_up;
+  if (const long translated = OpenProcFile(text); translated != 0) return translated;
+  if ((flags & O_TMPFILE) == O_TMPFILE) return call.Pass();
+  const bool writes = (flags & O_ACCMODE) != O_RDONLY;
+  // Others may write to a file to which the program only appends.
+  if ((flags & O_TRUNC) != 0 || (writes && (flags & O_APPEND) == 0)) {
+    SaveContent(folder, name);
+  } else if ((flags & O_CREAT) != 0) {
+    SaveBeforeCreation(folder, name);
+  }
+  if (!writes) return call.Pass();
+  NoteWriting(folder, name, (flags & O_TRUNC) != 0);
+  const long fd = call.Pass();
+  const bool empties = fd >= 0 && (flags & (O_CREAT | O_TRUNC)) != 0;
+  if (empties && Syscall(SYS_fstat, fd, &status) == 0 && status.st_size == 0) NoteChange(status);
+  return fd;
+}
+
+long Create(Call& call) {
+  call.number = SYS_open;
+  call.arguments[2] = std::exchange(call.arguments[1], O_CREAT | O_WRONLY | O_TRUNC);
+  const long fd = Open(call);
+  call.number = SYS_creat;
+  return fd;
+}
+
+long SetTimes(Call& call) {
+  const long result = call.Pass();
+  const auto* const name = call.Pointer<const char>(1);
+  const auto* const times = call.Pointer<timespec>(2);
+  struct stat status = {};
+  if (result != 0 || (times != nullptr && times[1].tv_nsec == UTIME_OMIT)) return result;
+  Syscall(SYS_newfstatat, call.Int(0), name == nullptr ? "" : name, &status,
+          call.Int(3) | AT_EMPTY_PATH);
+  NoteChange(status, times != nullptr && times[1].tv_nsec != UTIME_NOW);
+  return 0;
+}
+
+long Stat(Call& call) {
+  const long result = call.Pass();
+  if (result != 0) return result;
+  auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
+  SimulateOwner(status.st_uid, status.st_gid);
+  for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
+    *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
+  }
+  return 0;
+}
+
+long StatExtended(Call& call) {
+  const long result = call.Pass();
+  if (result != 0) return result;
+  auto& status = *call.Pointer<struct statx>(4);
+  SimulateOwner(status.stx_uid, status.stx_gid);
+  for (auto* const time :
+       {&status.stx_atime, &status.stx_btime, &status.stx_mtime, &status.stx_ctime}) {
+    MakeVirtual(status, *time, time == &status.stx_mtime);
+  }
+  return 0;
+}
+
+long ReadLink(Call& call) {
+  const int first = call.number == SYS_readlinkat ? 1 : 0;
+  const auto* const name = call.Pointer<const char>(first);
+  if (name != nullptr && std::string_view(name) == "/proc/self/exe") {
+    const std::string_view program = OwnProgram().view();
+    return static_cast<long>(
+        program.copy(call.Pointer<char>(first + 1), call.arguments[first + 2]));
+  }
+  Path room;
+  call.arguments[first] = reinterpret_cast<uint64_t>(FileName(name, room));
+  const long result = call.Pass();
+  return result <= 0 ? result : ProgramsFileName(call.Pointer<char>(first + 1), result);
+}
+
+long GetFolder(Call& call) {
+  const long result = call.Pass();
+  if (result <= 0) return result;
+  auto* const name = call.Pointer<char>(0);
+  const long size = ProgramsFileName(name, result - 1);
+  name[size] = '\0';
+  return size + 1;
+}
+
+long SetMask(Call& call) {
+  const int how = call.Int(0);
+  const SignalMask old = call.blocked | (Own().blocks_calls ? kOwnSignals : 0);
+  if (const auto* const set = call.Pointer<SignalMask>(1)) {
+    if (how != SIG_BLOCK && how != SIG_UNBLOCK && how != SIG_SETMASK) return -EINVAL;
+    SignalMask changed = *set;
+    if (how == SIG_BLOCK) changed |= old;
+    if (how == SIG_UNBLOCK) changed = old & ~changed;
+    // Linux sets it when the program goes on.
+    Own().blocks_calls = (changed & kOwnSignals) != 0;
+    call.blocked = changed & ~(kOwnSignals | MaskOf(SIGKILL) | MaskOf(SIGSTOP));
+  }
+  if (auto* const before = call.Pointer<SignalMask>(2)) *before = old;
+  return 0;
+}
+
+long SetSignalAction(Call& call) {
+  return SetAction(call.Int(0), call.Pointer<LinuxAction>(1), call.Pointer<LinuxAction>(2));
+}
+
+// Handlers run on the kernel's own stack, which is large enough for all.
+long SetHandlerStack(Call& call) {
+  OwnThread& own = Own();
+  const bool on_it =
+      own.program_stack - reinterpret_cast<uint64_t>(own.handler_stack) < own.handler_stack_size;
+  const stack_t before = {own.handler_stack, own.handler_stack_flags | (on_it ? SS_ONSTACK : 0),
+                          own.handler_stack_size};
+  if (const auto* const stack = call.Pointer<stack_t>(0)) {
+    constexpr int kAutoDisarm = 1 << 31;
+    if (on_it) return -EPERM;
+    if ((stack->ss_flags & ~(SS_DISABLE | SS_ONSTACK | kAutoDisarm)) != 0 ||
+        (stack->ss_flags & (SS_DISABLE | SS_ONSTACK)) == (SS_DISABLE | SS_ONSTACK)) {
+      return -EINVAL;
+    }
+    constexpr size_t kLeast = 2048;  // MINSIGSTKSZ of Linux
+    if ((stack->ss_flags & SS_DISABLE) == 0 && stack->ss_size < kLeast) return -ENOMEM;
+    const bool disables = (stack->ss_flags & SS_DISABLE) != 0;
+    own.handler_stack = disables ? nullptr : stack->ss_sp;
+    own.handler_stack_flags = stack->ss_flags & SS_DISABLE;
+    own.handler_stack_size = disables ? 0 : stack->ss_size;
+  }
+  if (auto* const old = call.Pointer<stack_t>(1)) *old = before;
+  return 0;
+}
+
+long Yield(Call& /*call*/) {
+  if (Me().borrows) return 0;
+  Wait(kNothing, TheWorld().now + kMicrosecond);
+  return 0;
+}
+
+long GetPriority(Call& /*call*/) {
+  constexpr long kNotNice = 20;  // of the system call; getpriority(2) returns 0
+  return kNotNice;
+}
+
+long Succeed(Call& /*call*/) { return 0; }
+long Reboot(Call& /*call*/) {
+  TheWorld().of_program.reboots = true;
+  return -EPERM;
+}
+
+long NotAllowed(Call& /*call*/) { return -EPERM; }
+// Programs read and write instead.
+long NotForThese(Call& /*call*/) { return -EINVAL; }
+
+long GetNames(Call& call) {
+  const long result = call.Pass();
+  const std::string_view node = TheWorld().node[static_cast<size_t>(Me().node)].name.data();
+  auto& names = *call.Pointer<utsname>(0);
+  if (result == 0) names.nodename[node.copy(names.nodename, sizeof names.nodename - 1)] = '\0';
+  return result;
+}
+
+long GetMachine(Call& call) {
+  struct sysinfo machine = {};
+  machine.uptime = TheWorld().now / kSecond;
+  machine.totalram = uint64_t{1} << 32;
+  machine.freeram = uint64_t{1} << 31;
+  machine.mem_unit = 1;
+  machine.procs = 1;
+  *call.Pointer<struct sysinfo>(0) = machine;
+  return 0;
+}
+
+long GetProcessors(Call& call) {
+  if (call.arguments[1] < sizeof(uint64_t)) return -EINVAL;
+  *call.Pointer<uint64_t>(2) = 1;
+  return sizeof(uint64_t);
+}
+
+long GetProcessor(Call& call) {
+  for (const int i : {0, 1}) {
+    if (auto* const number = call.Pointer<unsigned>(i)) *number = 0;
+  }
+  return 0;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

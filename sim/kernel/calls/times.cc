@@ -1,0 +1,222 @@
+// Calls that read clocks and set timers.
+#include <signal.h>
+#include <sys/resource.h>
+#include <sys/time.h>
+#include <sys/timerfd.h>
+#include <sys/times.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+#include "sim/kernel/work.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr int kAlarm = -1;  // the id of the timer of alarm and setitimer
+constexpr int kMostProgramTimers = 32;
+
+// The timers of timer_create: what each of them sends.
+std::array<Timer, kMostProgramTimers> program_timers;
+
+Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
+Nanos NanosOf(const timeval& time) { return time.tv_sec * kSecond + time.tv_usec * kMicrosecond; }
+
+bool IsValid(const itimerspec& spec) { return IsTime(spec.it_value) && IsTime(spec.it_interval); }
+bool IsValid(const timeval& time) {
+  return time.tv_sec >= 0 && time.tv_usec >= 0 && time.tv_usec < kSecond / kMicrosecond;
+}
+
+itimerspec SpecOf(TimerSetting setting) {
+  return {.it_interval = TimeOf(setting.interval), .it_value = TimeOf(setting.left)};
+}
+
+itimerval ValueOf(TimerSetting setting) {
+  const itimerspec spec = SpecOf(setting);
+  return {.it_interval = {spec.it_interval.tv_sec, spec.it_interval.tv_nsec / 1000},
+          .it_value = {spec.it_value.tv_sec, spec.it_value.tv_nsec / 1000}};
+}
+
+// Only the clock of the date shows times as late as that.
+int ClockOf(const itimerspec& spec) {
+  return NanosOf(spec.it_value) >= kEpoch / 2 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+}
+
+// `clock`: that of an absolute time, or -1.
+TimerSetting SettingOf(const itimerspec& spec, int clock) {
+  Nanos left = NanosOf(spec.it_value);
+  if (left > 0 && clock >= 0) {
+    left = std::max<Nanos>(AtTime(clock, spec.it_value) - TheWorld().now, 1);
+  }
+  return {left, NanosOf(spec.it_interval)};
+}
+
+Timer AlarmTimer() {
+  Timer timer = {};
+  timer.id = kAlarm;
+  timer.signal = SIGALRM;
+  return timer;
+}
+
+Timer* ProgramTimer(int id) {
+  if (id < 0 || id >= kMostProgramTimers) return nullptr;
+  Timer& timer = program_timers[static_cast<size_t>(id)];
+  return timer.signal == 0 ? nullptr : &timer;
+}
+
+}  // namespace
+
+long GetResolution(Call& call) {
+  constexpr Nanos kTickOfDebian = 4 * kMillisecond;
+  const int clock = call.Int(0);
+  if (!IsClock(clock)) return -EINVAL;
+  const bool coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
+  if (auto* const time = call.Pointer<timespec>(1)) *time = TimeOf(coarse ? kTickOfDebian : 1);
+  return 0;
+}
+
+long ClockGettime(Call& call) {
+  if (!IsClock(call.Int(0))) return -EINVAL;
+  if (const uint64_t request = CountReading()) EndTurn(request);
+  *call.Pointer<timespec>(1) = ReadClock(call.Int(0));
+  return 0;
+}
+
+long GetTimeOfDay(Call& call) {
+  const timespec now = ReadClock(CLOCK_REALTIME);
+  if (auto* const time = call.Pointer<timeval>(0)) *time = {now.tv_sec, now.tv_nsec / 1000};
+  return 0;
+}
+
+long GetTime(Call& call) {
+  const time_t now = ReadClock(CLOCK_REALTIME).tv_sec;
+  if (auto* const time = call.Pointer<time_t>(0)) *time = now;
+  return now;
+}
+
+// How much a program computes is the machine's: it is always nothing.
+long GetUsage(Call& call) {
+  *call.Pointer<rusage>(1) = {};
+  return 0;
+}
+
+long GetTimes(Call& call) {
+  constexpr Nanos kTick = 10 * kMillisecond;
+  if (auto* const times = call.Pointer<tms>(0))
+    *times = {NanosOf(ReadClock(CLOCK_PROCESS_CPUTIME_ID)) / kTick, 0, 0, 0};
+  return NanosOf(ReadClock(CLOCK_MONOTONIC)) / kTick;
+}
+
+long SetAlarm(Call& call) {
+  const auto seconds = static_cast<Nanos>(call.arguments[0] & 0xffffffff);
+  const TimerSetting before = SetTimer(AlarmTimer(), {seconds * kSecond, 0});
+  // Linux rounds to the next second, but never to 0.
+  return before.left == 0 ? 0 : std::max<Nanos>((before.left + kSecond / 2) / kSecond, 1);
+}
+
+long SetIntervalTimer(Call& call) {
+  if (call.Int(0) < ITIMER_REAL || call.Int(0) > ITIMER_PROF) return -EINVAL;
+  const auto* const value = call.Pointer<itimerval>(1);
+  if (value != nullptr && !(IsValid(value->it_value) && IsValid(value->it_interval)))
+    return -EINVAL;
+  TimerSetting setting = {};
+  if (value != nullptr) setting = {NanosOf(value->it_value), NanosOf(value->it_interval)};
+  // The others count processor time, and never go off.
+  const TimerSetting before =
+      call.Int(0) == ITIMER_REAL ? SetTimer(AlarmTimer(), setting) : TimerSetting();
+  if (auto* const old = call.Pointer<itimerval>(2)) *old = ValueOf(before);
+  return 0;
+}
+
+long GetIntervalTimer(Call& call) {
+  if (call.Int(0) < ITIMER_REAL || call.Int(0) > ITIMER_PROF) return -EINVAL;
+  *call.Pointer<itimerval>(1) =
+      ValueOf(call.Int(0) == ITIMER_REAL ? TimerOf(kAlarm, false) : TimerSetting{});
+  return 0;
+}
+
+long CreateTimer(Call& call) {
+  if (!IsClock(call.Int(0))) return -EINVAL;
+  for (int id = 0; id < kMostProgramTimers; ++id) {
+    Timer& timer = program_timers[static_cast<size_t>(id)];
+    if (timer.signal != 0) continue;
+    const auto* const event = call.Pointer<sigevent>(1);
+    const bool silent = event != nullptr && event->sigev_notify == SIGEV_NONE;
+    if (event != nullptr && !silent && (event->sigev_signo < 1 || event->sigev_signo > 64)) {
+      return -EINVAL;
+    }
+    timer = {};
+    timer.id = id;
+    timer.signal = event == nullptr ? SIGALRM : silent ? -1 : event->sigev_signo;
+    timer.tells = true;
+    timer.value = event == nullptr ? static_cast<uint64_t>(id)
+                                   : reinterpret_cast<uint64_t>(event->sigev_value.sival_ptr);
+    if (event != nullptr && event->sigev_notify == SIGEV_THREAD_ID) {
+      timer.tid = PidOf(event->_sigev_un._tid);
+    }
+    *call.Pointer<int>(2) = id;
+    return 0;
+  }
+  return -EAGAIN;
+}
+
+long SetProgramTimer(Call& call) {
+  const Timer* const timer = ProgramTimer(call.Int(0));
+  if (timer == nullptr) return -EINVAL;
+  const bool absolute = (call.Int(1) & TIMER_ABSTIME) != 0;
+  if (call.arguments[2] == 0) return -EINVAL;
+  const itimerspec spec = *call.Pointer<itimerspec>(2);
+  if (!IsValid(spec)) return -EINVAL;
+  const TimerSetting before = SetTimer(*timer, SettingOf(spec, absolute ? ClockOf(spec) : -1));
+  if (auto* const old = call.Pointer<itimerspec>(3)) *old = SpecOf(before);
+  return 0;
+}
+
+long GetProgramTimer(Call& call) {
+  if (ProgramTimer(call.Int(0)) == nullptr) return -EINVAL;
+  *call.Pointer<itimerspec>(1) = SpecOf(TimerOf(call.Int(0), false));
+  return 0;
+}
+
+long GetOverruns(Call& call) {
+  return ProgramTimer(call.Int(0)) == nullptr ? -EINVAL : OverrunsOf(call.Int(0));
+}
+
+long DeleteTimer(Call& call) {
+  Timer* const timer = ProgramTimer(call.Int(0));
+  if (timer == nullptr) return -EINVAL;
+  SetTimer(*timer, {});
+  timer->signal = 0;
+  return 0;
+}
+
+long SetDescriptorTimer(Call& call) {
+  const itimerspec spec = *call.Pointer<itimerspec>(2);
+  if (!IsValid(spec)) return -EINVAL;
+  const itimerspec none = {};
+  // Linux's own timer goes off when the world says so. Set anew, it forgets what was due.
+  if (const long result = Syscall(call.number, call.Int(0), 0, &none, nullptr); result != 0) {
+    return result;
+  }
+  const bool absolute = (call.Int(1) & TFD_TIMER_ABSTIME) != 0;
+  Timer timer = {};
+  timer.id = call.Int(0);
+  const TimerSetting before = SetTimer(timer, SettingOf(spec, absolute ? ClockOf(spec) : -1));
+  if (auto* const old = call.Pointer<itimerspec>(3)) *old = SpecOf(before);
+  return 0;
+}
+
+long GetDescriptorTimer(Call& call) {
+  *call.Pointer<itimerspec>(1) = SpecOf(TimerOf(call.Int(0), true));
+  return 0;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,313 @@
+#include "sim/kernel/clock.h"
+
+#include <elf.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/time.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <span>
+#include <string_view>
+
+#include "sim/kernel/names.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+#include "sim/kernel/work.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// A program never finds a machine that has just started.
+constexpr Nanos kUptime = 1000 * kSecond;
+
+// Makes kOwnCall from outside the kernel, so that it is caught.
+void (*call_kernel)(uint64_t request) = nullptr;
+
+bool IsRealTime(int clock) {
+  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+}
+
+Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
+
+// Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
+bool IsOfProcessor(int clock) {
+  return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
+}
+
+// What a clock shows at the instant 0.
+Nanos StartOf(int clock) {
+  const World& world = TheWorld();
+  if (IsOfProcessor(clock)) return world.of_program.worked - WorkedBefore() - world.now;
+  if (Me().process == world.suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
+    return -world.suspended_for;
+  }
+  if (!IsRealTime(clock)) return Me().of_program ? kUptime : 0;
+  return kEpoch + world.jumped + world.node[static_cast<size_t>(Me().node)].clock_ahead;
+}
+
+Timer* Find(int id, bool descriptor) {
+  for (Timer& timer : UsedTimers()) {
+    if (timer.pid == Me().pid && timer.id == id && (timer.signal == 0) == descriptor) return &timer;
+  }
+  return nullptr;
+}
+
+void GoOn(Timer& timer) {
+  if (timer.interval > 0) {
+    timer.due += timer.interval;
+  } else {
+    timer.pid = 0;
+  }
+}
+
+// Whether a process has not yet taken a signal.
+bool IsPending(int pid, int signal) {
+  Text<64> path("/proc/");
+  path << static_cast<uint64_t>(pid) << "/status";
+  std::array<char, 4096> bytes;
+  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
+  const long size = Syscall(SYS_read, fd, bytes.data(), bytes.size());
+  Syscall(SYS_close, fd);
+  constexpr std::string_view kName = "ShdPnd:\t";
+  constexpr size_t kDigits = 16;
+  const std::string_view text(bytes.data(), static_cast<size_t>(std::max(size, 0L)));
+  const size_t at = text.find(kName);
+  if (at == text.npos || signal < 1 || at + kName.size() + kDigits > text.size()) return false;
+  const char digit = text[at + kName.size() + kDigits - 1 - static_cast<size_t>(signal - 1) / 4];
+  return ((digit <= '9' ? digit - '0' : digit - 'a' + 10) >> (signal - 1) % 4 & 1) != 0;
+}
+
+void Send(const Timer& timer) {
+  siginfo_t information = {};
+  information.si_code = SI_TIMER;
+  information.si_timerid = timer.id;
+  information.si_value.sival_ptr = reinterpret_cast<void*>(timer.value);
+  if (!timer.tells) {
+    Syscall(SYS_kill, timer.pid, timer.signal);
+  } else if (timer.tid == 0) {
+    Syscall(SYS_rt_sigqueueinfo, timer.pid, timer.signal, &information);
+  } else {
+    Syscall(SYS_rt_tgsigqueueinfo, timer.pid, timer.tid, timer.signal, &information);
+  }
+}
+
+// In place of the vDSO's functions. They run on the program's stack.
+timespec ReadInProgram(int clock) {
+  if (const uint64_t request = CountReading()) call_kernel(request);
+  return ReadClock(clock);
+}
+
+int ClockGettime(int clock, timespec* time) {
+  if (!IsClock(clock)) return -EINVAL;
+  *time = ReadInProgram(clock);
+  return 0;
+}
+
+int Gettimeofday(timeval* time, void* /*zone*/) {
+  const timespec now = ReadInProgram(CLOCK_REALTIME);
+  if (time != nullptr) *time = {now.tv_sec, now.tv_nsec / 1000};
+  return 0;
+}
+
+time_t Time(time_t* time) {
+  const timespec now = ReadInProgram(CLOCK_REALTIME);
+  if (time != nullptr) *time = now.tv_sec;
+  return now.tv_sec;
+}
+
+int GetCpu(unsigned* cpu, unsigned* node, void* /*unused*/) {
+  if (cpu != nullptr) *cpu = 0;
+  if (node != nullptr) *node = 0;
+  return 0;
+}
+
+uint64_t OwnFunction(std::string_view name) {
+  if (name == "__vdso_clock_gettime") return reinterpret_cast<uint64_t>(&ClockGettime);
+  if (name == "__vdso_gettimeofday") return reinterpret_cast<uint64_t>(&Gettimeofday);
+  if (name == "__vdso_time") return reinterpret_cast<uint64_t>(&Time);
+  if (name == "__vdso_getcpu") return reinterpret_cast<uint64_t>(&GetCpu);
+  return 0;
+}
+
+}  // namespace
+
+timespec TimeOf(Nanos duration) { return {duration / kSecond, duration % kSecond}; }
+
+timespec ReadClock(int clock) {
+  PayReading();
+  return TimeOf(TheWorld().now + StartOf(clock));
+}
+
+Nanos DateNow() { return TheWorld().now + StartOf(CLOCK_REALTIME); }
+
+Nanos& WorkedBefore() {
+  static Nanos worked = 0;
+  return worked;
+}
+
+bool IsClock(int clock) {
+  constexpr int kRemoved = 10;
+  constexpr int kKindBits = 3;  // the other bits have the process
+  if (clock >= 0) return clock <= CLOCK_TAI && clock != kRemoved;
+  const int process = ~(clock >> kKindBits);
+  return (clock & kKindBits) != kKindBits && (process <= 1 || PidOf(process) != 0);
+}
+
+bool IsTime(const timespec& time) {
+  return time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < kSecond;
+}
+
+// Most worlds have few.
+std::span<Timer> UsedTimers() {
+  World& world = TheWorld();
+  return std::span(world.timers).first(static_cast<size_t>(world.timer_top));
+}
+
+Nanos After(const timespec* duration) {
+  if (duration == nullptr || duration->tv_sec > kNever / kSecond / 2) return kNever;
+  return TheWorld().now + NanosOf(*duration);
+}
+
+Nanos AfterMs(int64_t duration_ms) {
+  return duration_ms < 0 ? kNever : TheWorld().now + duration_ms * kMillisecond;
+}
+
+Nanos AtTime(int clock, const timespec& time) {
+  if (time.tv_sec > kNever / kSecond / 2) return kNever;
+  return NanosOf(time) - StartOf(clock);
+}
+
+Nanos NextTimer() {
+  Nanos next = kNever;
+  for (const Timer& timer : UsedTimers()) {
+    if (timer.pid != 0) next = std::min(next, timer.due);
+  }
+  return next;
+}
+
+void FireTimers() {
+  World& world = TheWorld();
+  for (Timer& timer : UsedTimers()) {
+    if (timer.pid == 0 || timer.due > world.now) continue;
+    bool runs = false;
+    for (Thread& thread : UsedThreads()) {
+      if (thread.pid != timer.pid || thread.state != State::kWaits) continue;
+      thread.needs_poll = true;
+      runs = runs || !IsHeld(thread);
+    }
+    if (timer.signal != 0) {
+      const bool pending = timer.tells && timer.rang && IsPending(timer.pid, timer.signal);
+      timer.overruns = pending ? timer.overruns + 1 : 0;
+      timer.rang = true;
+      if (!pending && timer.signal > 0) Send(timer);
+      ++world.signals;
+      GoOn(timer);
+    } else if (!runs) {
+      timer.due = world.now + kMillisecond;  // the process stands still
+    }
+  }
+}
+
+void FireDescriptorTimers() {
+  const World& world = TheWorld();
+  for (Timer& timer : UsedTimers()) {
+    if (timer.pid != Me().pid || timer.signal != 0 || timer.due > world.now) continue;
+    const itimerspec at_once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 1}};
+    pollfd polled = {timer.id, POLLIN, 0};
+    Syscall(SYS_timerfd_settime, timer.id, 0, &at_once, 0);
+    Syscall(SYS_poll, &polled, 1, 1000);
+    Wake(kData);
+    GoOn(timer);
+  }
+}
+
+TimerSetting TimerOf(int id, bool descriptor) {
+  const Timer* const timer = Find(id, descriptor);
+  if (timer == nullptr) return {};
+  return {std::max<Nanos>(timer->due - TheWorld().now, 1), timer->interval};
+}
+
+int OverrunsOf(int id) {
+  const Timer* const timer = Find(id, false);
+  return timer == nullptr ? 0 : timer->overruns;
+}
+
+void AddOverruns(siginfo_t& information) {
+  if (information.si_code == SI_TIMER) information.si_overrun = OverrunsOf(information.si_timerid);
+}
+
+TimerSetting SetTimer(Timer wanted, TimerSetting setting) {
+  const bool descriptor = wanted.signal == 0;
+  const TimerSetting before = TimerOf(wanted.id, descriptor);
+  Timer* timer = Find(wanted.id, descriptor);
+  if (setting.left == 0) {
+    if (timer != nullptr) timer->pid = 0;
+    return before;
+  }
+  if (timer == nullptr) {
+    auto& timers = TheWorld().timers;
+    timer = std::find_if(timers.begin(), timers.end(), [](const Timer& t) { return t.pid == 0; });
+    if (timer == timers.end()) EndWorld(WorldEnd::kProcesses, Own().index);
+    int& top = TheWorld().timer_top;
+    top = std::max(top, static_cast<int>(timer - timers.data()) + 1);
+  }
+  wanted.pid = Me().pid;
+  wanted.due = TheWorld().now + setting.left;
+  wanted.interval = setting.interval;
+  *timer = wanted;
+  return before;
+}
+
+uint64_t Draw() {  // splitmix64
+  uint64_t drawn = (TheWorld().random += 0x9e3779b97f4a7c15);
+  drawn = (drawn ^ (drawn >> 30)) * 0xbf58476d1ce4e5b9;
+  drawn = (drawn ^ (drawn >> 27)) * 0x94d049bb133111eb;
+  return drawn ^ (drawn >> 31);
+}
+
+uint64_t CopyVdso(const char* vdso, uint64_t copy) {
+  if (vdso == nullptr) return 0;
+  const auto* const header = reinterpret_cast<const Elf64_Ehdr*>(vdso);
+  const auto* const segments = reinterpret_cast<const Elf64_Phdr*>(vdso + header->e_phoff);
+  uint64_t size = 0;
+  uint64_t dynamic = 0;
+  for (int i = 0; i < header->e_phnum; ++i) {
+    if (segments[i].p_type == PT_LOAD) size = segments[i].p_vaddr + segments[i].p_memsz;
+    if (segments[i].p_type == PT_DYNAMIC) dynamic = segments[i].p_vaddr;
+  }
+  // mov $kOwnCall, %eax; syscall; ret
+  constexpr std::array<unsigned char, 8> kAsk = {0xb8, kOwnCall, 0, 0, 0, 0x0f, 0x05, 0xc3};
+  Syscall(SYS_mmap, copy, size + kAsk.size(), PROT_READ | PROT_WRITE | PROT_EXEC,
+          MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+  std::memcpy(reinterpret_cast<void*>(copy), vdso, size);
+  std::memcpy(reinterpret_cast<void*>(copy + size), kAsk.data(), kAsk.size());
+  call_kernel = reinterpret_cast<void (*)(uint64_t)>(copy + size);
+  char* names = nullptr;
+  Elf64_Sym* symbol = nullptr;
+  for (const auto* entry = reinterpret_cast<const Elf64_Dyn*>(copy + dynamic); entry->d_tag != 0;
+       ++entry) {
+    if (entry->d_tag == DT_STRTAB) names = reinterpret_cast<char*>(copy + entry->d_un.d_ptr);
+    if (entry->d_tag == DT_SYMTAB) symbol = reinterpret_cast<Elf64_Sym*>(copy + entry->d_un.d_ptr);
+  }
+  // The names come right after the symbols.
+  for (; symbol != nullptr && reinterpret_cast<char*>(symbol + 1) <= names; ++symbol) {
+    char* const name = names + symbol->st_name;
+    const uint64_t own = OwnFunction(name);
+    // Others must not be found, so that they become system calls: clock_getres, getrandom.
+    if (std::string_view(name).find("getr") != std::string_view::npos) *name = '-';
+    if (own == 0 || symbol->st_value == 0) continue;
+    unsigned char jump[12] = {0x48, 0xb8, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xe0};  // mov, jmp *%rax
+    std::memcpy(jump + 2, &own, sizeof own);
+    std::memcpy(reinterpret_cast<void*>(copy + symbol->st_value), jump, sizeof jump);
+  }
+  return copy;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

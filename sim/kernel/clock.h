@@ -1,0 +1,62 @@
+// The virtual clock, and the timers that go off by it.
+//
+// Reading the clock costs virtual time, so that a program which waits for a clock comes to an end.
+#pragma once
+
+#include <signal.h>
+#include <time.h>
+
+#include <cstdint>
+#include <span>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// What the program's clock shows.
+[[nodiscard]] timespec ReadClock(int clock);
+
+// What the clock of the date shows, at no cost.
+[[nodiscard]] Nanos DateNow();
+// The work that was done before this process was forked. Its clocks of processor time leave it out.
+[[nodiscard]] Nanos& WorkedBefore();
+// Whether Linux has this clock, and takes this time.
+[[nodiscard]] bool IsClock(int clock);
+[[nodiscard]] bool IsTime(const timespec& time);
+
+[[nodiscard]] timespec TimeOf(Nanos duration);
+// The instant after this time. A null pointer: never.
+[[nodiscard]] Nanos After(const timespec* duration);
+[[nodiscard]] Nanos AfterMs(int64_t duration_ms);  // negative: never
+// The instant at which this clock shows that time.
+[[nodiscard]] Nanos AtTime(int clock, const timespec& time);
+
+[[nodiscard]] std::span<Timer> UsedTimers();
+// The first instant at which a timer is due.
+[[nodiscard]] Nanos NextTimer();
+// Sends the signals of all timers that are due. Descriptors are made ready by their own process.
+void FireTimers();
+void FireDescriptorTimers();
+
+struct TimerSetting {
+  Nanos left;  // 0: not set
+  Nanos interval;
+};
+// Sets a timer of this process and returns how it was set. Of `timer`, the caller fills in what the
+// timer does.
+TimerSetting SetTimer(Timer timer, TimerSetting setting);
+[[nodiscard]] TimerSetting TimerOf(int id, bool descriptor);
+[[nodiscard]] int OverrunsOf(int id);
+// Completes what a signal tells, if a timer has sent it.
+void AddOverruns(siginfo_t& information);
+
+// A virtual draw: the same numbers in each run.
+[[nodiscard]] uint64_t Draw();
+
+// The functions of the vDSO, which read clocks without a system call. Puts a copy of Linux's
+// at `copy` that calls ours, and returns its address, or 0 if there is none.
+[[nodiscard]] uint64_t CopyVdso(const char* vdso, uint64_t copy);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,290 @@
+// The first code of each process of a world (world.h). The command, and every exec, starts it as
+//
+//   cmapsim-world FILE NAME ARGUMENT...   # FILE: as Linux has it; ARGUMENT: argv[0] first
+//
+// with the World in the descriptor kMemoryFd. A guest (guest/guest.h) calls its entry instead.
+#include <fcntl.h>
+#include <linux/audit.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <string_view>
+
+#include "sim/kernel/adoption.h"
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/calls/processes.h"
+#include "sim/kernel/calls/shortcuts.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/log.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/network.h"
+#include "sim/kernel/program.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/shortage.h"
+#include "sim/kernel/signals.h"
+#include "sim/kernel/syscall.h"
+
+// The few places where a register or the stack matters.
+asm(R"(
+.text
+.globl _start
+_start:
+  test %rdi, %rdi  # Linux leaves it zero
+  jnz CmapsimVisit
+  mov %rsp, %rdi
+  and $-16, %rsp
+  call CmapsimStart
+  ud2
+
+# long CmapsimClone(flags, beginning, parent_tid, child_tid, tls): the child's stack ends at `beginning`
+.globl CmapsimClone
+CmapsimClone:
+  mov %rcx, %r10
+  mov $56, %eax
+  syscall
+  test %rax, %rax
+  jz 1f
+  ret
+1:
+  mov %rsp, %rdi
+  and $-16, %rsp
+  xor %ebp, %ebp
+  call CmapsimBegin
+  ud2
+
+.globl CmapsimResume
+CmapsimResume:
+  mov %rdi, %rsp
+.globl CmapsimReturnFromSignal
+CmapsimReturnFromSignal:
+  movq $15, %rax  # by these bytes an unwinder knows the frame of a signal
+  syscall
+  ud2
+
+.globl CmapsimOnSignal
+CmapsimOnSignal:
+  push %rdi
+  push %rsi
+  push %rdx
+  call CmapsimHandlerOf
+  pop %rdx
+  pop %rsi
+  pop %rdi
+  test %rax, %rax
+  jz 1f
+  jmp *%rax
+1:
+  ret
+
+# void CmapsimCallOn(call, stack): CmapsimRunHandler on this stack
+.globl CmapsimCallOn
+CmapsimCallOn:
+  push %rbp
+  mov %rsp, %rbp
+  mov %rsi, %rsp
+  call CmapsimRunHandler
+  mov %rbp, %rsp
+  pop %rbp
+  ret
+
+# void CmapsimSleepOn(before, sleep, stack, left): a snapshot may change *left meanwhile
+.globl CmapsimSleepOn
+CmapsimSleepOn:
+  push %rbx
+  push %rbp
+  push %r12
+  push %r13
+  push %r14
+  push %r15
+  mov %rcx, %rbx
+  mov %rsp, (%rbx)
+  mov %rdx, %rsp
+  call *%rsi
+  mov (%rbx), %rsp
+  pop %r15
+  pop %r14
+  pop %r13
+  pop %r12
+  pop %rbp
+  pop %rbx
+  ret
+
+# void CmapsimEnter(entry, stack): the registers of a new program are zero
+.globl CmapsimEnter
+CmapsimEnter:
+  mov %rsi, %rsp
+  mov %rdi, %rax
+  xor %ebx, %ebx
+  xor %ecx, %ecx
+  xor %edx, %edx
+  xor %ebp, %ebp
+  xor %esi, %esi
+  xor %edi, %edi
+  xor %r8d, %r8d
+  xor %r9d, %r9d
+  xor %r10d, %r10d
+  xor %r11d, %r11d
+  xor %r12d, %r12d
+  xor %r13d, %r13d
+  xor %r14d, %r14d
+  xor %r15d, %r15d
+  jmp *%rax
+)");
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
+
+void OnCall(int signal, siginfo_t* information, void* given) {
+  if (information->si_code <= 0) return OnFault(signal, information, given);  // it was sent
+  auto& context = *static_cast<ucontext_t*>(given);
+  // Linux's 32-bit entry has other numbers.
+  if (information->si_arch != AUDIT_ARCH_X86_64) {
+    EndWorld(WorldEnd::kUnknownCall, -information->si_syscall);
+  }
+  Call call = CallOf(information->si_syscall, context.uc_mcontext.gregs);
+  call.context = &context;
+  std::memcpy(&call.blocked, &context.uc_sigmask, sizeof call.blocked);
+  long result = 0;
+  if (!TakeUnfinished(call, result)) {
+    CountPlace(call);
+    result = Execute(call);
+  }
+  Finish(call, result);
+}
+
+void MapWorld() {
+  const long mapped = Syscall(SYS_mmap, kWorldAddress, kWorldSize, PROT_READ | PROT_WRITE,
+                              MAP_SHARED | MAP_FIXED, kMemoryFd, 0);
+  if (mapped >= 0) return;
+  constexpr std::string_view kWhy = "cmapsim: this program is a part of cmapsim run\n";
+  Syscall(SYS_write, STDERR_FILENO, kWhy.data(), kWhy.size());
+  for (;;) Syscall(SYS_exit_group, 2);
+}
+
+// The first process of a world has no thread yet.
+void BeginWorld(int pid) {
+  World& world = TheWorld();
+  // A switch of threads on one processor is much faster than one between two.
+  uint64_t processor = 0;
+  unsigned number = 0;
+  Syscall(SYS_getcpu, &number, nullptr, nullptr);
+  std::array<uint64_t, 16> processors = {};
+  processor = world.processor > 0 ? static_cast<uint64_t>(world.processor - 1) : number;
+  world.processor = static_cast<int>(processor) + 1;
+  processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
+  Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
+  Syscall(SYS_setsid);
+  RememberOutside();
+  RememberMachineLimits();
+  MakeFirstNode();
+  for (int node = 0; node < world.nodes; ++node) MakeOwnFolders(node);
+  Thread& thread = world.threads[static_cast<size_t>(NewThread())];
+  thread.pid = thread.tid = pid;
+  thread.process = thread.number = world.last_number = kFirstNumber;
+  thread.state = State::kRuns;
+  NameProcess(pid, kFirstNumber);
+}
+
+// What /proc/self/exe names.
+void RememberProgram(const char* file) {
+  const long fd = Syscall(SYS_open, file, O_PATH | O_CLOEXEC);
+  Text<64> link("/proc/self/fd/");
+  link << static_cast<uint64_t>(fd);
+  std::array<char, 4096> name;
+  const long size = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
+  Syscall(SYS_close, fd);
+  if (size <= 0) return;
+  OwnProgram() = Path({name.data(), static_cast<size_t>(ProgramsFileName(name.data(), size))});
+}
+
+int IndexOf(int pid) {
+  const auto threads = UsedThreads();
+  const auto is_it = [&](const Thread& thread) {
+    return thread.pid == pid && thread.state == State::kRuns;
+  };
+  return static_cast<int>(std::find_if(threads.begin(), threads.end(), is_it) - threads.begin());
+}
+
+void CatchAll() {
+  Own().shortcut_stack = reinterpret_cast<uint64_t>(UseHandlerStack().ss_sp);
+  const LinuxAction on_call = {reinterpret_cast<void*>(&OnCall),
+                               SA_SIGINFO | SA_ONSTACK | 0x04000000,
+                               reinterpret_cast<void*>(&CmapsimReturnFromSignal), ~SignalMask{0}};
+  Syscall(SYS_rt_sigaction, kCallSignal, &on_call, nullptr, kMaskSize);
+  CatchFaults();
+  Syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &kOwnSignals, nullptr, kMaskSize);
+  if (const long error = CatchCalls(); error != 0) {
+    EndWorld(WorldEnd::kRefused, static_cast<int>(-error));
+  }
+}
+
+extern "C" [[gnu::used]] long CmapsimVisit(Visit visit, const char* vdso) {
+  if (visit == Visit::kEnds) {
+    LeaveWorld(vdso);
+    return 0;
+  }
+  MapWorld();
+  if (const long error = EnterAsAdopted(vdso); error != 0) return error;
+  RememberProgram("/proc/self/exe");
+  CatchAll();
+  return 0;
+}
+
+extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
+  MapWorld();
+  if (TheWorld().top == 0 && TheWorld().guest.exists()) KeepWorld();
+  const auto pid = static_cast<int>(Syscall(SYS_getpid));
+  if (TheWorld().top == 0) BeginWorld(pid);
+  BecomeThread(IndexOf(pid));
+  Thread& me = Me();
+  ReturnMemory(me);
+  // Linux has deleted the last program's timers, and closed some descriptors.
+  for (Timer& timer : UsedTimers()) {
+    if (timer.pid == pid && timer.tells) timer.pid = 0;
+  }
+  Wake(kData | kRoom);
+  Record(SYS_execve, {}, 0);
+
+  auto** const words = reinterpret_cast<char**>(stack + 1);
+  constexpr size_t kOwnWords = 3;
+  char** const variables = words + stack[0] + 1;
+  char** end = variables;
+  while (*end != nullptr) ++end;
+  const std::string_view name = words[2];
+  const std::string_view short_name = name.substr(name.rfind('/') + 1);
+  RememberProgram(words[1]);
+  me.program = {};
+  std::copy_n(short_name.data(), std::min(short_name.size(), me.program.size() - 1),
+              me.program.data());
+  Syscall(SYS_prctl, PR_SET_NAME, me.program.data());
+  me.exit_handler = 0;
+  me.libc_call = 0;
+  ProgramState& state = TheWorld().of_program;
+  if (me.process == TheWorld().program) state.handled = 0;
+  const bool counted =
+      me.of_program || (state.counts_service && name == TheWorld().corosync.data());
+  const LoadedProgram program = LoadProgram({.file = words[1],
+                                             .name = words[2],
+                                             .arguments = words + kOwnWords,
+                                             .variables = variables,
+                                             .auxiliary = reinterpret_cast<uint64_t*>(end + 1),
+                                             .counted = counted});
+
+  MapShortcuts();
+  CatchAll();
+  CmapsimEnter(program.entry, program.stack);
+}
+
+}  // namespace
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,108 @@
+#include "sim/kernel/files/files.h"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "sim/kernel/clock.h"
+#include "sim/kernel/log.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr long kLargestCompared = 64 << 10;
+
+FileChange* ChangeOf(uint64_t file) {
+  ProgramState& state = TheWorld().of_program;
+  for (uint64_t i = state.changes; i-- > 0 && i + state.changed.size() >= state.changes;) {
+    FileChange& change = state.changed[i % state.changed.size()];
+    if (change.file == file) return &change;
+  }
+  return nullptr;
+}
+
+bool IsNew(std::string_view name) {
+  ProgramState& state = TheWorld().of_program;
+  const uint64_t hash = Hash(1, name.data(), name.size());
+  const auto end = state.written.begin() + state.written_files;
+  if (end == state.written.end() || std::find(state.written.begin(), end, hash) != end)
+    return false;
+  state.written[state.written_files++] = hash;
+  return true;
+}
+
+}  // namespace
+
+void NoteEscaped(std::string_view bytes) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  for (const char byte : bytes) {
+    const auto value = static_cast<unsigned char>(byte);
+    const std::array<char, 4> escaped = {'\\', 'x', kDigits[value >> 4], kDigits[value & 15]};
+    TheWorld().of_program.Note({escaped.data(), escaped.size()});
+  }
+}
+
+void NameOfDescriptor(long fd, Path& name) {
+  Text<64> link("/proc/self/fd/");
+  link << static_cast<uint64_t>(fd);
+  constexpr size_t kRoom = 4095;
+  const long size = fd == AT_FDCWD ? Syscall(SYS_getcwd, name.data(), kRoom) - 1
+                                   : Syscall(SYS_readlink, link.c_str(), name.data(), kRoom);
+  name.Cut(static_cast<size_t>(std::max(size, 0L)));
+}
+
+void NoteChange(const struct stat& status, bool by_hand) {
+  if (!S_ISREG(status.st_mode)) return;
+  ProgramState& state = TheWorld().of_program;
+  const uint64_t file = IdentityOf(status.st_dev, status.st_ino);
+  FileChange* change = ChangeOf(file);
+  if (change == nullptr) change = &state.changed[state.changes++ % state.changed.size()];
+  *change = {file, by_hand ? -1 : DateNow()};
+}
+
+timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written) {
+  if (real.tv_sec * kSecond + real.tv_nsec < TheWorld().real_start) return real;
+  const FileChange* const change = written ? ChangeOf(IdentityOf(device, inode)) : nullptr;
+  if (change == nullptr) return TimeOf(kEpoch);
+  return change->at < 0 ? real : TimeOf(change->at);
+}
+
+void NoteWriting(int folder, const char* name, bool replaces) {
+  ProgramState& state = TheWorld().of_program;
+  if (!state.takes_notes || !Me().of_program || name == nullptr) return;
+  Path whole;
+  if (name[0] != '/') {
+    NameOfDescriptor(folder, whole);
+    whole << "/";
+  }
+  whole << name;
+  const std::string_view path = whole.view();
+  const bool of_machine = path.starts_with("/dev/") || path.starts_with("/proc/") ||
+                          path.find("/__pycache__/") != path.npos;
+  if (of_machine || !IsNew(path)) return;
+  struct stat status = {};
+  const bool there = Syscall(SYS_stat, whole.c_str(), &status) == 0;
+  if (there && (!replaces || !S_ISREG(status.st_mode) || status.st_size > kLargestCompared)) return;
+  state.Note("wrote ");
+  NoteEscaped(path);
+  state.Note("\n");
+}
+
+bool IsOfMachinesLibqb(int folder, const char* name) {
+  if (name == nullptr || name[0] == '\0') return false;
+  const long fd = Syscall(SYS_openat, folder, name, O_PATH | O_CLOEXEC);
+  if (fd < 0) return false;
+  Path whole;
+  NameOfDescriptor(fd, whole);
+  Syscall(SYS_close, fd);
+  return whole.view().starts_with("/dev/shm/qb-");
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,132 @@
+#include "sim/kernel/files/reactions.h"
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/uio.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstddef>
+#include <span>
+#include <string_view>
+
+#include "sim/kernel/files/files.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// A socket for the log stays unconnected, and has this SO_RCVLOWAT. So Linux remembers it
+// through dup, fork, exec and snapshots.
+constexpr int kMarkOfLog = 514;
+
+// The other half of the notes stays for the call stacks at the end.
+bool TakesReactions() {
+  const ProgramState& state = TheWorld().of_program;
+  return state.takes_notes && state.notes_size < state.notes.size() / 2;
+}
+
+void NoteRemoval(const char* name) {
+  if (name == nullptr || !IsOfWorld(name)) return;
+  Path own(name);
+  const std::string_view path(
+      own.data(), static_cast<size_t>(ProgramsFileName(own.data(), static_cast<long>(own.size()))));
+  std::array<char, 4096> bytes;
+  struct stat status = {};
+  if (!path.starts_with("/run/") || Syscall(SYS_lstat, name, &status) != 0 ||
+      !S_ISREG(status.st_mode) || status.st_size > std::ssize(bytes)) {
+    return;
+  }
+  const long fd = Syscall(SYS_open, name, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return;
+  const long size = std::max(Syscall(SYS_read, fd, bytes.data(), bytes.size()), 0L);
+  Syscall(SYS_close, fd);
+  World& world = TheWorld();
+  Text<64> head("removed ");
+  world.of_program.Note(
+      (head << static_cast<uint64_t>(world.now - world.program_start) << " ").view());
+  NoteEscaped(path);
+  world.of_program.Note(" ");
+  NoteEscaped({bytes.data(), static_cast<size_t>(size)});
+  world.of_program.Note("\n");
+}
+
+bool NamesLog(const void* address, uint64_t size) {
+  constexpr std::string_view kLog = "/dev/log";
+  constexpr size_t kBegin = offsetof(sockaddr_un, sun_path);
+  const auto* const local = static_cast<const sockaddr_un*>(address);
+  if (local == nullptr || size < kBegin + kLog.size() || local->sun_family != AF_UNIX) return false;
+  const std::string_view name(local->sun_path, std::min<size_t>(size - kBegin, kLog.size() + 1));
+  return name.substr(0, name.find('\0')) == kLog;
+}
+
+bool IsForLog(int fd) {
+  int mark = 0;
+  socklen_t size = sizeof mark;
+  Syscall(SYS_getsockopt, fd, SOL_SOCKET, SO_RCVLOWAT, &mark, &size);
+  return mark == kMarkOfLog;
+}
+
+// Returns the size of the message.
+long NoteMessage(std::span<const iovec> parts) {
+  Text<1024> message("logged ");
+  size_t size = 0;
+  for (const iovec& part : parts) {
+    size += part.iov_len;
+    for (const char& c : std::string_view(static_cast<const char*>(part.iov_base), part.iov_len)) {
+      if (c != '\0') message << (c == '\n' ? " " : std::string_view(&c, 1));
+    }
+  }
+  if (TakesReactions()) {
+    TheWorld().of_program.Note(message.view().substr(0, message.view().find_last_not_of(' ') + 1));
+    TheWorld().of_program.Note("\n");
+  }
+  return static_cast<long>(size);
+}
+
+}  // namespace
+
+void NoteReaction(const Call& call) {
+  if (!Me().of_program || !TakesReactions()) return;
+  if (call.number == SYS_listen) TheWorld().of_program.Note("listens\n");
+  if (call.number == SYS_unlink) NoteRemoval(call.Pointer<const char>(0));
+  if (call.number == SYS_unlinkat) NoteRemoval(call.Pointer<const char>(1));
+}
+
+long AnswerForSystemLog(const Call& call, long result) {
+  const bool has_no_peer = result == -ENOENT || result == -ECONNREFUSED || result == -ENOTCONN;
+  if (!has_no_peer || !Me().of_program || HasCorosync()) return result;
+  const int fd = call.Int(0);
+  const iovec whole = {call.Pointer<void>(1), call.arguments[2]};
+  switch (call.number) {
+    case SYS_connect:
+      if (!NamesLog(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2])))
+        return result;
+      return Syscall(SYS_setsockopt, fd, SOL_SOCKET, SO_RCVLOWAT, &kMarkOfLog, sizeof kMarkOfLog);
+    case SYS_sendto:
+      if (NamesLog(call.Pointer<void>(4), static_cast<socklen_t>(call.arguments[5]))) {
+        return NoteMessage({&whole, 1});
+      }
+      [[fallthrough]];
+    case SYS_write:
+      return IsForLog(fd) ? NoteMessage({&whole, 1}) : result;
+    case SYS_writev:
+      return IsForLog(fd) ? NoteMessage({call.Pointer<iovec>(1), call.arguments[2]}) : result;
+    case SYS_sendmsg: {
+      const msghdr& message = *call.Pointer<msghdr>(1);
+      const bool logs = NamesLog(message.msg_name, message.msg_namelen) || IsForLog(fd);
+      return logs ? NoteMessage({message.msg_iov, message.msg_iovlen}) : result;
+    }
+    default:
+      return result;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

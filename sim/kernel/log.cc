@@ -1,0 +1,73 @@
+#include "sim/kernel/log.h"
+
+#include <sys/socket.h>
+#include <sys/uio.h>
+
+#include <algorithm>
+#include <cstddef>
+
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size) {
+  const auto* const at = static_cast<const unsigned char*>(bytes);
+  for (uint64_t i = 0; i < size; ++i) hash = (hash ^ at[i]) * 0x100000001b3;
+  return hash;
+}
+
+namespace {
+
+uint64_t HashOfParts(const iovec* parts, uint64_t count, uint64_t size) {
+  uint64_t hash = 1;
+  for (uint64_t i = 0; i < count && size > 0; ++i) {
+    const uint64_t part = std::min<uint64_t>(parts[i].iov_len, size);
+    hash = Hash(hash, parts[i].iov_base, part);
+    size -= part;
+  }
+  return hash;
+}
+
+uint64_t DataOf(long call, const std::array<uint64_t, 6>& arguments, long result) {
+  if (result <= 0) return 0;
+  const auto size = static_cast<uint64_t>(result);
+  const auto* const bytes = reinterpret_cast<const void*>(arguments[1]);
+  switch (call) {
+    case SYS_read:
+    case SYS_write:
+    case SYS_pread64:
+    case SYS_pwrite64:
+    case SYS_sendto:
+    case SYS_recvfrom:
+      return Hash(1, bytes, size);
+    case SYS_readv:
+    case SYS_writev:
+      return HashOfParts(static_cast<const iovec*>(bytes), arguments[2], size);
+    case SYS_sendmsg:
+    case SYS_recvmsg: {
+      const auto& message = *static_cast<const msghdr*>(bytes);
+      return HashOfParts(message.msg_iov, message.msg_iovlen, size);
+    }
+    default:
+      return 0;
+  }
+}
+
+}  // namespace
+
+void Record(long call, const std::array<uint64_t, 6>& arguments, long result) {
+  World& world = TheWorld();
+  if (!world.logs) return;
+  const size_t at = world.recorded++ % world.records.size();
+  world.records[at] = {world.now, Me().number, static_cast<int32_t>(call), result,
+                       DataOf(call, arguments, result)};
+  // The command writes what is left at the end.
+  if (at + 1 == world.records.size()) {
+    Syscall(SYS_write, kLogFd, world.records.data(), sizeof world.records);
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

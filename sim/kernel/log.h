@@ -1,0 +1,19 @@
+// The log of a world: each system call with its result. Two runs are the same if their logs are.
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Records a call of this thread. `arguments` as the program gave them.
+void Record(long call, const std::array<uint64_t, 6>& arguments, long result);
+
+// FNV-1a, which goes on from `hash`.
+[[nodiscard]] uint64_t Hash(uint64_t hash, const void* bytes, uint64_t size);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,14 @@
+// Records what happens to the processes of a cluster's commands, as events of cluster/events.h.
+// The shell of a command does not see the end of each process, nor who sends a signal.
+#pragma once
+
+namespace cmapsim {
+inline namespace kernel {
+
+// This process is about to end by the signal.
+void RecordCrash(int signal);
+// This process is about to send the signal.
+void RecordSignal(int pid, int signal);
+
+}  // namespace kernel
+}  // namespace cmapsim

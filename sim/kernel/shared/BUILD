@@ -1,0 +1,9 @@
+load("//tools/bazel:room.bzl", "cc_room")
+
+cc_room(
+    name = "shared",
+    deps = [
+        "//sim/client",
+        "//sim/kernel:calls_table",
+    ],
+)

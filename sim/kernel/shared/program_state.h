@@ -1,0 +1,154 @@
+// What a world (world.h) knows of the program that it runs, and of its children. The kernel, the
+// library that counts their calls (sim/calls/counted/world_client.h) and the service write it. The
+// command reads it at the end.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "sim/core/time.h"
+#include "sim/plan/fault.h"
+#include "sim/plan/host_calls.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// What a thread has done without waiting (work.h).
+struct Work {
+  Nanos owed;        // time that its calls have cost, and that has not passed yet
+  uint64_t of_turn;  // calls since others could run
+  uint64_t idle;     // calls since it read or wrote data
+  uint64_t still;    // calls since time passed while it waited
+
+  void AddCall(Nanos cost) {
+    owed += cost;
+    ++of_turn;
+    ++idle;
+    ++still;
+  }
+};
+inline constexpr uint64_t kCallsOfATurn = 1'000;
+// After so many calls without data a thread is taken to wait busily. Traces leave out the rest.
+inline constexpr uint64_t kMostIdleCalls = 250'000;
+
+// The system call with which cmapsim's code in a program speaks to the kernel: tuxcall(2), which
+// Linux does not have. Its argument is one of these.
+inline constexpr long kOwnCall = 184;
+enum OwnRequest : uint64_t {
+  kEndTurn = 0x636d617001,  // the thread has made kCallsOfATurn calls
+  kSpins,                   // it reads a clock again and again
+  kSwitch,                  // the thread with the index in the second argument goes on
+  kTraceIsFull,             // does not return
+  kLetOthersFinish,         // all that can run at this instant do so first
+  kFlushed,                 // of a world that ends: does not return
+  kReachPlace,              // the SnapshotPlace in the second argument
+  kAwaitGate,               // these three: snapshot/gate.h
+  kPassGate,
+  kOpenGate,
+};
+inline void CallKernel(OwnRequest request, long argument = 0) {
+  long result = kOwnCall;
+  asm volatile("syscall" : "+a"(result) : "D"(request), "S"(argument) : "rcx", "r11", "memory");
+}
+
+using CallCounts = std::array<int64_t, kLibcCallCount>;
+using PointCounts = std::array<int64_t, kFaultKindCount>;
+
+// All processes that run one program.
+struct NamedProgram {
+  ProgramName name;
+  int processes;
+  bool has_first;  // the first process of the program is one of them
+  bool is_client;  // one of them has connected to a service of corosync, or tried to
+  CallCounts counts;
+};
+inline constexpr size_t kMostPrograms = 256;
+
+// When a file of the machine was changed.
+struct FileChange {
+  uint64_t file;  // device and inode
+  Nanos at;       // negative: the program has set its times
+};
+
+inline constexpr size_t kNotesRoom = size_t{16} << 20;
+
+struct ProgramState {
+  // Set by the command.
+  Nanos call_cost;
+  bool counts_service;  // the calls of the real corosync are counted, too
+  bool takes_notes;     // for a search
+  bool runs_alone;      // no other run of the search goes on, so this one may change files
+
+  Nanos worked;  // all time that work has taken: what clocks of processor time show
+
+  // What faults count: the calls of the first process, whichever program it runs, and the points of
+  // the service. And both at the last strike.
+  CallCounts counts;
+  PointCounts points;
+  CallCounts counts_at_strike;
+  PointCounts points_at_strike;
+  int strikes;
+  int unnoted_strikes;  // of the service: the client that goes on next notes where it is
+  int spinners;         // threads that wait for a spin lock
+  size_t programs;
+  std::array<NamedProgram, kMostPrograms> named;
+
+  // For the trace: the next number of a call of libcmap, and the last ones of what has names there.
+  int64_t next_call;
+  int64_t handles;
+  int64_t trackers;
+  int64_t iterators;
+  uint64_t untraced;  // calls since the last line
+
+  uint64_t handled;  // signals for which the first process has a handler: bits
+  int64_t open_fds;  // of the first process, that faults count
+  int64_t blocks;    // of memory, that it has at the end
+  bool tracks;       // some process has called cmap_track_add,
+  bool dispatches;   // and cmap_dispatch
+  bool has_events;   // the service has sent one
+  Nanos last_event;  // a request, or a step of others
+  int crash;         // the signal that has ended a counted process first
+  int64_t signs;     // signals that its processes have sent to others
+  bool reboots;      // one of them has asked to restart the machine
+  uint64_t changes;
+  std::array<FileChange, 1024> changed;  // the last ones
+  size_t written_files;
+  std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
+  bool has_saved;                      // a file, for the command to restore (files/saving.h)
+  size_t saved_paths;
+  std::array<uint64_t, 4096> saved;  // hashes of paths that need not be saved again
+
+  // What the trace leaves out, mostly because addresses differ from build to build. Its lines:
+  //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault struck here
+  //   crashed libc.so.6:strlen app+0x1234        a signal ended the program here
+  //   ended libcmap.so.4:cmap_dispatch app+0x12  the world ended it here, as by a deadlock
+  //   handler SIGTERM                            it had a handler for this signal
+  //   wrote /srv/app.state                       a file that it created or replaced
+  //   edges 17.1 18.3                            edges of its code that it took (edges.h)
+  //   told SENTENCE, refused SERVICE             for the user
+  size_t notes_size;
+  std::array<char, kNotesRoom> notes;
+
+  // Returns whether the notes want its call stack. A fault may strike at every call.
+  [[nodiscard]] bool NoteStrike() {
+    constexpr int kStrikesNoted = 4;
+    counts_at_strike = counts;
+    points_at_strike = points;
+    return strikes++ < kStrikesNoted;
+  }
+  // Room for a note that the caller writes. Null: there is none.
+  [[nodiscard]] char* TakeRoom(size_t size) {
+    if (size > notes.size() - notes_size) return nullptr;
+    notes_size += size;
+    return notes.data() + notes_size - size;
+  }
+  void Note(std::string_view lines) {
+    if (char* const room = TakeRoom(lines.size())) std::copy(lines.begin(), lines.end(), room);
+  }
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

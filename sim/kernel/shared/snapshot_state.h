@@ -1,0 +1,54 @@
+// What a world and the command tell each other of a snapshot (snapshot.h).
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+// In the order in which a run comes by.
+enum class SnapshotPlace : uint8_t {
+  kNone,
+  kService,   // the program has not started
+  kMain,      // of the program; nobody has read the plan's steps
+  kFunction,  // the program enters SnapshotState::function
+};
+
+enum class Obstacle : uint8_t {
+  kNone,
+  kNeverThere,
+  kNoFunction,
+  kBegun,  // the program has waited or connected before main
+  kChildren,
+  kFiles,    // it writes to files of the machine
+  kUnread,   // data or signals are under way
+  kMemory,   // too much of it, or of a kind that a fork does not copy
+  kRefused,  // Linux does not show what is needed
+};
+
+enum class SnapshotNews : uint32_t {
+  kNone,
+  kTaken,  // no thread runs until the command gives the turn
+  kBack,   // the run is over, and all processes are as at the snapshot
+  kLost,   // the run is over, and the world ends
+};
+
+// Bits: where a run has used names in the world's folder.
+inline constexpr uint32_t kUsedSharedMemory = 1;  // /dev/shm
+inline constexpr uint32_t kUsedOtherFolders = 2;
+
+struct SnapshotState {
+  // Set by the command.
+  SnapshotPlace place;
+  std::array<char, 256> function;  // empty: those that connect to CMAP
+
+  std::atomic<SnapshotNews> news;  // a futex
+  Obstacle obstacle;
+  bool lost;  // a kept process has done what cannot be undone
+  uint32_t used_folders;
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,28 @@
+// A machine that is too small ends the world with a message that says what to give. Otherwise the
+// program would fail or crash, and be blamed for it.
+//
+// Injected faults never reach Linux. A limit that the program or the command has lowered is
+// not the machine's, and neither is a request that no machine would grant.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/kernel/calls/calls.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Before the first program runs.
+void RememberMachineLimits();
+
+// These return if the machine is not the cause.
+// Linux has answered the call with this errno.
+void GiveUpIfShort(const Call& call, long error);
+void GiveUpIfShortOfMemory(uint64_t bytes);
+void GiveUpIfShortOfDescriptors();
+void GiveUpIfShortOfProcesses();
+// A process has got SIGBUS.
+void GiveUpIfShmIsFull();
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,370 @@
+#include "sim/kernel/signals.h"
+
+#include <fcntl.h>
+#include <sys/prctl.h>
+#include <sys/ucontext.h>
+#include <time.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/processes.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/nodes/command_events.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/shortage.h"
+#include "sim/kernel/snapshot/snapshot.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint64_t kHasRestorer = 0x04000000;
+constexpr std::array<int, 6> kFaults = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, kCallSignal};
+constexpr int kCancelSignal = 32;  // of the C library
+
+// The program's own actions for kFaults.
+std::array<LinuxAction, kFaults.size()> fault_actions;
+// And for other signals with a handler: Linux runs OnSignal.
+std::array<LinuxAction, kMostSignals + 1> handled_actions;
+bool reads_code = false;  // the code of the program, which may not be readable
+
+struct HandlerCall;
+extern "C" void CmapsimCallOn(const HandlerCall* call, uint64_t stack);  // entry.cc
+extern "C" void CmapsimOnSignal();                                       // likewise
+
+LinuxAction* FaultAction(int signal) {
+  const auto* const found = std::find(kFaults.begin(), kFaults.end(), signal);
+  return found == kFaults.end() ? nullptr
+                                : &fault_actions[static_cast<size_t>(found - kFaults.begin())];
+}
+
+bool IsDefault(const LinuxAction& action) {
+  return action.handler == reinterpret_cast<void*>(SIG_DFL);
+}
+bool IsIgnored(const LinuxAction& action) {
+  return action.handler == reinterpret_cast<void*>(SIG_IGN);
+}
+
+LinuxAction ActionOf(int signal) {
+  if (const LinuxAction* const fault = FaultAction(signal)) return *fault;
+  LinuxAction action = {};
+  Syscall(SYS_rt_sigaction, signal, nullptr, &action, kMaskSize);
+  return action;
+}
+
+enum class ByDefault : uint8_t { kNothing, kStops, kEnds };
+
+ByDefault DefaultOf(int signal) {
+  switch (signal) {
+    case SIGCHLD:
+    case SIGURG:
+    case SIGWINCH:
+    case SIGCONT:
+      return ByDefault::kNothing;
+    case SIGTSTP:
+    case SIGTTIN:
+    case SIGTTOU:
+      return ByDefault::kStops;
+    default:
+      return ByDefault::kEnds;
+  }
+}
+
+bool IsCrash(int signal) {
+  return signal == SIGABRT || (FaultAction(signal) != nullptr && signal != kCallSignal);
+}
+
+// Linux ends the process by this signal, which is pending.
+[[noreturn]] void EndBy(int signal) {
+  const LinuxAction standard = {};
+  if (IsCrash(signal)) RecordCrash(signal);
+  Leave(true, signal);
+  if (FaultAction(signal) != nullptr) {
+    Syscall(SYS_rt_sigaction, signal, &standard, nullptr, kMaskSize);
+  }
+  const SignalMask others = ~MaskOf(signal);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &others, nullptr, kMaskSize);
+  for (;;) Syscall(SYS_pause);
+}
+
+void StopBy(int signal) {
+  const SignalMask taken = MaskOf(signal);
+  const timespec at_once = {};
+  Syscall(SYS_rt_sigtimedwait, &taken, nullptr, &at_once, kMaskSize);
+  StopHere(signal);
+}
+
+// The pending signals that `blocked` lets through.
+SignalMask Pending(SignalMask blocked) {
+  // Most calls have no signal to look for.
+  if (Own().signals_seen == TheWorld().signals + 1) return 0;
+  SignalMask pending = 0;
+  Syscall(SYS_rt_sigpending, &pending, kMaskSize);
+  if (pending == 0) Own().signals_seen = TheWorld().signals + 1;
+  return pending & ~blocked;
+}
+
+// The processor's clock, which Linux is asked to forbid: rdtsc and rdtscp.
+bool AnswerClockOf(ucontext_t& context) {
+  greg_t* const registers = context.uc_mcontext.gregs;
+  const auto* const code = reinterpret_cast<const volatile unsigned char*>(registers[REG_RIP]);
+  if (std::exchange(reads_code, true)) return false;
+  const bool plain = code[0] == 0x0f && code[1] == 0x31;
+  const bool with_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
+  reads_code = false;
+  if (!plain && !with_processor) return false;
+  // The dynamic linker reads it, and takes no time.
+  static Nanos readings = 0;
+  const bool free = Me().of_program || !HasCorosync() || TheWorld().free_work;
+  (free ? readings : TheWorld().now) += 10;
+  const auto now = static_cast<uint64_t>(TheWorld().now + readings);
+  registers[REG_RAX] = static_cast<greg_t>(now & 0xffffffff);
+  registers[REG_RDX] = static_cast<greg_t>(now >> 32);
+  registers[REG_RIP] += plain ? 2 : 3;
+  if (with_processor) registers[REG_RCX] = 0;
+  return true;
+}
+
+SignalMask MaskIn(const ucontext_t& context) {
+  SignalMask mask = 0;
+  std::memcpy(&mask, &context.uc_sigmask, sizeof mask);
+  return mask;
+}
+
+}  // namespace
+
+void OnFault(int signal, siginfo_t* information, void* given) {
+  auto& context = *static_cast<ucontext_t*>(given);
+  if (signal == SIGSEGV && information->si_code == SI_KERNEL && AnswerClockOf(context)) return;
+  if (signal == SIGBUS && information->si_code == BUS_ADRERR) GiveUpIfShmIsFull();
+  LinuxAction& action = *FaultAction(signal);
+  if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
+  if (IsDefault(action) || IsIgnored(action)) {
+    // Sent again, because this one is no longer pending.
+    const SignalMask all = ~SignalMask{0};
+    Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, kMaskSize);
+    action = {};
+    if (IsCrash(signal) && FlushAtExit(signal, context)) return;
+    Syscall(SYS_tgkill, Me().pid, Me().tid, signal);
+    EndBy(signal);
+  }
+  if (information->si_code <= 0) information->si_pid = NumberOf(information->si_pid);
+  SignalMask blocked = MaskIn(context);
+  blocked |= action.mask | ((action.flags & SA_NODEFER) != 0 ? 0 : MaskOf(signal));
+  blocked &= ~kOwnSignals;
+  const auto handler = reinterpret_cast<void (*)(int, siginfo_t*, void*)>(action.handler);
+  if ((action.flags & SA_RESETHAND) != 0) action = {};
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &blocked, nullptr, kMaskSize);
+  handler(signal, information, given);
+}
+
+namespace {
+
+struct HandlerCall {
+  void* handler;
+  int signal;
+  siginfo_t* information;
+  void* context;
+  bool in_call;  // the signal came while the kernel waited in a system call
+};
+
+// On the program's stack for handlers. The kernel's own stack still has the frame of the signal:
+// calls of the handler must begin below it.
+extern "C" [[gnu::used]] void CmapsimRunHandler(const HandlerCall* call) {
+  constexpr uint64_t kRedZone = 512;
+  stack_t before = {};
+  Syscall(SYS_sigaltstack, nullptr, &before);
+  const uint64_t room = reinterpret_cast<uint64_t>(call) - kRedZone;
+  const stack_t below = {.ss_sp = before.ss_sp,
+                         .ss_flags = 0,
+                         .ss_size = room - reinterpret_cast<uint64_t>(before.ss_sp)};
+  Syscall(SYS_sigaltstack, &below, nullptr);
+  reinterpret_cast<void (*)(int, siginfo_t*, void*)>(call->handler)(call->signal, call->information,
+                                                                    call->context);
+  // Frames of handlers that jumped away are forgotten here.
+  if (call->in_call) {
+    Syscall(SYS_sigaltstack, &before, nullptr);
+  } else {
+    static_cast<void>(UseHandlerStack());
+  }
+}
+
+// Where a handler's frame begins on the stack that the program has for handlers. 0: it has none.
+uint64_t StackFor(const LinuxAction& action, uint64_t interrupted) {
+  constexpr uint64_t kRedZone = 128;
+  const OwnThread& own = Own();
+  if ((action.flags & SA_ONSTACK) == 0 || (own.handler_stack_flags & SS_DISABLE) != 0) return 0;
+  const auto begin = reinterpret_cast<uint64_t>(own.handler_stack);
+  const uint64_t end = begin + own.handler_stack_size;
+  const bool is_there = interrupted > begin && interrupted <= end;
+  return (is_there ? interrupted - kRedZone : end) & ~uint64_t{15};
+}
+
+// Linux runs CmapsimOnSignal for every handler of the program. That calls this, and then jumps
+// to the handler that this returns. So no frame of the kernel is in the way if the handler unwinds
+// the stack, as a cancellation does. Null: the handler has run.
+extern "C" [[gnu::used]] void* CmapsimHandlerOf(int signal, siginfo_t* information, void* given) {
+  const LinuxAction action = handled_actions[static_cast<size_t>(signal)];
+  const bool has_sender = information->si_code == SI_USER || information->si_code == SI_TKILL ||
+                          information->si_code == SI_QUEUE || signal == SIGCHLD;
+  if (has_sender) information->si_pid = NumberOf(information->si_pid);
+  AddOverruns(*information);
+  const greg_t* const registers = static_cast<ucontext_t*>(given)->uc_mcontext.gregs;
+  const bool in_call = static_cast<uint64_t>(registers[REG_RIP]) - kKernelAddress < kKernelSize;
+  const uint64_t program_stack = Own().program_stack;
+  const HandlerCall call = {action.handler, signal, information, given, in_call};
+  const uint64_t stack =
+      StackFor(action, in_call ? program_stack : static_cast<uint64_t>(registers[REG_RSP]));
+  if (stack == 0 && !in_call) return action.handler;
+  if (stack != 0) {
+    CmapsimCallOn(&call, stack);
+  } else {
+    reinterpret_cast<void (*)(int, siginfo_t*, void*)>(action.handler)(signal, information, given);
+  }
+  Own().program_stack = program_stack;
+  return nullptr;
+}
+
+}  // namespace
+
+bool FlushAtExit(int signal, ucontext_t& context) {
+  const uint64_t handler = std::exchange(Me().exit_handler, 0);
+  if (handler == 0) return false;
+  const LinuxAction action = {reinterpret_cast<void*>(handler),
+                              SA_SIGINFO | SA_ONSTACK | SA_RESETHAND | SA_NODEFER | kHasRestorer,
+                              reinterpret_cast<void*>(&CmapsimReturnFromSignal), 0};
+  Syscall(SYS_rt_sigaction, signal, &action, nullptr, kMaskSize);
+  NoteAction(signal);
+  const SignalMask others = ~(MaskOf(signal) | kOwnSignals);
+  std::memcpy(&context.uc_sigmask, &others, sizeof others);
+  Syscall(SYS_tgkill, Me().pid, Me().tid, signal);
+  return true;
+}
+
+SignalsRun TakeSignals(const Call& call) {
+  SignalsRun run;
+  const SignalMask pending = Pending(call.blocked);
+  if (pending == 0) return run;
+  for (int signal = 1; signal <= 64; ++signal) {
+    if ((pending & MaskOf(signal)) == 0) continue;
+    const LinuxAction action = ActionOf(signal);
+    if (IsIgnored(action)) continue;
+    if (!IsDefault(action)) {
+      run.ran = true;
+      run.restarts = run.restarts && (action.flags & SA_RESTART) != 0;
+    } else if (DefaultOf(signal) == ByDefault::kStops) {
+      StopBy(signal);
+    } else if (DefaultOf(signal) == ByDefault::kEnds) {
+      EndBy(signal);
+    }
+  }
+  if (run.ran && call.has_own_mask && pending != MaskOf(kCancelSignal)) {
+    const SignalMask mask = call.blocked & ~kOwnSignals;
+    Syscall(SYS_rt_sigsuspend, &mask, kMaskSize);
+  }
+  return run;
+}
+
+bool HasSignalsToRun(const Call& call) {
+  return Me().closes || call.restarts || Pending(call.blocked) != 0;
+}
+
+void EndOrStopBySignal(const Call& call) {
+  const SignalMask pending = Pending(call.blocked);
+  if (pending == 0) return;
+  for (int signal = 1; signal <= 64; ++signal) {
+    if ((pending & MaskOf(signal)) == 0 || !IsDefault(ActionOf(signal))) continue;
+    if (DefaultOf(signal) == ByDefault::kStops) StopBy(signal);
+    if (IsCrash(signal) && FlushAtExit(signal, *call.context)) return;
+    if (DefaultOf(signal) == ByDefault::kEnds) EndBy(signal);
+  }
+}
+
+long SetAction(int signal, const LinuxAction* action, LinuxAction* before) {
+  if (LinuxAction* const fault = FaultAction(signal)) {
+    const LinuxAction old = *fault;
+    if (action != nullptr && !Own().shares_memory) *fault = *action;
+    if (before != nullptr) *before = old;
+    return 0;
+  }
+  if (signal < 1 || signal > kMostSignals) return -EINVAL;
+  LinuxAction& own = handled_actions[static_cast<size_t>(signal)];
+  LinuxAction changed = action == nullptr ? LinuxAction() : *action;
+  if (!IsDefault(changed) && !IsIgnored(changed)) {
+    changed.handler = reinterpret_cast<void*>(&CmapsimOnSignal);
+    changed.mask &= ~kOwnSignals;
+    changed.flags |= SA_SIGINFO | kHasRestorer;
+    changed.restorer = reinterpret_cast<void*>(&CmapsimReturnFromSignal);
+  }
+  LinuxAction old = {};
+  const long result =
+      Syscall(SYS_rt_sigaction, signal, action == nullptr ? nullptr : &changed, &old, kMaskSize);
+  if (result != 0) return result;
+  const LinuxAction old_own = own;
+  // The child of posix_spawn resets all handlers, and this memory is its parent's too.
+  if (action != nullptr && !Own().shares_memory) own = *action;
+  if (action != nullptr && Me().process == TheWorld().program) {
+    uint64_t& handled = TheWorld().of_program.handled;
+    const bool has_handler = !IsDefault(*action) && !IsIgnored(*action);
+    handled = has_handler ? handled | MaskOf(signal) : handled & ~MaskOf(signal);
+  }
+  const bool had_handler = old.handler == reinterpret_cast<void*>(&CmapsimOnSignal);
+  if (before != nullptr) *before = had_handler ? old_own : old;
+  return 0;
+}
+
+void CatchFaults() {
+  const LinuxAction action = {reinterpret_cast<void*>(&OnFault),
+                              SA_SIGINFO | SA_ONSTACK | SA_NODEFER | kHasRestorer,
+                              reinterpret_cast<void*>(&CmapsimReturnFromSignal), 0};
+  for (const int signal : kFaults) {
+    if (signal != kCallSignal) Syscall(SYS_rt_sigaction, signal, &action, nullptr, kMaskSize);
+  }
+  Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
+}
+
+long SendSignal(int pid, int signal) {
+  World& world = TheWorld();
+  const bool own = pid == Me().pid;
+  RecordSignal(pid, signal);
+  if (signal == SIGSTOP && own) {
+    StopHere(signal);
+    return 0;
+  }
+  if (signal == SIGKILL && own) Leave(true, signal);
+  if (signal == SIGCONT) {
+    for (Thread& thread : UsedThreads()) {
+      if (thread.pid == pid) thread.stopped = false;
+    }
+  }
+  const long sent = Syscall(SYS_kill, pid, signal);
+  if (sent != 0 || signal == 0) return sent;
+  if (signal == SIGKILL) {
+    if (own) {
+      for (;;) Syscall(SYS_pause);
+    }
+    Forget(pid);
+    AwaitEndOf(pid);
+  }
+  if (signal == SIGSTOP) {
+    AwaitStopOf(pid);
+    for (Thread& thread : UsedThreads()) {
+      if (thread.pid != pid) continue;
+      thread.stopped = true;
+      thread.stop_signal = signal;
+    }
+  }
+  ++world.signals;
+  Wake(kAnything);
+  return 0;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

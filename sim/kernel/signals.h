@@ -1,0 +1,71 @@
+// Signals of the program. Linux keeps them and runs the handlers; the kernel decides when.
+//
+// In the handler of the kernel all signals are blocked. So they stay pending while a thread waits.
+// The thread looks for them when it has the turn, and ends or stops its process in an orderly way.
+#pragma once
+
+#include <signal.h>
+#include <ucontext.h>
+
+#include <cstdint>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+struct Call;
+
+// The kernel's own signal, for each system call. The program cannot block it.
+inline constexpr int kCallSignal = SIGSYS;
+
+using SignalMask = uint64_t;
+inline constexpr int kMostSignals = 64;
+inline constexpr long kMaskSize = sizeof(SignalMask);
+
+[[nodiscard]] constexpr SignalMask MaskOf(int signal) { return SignalMask{1} << (signal - 1); }
+inline constexpr SignalMask kOwnSignals = MaskOf(kCallSignal);
+
+// What rt_sigaction(2) takes.
+struct LinuxAction {
+  void* handler;
+  uint64_t flags;
+  void* restorer;
+  SignalMask mask;
+};
+
+struct SignalsRun {
+  bool ran = false;      // a handler
+  bool restarts = true;  // all of them want that the call goes on
+};
+// Looks at the pending signals that the call lets through. Their handlers run when the program goes
+// on; here only if the call has a mask of its own. A signal without a handler may end or stop the
+// process here.
+[[nodiscard]] SignalsRun TakeSignals(const Call& call);
+
+// Whether a signal acts when the program goes on after this call.
+[[nodiscard]] bool HasSignalsToRun(const Call& call);
+// Before the program goes on: Linux will run the handlers, but must not end the process,
+// because then nobody would pass the turn.
+void EndOrStopBySignal(const Call& call);
+
+// Thread::exit_handler runs as the handler of this signal when the program goes on, right above the
+// program's own frames. Returns false if the thread has none.
+bool FlushAtExit(int signal, ucontext_t& context);
+
+// The handler of the signals of faults, and of a kCallSignal that a program has sent.
+void OnFault(int signal, siginfo_t* information, void* given);
+
+// rt_sigaction(2).
+[[nodiscard]] long SetAction(int signal, const LinuxAction* action, LinuxAction* before);
+// Catches crashes, and reads of the processor's clock.
+void CatchFaults();
+
+// Sends a signal to one process of the world.
+[[nodiscard]] long SendSignal(int pid, int signal);
+
+// The restorer of all handlers: the return from a signal must be an instruction of the kernel.
+extern "C" void CmapsimReturnFromSignal();
+
+}  // namespace kernel
+}  // namespace cmapsim

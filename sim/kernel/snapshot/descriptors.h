@@ -1,0 +1,57 @@
+// The descriptors of a kept process (snapshot.h).
+//
+// Sockets, pipes and epoll instances stay Linux's same objects: they are empty at the
+// snapshot, and are emptied after each run. A file or pipe that a run closes is opened again by the
+// name that the twin has for it. The twin holds no end of a pipe or socket, so the other side sees
+// a close as it would without a snapshot.
+#pragma once
+
+#include <poll.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "sim/kernel/shared/snapshot_state.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// All zeros at first.
+class SavedDescriptors {
+ public:
+  [[nodiscard]] Obstacle Save();
+  // In the twin.
+  void HoldOnlyNames() const;
+  // Remembers what a call has done to descriptors.
+  [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments);
+  void CloseNew() const;
+  [[nodiscard]] bool PutBack(int twin);
+
+ private:
+  enum class Kind : uint8_t { kFile, kPipe, kListener, kEpoll, kOther };
+  struct Descriptor {
+    int number;
+    Kind kind;
+    bool closed;
+    long closes_at_exec;
+    long flags;
+    long offset;
+  };
+  static constexpr size_t kMost = 256;
+
+  [[nodiscard]] Obstacle Add(int number);
+  [[nodiscard]] std::span<Descriptor> All() { return {all_.data(), count_}; }
+  [[nodiscard]] Descriptor* Find(uint64_t number);
+  [[nodiscard]] bool NoteClosed(uint64_t first, uint64_t last);
+  // Whether something can be read from one that is no file. `polled_` says from which.
+  [[nodiscard]] bool HasUnread();
+
+  size_t count_;
+  std::array<Descriptor, kMost> all_;  // by number
+  std::array<pollfd, kMost> polled_;
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

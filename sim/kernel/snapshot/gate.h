@@ -1,0 +1,23 @@
+// The gate: a program is loaded, and corosync is quorate, before anybody reads the plan. So runs of
+// all plans can begin from one snapshot (snapshot.h).
+//
+//   AwaitGate();      // the service; then it reads the plan, and gets ready
+//   OpenGate();       // the program at main; returns after the service's PassGate()
+//
+// The gate also opens if the program connects or waits before main, or if its main is not known.
+#pragma once
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Returns when no other thread can run before time moves.
+void Settle();
+
+void AwaitGate();
+void PassGate();
+void OpenGate();
+// Only lets the service begin. Returns false if it has begun before.
+bool UnlockGate();
+
+}  // namespace kernel
+}  // namespace cmapsim

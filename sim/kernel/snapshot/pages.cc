@@ -1,0 +1,253 @@
+#include "sim/kernel/snapshot/pages.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <cstring>
+#include <span>
+#include <utility>
+
+#include "sim/kernel/calls/memory.h"
+#include "sim/kernel/names.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr int kBoth = PROT_READ | PROT_WRITE;
+// Reading the page map of more takes longer than a start.
+constexpr uint64_t kMostWritable = uint64_t{4} << 30;
+
+uint64_t TakeHex(std::string_view& text) {
+  uint64_t number = 0;
+  for (; text.front() != '-' && text.front() != ' '; text.remove_prefix(1)) {
+    const char digit = text.front();
+    number = number << 4 | static_cast<uint64_t>(digit <= '9' ? digit - '0' : digit - 'a' + 10);
+  }
+  text.remove_prefix(1);
+  return number;
+}
+
+bool Differ(const uint64_t* one, const uint64_t* other, size_t words) {
+  constexpr size_t kAtOnce = 32;
+  for (size_t i = 0; i < words; i += kAtOnce) {
+    uint64_t bits = 0;
+    for (size_t j = i; j < i + kAtOnce; ++j) bits |= one[j] ^ other[j];
+    if (bits != 0) return true;
+  }
+  return false;
+}
+
+long OpenToRead(const char* path) { return Syscall(SYS_open, path, O_RDONLY | O_CLOEXEC); }
+
+}  // namespace
+
+SavedPages::Page* SavedPages::PageOf(uint64_t address, bool& is_new) {
+  size_t at = address / kPage % slots_.size();
+  while (slots_[at].address != 0 && slots_[at].address != address) at = (at + 4099) % slots_.size();
+  is_new = slots_[at].address == 0;
+  if (is_new && page_count_ == pages_.size()) return nullptr;
+  if (is_new) slots_[at] = {address, page_count_++};
+  return &pages_[slots_[at].page];
+}
+
+// The twin does not keep shared memory, and others write to it, too.
+template <typename Visit>
+bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
+  auto* const there = reinterpret_cast<unsigned char*>(entries_.data());
+  for (uint64_t at = shared.begin; at < shared.end;) {
+    const uint64_t count = std::min((shared.end - at) / kPage, sizeof entries_);
+    if (Syscall(SYS_mincore, at, count * kPage, there) != 0) return false;
+    for (uint64_t i = 0; i < count; ++i, at += kPage) {
+      if ((there[i] & 1) != 0 && !visit(at)) return false;
+    }
+  }
+  return true;
+}
+
+// A line of /proc/self/maps.
+Obstacle SavedPages::Add(std::string_view line) {
+  Region region = {};
+  region.begin = TakeHex(line);
+  region.end = TakeHex(line);
+  region.rights = (line[0] == 'r' ? PROT_READ : 0) | (line[1] == 'w' ? PROT_WRITE : 0) |
+                  (line[2] == 'x' ? PROT_EXEC : 0);
+  region.shared = line[3] == 's';
+  const bool is_ours = region.begin >= kWorldAddress && region.begin < kFirstMapping;
+  if (is_ours || line.ends_with("[stack]")) return Obstacle::kNone;
+  if (region_count_ == regions_.size()) return Obstacle::kMemory;
+  regions_[region_count_++] = region;
+  if (!region.shared || (region.rights & PROT_WRITE) == 0) return Obstacle::kNone;
+  if (!IsOfWorld(line.substr(std::min(line.find('/'), line.size())))) {
+    return Obstacle::kFiles;
+  }
+  const bool copied = ForEachPageWithBytes(region, [this](uint64_t address) {
+    bool is_new = false;
+    Page* const page = PageOf(address, is_new);
+    if (page != nullptr) *page = *reinterpret_cast<const Page*>(address);
+    return page != nullptr;
+  });
+  return copied ? Obstacle::kNone : Obstacle::kMemory;
+}
+
+Obstacle SavedPages::Save() {
+  first_new_ = NextAddress();
+  heap_end_ = heap_now_ = HeapEnd();
+  const long fd = OpenToRead("/proc/self/maps");
+  if (fd < 0) return Obstacle::kRefused;
+  // The last pages have room for the text.
+  constexpr size_t kRoom = 256 * kPage;
+  char* const text = reinterpret_cast<char*>(pages_.end()) - kRoom;
+  size_t size = 0;
+  for (long more = 0; (more = Syscall(SYS_read, fd, text + size, kRoom - size)) > 0;) {
+    size += static_cast<size_t>(more);
+  }
+  Syscall(SYS_close, fd);
+  if (size == kRoom) return Obstacle::kMemory;
+  for (std::string_view rest(text, size); !rest.empty();) {
+    const size_t end = rest.find('\n');
+    if (const auto obstacle = Add(rest.substr(0, end)); obstacle != Obstacle::kNone) {
+      return obstacle;
+    }
+    rest.remove_prefix(end + 1);
+  }
+  std::memset(text, 0, size);
+  uint64_t writable = 0;
+  for (const Region& region : std::span(regions_.data(), region_count_)) {
+    if ((region.rights & PROT_WRITE) != 0) writable += region.end - region.begin;
+  }
+  return writable > kMostWritable ? Obstacle::kMemory : Obstacle::kNone;
+}
+
+bool SavedPages::CanRead(int twin) {
+  bool can = true;
+  for (const std::string_view name : {"mem", "pagemap"}) {
+    const long fd = OpenToRead(FileOfProcess(twin, name).c_str());
+    can = can && fd >= 0;
+    Syscall(SYS_close, fd);
+  }
+  return can;
+}
+
+bool SavedPages::Note(uint64_t begin, uint64_t size, bool replaces) {
+  const uint64_t end = (begin + size + kPage - 1) & ~(kPage - 1);
+  if (begin == end || (begin >= first_new_ && end <= NextAddress())) return true;
+  for (Change& change : std::span(changes_.data(), change_count_)) {
+    if (change.replaces != replaces || begin > change.end || end < change.begin) continue;
+    change = {std::min(begin, change.begin), std::max(end, change.end), replaces};
+    return true;
+  }
+  if (change_count_ == changes_.size()) return false;
+  changes_[change_count_++] = {begin, end, replaces};
+  return true;
+}
+
+bool SavedPages::CanUndo(long number, const std::array<uint64_t, 6>& arguments, long result) {
+  const auto& [address, size, third, flags, fifth, sixth] = arguments;
+  const auto got = static_cast<uint64_t>(result);
+  switch (number) {
+    case SYS_mmap:
+      return Note(got, size, true);
+    case SYS_munmap:
+      return Note(address, size, true);
+    case SYS_mremap:
+      return Note(address, size, true) && Note(got, third, true);
+    case SYS_madvise:
+      return (third != MADV_DONTNEED && third != MADV_FREE) || Note(address, size, true);
+    case SYS_mprotect:
+      return Note(address, size, false);
+    case SYS_brk: {
+      const uint64_t before = std::exchange(heap_now_, HeapEnd());
+      const uint64_t least = std::min(before, heap_now_);
+      return Note(least, std::max(before, heap_now_) - least, true);
+    }
+    default:
+      return true;
+  }
+}
+
+bool SavedPages::PutPageBack(uint64_t address, bool shared) {
+  bool is_new = false;
+  Page* const page = PageOf(address, is_new);
+  if (page == nullptr) return false;
+  if (is_new && !shared) {
+    if (twins_memory_ < 0) twins_memory_ = OpenToRead(FileOfProcess(twin_, "mem").c_str());
+    if (Syscall(SYS_pread64, twins_memory_, page, kPage, address) != kPage) return false;
+  }
+  // A page that a fork has protected costs a fault if it is written.
+  auto& now = *reinterpret_cast<Page*>(address);
+  if (Differ(now.data(), page->data(), now.size())) now = *page;
+  return true;
+}
+
+bool SavedPages::PutWrittenBack(uint64_t begin, uint64_t end) {
+  constexpr uint64_t kSwappedOut = uint64_t{1} << 62;
+  constexpr uint64_t kOfFile = uint64_t{1} << 61;
+  constexpr uint64_t kOwn = uint64_t{1} << 56;
+  for (uint64_t at = begin; at < end;) {
+    const uint64_t count = std::min((end - at) / kPage, entries_.size());
+    const auto size = static_cast<long>(count * sizeof(uint64_t));
+    if (Syscall(SYS_pread64, page_map_, entries_.data(), size, at / kPage * sizeof(uint64_t)) !=
+        size) {
+      return false;
+    }
+    for (const uint64_t entry : std::span(entries_.data(), count)) {
+      const bool written = (entry & kSwappedOut) != 0 || (entry & (kOwn | kOfFile)) == kOwn;
+      if (written && !PutPageBack(at, false)) return false;
+      at += kPage;
+    }
+  }
+  return true;
+}
+
+bool SavedPages::Undo(const Change& change) {
+  if (change.replaces) Syscall(SYS_munmap, change.begin, change.end - change.begin);
+  for (const Region& region : std::span(regions_.data(), region_count_)) {
+    const uint64_t begin = std::max(region.begin, change.begin);
+    const uint64_t end = std::min(region.end, change.end);
+    if (begin >= end) continue;
+    if (region.shared) return false;
+    if (change.replaces) {
+      Syscall(SYS_mmap, begin, end - begin, kBoth, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+      for (uint64_t at = begin; at < end && region.rights != PROT_NONE; at += kPage) {
+        if (!PutPageBack(at, false)) return false;
+      }
+    } else if (Syscall(SYS_mprotect, begin, end - begin, kBoth) != 0 ||
+               !PutWrittenBack(begin, end)) {
+      return false;
+    }
+    Syscall(SYS_mprotect, begin, end - begin, region.rights);
+  }
+  return true;
+}
+
+bool SavedPages::PutBack(int twin) {
+  twin_ = twin;
+  twins_memory_ = -1;
+  page_map_ = OpenToRead("/proc/self/pagemap");
+  if (NextAddress() > first_new_) Syscall(SYS_munmap, first_new_, NextAddress() - first_new_);
+  heap_now_ = heap_end_;
+  bool whole = true;
+  // Rights can only be given to what is mapped.
+  for (const bool replaces : {true, false}) {
+    for (const Change& change : std::span(changes_.data(), change_count_)) {
+      if (change.replaces == replaces) whole = whole && Undo(change);
+    }
+  }
+  change_count_ = 0;
+  for (const Region& region : std::span(regions_.data(), region_count_)) {
+    if ((region.rights & PROT_WRITE) == 0 || !whole) continue;
+    whole = region.shared ? ForEachPageWithBytes(
+                                region, [this](uint64_t at) { return PutPageBack(at, true); })
+                          : PutWrittenBack(region.begin, region.end);
+  }
+  Syscall(SYS_close, page_map_);
+  if (twins_memory_ >= 0) Syscall(SYS_close, twins_memory_);
+  return whole;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,80 @@
+// The memory of a kept process (snapshot.h).
+//
+// The process shares its pages with its twin until it writes to them. Linux's page map says
+// which pages are no longer shared: only those are compared, and get the twin's bytes. They stay
+// the process's own, so later runs pay no page fault for them.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "sim/kernel/shared/snapshot_state.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// This memory does not go back: what a process keeps, the stacks on which threads sleep, and
+// shortcuts.
+inline constexpr uint64_t kSavedAddress = 0x7e8200000000;
+inline constexpr uint64_t kSleepAddress = 0x7e8300000000;
+
+// All zeros at first.
+class SavedPages {
+ public:
+  [[nodiscard]] Obstacle Save();
+  [[nodiscard]] static bool CanRead(int twin);
+  // Remembers what a call has done to mappings.
+  [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments, long result);
+  [[nodiscard]] bool PutBack(int twin);
+
+ private:
+  static constexpr size_t kPage = 4096;
+  static constexpr size_t kMostPages = size_t{1} << 16;
+  using Page = std::array<uint64_t, kPage / sizeof(uint64_t)>;
+
+  struct Region {
+    uint64_t begin;
+    uint64_t end;
+    int rights;
+    bool shared;
+  };
+  struct Change {
+    uint64_t begin;
+    uint64_t end;
+    bool replaces;  // false: only the rights have changed
+  };
+  struct Slot {
+    uint64_t address;  // 0: free
+    uint32_t page;
+  };
+
+  [[nodiscard]] Obstacle Add(std::string_view line);
+  [[nodiscard]] bool Note(uint64_t begin, uint64_t size, bool replaces);
+  // Where the bytes of the snapshot are. Null: there is no more room.
+  [[nodiscard]] Page* PageOf(uint64_t address, bool& is_new);
+  [[nodiscard]] bool PutPageBack(uint64_t address, bool shared);
+  [[nodiscard]] bool PutWrittenBack(uint64_t begin, uint64_t end);
+  template <typename Visit>
+  [[nodiscard]] bool ForEachPageWithBytes(const Region& shared, Visit visit);
+  [[nodiscard]] bool Undo(const Change& change);
+
+  uint64_t first_new_;  // address
+  uint64_t heap_end_;   // at the snapshot,
+  uint64_t heap_now_;   // and in this run
+  int twin_;
+  long twins_memory_;  // descriptors while pages go back
+  long page_map_;
+  size_t region_count_;
+  size_t change_count_;
+  uint32_t page_count_;
+  std::array<Region, 4096> regions_;
+  std::array<Change, 1024> changes_;
+  std::array<uint64_t, 4096> entries_;  // of the page map
+  std::array<Slot, 2 * kMostPages> slots_;
+  alignas(kPage) std::array<Page, kMostPages> pages_;
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

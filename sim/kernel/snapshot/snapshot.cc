@@ -1,0 +1,328 @@
+#include "sim/kernel/snapshot/snapshot.h"
+
+#include <fcntl.h>
+#include <linux/futex.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <utility>
+
+#include "sim/kernel/clock.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/signals.h"
+#include "sim/kernel/snapshot/descriptors.h"
+#include "sim/kernel/snapshot/pages.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// All that a process keeps. It does not go back itself.
+struct Saved {
+  int twin;  // a fork that sleeps for ever: it has the memory and the files of the snapshot
+  long umask;
+  bool has_moved;  // to another working folder
+  bool has_limits;
+  SignalMask changed;  // actions
+  SignalMask resets;   // handlers that run once
+  std::array<LinuxAction, kMostSignals + 1> actions;
+  std::array<rlimit, RLIM_NLIMITS> limits;
+  SavedDescriptors descriptors;
+  SavedPages pages;
+};
+
+int saved_pid = 0;  // a child has this memory, too
+bool forks_in_part = false;
+
+Saved& OwnSaved() { return *reinterpret_cast<Saved*>(kSavedAddress); }
+SnapshotState& Snapshot() { return TheWorld().snapshot; }
+bool IsSavedProcess() { return saved_pid != 0 && saved_pid == Me().pid; }
+
+bool IsAlive(const Thread& thread) { return thread.state != State::kFree || thread.parked; }
+bool HasSavedThread(int pid) {
+  return std::ranges::any_of(UsedThreads(),
+                             [&](const Thread& each) { return each.saved && each.pid == pid; });
+}
+
+void Tell(SnapshotNews news) {
+  Snapshot().news = news;
+  Syscall(SYS_futex, &Snapshot().news, FUTEX_WAKE, 1);
+}
+
+SignalMask PendingSignals() {
+  SignalMask pending = 0;
+  Syscall(SYS_rt_sigpending, &pending, kMaskSize);
+  return pending;
+}
+
+Obstacle SaveProcess() {
+  if (forks_in_part) return Obstacle::kMemory;
+  if (Syscall(SYS_mmap, kSavedAddress, sizeof(Saved), PROT_READ | PROT_WRITE,
+              MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0) < 0) {
+    return Obstacle::kMemory;
+  }
+  Saved& saved = OwnSaved();
+  saved_pid = Me().pid;
+  Syscall(SYS_umask, saved.umask = Syscall(SYS_umask, 0));
+  for (int signal = 1; signal <= kMostSignals; ++signal) {
+    LinuxAction& action = saved.actions[static_cast<size_t>(signal)];
+    Syscall(SYS_rt_sigaction, signal, nullptr, &action, kMaskSize);
+    if ((action.flags & SA_RESETHAND) != 0) saved.resets |= MaskOf(signal);
+  }
+  for (size_t i = 0; i < saved.limits.size(); ++i) Syscall(SYS_getrlimit, i, &saved.limits[i]);
+  Obstacle obstacle = saved.descriptors.Save();
+  if (obstacle == Obstacle::kNone) obstacle = saved.pages.Save();
+  if (obstacle != Obstacle::kNone) return obstacle;
+  // It sends no signal at its end, so wait(2) does not know of it.
+  const long twin = Syscall(SYS_clone, 0, 0, 0, 0, 0);
+  if (twin == 0) {
+    saved.descriptors.HoldOnlyNames();
+    std::atomic_ref(saved.twin) = static_cast<int>(Syscall(SYS_getpid));
+    for (;;) Syscall(SYS_pause);
+  }
+  while (twin > 0 && std::atomic_ref(saved.twin) == 0) Syscall(SYS_sched_yield);
+  return twin > 0 && SavedPages::CanRead(saved.twin) ? obstacle : Obstacle::kRefused;
+}
+
+bool PutProcessBack() {
+  Saved& saved = OwnSaved();
+  while (Syscall(SYS_wait4, -1, nullptr, WNOHANG, nullptr) > 0) {
+  }
+  const SignalMask changed = std::exchange(saved.changed, 0) | saved.resets;
+  for (int signal = 1; signal <= kMostSignals; ++signal) {
+    if ((changed & MaskOf(signal)) == 0) continue;
+    Syscall(SYS_rt_sigaction, signal, &saved.actions[static_cast<size_t>(signal)], nullptr,
+            kMaskSize);
+  }
+  Syscall(SYS_umask, saved.umask);
+  if (std::exchange(saved.has_moved, false) &&
+      Syscall(SYS_chdir, FileOfProcess(saved.twin, "cwd").c_str()) != 0) {
+    return false;
+  }
+  for (size_t i = 0; i < saved.limits.size() && saved.has_limits; ++i) {
+    if (Syscall(SYS_setrlimit, i, &saved.limits[i]) != 0) return false;
+  }
+  saved.has_limits = false;
+  return saved.descriptors.PutBack(saved.twin) && saved.pages.PutBack(saved.twin);
+}
+
+// Returns when the thread has handled it, or has been killed from outside.
+void SendRequest(Thread& thread, SnapshotRequest request) {
+  if (&thread == &Me()) return HandleRequest(request);
+  constexpr int kYieldsOfALook = 1024;
+  for (int i = 1; !std::atomic_ref(thread.sleeps); ++i) {
+    if (i % kYieldsOfALook == 0 && IsOver(thread.pid, thread.tid)) break;
+    Syscall(SYS_sched_yield);
+  }
+  thread.go = request;
+  Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
+  const timespec patience = TimeOf(100 * kMillisecond);
+  while (thread.go != 0) {
+    if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
+        IsOver(thread.pid, thread.tid)) {
+      Snapshot().lost = true;
+      return;
+    }
+  }
+  while (request == kEndThread && Syscall(SYS_tgkill, thread.pid, thread.tid, 0) == 0) {
+    Syscall(SYS_sched_yield);
+  }
+}
+
+Obstacle ObstacleOfWorld() {
+  const World& world = TheWorld();
+  if (Snapshot().place == SnapshotPlace::kMain && world.gate != Gate::kShut) {
+    return Obstacle::kBegun;
+  }
+  if (world.of_program.written_files > 0 || world.of_program.has_saved) return Obstacle::kFiles;
+  siginfo_t child = {};
+  const auto is_another = [](const Thread& thread) {
+    return thread.state != State::kFree &&
+           (thread.stopped || (thread.of_program && thread.process != TheWorld().program));
+  };
+  const bool has_children =
+      Me().of_program && Syscall(SYS_waitid, P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT, 0) == 0;
+  return has_children || std::ranges::any_of(UsedThreads(), is_another) ? Obstacle::kChildren
+                                                                        : Obstacle::kNone;
+}
+
+// Without a snapshot the run goes on at once.
+void TakeSnapshot() {
+  SnapshotState& snapshot = Snapshot();
+  snapshot.obstacle = ObstacleOfWorld();
+  // A process forks when all its threads sleep, so its first one comes last.
+  for (const bool first : {false, true}) {
+    for (Thread& thread : UsedThreads()) {
+      if (thread.state == State::kFree || (thread.tid == thread.pid) != first) continue;
+      if (snapshot.obstacle == Obstacle::kNone) SendRequest(thread, kSave);
+      thread.saved = true;
+    }
+  }
+  if (snapshot.obstacle == Obstacle::kNone) return Tell(SnapshotNews::kTaken);
+  snapshot.lost = true;
+  Me().go = kHasTurn;
+}
+
+void GoBack() {
+  const auto threads = UsedThreads();
+  const auto is_new_process = [](const Thread& thread) {
+    return IsAlive(thread) && !HasSavedThread(thread.pid);
+  };
+  for (const Thread& thread : threads) {
+    if (is_new_process(thread)) Syscall(SYS_kill, thread.pid, SIGKILL);
+    if (thread.saved && thread.stop_signal != 0) Syscall(SYS_kill, thread.pid, SIGCONT);
+  }
+  for (Thread& thread : threads) {
+    if (is_new_process(thread)) {
+      AwaitEndOf(thread.pid);
+    } else if (IsAlive(thread) && !thread.saved) {
+      SendRequest(thread, kEndThread);
+    }
+  }
+  // Children come before their parents, to which they send signals.
+  for (const bool first : {false, true}) {
+    for (size_t i = threads.size(); i-- > 0;) {
+      Thread& thread = threads[i];
+      if (thread.saved && (thread.tid == thread.pid) == first) SendRequest(thread, kGoBack);
+    }
+  }
+  Tell(Snapshot().lost ? SnapshotNews::kLost : SnapshotNews::kBack);
+  if (Snapshot().lost) Syscall(SYS_exit_group, 0);
+}
+
+bool OnlyAsks(int option) {
+  constexpr int kNamesMemory = 0x53564d41;  // PR_SET_VMA
+  return option == PR_GET_NAME || option == PR_GET_DUMPABLE || option == PR_CAPBSET_READ ||
+         option == PR_GET_SECUREBITS || option == kNamesMemory;
+}
+
+}  // namespace
+
+void ReachPlace(SnapshotPlace place) {
+  if (Snapshot().place != place || Snapshot().obstacle != Obstacle::kNeverThere) return;
+  AwaitTurn(&TakeSnapshot);
+}
+
+void HandleRequest(uint32_t request) {
+  Thread& me = Me();
+  if (request == kSave) {
+    if (PendingSignals() != 0) {
+      Snapshot().obstacle = Obstacle::kUnread;
+    } else if (me.tid == me.pid) {
+      Snapshot().obstacle = SaveProcess();
+    }
+  }
+  if (request == kGoBack) {
+    const timespec at_once = {};
+    for (SignalMask pending = 0; (pending = PendingSignals()) != 0;) {
+      Syscall(SYS_rt_sigtimedwait, &pending, nullptr, &at_once, kMaskSize);
+    }
+    if (me.tid == me.pid && !PutProcessBack()) Snapshot().lost = true;
+  }
+  if (me.go.exchange(0) != 0) Syscall(SYS_futex, &me.go, FUTEX_WAKE, 1);
+  if (request == kEndThread) Syscall(SYS_exit, 0);
+}
+
+void NoteCall(long number, const std::array<uint64_t, 6>& arguments, long result) {
+  if (result < 0) return;
+  const auto first = static_cast<int>(arguments[0]);
+  if (number == SYS_madvise && (arguments[2] == MADV_DONTFORK || arguments[2] == MADV_WIPEONFORK)) {
+    forks_in_part = true;
+  }
+  if (!IsSavedProcess()) return;
+  Saved& saved = OwnSaved();
+  switch (number) {
+    case SYS_rt_sigaction:
+      if (arguments[1] != 0) NoteAction(first);
+      return;
+    case SYS_chdir:
+    case SYS_fchdir:
+      saved.has_moved = true;
+      return;
+    case SYS_setrlimit:
+    case SYS_prlimit64:
+      saved.has_limits = saved.has_limits || number == SYS_setrlimit || arguments[2] != 0;
+      return;
+    case SYS_setpgid:
+      if (first == 0 || first == Me().process) NoteLoss();
+      return;
+    case SYS_prctl:
+      if (!OnlyAsks(first)) NoteLoss();
+      return;
+    case SYS_setsid:
+    case SYS_setuid:
+    case SYS_setgid:
+    case SYS_setreuid:
+    case SYS_setregid:
+    case SYS_setresuid:
+    case SYS_setresgid:
+    case SYS_setfsuid:
+    case SYS_setfsgid:
+    case SYS_setgroups:
+    case SYS_capset:
+    case SYS_personality:
+    case SYS_arch_prctl:
+      return NoteLoss();
+    default:
+      if (!saved.descriptors.CanUndo(number, arguments) ||
+          !saved.pages.CanUndo(number, arguments, result)) {
+        NoteLoss();
+      }
+  }
+}
+
+void NoteAction(int signal) {
+  if (IsSavedProcess()) OwnSaved().changed |= MaskOf(signal);
+}
+
+void NoteLoss() {
+  if (IsSavedProcess()) Snapshot().lost = true;
+}
+
+bool Park(int status) {
+  Thread& me = Me();
+  if (!IsSavedProcess() || Snapshot().obstacle != Obstacle::kNone) {
+    if (me.process == kFirstNumber) Tell(SnapshotNews::kLost);
+    return false;
+  }
+  const auto is_gone = [](const Thread& thread) { return thread.saved && !IsAlive(thread); };
+  if (std::ranges::any_of(UsedThreads(), is_gone)) Snapshot().lost = true;
+  if (me.process == kFirstNumber) {
+    if (!Snapshot().lost && status == 0) AwaitTurn(&GoBack);
+    Tell(SnapshotNews::kLost);
+    return false;
+  }
+  // Beside corosync a run goes on with the orphans, which look for their parent.
+  const auto stays = [&](const Thread& thread) {
+    return thread.state != State::kFree && thread.of_program && thread.pid != me.pid;
+  };
+  if (me.of_program && HasCorosync() && std::ranges::any_of(UsedThreads(), stays)) {
+    return false;
+  }
+  if (Snapshot().lost || Syscall(SYS_getppid) != UsedThreads().front().pid) return false;
+  OwnSaved().descriptors.CloseNew();
+  for (Thread& thread : UsedThreads()) thread.parked |= IsAlive(thread) && thread.pid == me.pid;
+  me.is_awaited = true;
+  me.status = status;
+  return true;
+}
+
+int WaitForParked(int number, int* status) {
+  if (Me().process != kFirstNumber) return 0;
+  for (Thread& thread : UsedThreads()) {
+    if (!thread.is_awaited || (number != -1 && number != thread.process)) continue;
+    thread.is_awaited = false;
+    if (status != nullptr) *status = thread.status;
+    return thread.process;
+  }
+  return 0;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

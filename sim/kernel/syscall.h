@@ -1,0 +1,95 @@
+// Linux for the kernel, which has no C library: system calls that are not caught, and some text.
+//
+//   const long fd = Syscall(SYS_openat, AT_FDCWD, path, O_RDONLY);    // or -errno
+#pragma once
+
+#include <sys/syscall.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <type_traits>
+
+namespace cmapsim {
+inline namespace kernel {
+
+inline constexpr uint64_t kPage = 4096;
+
+template <typename T>
+long Word(T value) {
+  if constexpr (std::is_null_pointer_v<T>) {
+    return 0;
+  } else if constexpr (std::is_pointer_v<T>) {
+    return reinterpret_cast<long>(value);
+  } else {
+    return static_cast<long>(value);
+  }
+}
+
+// Only instructions of the kernel reach Linux, so this must be inlined into it.
+template <typename... Words>
+[[gnu::always_inline]] inline long Syscall(long number, Words... words) {
+  const long given[7] = {Word(words)...};
+  register long fourth asm("r10") = given[3];
+  register long fifth asm("r8") = given[4];
+  register long sixth asm("r9") = given[5];
+  long result = 0;
+  asm volatile("syscall"
+               : "=a"(result)
+               : "a"(number), "D"(given[0]), "S"(given[1]), "d"(given[2]), "r"(fourth), "r"(fifth),
+                 "r"(sixth)
+               : "rcx", "r11", "memory");
+  return result;
+}
+
+// A text of a fixed size. What has no room is cut off.
+template <size_t kSize>
+class Text {
+ public:
+  Text() { bytes_[0] = '\0'; }
+  explicit Text(std::string_view text) : Text() { *this << text; }
+
+  Text& operator<<(std::string_view text) {
+    for (const char c : text) {
+      if (size_ + 1 < kSize) bytes_[size_++] = c;
+    }
+    bytes_[size_] = '\0';
+    return *this;
+  }
+  Text& operator<<(uint64_t number) {
+    char digits[20];
+    size_t first = sizeof digits;
+    do digits[--first] = static_cast<char>('0' + number % 10);
+    while ((number /= 10) != 0);
+    return *this << std::string_view(digits + first, sizeof digits - first);
+  }
+  void Cut(size_t size) { bytes_[size_ = size] = '\0'; }
+
+  [[nodiscard]] const char* c_str() const { return bytes_; }
+  [[nodiscard]] char* data() { return bytes_; }
+  [[nodiscard]] size_t size() const { return size_; }
+  [[nodiscard]] std::string_view view() const { return {bytes_, size_}; }
+
+ private:
+  char bytes_[kSize];  // the rest is not initialised, because that takes time
+  size_t size_ = 0;
+};
+
+using Path = Text<4096>;
+
+// "/proc/17/cwd"
+[[nodiscard]] inline Text<64> FileOfProcess(int pid, std::string_view name) {
+  Text<64> path("/proc/");
+  return path << static_cast<uint64_t>(pid) << "/" << name;
+}
+
+// One number for a file. It is never 0.
+[[nodiscard]] inline uint64_t IdentityOf(uint64_t device, uint64_t inode) {
+  return inode ^ (device << 40) ^ (uint64_t{1} << 63);
+}
+
+// A file without a name, with these bytes. Returns its descriptor, or -errno.
+[[nodiscard]] long FileOf(std::string_view bytes);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,16 @@
+# Programs that print the same on Linux and in a world, and one that takes a feature of Linux away.
+
+load("@rules_cc//cc:defs.bzl", "cc_binary")
+
+[cc_binary(
+    name = source[:-3],
+    testonly = 1,
+    srcs = [source],
+    copts = ["-fno-sanitize=all"],
+    linkopts = [
+        "-fno-sanitize=all",
+        "-pthread",
+    ],
+    visibility = ["//tools:__subpackages__"],
+    deps = ["@system//:seccomp"] if source == "without_dispatch.cc" else [],
+) for source in glob(["*.cc"])]

@@ -1,0 +1,31 @@
+// Work takes virtual time, and ends a thread's turn. So a thread that never waits does not stop the
+// others.
+//
+// Each call of a program costs the plan's `clock`, one microsecond by default. The time is owed
+// until it makes a difference: when the thread reads a clock, when something is due, and after ten
+// milliseconds. A wait cancels what is owed. So a program that sleeps for an hour wakes after an
+// hour.
+//
+// A program can also wait busily, for a clock, a timer or another thread. Time moves faster then:
+// - After 50,000 calls without data, each 5,000 more double the cost of a reading of a clock. A
+//   busy wait of an hour takes 150,000 calls, and ends at most a thousandth late.
+// - After kMostIdleCalls, each turn ends at the next instant at which something is due.
+//
+// The simulated service takes no time. A real corosync, and who leads it, has a simpler rule.
+#pragma once
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// After each system call. `in_turn`: the turn must not end now.
+void CountSystemCall(bool in_turn);
+// Before a clock is read. Returns kEndTurn or kSpins if the thread must do that first, or 0.
+[[nodiscard]] uint64_t CountReading();
+void PayReading();
+// Carries out kEndTurn and kSpins.
+void EndTurn(uint64_t request);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,173 @@
+// A cluster's plan as a value. docs/cluster.md explains each field.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace plan {
+
+// A bit for each node, by its index in the plan.
+using NodeSet = uint32_t;
+[[nodiscard]] constexpr NodeSet Only(int node) { return NodeSet{1} << node; }
+[[nodiscard]] constexpr bool Has(NodeSet nodes, int node) { return (nodes >> node & 1) != 0; }
+
+// Those up to kRate change links.
+enum class Verb : uint8_t {
+  kCut,
+  kHeal,
+  kLatency,
+  kJitter,
+  kLoss,
+  kMtu,
+  kRate,
+  kDown,
+  kKill,
+  kStop,
+  kStart,
+  kFreeze,
+  kPause,
+  kClock,
+  kReload,
+  kRejoin,
+  kSay,
+  kRun,
+};
+inline constexpr std::array<std::string_view, 18> kVerbNames = {
+    "cut",  "heal",  "latency", "jitter", "loss",  "mtu",    "rate",   "down", "kill",
+    "stop", "start", "freeze",  "pause",  "clock", "reload", "rejoin", "say",  "run"};
+
+// What a daemon goes through when the membership changes, in this order, and what it logs then.
+enum class Phase : uint8_t {
+  kGather,
+  kCommit,
+  kRecovery,
+  kMembership,
+  kSync,
+  kCmap,
+  kCpg,
+  kQuorum,
+  kVotequorum,
+  kReady,
+  kNone,
+};
+inline constexpr std::array<std::string_view, 10> kPhaseNames = {
+    "gather", "commit", "recovery", "membership", "sync",
+    "cmap",   "cpg",    "quorum",   "votequorum", "ready"};
+inline constexpr std::array<std::string_view, 10> kPhaseLines = {
+    "entering GATHER state",
+    "entering COMMIT state",
+    "entering RECOVERY state",
+    "A new membership",
+    "enter sync process",
+    "Committing synchronization for corosync configuration map",
+    "Committing synchronization for corosync cluster closed process group",
+    "Committing synchronization for corosync cluster quorum",
+    "Committing synchronization for corosync vote quorum",
+    "Completed service synchronization"};
+
+enum class Talk : uint8_t { kNone, kLittle, kMuch };
+inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};
+
+struct ClusterStep {
+  Verb verb = Verb::kHeal;
+  // The step waits for these three, in this order.
+  Nanos after = 0;
+  Phase when = Phase::kNone;
+  NodeSet at = 0;  // whose phase; 0: anybody's
+  int nth = 1;
+  Nanos wait = 0;
+
+  NodeSet nodes = 0;                // 0: all
+  NodeSet others = 0;               // at the other end of the links; 0: all others
+  std::vector<NodeSet> parts = {};  // of a cut into several; `nodes` has all of them
+  bool one_way = false;
+  int ring = -1;          // -1: all
+  int64_t value = 0;      // nanoseconds, a share of a million, bytes, bits a second, or messages
+  int64_t size = 0;       // of the messages of kSay; 0: many sizes
+  int build = -1;         // of kStart: 0 the first, 1 the other, -1 as before
+  std::string text = {};  // a command, or sections of corosync.conf
+  std::string prints = {};
+  int status = -1;  // -1: any
+
+  // For a step that changes links: whether it is about this one.
+  [[nodiscard]] bool Concerns(int from, int to) const {
+    if (!parts.empty()) {
+      const auto has_both = [&](NodeSet part) { return Has(part, from) && Has(part, to); };
+      return !has_both(~nodes) && std::ranges::none_of(parts, has_both);
+    }
+    if (nodes == 0) return true;
+    const NodeSet ends = others != 0 ? others : ~nodes;
+    return (Has(ends, from) && Has(nodes, to)) || (!one_way && Has(nodes, from) && Has(ends, to));
+  }
+  // A cut from all others, which ends earlier cuts.
+  [[nodiscard]] bool is_partition() const { return verb == Verb::kCut && others == 0; }
+  [[nodiscard]] bool is_on(int node) const { return nodes == 0 || Has(nodes, node); }
+  bool operator==(const ClusterStep&) const = default;
+};
+
+struct PlannedNode {
+  std::string name;
+  std::string corosync = {};
+  std::vector<std::string> programs = {};
+  bool later = false;
+  int build = 0;
+  bool member = true;  // false: a machine without corosync. These come last.
+
+  bool operator==(const PlannedNode&) const = default;
+};
+
+struct PlannedKey {
+  std::string key;
+  std::string value;  // as FormatValue writes it
+
+  bool operator==(const PlannedKey&) const = default;
+};
+
+inline constexpr Nanos kUsualLatency = 200 * kMicrosecond;
+
+struct ClusterPlan {
+  std::vector<PlannedNode> nodes;
+  std::string configuration;  // a path; empty: cmapsim writes one
+  std::string corosync;
+  int rings = 1;
+  Nanos latency = kUsualLatency;
+  Nanos jitter = 0;
+  int64_t loss = 0;   // of a million
+  int64_t turns = 0;  // of a million
+  uint64_t seed = 1;
+  Talk talk = Talk::kLittle;
+  std::vector<PlannedKey> keys;
+  std::vector<std::string> programs;
+  std::vector<std::string> oracles;
+  std::vector<std::string> once;
+  std::vector<std::string> allow;
+  std::vector<ClusterStep> steps;
+  Nanos until = 0;
+
+  [[nodiscard]] int size() const { return static_cast<int>(nodes.size()); }
+  [[nodiscard]] NodeSet all() const { return Only(size()) - 1; }
+  // Those with a corosync.
+  [[nodiscard]] NodeSet members() const {
+    NodeSet found = 0;
+    for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].member ? Only(i) : 0;
+    return found;
+  }
+  // The commands that start on a node.
+  [[nodiscard]] std::vector<std::string> ProgramsOf(int node) const {
+    const PlannedNode& planned = nodes.at(static_cast<size_t>(node));
+    std::vector<std::string> all = planned.member ? programs : std::vector<std::string>();
+    all.insert(all.end(), planned.programs.begin(), planned.programs.end());
+    return all;
+  }
+  bool operator==(const ClusterPlan&) const = default;
+};
+
+}  // namespace plan
+}  // namespace cmapsim

@@ -1,0 +1,82 @@
+#include "sim/plan/cluster/cluster_scenario.h"
+
+#include <cstdint>
+#include <type_traits>
+#include <utility>
+
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace plan {
+namespace {
+
+// Writes fields as words, or reads them: one list of fields serves both.
+class Words {
+ public:
+  Words() = default;
+  explicit Words(std::span<const std::string> words) : reads_(true), left_(words) {}
+
+  template <typename... Field>
+  void operator()(Field&... fields) {
+    (Visit(fields), ...);
+  }
+  std::vector<std::string> Take() { return std::move(written_); }
+
+ private:
+  void Visit(std::string& text) {
+    if (!reads_) return written_.push_back(text);
+    text = left_.front();
+    left_ = left_.subspan(1);
+  }
+  template <typename Number>
+  requires std::is_scalar_v<Number>
+  void Visit(Number& number) {
+    std::string text = std::to_string(static_cast<int64_t>(number));
+    Visit(text);
+    number = static_cast<Number>(ParseNumber<int64_t>(text).value_or(0));
+  }
+  template <typename Element>
+  void Visit(std::vector<Element>& list) {
+    size_t size = list.size();
+    Visit(size);
+    list.resize(size);
+    for (Element& element : list) Visit(element);
+  }
+  void Visit(PlannedKey& key) { (*this)(key.key, key.value); }
+  void Visit(PlannedNode& node) { (*this)(node.programs, node.later, node.build, node.member); }
+  void Visit(ClusterStep& step) {
+    (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,
+            step.parts, step.one_way, step.ring, step.value, step.size, step.build, step.text,
+            step.prints, step.status);
+  }
+  void Visit(ClusterScenario& scenario) {
+    ClusterPlan& plan = scenario.plan;
+    (*this)(plan.nodes, plan.rings, plan.latency, plan.jitter, plan.loss, plan.turns, plan.talk,
+            plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until);
+    (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience,
+            scenario.simulates_users);
+    (*this)(scenario.daemons[0], scenario.daemons[1], scenario.libraries[0], scenario.libraries[1]);
+  }
+
+  bool reads_ = false;
+  std::span<const std::string> left_;
+  std::vector<std::string> written_;
+};
+
+}  // namespace
+
+std::vector<std::string> EncodeScenario(ClusterScenario scenario) {
+  Words words;
+  words(scenario);
+  return words.Take();
+}
+
+ClusterScenario DecodeScenario(std::span<const std::string> words) {
+  ClusterScenario scenario;
+  Words reader(words);
+  reader(scenario);
+  return scenario;
+}
+
+}  // namespace plan
+}  // namespace cmapsim

@@ -1,0 +1,38 @@
+// What the leader of a cluster (leader.h) is told, as the words of its command line.
+//
+//   DecodeScenario(EncodeScenario(scenario)).plan.steps == scenario.plan.steps
+#pragma once
+
+#include <array>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/core/time.h"
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace plan {
+
+// What follows from the timeouts in corosync.conf.
+struct Timing {
+  Nanos token = 0;     // after so long a node notices that the token is lost
+  Nanos detect = 0;    // and after so long it goes on without the silent nodes
+  Nanos patience = 0;  // for the cluster to form, and to come back
+};
+
+struct ClusterScenario {
+  ClusterPlan plan;
+  Timing timing;
+  // The first build, and the other one.
+  std::array<std::string, 2> daemons;
+  std::array<std::string, 2> libraries;
+  bool simulates_users = false;  // sim/kernel/nodes/users.h
+};
+
+[[nodiscard]] std::vector<std::string> EncodeScenario(ClusterScenario scenario);
+// The words must be those of EncodeScenario. What only the judge needs is not among them.
+[[nodiscard]] ClusterScenario DecodeScenario(std::span<const std::string> words);
+
+}  // namespace plan
+}  // namespace cmapsim

@@ -1,0 +1,104 @@
+// What happened in a cluster: a line for each event. The processes of the world only record; the
+// judge (conformance/cluster) reads.
+//
+//   FormatEvent({.at = 5, .node = 2, .kind = EventKind::kQuorum, .numbers = {1, 7}})
+//       == "5 2 quorum 1 7\n"
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace trace {
+
+// Beside each: its numbers, and its text.
+enum class EventKind : uint8_t {
+  // Of the leader.
+  kFormed,    // the plan's time begins
+  kUnformed,  // it never will
+  kStep,      // index; the command adds the step's nodes, and its words as the text
+  kMissed,    // index: the phase that the step waited for did not come
+  kReach,     // the nodes with which this one can talk in both directions, and itself
+  kHeld,      // until when the node, or its daemon, stands still
+  kStart,     // of the daemon
+  kStop,      // the daemon is asked to end
+  kKill,      // of the node
+  kEnd,       // of the daemon: its status as from wait
+  kLog,       // a line of the daemon
+  kPhase,     // Phase
+  kOutput,    // Source, index; a line
+  kStatus,    // Source, index, exit status
+  kTwice,     // index in `once`, nodes
+  kStorm,     // datagrams in one second
+  kSpins,     // for how long the daemon has not waited
+  kLook,      // all watches are asked for their last words
+  kCalm,      // the last look was at a cluster that had come back
+  kRestless,  // or at one that had not
+  kUnjudged,  // or there was none; why
+  // Of the watch of a node. A process is ProcessId.
+  kWatch,   // process: a new one begins
+  kBlind,   // it has ended
+  kQuorum,  // quorate, members
+  kRing,    // the two parts of its id, members: the group has synchronised
+  kLeft,    // process
+  kJoins,   // process: by its own call, and so before its first message
+  kView,    // all processes of the group, after kLeft and kJoins
+  kGot,     // process, number of the message
+  kBroken,  // process: its message is not as it was sent
+  kLast,    // number of the message that it sent for the look
+  kCmap,    // members in `runtime.members`: the answer to the look
+  // Of the command.
+  kName,     // of the node
+  kFinding,  // nodes; its id and its sentence
+  kRemark,   // what is no finding, but worth a line
+  kReport,   // a line of the daemon that belongs to the finding before it
+  // Of the plan's commands and requests.
+  kRuns,     // Source, index: a program or an oracle begins
+  kCrash,    // Source, index, signal; the name of a process of the command
+  kSignal,   // the same: another command sends it a signal
+  kRefused,  // Source, index; the error of a reload or a first key
+};
+
+// The list of the plan that an index is about. A node's own programs follow those of all nodes.
+enum class Source : uint8_t { kStep, kProgram, kOracle, kKey };
+
+// The exit statuses of a shell whose command does not run.
+inline constexpr int kCannotStart = 126;
+inline constexpr int kNotFound = 127;
+// It adds this to the number of a signal that has ended the command.
+inline constexpr int kBySignal = 128;
+
+inline constexpr int kNoNode = -1;
+// The index of a node id that is not in the plan.
+inline constexpr int kStranger = 31;
+
+inline constexpr int64_t kProcessesOfNode = 1'000'000;
+[[nodiscard]] constexpr int64_t ProcessId(int node, int64_t pid) {
+  return node * kProcessesOfNode + pid;
+}
+[[nodiscard]] constexpr int NodeOfProcess(int64_t id) {
+  return static_cast<int>(id / kProcessesOfNode);
+}
+
+struct ClusterEvent {
+  Nanos at = 0;
+  int node = kNoNode;
+  EventKind kind = EventKind::kLog;
+  std::vector<int64_t> numbers = {};
+  std::string text = {};  // one line
+
+  // 0 if there are fewer.
+  [[nodiscard]] int64_t number(size_t i) const { return i < numbers.size() ? numbers[i] : 0; }
+};
+
+[[nodiscard]] std::string FormatEvent(const ClusterEvent& event);
+// Nothing: the line is no event.
+[[nodiscard]] std::optional<ClusterEvent> ParseEvent(std::string_view line);
+
+}  // namespace trace
+}  // namespace cmapsim
