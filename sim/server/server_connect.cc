@@ -2,6 +2,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/epoll.h>
+#include <sys/random.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,10 +12,14 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <span>
+#include <string_view>
 #include <utility>
 
+#include "sim/core/real_machine.h"
 #include "sim/server/server.h"
 #include "sim/wire/setup.h"
 
@@ -26,6 +31,26 @@ namespace {
 constexpr size_t kSpareDescriptors = 16;
 // The largest message that a client may ask for, in bytes. Rings for it take six times as much.
 constexpr uint32_t kLargestMessage = 64U << 20;
+
+// As mkdtemp(3), for a name that ends with six letters. That function takes them from an address on
+// its stack, which would reach traces and differ from build to build.
+bool MakeDirectoryWithSuffix(char* name) {
+  constexpr std::string_view kLetters =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+  constexpr uint64_t kSeed = 0x7eeffffeeaf;  // the digests of stored traces depend on it
+  constexpr int kTries = 100;
+  constexpr size_t kSuffix = 6;
+  uint64_t bits =
+      (kSeed ^ static_cast<uint64_t>(RealNow() % kSecond)) * 2862933555777941757 + 3037000493;
+  for (int i = 0; i < kTries; ++i) {
+    for (char& letter : std::span(name + std::strlen(name) - kSuffix, kSuffix)) {
+      letter = kLetters[std::exchange(bits, bits / kLetters.size()) % kLetters.size()];
+    }
+    if (mkdir(name, 0700) == 0) return true;
+    if (errno != EEXIST || getrandom(&bits, sizeof bits, 0) < 0) break;
+  }
+  return false;
+}
 
 // The name that the daemon shows in its statistics. The kernel cuts it: "corosync-cmapct".
 std::string NameOfProcess(pid_t pid) {
@@ -151,7 +176,7 @@ int Server::Connect(Client& client, std::string& response) {
   std::array<char, 96> folder;
   std::snprintf(folder.data(), folder.size(), "/dev/shm/qb-%d-%d-%d-XXXXXX", getpid(), client.pid,
                 client.stream);
-  if (mkdtemp(folder.data()) == nullptr) return errno;
+  if (!MakeDirectoryWithSuffix(folder.data())) return errno;
   client.folder = folder.data();
   client.max_message = wire::ReadSetupRequest(client.received.data()).max_message;
   const ChannelOptions options = {client.folder, options_.name, client.max_message, client.owner,
