@@ -14,7 +14,7 @@
 
 #include "sim/testing/host_table.h"
 
-/* `cmapsim run` knows test programs by this section (tools/commands/program/program_kind.cc). */
+/* `cmapsim run` knows test programs by this section (conformance/programs/runner/program_kind.cc). */
 __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1";
 
 static const struct cmapsim_host* g_host;

@@ -131,8 +131,8 @@ cmap_client_test(
         script,
         "floors.txt",
         "run_testing.sh",
-        "//tools/commands:search/written_files.cc",
-        "//tools/commands:search/written_files.h",
+        "//tools/commands:search/status_screen.cc",
+        "//tools/commands:search/status_screen.h",
     ],
 ) for script in [
     "compile_commands",

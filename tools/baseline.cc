@@ -26,6 +26,7 @@
 #include "conformance/search/runner.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/judge_plan.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
@@ -33,7 +34,6 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/runfiles.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/target_options.h"
 

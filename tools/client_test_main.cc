@@ -14,15 +14,16 @@
 #include <system_error>
 #include <vector>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/page/page.h"
 #include "conformance/report/results/report_data.h"
+#include "sim/core/machine/runfiles.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/command_line.h"
+#include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
-#include "tools/commands/read_file.h"
-#include "tools/commands/runfiles.h"
 
 namespace cmapsim {
 inline namespace tools {

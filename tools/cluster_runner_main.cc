@@ -21,6 +21,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/junit.h"
 #include "conformance/search/findings/finding.h"
 #include "sim/core/process/process.h"
@@ -29,7 +30,6 @@
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
-#include "tools/commands/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

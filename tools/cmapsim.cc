@@ -13,14 +13,15 @@
 #include <vector>
 
 #include "conformance/targets/replay_command.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/core/words.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/command_line.h"
+#include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
-#include "tools/commands/runfiles.h"
 #include "tools/commands/target/own_command.h"
 #include "tools/commands/version.h"
 

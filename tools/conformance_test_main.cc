@@ -15,15 +15,16 @@
 #include "conformance/report/progress.h"
 #include "conformance/report/results/report_data.h"
 #include "conformance/report/results/result_file.h"
+#include "sim/core/machine/runfiles.h"
 #include "tools/bazel_check.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/check_run.h"
 #include "tools/commands/command_line.h"
+#include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/program/machine_limits.h"
-#include "tools/commands/runfiles.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/targets/daemon/daemon.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 
 namespace cmapsim {

@@ -14,7 +14,7 @@
 #include <sstream>
 #include <string>
 
-#include "conformance/targets/daemon/daemon.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 
 namespace cmapsim {

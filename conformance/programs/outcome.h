@@ -1,6 +1,6 @@
 // The result of one run of a program with a plan.
 //
-//   struct Runner : ProgramRunner { ... };              // tools/commands/world/world_program.h
+//   struct Runner : ProgramRunner { ... };              // conformance/programs/runner/world_program.h
 //   const auto outcome = runner.Run(plan);
 //   outcome->ending == "exit 0" && outcome->output == "totem.token (u32) = 3000\n";
 #pragma once

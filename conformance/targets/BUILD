@@ -3,7 +3,7 @@ load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_binary",
 
 package(default_visibility = ["//visibility:public"])
 
-SHIM = glob(["daemon/*shim*.cc"])
+SHIM = glob(["shim/*.cc"])
 
 LIVE_WORKER = ["live/live_worker.cc"]
 
@@ -38,7 +38,8 @@ cc_room(
     deps = [
         "//sim/driver",
         "//sim/host",
-        "//sim/sandbox",
+        "//sim/init/persistent",
+        "//sim/world",
     ],
 )
 

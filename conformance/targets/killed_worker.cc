@@ -6,7 +6,7 @@
 #include <cstring>
 #include <string>
 
-#include "conformance/targets/kill_cause.h"
+#include "sim/core/machine/kill_cause.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {

@@ -18,8 +18,8 @@
 
 #include "conformance/targets/hang_watch.h"
 #include "conformance/targets/interruption.h"
-#include "conformance/targets/kill_cause.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"

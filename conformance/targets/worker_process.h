@@ -19,8 +19,8 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/targets/memory_file.h"
 #include "sim/core/error_or.h"
+#include "sim/core/machine/memory_file.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/trace.h"
 

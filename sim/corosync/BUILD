@@ -3,7 +3,8 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 cc_room(
     name = "corosync",
     deps = [
-        "//sim/plan",
+        "//sim/sandbox",
+        "//sim/server",
     ],
 )
 

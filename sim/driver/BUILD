@@ -32,7 +32,7 @@ cc_binary(
     visibility = ["//visibility:public"],
     deps = [
         ":driver",
-        "//sim/process",
+        "//sim/process:guest",
         "//sim/process:preload.lds",
     ],
 )

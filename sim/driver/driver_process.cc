@@ -35,11 +35,11 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
+#include "sim/kernel/shared/adopted_process.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/process/count_threads.h"
 #include "sim/process/guest/guest_case.h"
 #include "sim/process/world_program.h"
-#include "sim/world/guest/guest_world.h"
 
 namespace cmapsim {
 inline namespace driver {

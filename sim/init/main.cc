@@ -26,8 +26,10 @@
 #include "sim/init/program/corosync_service.h"
 #include "sim/init/program/program_processes.h"
 #include "sim/init/program/service_plan.h"
+#include "sim/init/service/corosync_state.h"
 #include "sim/init/service/service_trace.h"
 #include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/server/leader.h"
 
@@ -38,6 +40,8 @@ namespace {
 // As its first word, it makes this program the service.
 constexpr std::string_view kCorosync = "cmapsim-corosync";
 
+constexpr std::string_view kClusterLeader = "cmapsim-cluster";
+
 void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c_str()); }
 
 using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
@@ -47,7 +51,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   setsid();
   const Plan plan = AwaitPlan(ready);
   ServiceTrace trace(plan, input);
-  const bool has_guest = TheWorld().guest.exists();
+  const bool has_guest = TheAdopted().expected;
   RunningThread().unconnected = !has_guest;  // only a guest gives orders
   server::Leader leader(
       {.plan = plan,
@@ -56,15 +60,14 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
        .say = &Say,
        .serves_all = true,
        .has_guest = has_guest,
-       .has_plan_client = TheWorld().guest.is_plan_client,
-       .tells_last_keys = has_guest || TheWorld().wants_keys,
+       .has_plan_client = TheAdopted().is_plan_client,
+       .tells_last_keys = has_guest || TheConfig().wants_keys,
        .surroundings = &trace});
   const auto begun = leader.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
-  World& world = TheWorld();
-  if (!leader.Run(world.program_start)) _exit(1);
-  if (auto keys = world.wants_keys ? leader.Keys() : std::nullopt) StoreKeys(std::move(keys));
+  if (!leader.Run(TheInit().program_start)) _exit(1);
+  if (auto keys = TheConfig().wants_keys ? leader.Keys() : std::nullopt) StoreKeys(std::move(keys));
   _exit(0);
 }
 
@@ -73,7 +76,8 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   setsid();
   fcntl(ready, F_SETFD, 0);
   fcntl(input, F_SETFD, 0);
-  const std::string libraries = std::string("LD_LIBRARY_PATH=") + TheWorld().libraries.data();
+  const std::string libraries =
+      std::string("LD_LIBRARY_PATH=") + CorosyncStateOf(TheMemory()).libraries.c_str();
   const std::array<const char*, 3> variables = {
       "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", libraries.c_str(),
       nullptr};
@@ -102,58 +106,56 @@ pid_t StartService(const Pipe& input) {
 [[noreturn]] void Become(char** words, const Pipe& input) {
   // A group of its own: signals to the program's group do not reach the service.
   setpgid(0, 0);
-  RunningThread().of_program = TheWorld().has_program;
-  if (const uint64_t most = TheWorld().memory_limit; most != 0) {
+  RunningThread().of_program = words[1] != kClusterLeader;
+  if (const uint64_t most = TheConfig().memory_limit; most != 0) {
     const rlimit limit = {most, most};
     setrlimit(RLIMIT_DATA, &limit);
   }
   if (input[0] >= 0) dup2(input[0], STDIN_FILENO);
   execve(words[0], words + 1, environ);
-  TheWorld().exec_error = errno;
+  TheInit().exec_error = errno;
   _exit(127);
 }
 
 // Makes a thread for the guest, and returns its number.
 pid_t AdoptProcess() {
-  World& world = TheWorld();
-  Thread& thread = world.threads[static_cast<size_t>(world.top++)];
+  Thread& thread = ThreadAt(TheScheduler().top++);
   thread.deadline = kNever;
-  thread.waited = world.of_program.last_event = world.now;
+  thread.waited = TheProgram().last_event = TheClock().now;
   thread.of_program = true;
-  thread.process = thread.number = ++world.last_number;
+  thread.process = thread.number = ++TheProcesses().last_number;
   thread.state = State::kReady;
-  world.guest.thread = static_cast<uint32_t>(world.top);
+  TheAdopted().thread = static_cast<uint32_t>(TheScheduler().top);
   return thread.number;
 }
 
 int Run(char** words) {
-  World& world = TheWorld();
-  world.gate = Gate::kShut;
+  TheScheduler().gate = Gate::kShut;
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   Pipe input = {-1, -1};
-  if (world.plans_input && pipe2(input.data(), O_CLOEXEC) != 0) return 1;
+  if (TheConfig().plans_input && pipe2(input.data(), O_CLOEXEC) != 0) return 1;
   if (input[1] >= 0) fcntl(input[1], F_SETFL, O_NONBLOCK);
   const pid_t service = StartService(input);
-  world.no_service = service < 0;
+  TheInit().no_service = service < 0;
   if (service < 0) return 1;
   close(input[1]);
   CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kService));
-  world.program_start = world.now;
-  if (!world.has_program || world.guest.exists()) CallKernel(kOpenGate);
-  const pid_t program = world.guest.exists() ? AdoptProcess() : fork();
+  TheInit().program_start = TheClock().now;
+  if (TheAdopted().expected || words[1] == kClusterLeader) CallKernel(kOpenGate);
+  const pid_t program = TheAdopted().expected ? AdoptProcess() : fork();
   if (program == 0) Become(words, input);
   close(input[0]);
-  world.program = program;
+  TheInit().program = program;
   for (pid_t ended = 0;
-       ended != program && world.closing == WorldEnd::kNone && !world.guest.ended;) {
-    ended = waitpid(-1, &world.status, 0);
+       ended != program && TheEnd().closing == WorldEnd::kNone && !TheAdopted().ended;) {
+    ended = waitpid(-1, &TheInit().status, 0);
     if (ended < 0 && errno != EINTR) return 1;
   }
-  if (world.no_service) return 1;
-  if (world.wants_keys) CallKernel(kOpenGate);  // if the program has not come to main
+  if (TheInit().no_service) return 1;
+  if (TheConfig().wants_keys) CallKernel(kOpenGate);  // if the program has not come to main
   AwaitOthers();
-  if (world.closing == WorldEnd::kNone) world.closed_at = world.now;
-  if (!world.wants_keys) return 0;  // all other processes are killed
+  if (TheEnd().closing == WorldEnd::kNone) TheEnd().closed_at = TheClock().now;
+  if (!TheConfig().wants_keys) return 0;  // all other processes are killed
   for (Thread& thread : UsedThreads()) thread.stopped = thread.stopped || thread.of_program;
   kill(service, SIGTERM);
   while (waitpid(service, nullptr, 0) < 0 && errno == EINTR) {
@@ -161,21 +163,15 @@ int Run(char** words) {
   return 0;
 }
 
-int Cluster(std::span<char*> words) {
-  const std::vector<std::string> texts(words.begin(), words.end());
-  return LeadCluster(TheWorld(), texts);
-}
-
 }  // namespace
 }  // namespace init
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  if (argc > 1 && argv[0] == std::string_view(cmapsim::kClusterLeader)) {
-    return cmapsim::world::Cluster({argv + 1, static_cast<size_t>(argc) - 1});
+  if (argc == 1 && argv[0] == cmapsim::kClusterLeader)
+    return cmapsim::LeadCluster(cmapsim::TheMemory());
+  if (argc == 3 && argv[0] == cmapsim::kCorosync) {
+    return cmapsim::ServeCorosync(cmapsim::TheMemory(), std::atoi(argv[1]), std::atoi(argv[2]));
   }
-  if (argc == 3 && argv[0] == cmapsim::world::kCorosync) {
-    return cmapsim::ServeCorosync(cmapsim::TheWorld(), std::atoi(argv[1]), std::atoi(argv[2]));
-  }
-  return argc < 3 ? 1 : cmapsim::world::Run(argv + 1);
+  return cmapsim::Run(argv + 1);
 }

@@ -1,7 +1,7 @@
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:consumer.bzl", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
-load("//tools/bazel:room.bzl", "cc_library")
+load("//tools/bazel:room.bzl", "cc_library", "cc_room_tests")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -57,3 +57,5 @@ cc_binary(
         ":kernel.lds",
     ],
 )
+
+cc_room_tests(deps = [":headers"])

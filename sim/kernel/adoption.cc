@@ -63,7 +63,7 @@ void AwaitEnd(long first) {
   const SignalMask child = MaskOf(SIGCHLD);
   const timespec slice = TimeOf(20 * kMillisecond);
   while (Syscall(SYS_wait4, first, nullptr, WNOHANG, nullptr) == 0) {
-    if (TheWorld().end != WorldEnd::kNone || IsOwnerGone()) {
+    if (TheEnd().how != WorldEnd::kNone || IsOwnerGone()) {
       Syscall(SYS_kill, first, SIGKILL);
       return;
     }
@@ -73,13 +73,12 @@ void AwaitEnd(long first) {
 
 // A process that is being forked has no pid yet. So this looks until the world has no more.
 void KillAll() {
-  World& world = TheWorld();
   for (bool found = true; found;) {
     found = false;
     for (Thread& thread : UsedThreads()) {
       const int pid = thread.pid;
       const bool spared =
-          thread.number == kFirstNumber || (world.guest.leaves && pid == world.guest.pid);
+          thread.number == kFirstNumber || (TheAdopted().leaves && pid == TheAdopted().pid);
       if (thread.state == State::kFree || pid <= 0 || spared) continue;
       Syscall(SYS_kill, pid, SIGKILL);
       thread.pid = 0;
@@ -177,22 +176,21 @@ void KeepWorld() {
       ++slices;
   }
   Text<64> folder("/dev/shm");
-  RemoveTree(AT_FDCWD, (folder << TheWorld().folder.data()).c_str());
+  RemoveTree(AT_FDCWD, (folder << TheConfig().directory.c_str()).c_str());
   for (;;) Syscall(SYS_exit_group, 0);
 }
 
 long EnterAsAdopted(const char* vdso) {
-  World& world = TheWorld();
   const timespec slice = TimeOf(50 * kMillisecond);
-  while (world.guest.thread == 0) {
-    if (world.no_service || world.end != WorldEnd::kNone) return -ESRCH;
-    Syscall(SYS_futex, &world.guest.thread, FUTEX_WAIT, 0, &slice);
+  while (TheAdopted().thread == 0) {
+    if (TheInit().no_service || TheEnd().how != WorldEnd::kNone) return -ESRCH;
+    Syscall(SYS_futex, &TheAdopted().thread, FUTEX_WAIT, 0, &slice);
   }
   const auto pid = static_cast<int>(Syscall(SYS_getpid));
-  BecomeThread(static_cast<int>(world.guest.thread) - 1);
+  BecomeThread(static_cast<int>(TheAdopted().thread) - 1);
   Thread& me = Me();
-  world.guest.pid = me.pid = me.tid = pid;
-  const auto processor = static_cast<size_t>(world.processor - 1);
+  TheAdopted().pid = me.pid = me.tid = pid;
+  const auto processor = static_cast<size_t>(TheScheduler().processor - 1);
   std::array<uint64_t, 16> processors = {};
   processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
   Syscall(SYS_sched_getaffinity, 0, sizeof own_processors, own_processors.data());
@@ -205,7 +203,7 @@ long EnterAsAdopted(const char* vdso) {
   RememberOutside();
   LeaveHeapToLinux();
   TakeHandlers();
-  world.filtered = false;  // it has not inherited the filter
+  TheProcesses().filtered = false;  // it has not inherited the filter
   if (vdso == nullptr) return 0;
   std::memcpy(own_vdso.data(), vdso, CodeSizeOf(vdso));
   const uint64_t copy = CopyVdso(vdso, TakeAddresses(2 * own_vdso.size()));
@@ -214,8 +212,7 @@ long EnterAsAdopted(const char* vdso) {
 
 void LeaveWorld(const char* vdso) {
   constexpr int kDispatch = 59;
-  World& world = TheWorld();
-  world.guest.leaves = true;
+  TheAdopted().leaves = true;
   EndOtherThreads();
   Syscall(SYS_prctl, kDispatch, 0, 0, 0, 0);
   Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_ENABLE);

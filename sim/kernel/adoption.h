@@ -1,4 +1,4 @@
-// The kernel's part for a guest (guest.h).
+// The kernel's part for an adopted process (shared/adopted_process.h).
 #pragma once
 
 namespace cmapsim {
@@ -7,8 +7,8 @@ inline namespace kernel {
 // In the first process, before the world begins. It returns in a child. The parent stays outside:
 // at the world's end it kills all processes and removes the files. The world also ends when the
 // socket at standard input does.
-// A guest can have no sandbox (sim/sandbox), and so needs this keeper: the guest is there before
-// its world, and is a child of its owner.
+// An adopted process is there before its world, and is a child of the world's owner. So it can have
+// no sandbox, and needs this keeper.
 void KeepWorld();
 
 // Makes this thread the program of the world, and returns when it has the turn: 0 or -errno. Its

@@ -42,13 +42,12 @@ bool IsOfProcessor(int clock) {
 
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
-  const World& world = TheWorld();
-  if (IsOfProcessor(clock)) return world.of_program.worked - WorkedBefore() - world.now;
-  if (Me().process == world.suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
-    return -world.suspended_for;
+  if (IsOfProcessor(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
+  if (Me().process == TheClock().suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
+    return -TheClock().suspended_for;
   }
   if (!IsRealTime(clock)) return Me().of_program ? kUptime : 0;
-  return kEpoch + world.jumped + world.node[static_cast<size_t>(Me().node)].clock_ahead;
+  return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
 }
 
 Timer* Find(int id, bool descriptor) {
@@ -141,10 +140,10 @@ timespec TimeOf(Nanos duration) { return {duration / kSecond, duration % kSecond
 
 timespec ReadClock(int clock) {
   PayReading();
-  return TimeOf(TheWorld().now + StartOf(clock));
+  return TimeOf(TheClock().now + StartOf(clock));
 }
 
-Nanos DateNow() { return TheWorld().now + StartOf(CLOCK_REALTIME); }
+Nanos DateNow() { return TheClock().now + StartOf(CLOCK_REALTIME); }
 
 Nanos& WorkedBefore() {
   static Nanos worked = 0;
@@ -165,17 +164,16 @@ bool IsTime(const timespec& time) {
 
 // Most worlds have few.
 std::span<Timer> UsedTimers() {
-  World& world = TheWorld();
-  return std::span(world.timers).first(static_cast<size_t>(world.timer_top));
+  return std::span(TheClock().timers).first(static_cast<size_t>(TheClock().timer_top));
 }
 
 Nanos After(const timespec* duration) {
   if (duration == nullptr || duration->tv_sec > kNever / kSecond / 2) return kNever;
-  return TheWorld().now + NanosOf(*duration);
+  return TheClock().now + NanosOf(*duration);
 }
 
 Nanos AfterMs(int64_t duration_ms) {
-  return duration_ms < 0 ? kNever : TheWorld().now + duration_ms * kMillisecond;
+  return duration_ms < 0 ? kNever : TheClock().now + duration_ms * kMillisecond;
 }
 
 Nanos AtTime(int clock, const timespec& time) {
@@ -192,9 +190,8 @@ Nanos NextTimer() {
 }
 
 void FireTimers() {
-  World& world = TheWorld();
   for (Timer& timer : UsedTimers()) {
-    if (timer.pid == 0 || timer.due > world.now) continue;
+    if (timer.pid == 0 || timer.due > TheClock().now) continue;
     bool runs = false;
     for (Thread& thread : UsedThreads()) {
       if (thread.pid != timer.pid || thread.state != State::kWaits) continue;
@@ -206,18 +203,17 @@ void FireTimers() {
       timer.overruns = pending ? timer.overruns + 1 : 0;
       timer.rang = true;
       if (!pending && timer.signal > 0) Send(timer);
-      ++world.signals;
+      ++TheScheduler().signals;
       GoOn(timer);
     } else if (!runs) {
-      timer.due = world.now + kMillisecond;  // the process stands still
+      timer.due = TheClock().now + kMillisecond;  // the process stands still
     }
   }
 }
 
 void FireDescriptorTimers() {
-  const World& world = TheWorld();
   for (Timer& timer : UsedTimers()) {
-    if (timer.pid != Me().pid || timer.signal != 0 || timer.due > world.now) continue;
+    if (timer.pid != Me().pid || timer.signal != 0 || timer.due > TheClock().now) continue;
     const itimerspec at_once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 1}};
     pollfd polled = {timer.id, POLLIN, 0};
     Syscall(SYS_timerfd_settime, timer.id, 0, &at_once, 0);
@@ -230,7 +226,7 @@ void FireDescriptorTimers() {
 TimerSetting TimerOf(int id, bool descriptor) {
   const Timer* const timer = Find(id, descriptor);
   if (timer == nullptr) return {};
-  return {std::max<Nanos>(timer->due - TheWorld().now, 1), timer->interval};
+  return {std::max<Nanos>(timer->due - TheClock().now, 1), timer->interval};
 }
 
 int OverrunsOf(int id) {
@@ -251,21 +247,21 @@ TimerSetting SetTimer(Timer wanted, TimerSetting setting) {
     return before;
   }
   if (timer == nullptr) {
-    auto& timers = TheWorld().timers;
+    auto& timers = TheClock().timers;
     timer = std::find_if(timers.begin(), timers.end(), [](const Timer& t) { return t.pid == 0; });
     if (timer == timers.end()) EndWorld(WorldEnd::kProcesses, Own().index);
-    int& top = TheWorld().timer_top;
+    int& top = TheClock().timer_top;
     top = std::max(top, static_cast<int>(timer - timers.data()) + 1);
   }
   wanted.pid = Me().pid;
-  wanted.due = TheWorld().now + setting.left;
+  wanted.due = TheClock().now + setting.left;
   wanted.interval = setting.interval;
   *timer = wanted;
   return before;
 }
 
 uint64_t Draw() {  // splitmix64
-  uint64_t drawn = (TheWorld().random += 0x9e3779b97f4a7c15);
+  uint64_t drawn = (TheScheduler().random += 0x9e3779b97f4a7c15);
   drawn = (drawn ^ (drawn >> 30)) * 0xbf58476d1ce4e5b9;
   drawn = (drawn ^ (drawn >> 27)) * 0x94d049bb133111eb;
   return drawn ^ (drawn >> 31);

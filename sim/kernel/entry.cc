@@ -1,8 +1,10 @@
-// The first code of each process of a world (world.h). The command, and every exec, starts it as
+// The kernel is the first code of each process of a world. It is a static program at a fixed address
+// without a C library. It maps a program into its own process, and catches each of its system calls
+// (calls/calls.h) in the handler of a signal. The outside, and every exec, starts it as
 //
 //   cmapsim-world FILE NAME ARGUMENT...   # FILE: as Linux has it; ARGUMENT: argv[0] first
 //
-// with the World in the descriptor kMemoryFd. A guest (guest/guest.h) calls its entry instead.
+// with the shared memory in kMemoryFd. An adopted process (adoption.h) calls its entry instead.
 #include <fcntl.h>
 #include <linux/audit.h>
 #include <sched.h>
@@ -173,24 +175,24 @@ void MapWorld() {
 
 // The first process of a world has no thread yet.
 void BeginWorld(int pid) {
-  World& world = TheWorld();
   // A switch of threads on one processor is much faster than one between two.
   uint64_t processor = 0;
   unsigned number = 0;
   Syscall(SYS_getcpu, &number, nullptr, nullptr);
   std::array<uint64_t, 16> processors = {};
-  processor = world.processor > 0 ? static_cast<uint64_t>(world.processor - 1) : number;
-  world.processor = static_cast<int>(processor) + 1;
+  processor =
+      TheScheduler().processor > 0 ? static_cast<uint64_t>(TheScheduler().processor - 1) : number;
+  TheScheduler().processor = static_cast<int>(processor) + 1;
   processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
   Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   Syscall(SYS_setsid);
   RememberOutside();
   RememberMachineLimits();
   MakeFirstNode();
-  for (int node = 0; node < world.nodes; ++node) MakeOwnFolders(node);
-  Thread& thread = world.threads[static_cast<size_t>(NewThread())];
+  for (int node = 0; node < TheNodes().count; ++node) MakeOwnFolders(node);
+  Thread& thread = ThreadAt(NewThread());
   thread.pid = thread.tid = pid;
-  thread.process = thread.number = world.last_number = kFirstNumber;
+  thread.process = thread.number = TheProcesses().last_number = kFirstNumber;
   thread.state = State::kRuns;
   NameProcess(pid, kFirstNumber);
 }
@@ -242,9 +244,9 @@ extern "C" [[gnu::used]] long CmapsimVisit(Visit visit, const char* vdso) {
 
 extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   MapWorld();
-  if (TheWorld().top == 0 && TheWorld().guest.exists()) KeepWorld();
+  if (TheScheduler().top == 0 && TheConfig().needs_keeper) KeepWorld();
   const auto pid = static_cast<int>(Syscall(SYS_getpid));
-  if (TheWorld().top == 0) BeginWorld(pid);
+  if (TheScheduler().top == 0) BeginWorld(pid);
   BecomeThread(IndexOf(pid));
   Thread& me = Me();
   ReturnMemory(me);
@@ -269,10 +271,9 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   Syscall(SYS_prctl, PR_SET_NAME, me.program.data());
   me.exit_handler = 0;
   me.libc_call = 0;
-  ProgramState& state = TheWorld().of_program;
-  if (me.process == TheWorld().program) state.handled = 0;
-  const bool counted =
-      me.of_program || (state.counts_service && name == TheWorld().corosync.data());
+  ProgramState& state = TheProgram();
+  if (me.process == TheInit().program) state.handled = 0;
+  const bool counted = me.of_program || name == TheConfig().counted_service.view();
   const LoadedProgram program = LoadProgram({.file = words[1],
                                              .name = words[2],
                                              .arguments = words + kOwnWords,

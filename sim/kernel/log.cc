@@ -58,14 +58,13 @@ uint64_t DataOf(long call, const std::array<uint64_t, 6>& arguments, long result
 }  // namespace
 
 void Record(long call, const std::array<uint64_t, 6>& arguments, long result) {
-  World& world = TheWorld();
-  if (!world.logs) return;
-  const size_t at = world.recorded++ % world.records.size();
-  world.records[at] = {world.now, Me().number, static_cast<int32_t>(call), result,
-                       DataOf(call, arguments, result)};
+  if (!TheConfig().logs) return;
+  const size_t at = TheLog().recorded++ % TheLog().records.size();
+  TheLog().records[at] = {TheClock().now, Me().number, static_cast<int32_t>(call), result,
+                          DataOf(call, arguments, result)};
   // The command writes what is left at the end.
-  if (at + 1 == world.records.size()) {
-    Syscall(SYS_write, kLogFd, world.records.data(), sizeof world.records);
+  if (at + 1 == TheLog().records.size()) {
+    Syscall(SYS_write, kLogFd, TheLog().records.data(), sizeof TheLog().records);
   }
 }
 

@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "sim/kernel/clock.h"
+#include "sim/kernel/mounts.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
@@ -23,24 +24,8 @@ constexpr std::string_view kShm = "/dev/shm";
 // A file that is there, by a name that no program uses: OpenMadeUp knows it.
 constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
-// Folders that each node has for itself.
-constexpr std::array<std::string_view, 2> kOwnFolders = {kShm, "/run"};
-// And those of cluster software, below whatever prefix it was built for.
-constexpr std::array<std::string_view, 6> kOwnParts = {"/var/run/corosync",  "/var/lib/corosync",
-                                                       "/var/log/corosync",  "/var/log/cluster",
-                                                       "/var/lib/pacemaker", "/var/log/pacemaker"};
-// What Debian's packages make there.
-constexpr std::array<std::string_view, 4> kStateFolders = {
-    "/var/lib/pacemaker/blackbox", "/var/lib/pacemaker/cib", "/var/lib/pacemaker/cores",
-    "/var/lib/pacemaker/pengine"};
-// Beside a real corosync also this one.
-constexpr std::string_view kConfiguration = "/etc/corosync";
-// The machine's hardware: it would restart the machine, or show its network.
-constexpr std::array<std::string_view, 5> kHidden = {
-    "/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"};
-
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
-std::string_view OwnFolder() { return TheWorld().folder.data(); }
+std::string_view OwnFolder() { return TheConfig().directory.c_str(); }
 
 // Abstract names begin with this: each node has its own.
 constexpr size_t kMarkSize = 8;
@@ -58,43 +43,8 @@ Text<64> RootOf(int node) {
   return root;
 }
 
-bool IsBelow(std::string_view name, std::string_view folder) {
-  return name.starts_with(folder) && (name.size() == folder.size() || name[folder.size()] == '/');
-}
-
-// Without "//", "." and "..", as if there were no symbolic links.
-void Resolve(std::string_view name, Path& resolved) {
-  while (!name.empty()) {
-    const size_t slash = std::min(name.find('/', 1), name.size());
-    const std::string_view part = name.substr(1, slash - 1);
-    name.remove_prefix(slash);
-    if (part == "..") {
-      resolved.Cut(std::min(resolved.view().rfind('/'), resolved.size()));
-    } else if (!part.empty() && part != ".") {
-      resolved << "/" << part;
-    }
-  }
-}
-
-// The part of a name that is the node's own: "/run/x" of "/var/run/x". Empty: it is the machine's.
-std::string_view OwnPart(std::string_view path) {
-  constexpr std::string_view kVar = "/var";
-  for (const std::string_view part : kOwnParts) {
-    if (const size_t at = path.find(part); at != path.npos) {
-      path.remove_prefix(at);
-      return path.starts_with("/var/run") ? path.substr(kVar.size()) : path;
-    }
-  }
-  if (IsBelow(path, "/var/run")) return path.substr(kVar.size());
-  if (HasCorosync() && IsBelow(path, kConfiguration)) return path;
-  for (const std::string_view folder : kOwnFolders) {
-    if (IsBelow(path, folder)) return path;
-  }
-  return {};
-}
-
 bool IsRemembered(uint64_t file) {
-  const auto& files = TheWorld().socket_files;
+  const auto& files = TheFiles().socket_files;
   return std::find(files.begin(), files.end(), file) != files.end();
 }
 
@@ -108,10 +58,9 @@ uint64_t SocketFileOf(const SocketName& name) {
 
 // The nodes of the world by their names.
 long OpenHosts() {
-  const World& world = TheWorld();
   Path text("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n");
-  for (size_t i = 0; i < static_cast<size_t>(world.nodes); ++i) {
-    const Node& node = world.node[i];
+  for (size_t i = 0; i < static_cast<size_t>(TheNodes().count); ++i) {
+    const Machine& node = TheNodes().all[i];
     for (size_t address = 0; address < static_cast<size_t>(node.addresses); ++address) {
       const Ip& ip = node.ips[address];
       const std::string_view name = node.names[address].data();
@@ -135,19 +84,17 @@ Path& OwnProgram() {
 const char* FileName(const char* name, Path& room) {
   if (name == nullptr || name[0] != '/') return name;
   Path resolved;
-  Resolve(name, resolved);
+  Normalize(name, resolved);
   const std::string_view path = resolved.view();
   if (path == "/proc/self/exe") return FileName(OwnProgram().c_str(), room);
-  // pacemaker looks for fence agents only there, and nothing of the machine's may change.
-  if (path == "/usr/sbin/fence_nothing" && TheWorld().is_cluster) return "/bin/true";
   if (path == "/etc/ld.so.preload" && Preloaded().size() > 0) return kPreloadList.data();
-  for (const std::string_view hidden : kHidden) {
-    if (path.starts_with(hidden)) return "/proc/none";
-  }
-  if (const std::string_view own = OwnPart(path); !own.empty()) {
-    TheWorld().snapshot.used_folders |= IsBelow(own, kShm) ? kUsedSharedMemory : kUsedOtherFolders;
+  if (const auto [mount, rest] = FindMount(TheConfig().mounts, path); mount != nullptr) {
+    if (mount->kind == Mount::kHidden) return "/proc/none";
+    if (mount->kind == Mount::kAlias) return mount->source.c_str();
+    TheSnapshot().used_folders |=
+        mount->source.view() == kShm ? kUsedSharedMemory : kUsedOtherFolders;
     room = Path(RootOf(Me().node).view());
-    room << own;
+    room << mount->source.view() << rest;
     // Linux gives these ends of a name a meaning.
     for (const std::string_view end : {"/", "/."}) {
       if (std::string_view(name).ends_with(end)) room << end;
@@ -195,21 +142,19 @@ void MakeOwnFolders(int node) {
     constexpr int kRights = 07777;
     Path path(RootOf(node).view());
     path << name;
-    Syscall(SYS_mkdir, path.c_str(), kUsual);
+    if (Syscall(SYS_mkdir, path.c_str(), kUsual) != 0) return;
     struct stat status = {};
     if (name.empty() || Syscall(SYS_stat, Path(name).c_str(), &status) != 0) return;
     Syscall(SYS_chown, path.c_str(), status.st_uid, status.st_gid);
     Syscall(SYS_chmod, path.c_str(), status.st_mode & kRights);
   };
-  for (const std::string_view name :
-       {"", "/dev", "/dev/shm", "/etc", "/run", "/run/lock", "/var", "/var/lib", "/var/log"}) {
-    make(name);
+  make("");
+  for (const Mount& mount : TheConfig().mounts) {
+    if (mount.kind != Mount::kVolatile && mount.kind != Mount::kPersistent) continue;
+    const std::string_view name = mount.source.view();
+    if (mount.below_any_prefix && name != mount.path.view()) continue;  // its software makes it
+    for (size_t end = 0; end != name.npos;) make(name.substr(0, end = name.find('/', end + 1)));
   }
-  make(kConfiguration);
-  for (const std::string_view part : kOwnParts) {
-    if (!part.starts_with("/var/run")) make(part);
-  }
-  for (const std::string_view folder : kStateFolders) make(folder);
 }
 
 long OpenMadeUp(std::string_view name) {
@@ -218,7 +163,7 @@ long OpenMadeUp(std::string_view name) {
   if (name == "/proc/loadavg") return FileOf("0.00 0.00 0.00 1/100 100\n");
   if (name == "/proc/uptime") {
     Text<64> text;
-    text << static_cast<uint64_t>(TheWorld().now / kSecond) << ".00 0.00\n";
+    text << static_cast<uint64_t>(TheClock().now / kSecond) << ".00 0.00\n";
     return FileOf(text.view());
   }
   if (name == "/proc/stat") {
@@ -280,28 +225,27 @@ void ProgramsSocketName(void* address, socklen_t* size, socklen_t room) {
 void RememberSocket(const SocketName& name) {
   const auto& local = reinterpret_cast<const sockaddr_un&>(name.address);
   if (local.sun_family != AF_UNIX || local.sun_path[0] == '\0') return;
-  World& world = TheWorld();
-  world.socket_files[world.sockets++ % world.socket_files.size()] = SocketFileOf(name);
+  TheFiles().socket_files[TheFiles().sockets++ % TheFiles().socket_files.size()] =
+      SocketFileOf(name);
 }
 
 void NameProcess(int pid, int number) {
-  World& world = TheWorld();
-  world.names[world.processes++ % world.names.size()] = {pid, number};
+  TheProcesses().names[TheProcesses().named++ % TheProcesses().names.size()] = {pid, number};
 }
 
 int PidOf(int number) {
-  const World& world = TheWorld();
-  for (uint32_t i = world.processes; i-- > 0 && i + world.names.size() >= world.processes;) {
-    const ProcessName& name = world.names[i % world.names.size()];
+  for (uint32_t i = TheProcesses().named;
+       i-- > 0 && i + TheProcesses().names.size() >= TheProcesses().named;) {
+    const ProcessName& name = TheProcesses().names[i % TheProcesses().names.size()];
     if (name.number == number) return name.pid;
   }
   return 0;
 }
 
 int NumberOf(int pid) {
-  const World& world = TheWorld();
-  for (uint32_t i = world.processes; i-- > 0 && i + world.names.size() >= world.processes;) {
-    const ProcessName& name = world.names[i % world.names.size()];
+  for (uint32_t i = TheProcesses().named;
+       i-- > 0 && i + TheProcesses().names.size() >= TheProcesses().named;) {
+    const ProcessName& name = TheProcesses().names[i % TheProcesses().names.size()];
     if (name.pid == pid) return name.number;
   }
   return 0;

@@ -1,5 +1,5 @@
 // Names that mean something else in a world: files in /dev/shm, sockets, and numbers of processes.
-// So two worlds do not meet, and none meets the machine's own corosync.
+// So two worlds do not meet, and none meets the machine's own services.
 #pragma once
 
 #include <sys/socket.h>

@@ -30,18 +30,15 @@ constexpr int kMostWaiting = 256;
 
 // Those that were ever used, and are open if they have a file.
 std::span<NetworkSocket> Sockets() {
-  World& world = TheWorld();
-  return std::span(world.network).first(static_cast<size_t>(world.network_top));
+  return std::span(TheNetwork().sockets).first(static_cast<size_t>(TheNetwork().socket_top));
 }
 
 uint64_t& FileOf(const NetworkSocket& socket) {
-  World& world = TheWorld();
-  return world.network_files[static_cast<size_t>(&socket - world.network.data())];
+  return TheNetwork().socket_files[static_cast<size_t>(&socket - TheNetwork().sockets.data())];
 }
 
 std::span<Datagram> Datagrams() {
-  World& world = TheWorld();
-  return std::span(world.datagrams).first(static_cast<size_t>(world.datagram_top));
+  return std::span(TheNetwork().datagrams).first(static_cast<size_t>(TheNetwork().datagram_top));
 }
 
 bool SameFamily(const Ip& ip, const NetworkSocket& socket) {
@@ -83,7 +80,6 @@ uint64_t FileOfSocket(int fd) {
 
 // Frees all entries whose socket is gone: /proc/net/unix names the others by their inodes.
 void ForgetClosedSockets() {
-  World& world = TheWorld();
   const long fd = Syscall(SYS_open, "/proc/net/unix", O_RDONLY | O_CLOEXEC);
   if (fd < 0) return;
   static std::array<bool, kMostNetworkSockets> lives;
@@ -100,9 +96,9 @@ void ForgetClosedSockets() {
       } else if (c == ' ' || c == '\n') {
         if (number != 0) {
           const auto* const found =
-              std::find(world.network_files.begin(), world.network_files.end(), number);
-          if (found != world.network_files.end()) {
-            lives[static_cast<size_t>(found - world.network_files.begin())] = true;
+              std::find(TheNetwork().socket_files.begin(), TheNetwork().socket_files.end(), number);
+          if (found != TheNetwork().socket_files.end()) {
+            lives[static_cast<size_t>(found - TheNetwork().socket_files.begin())] = true;
           }
         }
         const bool was_blank = i > 0 && part[static_cast<size_t>(i - 1)] == ' ';
@@ -113,7 +109,7 @@ void ForgetClosedSockets() {
   }
   Syscall(SYS_close, fd);
   for (size_t i = 0; i < lives.size(); ++i) {
-    if (!lives[i]) world.network_files[i] = 0;
+    if (!lives[i]) TheNetwork().socket_files[i] = 0;
   }
 }
 
@@ -177,8 +173,9 @@ int WaitingFor(int node, const Place& to) {
 }
 
 char* BytesOf(const Datagram& datagram) {
-  World& world = TheWorld();
-  return world.datagram_bytes[static_cast<size_t>(&datagram - world.datagrams.data())].data();
+  return TheNetwork()
+      .datagram_bytes[static_cast<size_t>(&datagram - TheNetwork().datagrams.data())]
+      .data();
 }
 
 size_t SizeOf(const iovec* parts, size_t count) {
@@ -195,42 +192,40 @@ void Gather(const iovec* parts, size_t count, char* to) {
 
 void Keep(int node, const DatagramHead& head, const iovec* parts, size_t count, Nanos due,
           bool blocked) {
-  World& world = TheWorld();
-  const auto free = std::find_if(world.datagrams.begin(), world.datagrams.end(),
+  const auto free = std::find_if(TheNetwork().datagrams.begin(), TheNetwork().datagrams.end(),
                                  [](const Datagram& datagram) { return !datagram.used; });
-  if (free == world.datagrams.end()) return;  // lost, as on a network that is full
-  *free = {true, blocked,       node, static_cast<uint32_t>(SizeOf(parts, count)),
-           due,  ++world.order, head};
+  if (free == TheNetwork().datagrams.end()) return;  // lost, as on a network that is full
+  *free = {
+      true, blocked, node, static_cast<uint32_t>(SizeOf(parts, count)), due, ++TheNetwork().order,
+      head};
   Gather(parts, count, BytesOf(*free));
-  world.datagram_top =
-      std::max(world.datagram_top, static_cast<int>(free - world.datagrams.begin()) + 1);
+  TheNetwork().datagram_top = std::max(TheNetwork().datagram_top,
+                                       static_cast<int>(free - TheNetwork().datagrams.begin()) + 1);
 }
 
 // `to` has this address.
 Link& LinkOf(int from, int to, const Ip& ip) {
-  World& world = TheWorld();
-  const auto& ips = world.node[static_cast<size_t>(to)].ips;
+  const auto& ips = MachineAt(to).ips;
   const auto address = static_cast<size_t>(std::find(ips.begin(), ips.end(), ip) - ips.begin());
-  return world.links[static_cast<size_t>(from)][static_cast<size_t>(to)][address];
+  return TheNetwork().links[static_cast<size_t>(from)][static_cast<size_t>(to)][address];
 }
 
 void SendToNode(int from, int to, const DatagramHead& head, const iovec* parts, size_t count) {
   constexpr uint32_t kMillion = 1'000'000;
   constexpr Nanos kLongestQueue = 200 * kMillisecond;  // of a link with a rate
-  World& world = TheWorld();
   Link& link = LinkOf(from, to, head.to.ip);
   const size_t packet = SizeOf(parts, count) + (IsIpv4(head.to.ip) ? 28 : 48);
   if (IsCut(from, head.to.ip) || (link.mtu != 0 && packet > link.mtu)) return;
   if (link.loss > 0 && Draw() % kMillion < link.loss) return;
-  Nanos sent = world.now;
+  Nanos sent = TheClock().now;
   if (link.rate != 0) {
-    if (link.busy_until > world.now + kLongestQueue) return;
+    if (link.busy_until > TheClock().now + kLongestQueue) return;
     sent = std::max(sent, link.busy_until) + static_cast<Nanos>(packet) * 8 * kSecond / link.rate;
     link.busy_until = sent;
   }
   const auto more = static_cast<uint64_t>(link.jitter) + 1;
   const auto delay = link.latency + static_cast<Nanos>(link.jitter > 0 ? Draw() % more : 0);
-  ++world.carried;
+  ++TheNetwork().carried;
   Keep(to, head, parts, count, sent + delay, false);
 }
 
@@ -251,7 +246,7 @@ void Block(const Datagram& first) {
   int waiting = WaitingFor(first.node, first.head.to);
   const Datagram like = first;
   for (Datagram& datagram : Datagrams()) {
-    if (datagram.blocked || datagram.due > TheWorld().now) continue;
+    if (datagram.blocked || datagram.due > TheClock().now) continue;
     if (!IsFor(datagram, like.node, like.head.to)) continue;
     datagram.blocked = true;
     datagram.used = ++waiting <= kMostWaiting;
@@ -275,9 +270,8 @@ bool IsLoopback(const Ip& ip) {
 
 int NodeOf(const Ip& ip, int node) {
   if (IsLoopback(ip)) return node;
-  const World& world = TheWorld();
-  for (int i = 0; i < world.nodes; ++i) {
-    const Node& known = world.node[static_cast<size_t>(i)];
+  for (int i = 0; i < TheNodes().count; ++i) {
+    const Machine& known = MachineAt(i);
     const auto* const end = known.ips.begin() + known.addresses;
     if (std::find(known.ips.begin(), end, ip) != end) return i;
   }
@@ -287,7 +281,7 @@ int NodeOf(const Ip& ip, int node) {
 Ip SourceFor(const Ip& to, int node) {
   if (IsLoopback(to)) return IsIpv4(to) ? Ipv4(127, 0, 0, 1) : to;
   if (NodeOf(to, node) == node) return to;
-  const Node& own = TheWorld().node[static_cast<size_t>(node)];
+  const Machine& own = MachineAt(node);
   for (int i = 0; i < own.addresses; ++i) {
     if (IsIpv4(own.ips[static_cast<size_t>(i)]) == IsIpv4(to))
       return own.ips[static_cast<size_t>(i)];
@@ -322,23 +316,21 @@ void CopyHardwareAddress(int node, int interface, char* to) {
 }
 
 void MakeFirstNode() {
-  World& world = TheWorld();
-  if (world.nodes != 0) return;
-  Node& node = world.node[0];
+  if (TheNodes().count != 0) return;
+  Machine& node = TheNodes().all[0];
   utsname machine = {};
   Syscall(SYS_uname, &machine);
   std::string_view(machine.nodename).copy(node.name.data(), node.name.size() - 1);
   node.ips[0] = Ipv4(10, 0, 0, 1);
   node.ips[1] = {0xfd, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
   node.addresses = 2;
-  world.nodes = 1;
+  TheNodes().count = 1;
 }
 
-uint32_t NewSocketId() { return ++TheWorld().network_ids; }
+uint32_t NewSocketId() { return ++TheNetwork().last_id; }
 
 NetworkSocket* RememberNetworkSocket(int fd, uint32_t id) {
-  World& world = TheWorld();
-  auto& files = world.network_files;
+  auto& files = TheNetwork().socket_files;
   auto* free = std::find(files.begin(), files.end(), 0);
   if (free == files.end()) {
     ForgetClosedSockets();
@@ -347,23 +339,24 @@ NetworkSocket* RememberNetworkSocket(int fd, uint32_t id) {
   }
   const auto index = static_cast<size_t>(free - files.begin());
   *free = FileOfSocket(fd);
-  NetworkSocket& socket = world.network[index];
+  NetworkSocket& socket = TheNetwork().sockets[index];
   std::memset(&socket, 0, sizeof socket);
   socket.id = id;
   socket.node = Me().node;
-  world.network_top = std::max(world.network_top, static_cast<int>(index) + 1);
+  TheNetwork().socket_top = std::max(TheNetwork().socket_top, static_cast<int>(index) + 1);
   return &socket;
 }
 
 NetworkSocket* FindSocket(int fd) {
-  World& world = TheWorld();
-  if (world.network_top == 0) return nullptr;
+  if (TheNetwork().socket_top == 0) return nullptr;
   const uint64_t file = FileOfSocket(fd);
   if (file == 0) return nullptr;
-  auto* const end = world.network_files.begin() + world.network_top;
-  auto* const found = std::find(world.network_files.begin(), end, file);
-  return found == end ? nullptr
-                      : &world.network[static_cast<size_t>(found - world.network_files.begin())];
+  auto* const end = TheNetwork().socket_files.begin() + TheNetwork().socket_top;
+  auto* const found = std::find(TheNetwork().socket_files.begin(), end, file);
+  return found == end
+             ? nullptr
+             : &TheNetwork()
+                    .sockets[static_cast<size_t>(found - TheNetwork().socket_files.begin())];
 }
 
 NetworkSocket* FindSocketById(uint32_t id) {
@@ -378,7 +371,7 @@ SocketName LinuxNameOf(uint32_t id) {
   SocketName name = {};
   auto& address = reinterpret_cast<sockaddr_un&>(name.address);
   address.sun_family = AF_UNIX;
-  const std::string_view world = std::string_view(TheWorld().folder.data()).substr(1);
+  const std::string_view world = std::string_view(TheConfig().directory.c_str()).substr(1);
   world.copy(address.sun_path + 1, world.size());
   std::memcpy(address.sun_path + 1 + world.size(), &id, sizeof id);
   name.size = static_cast<socklen_t>(kNamePlace + world.size() + sizeof id);
@@ -408,8 +401,7 @@ bool ForgetIfClosed(NetworkSocket& socket) {
 }
 
 long BindTo(NetworkSocket& socket, const Place& place) {
-  World& world = TheWorld();
-  const bool down = world.node[static_cast<size_t>(socket.node)].down && !IsLoopback(place.ip);
+  const bool down = MachineAt(socket.node).down && !IsLoopback(place.ip);
   if (!IsAny(place.ip) && (down || NodeOf(place.ip, socket.node) != socket.node)) {
     return -EADDRNOTAVAIL;
   }
@@ -418,9 +410,9 @@ long BindTo(NetworkSocket& socket, const Place& place) {
   socket.bound = true;
   if (place.port != 0 && IsFree(socket)) return 0;
   for (int i = kFirstPort; place.port == 0 && i <= kLastPort; ++i) {
-    const bool more = world.last_port >= kFirstPort && world.last_port < kLastPort;
-    world.last_port = more ? static_cast<uint16_t>(world.last_port + 1) : kFirstPort;
-    socket.local.port = world.last_port;
+    const bool more = TheNetwork().last_port >= kFirstPort && TheNetwork().last_port < kLastPort;
+    TheNetwork().last_port = more ? static_cast<uint16_t>(TheNetwork().last_port + 1) : kFirstPort;
+    socket.local.port = TheNetwork().last_port;
     if (IsFree(socket)) return 0;
   }
   socket.local = before;
@@ -448,14 +440,14 @@ long Transmit(int node, const DatagramHead& head, const iovec* parts, size_t cou
     return 0;
   }
   if (const int waiting = WaitingFor(node, head.to); waiting > 0) {
-    if (waiting < kMostWaiting) Keep(node, head, parts, count, TheWorld().now, true);
+    if (waiting < kMostWaiting) Keep(node, head, parts, count, TheClock().now, true);
     return 0;
   }
   for (;;) {
     NetworkSocket* const socket = FindReceiver(to, head);
     if (socket == nullptr) return -ECONNREFUSED;
     const Taken taken = HandOver(*socket, head, parts, count);
-    if (taken == Taken::kNoRoom) Keep(node, head, parts, count, TheWorld().now, true);
+    if (taken == Taken::kNoRoom) Keep(node, head, parts, count, TheClock().now, true);
     if (taken != Taken::kGone) return 0;
     if (!ForgetIfClosed(*socket)) return 0;
   }
@@ -467,30 +459,30 @@ void Answer(const NetworkSocket& socket, const DatagramHead& head, const void* b
 }
 
 bool IsCut(int node, const Ip& to) {
-  const World& world = TheWorld();
   const int other = NodeOf(to, node);
   if (other < 0 || other == node) return false;
-  return world.node[static_cast<size_t>(node)].down ||
-         world.node[static_cast<size_t>(other)].down || LinkOf(node, other, to).cut;
+  return MachineAt(node).down || MachineAt(other).down || LinkOf(node, other, to).cut;
 }
 
 bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t count,
                long& result) {
-  World& world = TheWorld();
-  if (!socket.connected || (world.holds == 0 && !IsCut(socket.node, socket.peer.ip))) return false;
-  auto* held = std::ranges::find_if(
-      world.held, [&](const HeldBytes& one) { return one.pid != 0 && one.file == FileOf(socket); });
-  if (held == world.held.end()) {
+  if (!socket.connected || (TheNetwork().holds == 0 && !IsCut(socket.node, socket.peer.ip)))
+    return false;
+  auto* held = std::ranges::find_if(TheNetwork().held, [&](const HeldBytes& one) {
+    return one.pid != 0 && one.file == FileOf(socket);
+  });
+  if (held == TheNetwork().held.end()) {
     if (!IsCut(socket.node, socket.peer.ip)) return false;
-    held = std::ranges::find_if(world.held, [&](const HeldBytes& one) {
-      return one.pid == 0 || std::ranges::none_of(world.threads, [&](const Thread& thread) {
+    held = std::ranges::find_if(TheNetwork().held, [&](const HeldBytes& one) {
+      return one.pid == 0 ||
+             std::ranges::none_of(TheScheduler().threads, [&](const Thread& thread) {
                return thread.state != State::kFree && thread.pid == one.pid;
              });
     });
-    if (held != world.held.end()) {
+    if (held != TheNetwork().held.end()) {
       // A descriptor of its own, where programs have none: they may close theirs.
       constexpr int kHigh = 768;
-      world.holds += held->pid == 0 ? 1 : 0;
+      TheNetwork().holds += held->pid == 0 ? 1 : 0;
       held->pid = Me().pid;
       held->fd = static_cast<int>(Syscall(SYS_fcntl, fd, F_DUPFD_CLOEXEC, kHigh));
       if (held->fd < 0) GiveUpIfShortOfDescriptors();
@@ -500,7 +492,7 @@ bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t c
   }
   const size_t size = SizeOf(parts, count);
   result = -ETIMEDOUT;  // TCP gives up in the end, too
-  if (held == world.held.end() || held->size + size > held->bytes.size()) return true;
+  if (held == TheNetwork().held.end() || held->size + size > held->bytes.size()) return true;
   Gather(parts, count, held->bytes.data() + held->size);
   held->size += static_cast<uint32_t>(size);
   result = static_cast<long>(size);
@@ -508,8 +500,7 @@ bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t c
 }
 
 void SendHeldBytes() {
-  World& world = TheWorld();
-  for (HeldBytes& held : world.held) {
+  for (HeldBytes& held : TheNetwork().held) {
     if (held.pid != Me().pid) continue;
     const NetworkSocket* const socket = FindSocket(held.fd);
     if (socket != nullptr && FileOf(*socket) == held.file) {
@@ -526,7 +517,7 @@ void SendHeldBytes() {
       Syscall(SYS_close, held.fd);
     }
     held.pid = 0;
-    --world.holds;
+    --TheNetwork().holds;
   }
 }
 
@@ -539,11 +530,10 @@ Nanos NextDatagram() {
 }
 
 void BringDatagrams() {
-  World& world = TheWorld();
   for (;;) {
     Datagram* first = nullptr;
     for (Datagram& datagram : Datagrams()) {
-      if (!datagram.used || datagram.blocked || datagram.due > world.now) continue;
+      if (!datagram.used || datagram.blocked || datagram.due > TheClock().now) continue;
       const bool earlier = first == nullptr || datagram.due < first->due ||
                            (datagram.due == first->due && datagram.order < first->order);
       if (earlier) first = &datagram;
@@ -555,9 +545,9 @@ void BringDatagrams() {
       Block(*first);
     }
   }
-  while (world.datagram_top > 0 &&
-         !world.datagrams[static_cast<size_t>(world.datagram_top - 1)].used) {
-    --world.datagram_top;
+  while (TheNetwork().datagram_top > 0 &&
+         !TheNetwork().datagrams[static_cast<size_t>(TheNetwork().datagram_top - 1)].used) {
+    --TheNetwork().datagram_top;
   }
 }
 

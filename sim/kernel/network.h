@@ -51,7 +51,7 @@ struct InterfaceAddress {
 template <typename Visit>
 void ForEachAddress(int node, Visit visit) {
   visit(InterfaceAddress{kLoopback, Ipv4(127, 0, 0, 1), 8});
-  const Node& own = TheWorld().node[static_cast<size_t>(node)];
+  const Machine& own = MachineAt(node);
   const size_t addresses = own.down ? 0 : static_cast<size_t>(own.addresses);
   for (size_t i = 0; i < addresses; ++i) {
     if (IsIpv4(own.ips[i])) visit(InterfaceAddress{kOwnInterface, own.ips[i], 24});

@@ -18,6 +18,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/closing.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/run_queue.h"
 #include "sim/kernel/snapshot/gate.h"
 #include "sim/kernel/snapshot/pages.h"
 #include "sim/kernel/snapshot/snapshot.h"
@@ -45,10 +46,9 @@ char StateOf(int pid, int tid) {
 }
 
 void AwaitWhoLeft() {
-  World& world = TheWorld();
-  const int pid = world.leaving_pid;
-  const int tid = world.leaving_tid;
-  const Leaving leaving = std::exchange(world.leaving, Leaving::kNobody);
+  const int pid = TheScheduler().leaving_pid;
+  const int tid = TheScheduler().leaving_tid;
+  const Leaving leaving = std::exchange(TheScheduler().leaving, Leaving::kNobody);
   if (leaving == Leaving::kNobody) return;
   if (leaving == Leaving::kProcessEnds) return AwaitEndOf(pid);
   if (leaving == Leaving::kProcessStops) return AwaitStopOf(pid);
@@ -58,27 +58,16 @@ void AwaitWhoLeft() {
   }
 }
 
-// The instant from which on a thread can run. kNever: others must do something before.
-Nanos DueOf(const Thread& thread) {
-  if (thread.stopped) return kNever;
-  const Nanos frozen_until = TheWorld().node[static_cast<size_t>(thread.node)].frozen_until;
-  const bool ready = thread.state == State::kReady || thread.needs_poll;
-  if (thread.state != State::kWaits && thread.state != State::kReady) return kNever;
-  return std::max(ready ? 0 : thread.deadline, frozen_until);
-}
-
-bool CanRun(const Thread& thread) {
-  if (IsHeld(thread)) return false;
-  return thread.state == State::kReady || (thread.state == State::kWaits && thread.needs_poll);
-}
+RunQueue Queue() { return {UsedThreads(), TheNodes().all, TheClock().now}; }
+bool CanRun(const Thread& thread) { return Queue().CanRun(thread); }
 
 // Threads of one process share their descriptors. To look for another one is much cheaper than to
 // give it the turn.
 bool WouldFindNothing(const Thread& thread, const Thread& me) {
-  const World& world = TheWorld();
   const bool only_for_data = thread.state == State::kWaits && thread.epoll != 0 &&
-                             thread.signals == world.signals && thread.deadline > world.now;
-  if (!only_for_data || thread.pid != me.pid || NextTimer() <= world.now) return false;
+                             thread.signals == TheScheduler().signals &&
+                             thread.deadline > TheClock().now;
+  if (!only_for_data || thread.pid != me.pid || NextTimer() <= TheClock().now) return false;
   pollfd polled = {thread.epoll - 1, POLLIN, 0};
   return Syscall(SYS_poll, &polled, 1, 0) == 0;
 }
@@ -90,9 +79,8 @@ int Close(WorldEnd end, int from) {
 
 // Nobody in the world can help anybody.
 int NextByOutside(int from) {
-  World& world = TheWorld();
-  for (int i = 0; i < world.top; ++i) {
-    Thread& thread = world.threads[static_cast<size_t>(i)];
+  for (int i = 0; i < TheScheduler().top; ++i) {
+    Thread& thread = ThreadAt(i);
     if (thread.state != State::kWaits || (thread.awaits & kOutside) == 0) continue;
     thread.waits_really = true;
     return i;
@@ -101,38 +89,37 @@ int NextByOutside(int from) {
 }
 
 void MoveTo(Nanos instant) {
-  World& world = TheWorld();
-  if (instant <= world.now) return;
-  const timespec difference = TimeOf(instant - world.now);
-  if (world.real_time) Syscall(SYS_nanosleep, &difference, nullptr);
-  world.now = instant;
-  ++world.moves;
-  world.calls_at_move = world.calls;
+  if (instant <= TheClock().now) return;
+  const timespec difference = TimeOf(instant - TheClock().now);
+  if (TheConfig().real_time) Syscall(SYS_nanosleep, &difference, nullptr);
+  TheClock().now = instant;
+  ++TheScheduler().moves;
+  TheScheduler().calls_at_move = TheScheduler().calls;
 }
 
-// Threads that keep each other busy each wait all the time. Their calls take time all the same.
+// SchedulingPolicy::charges_busy_threads
 void MoveForCalls() {
   constexpr uint64_t kMostCalls = 10'000;
-  World& world = TheWorld();
-  if (world.guest.exists()) return;  // its own calls cost time
-  if (!world.has_program || world.program == 0 || world.calls - world.calls_at_move < kMostCalls) {
+  if (!TheScheduler().policy.charges_busy_threads || TheInit().program == 0 ||
+      TheScheduler().calls - TheScheduler().calls_at_move < kMostCalls) {
     return;
   }
-  world.calls_at_move = world.calls;
-  const Nanos until = world.program_start + world.until;
-  world.now = std::max(world.now,
-                       std::min(until, world.now + Nanos{kMostCalls} * world.of_program.call_cost));
+  TheScheduler().calls_at_move = TheScheduler().calls;
+  const Nanos until = TheInit().program_start + TheScheduler().until;
+  TheClock().now = std::max(
+      TheClock().now, std::min(until, TheClock().now + Nanos{kMostCalls} * TheProgram().call_cost));
   FireTimers();
   BringDatagrams();
   for (Thread& thread : UsedThreads()) {
-    if (thread.state == State::kWaits && thread.deadline <= world.now) thread.needs_poll = true;
+    if (thread.state == State::kWaits && thread.deadline <= TheClock().now)
+      thread.needs_poll = true;
   }
 }
 
-// Beside a guest (guest/guest.h): a thread of the service that can run, or -1.
+// A thread of the service that can run, or -1.
 int NextOfService() {
   const auto threads = UsedThreads();
-  if (const int backlog = TheWorld().guest.backlog; backlog != 0 && Me().of_program) {
+  if (const int backlog = TheAdopted().backlog; backlog != 0 && Me().of_program) {
     Thread& server = threads[static_cast<size_t>(backlog)];
     // Its wait ends as by a signal.
     if (!server.of_program && server.epoll != 0) server.closes = server.needs_poll = true;
@@ -144,35 +131,30 @@ int NextOfService() {
 
 // The next thread that can run after `from`, in the order of their indices. Moves time if it must.
 int Next(int from) {
-  World& world = TheWorld();
   if (IsClosing()) return NextToClose();
   MoveForCalls();
-  if (AdoptedProcess& guest = world.guest; guest.exists()) {
-    if (Me().of_program) guest.ran_last = from;
+  if (TheScheduler().policy.service_runs_first) {
+    int& ran_last = TheAdopted().ran_last;
+    if (Me().of_program) ran_last = from;
     if (const int next = NextOfService(); next >= 0) return next;
-    if (CanRun(world.threads[static_cast<size_t>(guest.ran_last)])) return guest.ran_last;
+    if (CanRun(ThreadAt(ran_last))) return ran_last;
   }
   for (;;) {
-    for (int i = 1; i <= world.top; ++i) {
-      const int next = (from + i) % world.top;
-      Thread& thread = world.threads[static_cast<size_t>(next)];
+    for (int i = 1; i <= TheScheduler().top; ++i) {
+      const int next = (from + i) % TheScheduler().top;
+      Thread& thread = ThreadAt(next);
       if (!CanRun(thread)) continue;
       if (!WouldFindNothing(thread, Me())) return next;
       thread.needs_poll = false;
     }
-    if (world.program != 0 && UnlockGate()) continue;
-    int first = -1;
-    Nanos due = kNever;
-    for (int i = 0; i < world.top; ++i) {
-      const Nanos instant = DueOf(world.threads[static_cast<size_t>(i)]);
-      if (instant >= due) continue;
-      first = i;
-      due = instant;
-    }
+    if (TheInit().program != 0 && UnlockGate()) continue;
+    const auto [first, due] = Queue().FirstDue();
     const Nanos timer = std::min(NextTimer(), NextDatagram());
     // While the service starts, the first process has a bound of its own.
-    const Nanos since = world.guest.exists() ? world.of_program.last_event : world.program_start;
-    const Nanos until = world.program == 0 ? kNever : since + std::min(world.until, kNever - since);
+    const Nanos since = TheScheduler().policy.bound_follows_events ? TheProgram().last_event
+                                                                   : TheInit().program_start;
+    const Nanos until =
+        TheInit().program == 0 ? kNever : since + std::min(TheScheduler().until, kNever - since);
     if (timer == kNever && due == kNever) return NextByOutside(from);
     if (std::min(timer, due) > until) {
       MoveTo(until);
@@ -189,43 +171,46 @@ int Next(int from) {
 }
 
 void GiveTurn(int to) {
-  World& world = TheWorld();
-  world.burst = 0;
-  world.turn = to;
-  std::atomic<uint32_t>& go = world.threads[static_cast<size_t>(to)].go;
+  const Nanos last_switch = std::exchange(TheScheduler().switched_at, TheClock().now);
+  if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty()) {
+    GiveUp(
+        (Text<128>("a defect of cmapsim's scheduler, which you should report: ") << broken).view());
+  }
+  TheScheduler().burst = 0;
+  TheScheduler().running = to;
+  std::atomic<uint32_t>& go = ThreadAt(to).go;
   go = kHasTurn;
   Syscall(SYS_futex, &go, FUTEX_WAKE, 1);
-  // A guest that has not come yet does not know its thread.
-  if (world.guest.thread != 0 && world.guest.pid == 0) {
-    Syscall(SYS_futex, &world.guest.thread, FUTEX_WAKE, 1);
+  // An adopted process that has not come yet does not know its thread.
+  if (TheAdopted().thread != 0 && TheAdopted().pid == 0) {
+    Syscall(SYS_futex, &TheAdopted().thread, FUTEX_WAKE, 1);
   }
 }
 
 // Somebody outside killed the process that has the turn: this thread takes it.
 bool TakeFromTheDead() {
-  World& world = TheWorld();
-  int turn = std::atomic_ref<int>(world.turn).load();
-  const int pid = world.threads[static_cast<size_t>(turn)].pid;
+  int turn = std::atomic_ref<int>(TheScheduler().running).load();
+  const int pid = ThreadAt(turn).pid;
   if (turn == Own().index || pid == 0 || !IsOver(pid, pid)) return false;
-  if (!std::atomic_ref<int>(world.turn).compare_exchange_strong(turn, Own().index)) return false;
-  world.lost_process = true;
+  if (!std::atomic_ref<int>(TheScheduler().running).compare_exchange_strong(turn, Own().index))
+    return false;
+  TheScheduler().lost_process = true;
   Forget(pid);
-  ++world.signals;
+  ++TheScheduler().signals;
   Wake(kAnything);
   return true;
 }
 
 // Ends the world if the process that has the turn computes for too long without a call.
 void WatchProcessor(uint64_t& calls, Nanos& since) {
-  const World& world = TheWorld();
-  const int turn = world.turn;
-  const int pid = world.threads[static_cast<size_t>(turn)].pid;
+  const int turn = TheScheduler().running;
+  const int pid = ThreadAt(turn).pid;
   constexpr int kOfProcess = 2;  // as clock_getcpuclockid(3) makes it
   timespec used = {};
   if (pid <= 0 || Syscall(SYS_clock_gettime, ~pid * 8 + kOfProcess, &used) != 0) return;
   const Nanos now = used.tv_sec * kSecond + used.tv_nsec;
-  if (std::exchange(calls, world.calls) != world.calls) since = now;
-  if (now - since > world.processor_limit) EndWorld(WorldEnd::kProcessor, turn);
+  if (std::exchange(calls, TheScheduler().calls) != TheScheduler().calls) since = now;
+  if (now - since > TheConfig().processor_limit) EndWorld(WorldEnd::kProcessor, turn);
 }
 
 void Sleep(void (*before)()) {
@@ -233,7 +218,7 @@ void Sleep(void (*before)()) {
   std::atomic_ref(me.sleeps) = true;
   if (before != nullptr) before();
   // The first process of the world waits nearly all the time.
-  const bool watches = me.number == kFirstNumber && TheWorld().processor_limit != 0;
+  const bool watches = me.number == kFirstNumber && TheConfig().processor_limit != 0;
   const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
   uint64_t calls = 0;
   Nanos since = 0;
@@ -272,16 +257,9 @@ bool IsOver(int pid, int tid) {
   return state == 'Z' || state == 'X';
 }
 
-Nanos NextDue() {
-  Nanos due = std::min(NextTimer(), NextDatagram());
-  for (const Thread& thread : UsedThreads()) due = std::min(due, DueOf(thread));
-  return due;
-}
+Nanos NextDue() { return std::min({NextTimer(), NextDatagram(), Queue().FirstDue().at}); }
 
-bool IsHeld(const Thread& thread) {
-  const World& world = TheWorld();
-  return thread.stopped || world.node[static_cast<size_t>(thread.node)].frozen_until > world.now;
-}
+bool IsHeld(const Thread& thread) { return Queue().IsHeld(thread); }
 
 OwnThread& OwnOf(int index) { return own_threads[static_cast<size_t>(index)]; }
 
@@ -295,15 +273,14 @@ void BecomeThread(int index) {
 }
 
 int NewThread() {
-  World& world = TheWorld();
   for (int i = 0; i < kMostThreads; ++i) {
-    Thread& thread = world.threads[static_cast<size_t>(i)];
+    Thread& thread = ThreadAt(i);
     if (thread.state != State::kFree || thread.saved || thread.parked) continue;
     std::destroy_at(&thread);
     std::construct_at(&thread);
     thread.deadline = kNever;
-    thread.waited = world.now;
-    world.top = std::max(world.top, i + 1);
+    thread.waited = TheClock().now;
+    TheScheduler().top = std::max(TheScheduler().top, i + 1);
     return i;
   }
   EndWorld(WorldEnd::kProcesses, Own().index);
@@ -319,21 +296,20 @@ void WakeOn(int node, uint32_t awaited) {
 }
 
 void Wake(uint32_t awaited) {
-  World& world = TheWorld();
   if ((awaited & ~(kData | kRoom)) == 0 && !Own().reaches_far) return WakeOn(Me().node, awaited);
-  for (int i = 0; i < world.top; ++i) {
-    Thread& thread = world.threads[static_cast<size_t>(i)];
+  for (int i = 0; i < TheScheduler().top; ++i) {
+    Thread& thread = ThreadAt(i);
     if (thread.state == State::kWaits && (thread.awaits & awaited) != 0) thread.needs_poll = true;
   }
 }
 
 void AwaitTurn(void (*before)()) {
-  if (TheWorld().snapshot.place == SnapshotPlace::kNone) {
+  if (TheSnapshot().place == SnapshotPlace::kNone) {
     Sleep(before);
   } else {
     CmapsimSleepOn(before, &Sleep, StackForSleep(), &Own().left_stack);
   }
-  if (TheWorld().guest.leaves) Syscall(SYS_exit, 0);
+  if (TheAdopted().leaves) Syscall(SYS_exit, 0);
   Thread& me = Me();
   me.go = 0;
   me.state = State::kRuns;
@@ -343,8 +319,8 @@ void AwaitTurn(void (*before)()) {
 void Wait(uint32_t awaits, Nanos deadline) {
   Thread& me = Me();
   const bool asked = awaits != kNothing && (awaits & kBusy) == 0;
-  if (asked) TheWorld().no_wait = TheWorld().readings = 0;
-  const uint64_t moves = TheWorld().moves;
+  if (asked) TheScheduler().no_wait = TheScheduler().readings = 0;
+  const uint64_t moves = TheScheduler().moves;
   me.awaits = awaits;
   me.deadline = deadline;
   me.needs_poll = false;
@@ -356,8 +332,8 @@ void Wait(uint32_t awaits, Nanos deadline) {
     GiveTurn(next);
     AwaitTurn();
   }
-  if (awaits != kNothing && moves != TheWorld().moves) me.work = {};
-  if (asked) me.waited = TheWorld().now;
+  if (awaits != kNothing && moves != TheScheduler().moves) me.work = {};
+  if (asked) me.waited = TheClock().now;
   me.epoll = 0;  // a handler of a signal may wait for something else
   FireDescriptorTimers();
 }
@@ -370,24 +346,23 @@ void SwitchTo(int index) {
 
 void AwaitService() {
   const Thread& me = Me();
-  if (!TheWorld().guest.exists() || me.borrows || me.keeps_turn || me.closes) return;
-  const int next = TheWorld().closing == WorldEnd::kNone ? NextOfService() : -1;
+  if (!TheScheduler().policy.service_runs_first || me.borrows || me.keeps_turn || me.closes) return;
+  const int next = TheEnd().closing == WorldEnd::kNone ? NextOfService() : -1;
   if (next < 0) return;
-  TheWorld().guest.ran_last = Own().index;
+  TheAdopted().ran_last = Own().index;
   SwitchTo(next);
 }
 
 void ReturnMemory(Thread& borrower) {
   if (!std::exchange(borrower.borrows, false)) return;
-  TheWorld().threads[static_cast<size_t>(borrower.lender)].state = State::kReady;
+  ThreadAt(borrower.lender).state = State::kReady;
 }
 
 void Forget(int pid) {
-  World& world = TheWorld();
-  // The first process is not the guest's parent.
-  if (pid == world.guest.pid) world.guest.ended = world.threads[0].closes = true;
-  for (int i = 0; i < world.top; ++i) {
-    Thread& thread = world.threads[static_cast<size_t>(i)];
+  // The first process is not the parent of an adopted one.
+  if (pid == TheAdopted().pid) TheAdopted().ended = TheScheduler().threads[0].closes = true;
+  for (int i = 0; i < TheScheduler().top; ++i) {
+    Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
     thread.state = State::kFree;
     ReturnMemory(thread);
@@ -398,7 +373,6 @@ void Forget(int pid) {
 }
 
 void Leave(bool process, int status) {
-  World& world = TheWorld();
   Thread& me = Me();
   const bool parked = process && Park(status);
   me.state = State::kFree;
@@ -408,9 +382,9 @@ void Leave(bool process, int status) {
   };
   process = process || std::ranges::none_of(UsedThreads(), is_of_mine);
   if (process && me.process == kFirstNumber) return;  // the world ends with it
-  if (!parked) world.leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
-  world.leaving_pid = me.pid;
-  world.leaving_tid = me.tid;
+  if (!parked) TheScheduler().leaving = process ? Leaving::kProcessEnds : Leaving::kThreadEnds;
+  TheScheduler().leaving_pid = me.pid;
+  TheScheduler().leaving_tid = me.tid;
   if (process) {
     Forget(me.pid);
     Wake(kAnything);
@@ -422,7 +396,7 @@ void Leave(bool process, int status) {
       thread.woken = true;
     }
   }
-  ++world.signals;
+  ++TheScheduler().signals;
   GiveTurn(Next(Own().index));
   if (parked) AwaitTurn();  // the next run goes on where this thread was at the snapshot
 }
@@ -443,7 +417,6 @@ void AwaitEndOf(int pid) {
 }
 
 void StopHere(int signal) {
-  World& world = TheWorld();
   Thread& me = Me();
   for (Thread& thread : UsedThreads()) {
     if (thread.pid != me.pid) continue;
@@ -451,9 +424,9 @@ void StopHere(int signal) {
     thread.stop_signal = signal;
   }
   me.state = State::kReady;
-  world.leaving = Leaving::kProcessStops;
-  world.leaving_pid = me.pid;
-  ++world.signals;
+  TheScheduler().leaving = Leaving::kProcessStops;
+  TheScheduler().leaving_pid = me.pid;
+  ++TheScheduler().signals;
   Wake(kAnything);
   GiveTurn(Next(Own().index));
   Syscall(SYS_kill, me.pid, SIGSTOP);
@@ -461,9 +434,8 @@ void StopHere(int signal) {
 }
 
 void AwaitStopOf(int pid) {
-  World& world = TheWorld();
-  for (int i = 0; i < world.top; ++i) {
-    const Thread& thread = world.threads[static_cast<size_t>(i)];
+  for (int i = 0; i < TheScheduler().top; ++i) {
+    const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
     for (char state = 0; state != 'T' && state != 'X' && state != 'Z';) {
       state = StateOf(pid, thread.tid);
@@ -473,16 +445,15 @@ void AwaitStopOf(int pid) {
 }
 
 void GiveUp(std::string_view reason) {
-  auto& text = TheWorld().reason;
+  auto& text = TheEnd().reason;
   text[reason.copy(text.data(), text.size() - 1)] = '\0';
-  EndWorld(WorldEnd::kGivenUp, TheWorld().turn);
+  EndWorld(WorldEnd::kGivenUp, TheScheduler().running);
 }
 
 void EndWorld(WorldEnd end, int detail) {
-  World& world = TheWorld();
-  if (world.closing == WorldEnd::kNone) world.detail = detail;
-  world.end = world.closing == WorldEnd::kNone ? end : world.closing;
-  Syscall(SYS_futex, &world.end, FUTEX_WAKE, 1);
+  if (TheEnd().closing == WorldEnd::kNone) TheEnd().detail = detail;
+  TheEnd().how = TheEnd().closing == WorldEnd::kNone ? end : TheEnd().closing;
+  Syscall(SYS_futex, &TheEnd().how, FUTEX_WAKE, 1);
   for (;;) Syscall(SYS_pause);
 }
 

@@ -1,10 +1,40 @@
-// The turn: which thread of all processes runs. The others sleep in a futex of their own.
+// The scheduler: which thread of all processes has the turn, and when virtual time moves.
 //
-//   while (!Ready(fd, POLLIN)) Wait(kData, deadline);   // others run, and time may pass
-//   Wake(kData);                                      // after a write: who waits looks again
+//   while (!IsReady(fd, POLLIN)) Wait(kData, deadline);   // others run, and time may pass
+//   Wake(kData);                                          // after a write: who waits polls again
 //
-// A thread that waits tries its call again when something was noticed, and sleeps again if it still
-// would wait. Virtual time moves only when nobody has to look.
+// This is the whole policy. Its numbers are a SchedulingPolicy (shared/policy.h), which the outside
+// chooses. Nothing in it depends on a real clock, so the same programs get the same schedule.
+//
+// One thread runs. Each other one sleeps in a futex of its own. A thread keeps the turn until it
+// would wait, ends, or has used up its slice. The scheduler does not know what a descriptor holds:
+// a thread that waits only says what kind of thing it waits for, and whoever does such a thing on
+// that node sets `needs_poll` for it. It then tries its call again, and may have to wait again.
+//
+// The next thread is the first of these that exists:
+// 1. While the world is closing: a process that has output to flush, then the first one (closing.h).
+// 2. If the service runs first: a thread of the service that can run, or else the thread of the
+//    program that ran last. So each call of the program finds the service idle.
+// 3. The next thread that can run, round robin by index. A thread of the same process that would
+//    find its epoll instance empty is passed over.
+// 4. The service, if it still waits at the gate (snapshot/gate.h).
+// 5. Time moves to the next deadline, timer or datagram. Timers and datagrams come before a
+//    deadline at the same instant, and of equal deadlines the lowest index. If that instant is
+//    beyond the bound, the world closes at the bound.
+// 6. A thread that waits for input from outside does so in real time.
+// 7. Otherwise it is a deadlock, and the world closes.
+//
+// Threads of a stopped process or a frozen node are left out. Their deadlines wait for them.
+//
+// Work takes time too, or a thread that never waits would stop all others (work.h):
+// - The program pays for each call. It is preempted after kCallsOfATurn calls if anybody else is
+//   due by then, and time moves faster and faster while it waits busily.
+// - The service pays for each full slice, and for reading a clock. If it spins, it stands still for
+//   an eighth of the time since it last waited, or until its node gets data. It is also preempted
+//   at random, at the rate SchedulerState::preemptions.
+//
+// Each switch checks the invariants: no other thread runs, the next one can, and time has not gone
+// back. A broken one ends the run without a verdict.
 #pragma once
 
 #include <ucontext.h>
@@ -22,14 +52,14 @@ struct OwnThread {
   OwnThread* self;
   uint64_t shortcut_stack;  // its end (calls/shortcuts.h); 0: it is in use
   const greg_t* registers;  // of the program, in its last call
-  int index;                // in World::threads
+  int index;                // in SchedulerState::threads
   int empty_looks;          // polls without a timeout that found nothing, in a row
   bool restarts;            // the call that a signal has ended begins again after the handler
   bool blocks_calls;        // the program believes that it has blocked kCallSignal
   bool reaches_far;         // its call is one on a connection, whose other end may be on any node
   bool shares_memory;       // with its parent, which is another process
   bool was_attached;        // by ptrace(2), and no wait has told that yet
-  uint64_t signals_seen;    // World::signals when no signal was pending
+  uint64_t signals_seen;    // SchedulerState::signals when no signal was pending
   uint64_t program_stack;   // where it was at the last call
   void* handler_stack;      // the program's own, as it set it
   int handler_stack_flags;
@@ -42,7 +72,7 @@ struct OwnThread {
   asm volatile("mov %%gs:0, %0" : "=r"(own));
   return *own;
 }
-[[nodiscard]] inline Thread& Me() { return TheWorld().threads[static_cast<size_t>(Own().index)]; }
+[[nodiscard]] inline Thread& Me() { return ThreadAt(Own().index); }
 
 // Of another thread that has the same memory.
 [[nodiscard]] OwnThread& OwnOf(int index);
@@ -56,18 +86,18 @@ void BecomeThread(int index);
 // Whether its process is stopped, or its node frozen.
 [[nodiscard]] bool IsHeld(const Thread& thread);
 
-// Gives the turn away. Returns when something was noticed that is awaited, or at the deadline.
+// Gives the turn away. Returns after a Wake for what it awaits, or at the deadline.
 void Wait(uint32_t awaits, Nanos deadline);
 // Gives the turn to the thread with this index. This one can go on whenever it gets it back.
 void SwitchTo(int index);
-// Beside a guest (guest/guest.h): returns when the service has nothing to do.
+// If the service runs first: returns when it has nothing to do.
 void AwaitService();
 // The first instant at which another thread can run, or a timer is due.
 [[nodiscard]] Nanos NextDue();
 // Sleeps until another thread gives the turn to this one. In a world with a snapshot it does so on
 // another stack, where it calls `before` first.
 void AwaitTurn(void (*before)() = nullptr);
-// All threads that wait for one of these look again. Data and room concern only the own node.
+// All threads that wait for one of these poll again. Data and room concern only the own node.
 void Wake(uint32_t awaited);
 void WakeOn(int node, uint32_t awaited);
 // Passes the turn for good: this thread, or its whole process, makes no more call but the one that

@@ -29,13 +29,13 @@ uint64_t SoftLimit(int resource) {
   return limit.rlim_cur;
 }
 
-uint64_t MachineLimit(int resource) { return TheWorld().limits[static_cast<size_t>(resource)]; }
+uint64_t MachineLimit(int resource) { return TheProcesses().limits[static_cast<size_t>(resource)]; }
 bool IsLowered(int resource) { return SoftLimit(resource) < MachineLimit(resource); }
 bool BindsByMachine(int resource) {
   return MachineLimit(resource) != RLIM_INFINITY && !IsLowered(resource);
 }
 
-// "this machine is too small: corosync got no "
+// "this machine is too small: app got no "
 Message Lacks() {
   Message message("this machine is too small: ");
   return message << Me().program.data() << " got no ";
@@ -55,7 +55,7 @@ bool IsUsualMapping(const Call& call) {
 void GiveUpIfShmLacks(uint64_t bytes) {
   Text<64> folder("/dev/shm");
   struct statfs system = {};
-  if (Syscall(SYS_statfs, (folder << TheWorld().folder.data()).c_str(), &system) != 0) return;
+  if (Syscall(SYS_statfs, (folder << TheConfig().directory.c_str()).c_str(), &system) != 0) return;
   const auto block = static_cast<uint64_t>(system.f_bsize);
   const bool has_inodes = system.f_files == 0 || system.f_ffree > 0;
   if (system.f_blocks == 0 || (system.f_bavail * block >= bytes && has_inodes)) return;
@@ -71,7 +71,7 @@ void GiveUpIfShmLacks(uint64_t bytes) {
 }  // namespace
 
 void RememberMachineLimits() {
-  auto& limits = TheWorld().limits;
+  auto& limits = TheProcesses().limits;
   for (size_t i = 0; i < limits.size(); ++i) limits[i] = SoftLimit(static_cast<int>(i));
 }
 

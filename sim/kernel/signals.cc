@@ -104,10 +104,10 @@ void StopBy(int signal) {
 // The pending signals that `blocked` lets through.
 SignalMask Pending(SignalMask blocked) {
   // Most calls have no signal to look for.
-  if (Own().signals_seen == TheWorld().signals + 1) return 0;
+  if (Own().signals_seen == TheScheduler().signals + 1) return 0;
   SignalMask pending = 0;
   Syscall(SYS_rt_sigpending, &pending, kMaskSize);
-  if (pending == 0) Own().signals_seen = TheWorld().signals + 1;
+  if (pending == 0) Own().signals_seen = TheScheduler().signals + 1;
   return pending & ~blocked;
 }
 
@@ -122,9 +122,10 @@ bool AnswerClockOf(ucontext_t& context) {
   if (!plain && !with_processor) return false;
   // The dynamic linker reads it, and takes no time.
   static Nanos readings = 0;
-  const bool free = Me().of_program || !HasCorosync() || TheWorld().free_work;
-  (free ? readings : TheWorld().now) += 10;
-  const auto now = static_cast<uint64_t>(TheWorld().now + readings);
+  const Nanos cost = Me().of_program ? 0 : TheScheduler().policy.counter_read_cost_ns;
+  TheClock().now += cost;
+  if (cost == 0) readings += 10;
+  const auto now = static_cast<uint64_t>(TheClock().now + readings);
   registers[REG_RAX] = static_cast<greg_t>(now & 0xffffffff);
   registers[REG_RDX] = static_cast<greg_t>(now >> 32);
   registers[REG_RIP] += plain ? 2 : 3;
@@ -310,8 +311,8 @@ long SetAction(int signal, const LinuxAction* action, LinuxAction* before) {
   const LinuxAction old_own = own;
   // The child of posix_spawn resets all handlers, and this memory is its parent's too.
   if (action != nullptr && !Own().shares_memory) own = *action;
-  if (action != nullptr && Me().process == TheWorld().program) {
-    uint64_t& handled = TheWorld().of_program.handled;
+  if (action != nullptr && Me().process == TheInit().program) {
+    uint64_t& handled = TheProgram().handled;
     const bool has_handler = !IsDefault(*action) && !IsIgnored(*action);
     handled = has_handler ? handled | MaskOf(signal) : handled & ~MaskOf(signal);
   }
@@ -331,7 +332,6 @@ void CatchFaults() {
 }
 
 long SendSignal(int pid, int signal) {
-  World& world = TheWorld();
   const bool own = pid == Me().pid;
   RecordSignal(pid, signal);
   if (signal == SIGSTOP && own) {
@@ -361,7 +361,7 @@ long SendSignal(int pid, int signal) {
       thread.stop_signal = signal;
     }
   }
-  ++world.signals;
+  ++TheScheduler().signals;
   Wake(kAnything);
   return 0;
 }

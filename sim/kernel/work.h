@@ -11,7 +11,7 @@
 //   busy wait of an hour takes 150,000 calls, and ends at most a thousandth late.
 // - After kMostIdleCalls, each turn ends at the next instant at which something is due.
 //
-// The simulated service takes no time. A real corosync, and who leads it, has a simpler rule.
+// Threads of the service have a simpler rule, which their SchedulingPolicy sets.
 #pragma once
 
 #include "sim/kernel/shared/memory.h"

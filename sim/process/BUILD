@@ -16,10 +16,24 @@ PRELOADED = [
 cc_room(
     name = "process",
     without = PRELOADED + [
-        "guest/guest_worker.cc",
+        "guest/*.cc",
         "program_calls.cc",
     ],
     deps = ["//sim/calls/counted:definitions"],
+    alwayslink = 1,
+)
+
+# For a process that starts a world, and whose copy then becomes its program.
+cc_library(
+    name = "guest",
+    srcs = glob(
+        ["guest/*.cc"],
+        exclude = ["guest/guest_worker.cc"],
+    ),
+    deps = [
+        ":process",
+        "//sim/world",
+    ],
     alwayslink = 1,
 )
 
@@ -65,7 +79,7 @@ cc_binary(
     ],
     linkopts = ["-rdynamic"],
     deps = [
-        ":process",
+        ":guest",
         "//sim/host",
     ],
 )

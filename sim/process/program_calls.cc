@@ -40,7 +40,7 @@ class Names {
   explicit Names(int64_t ProgramState::*last) : last_(last) {}
   int64_t Of(uint64_t raw) {
     const auto [at, fresh] = seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1);
-    if (fresh) at->second = ++(TheWorld().of_program.*last_);
+    if (fresh) at->second = ++(TheProgram().*last_);
     return at->second;
   }
 
@@ -99,8 +99,8 @@ class CallLine {
 // has looked for events.
 template <typename Real>
 cs_error_t CountConnections(std::string_view name, Real real) {
-  if (name == "track_add") TheWorld().of_program.tracks = true;
-  if (name == "dispatch") TheWorld().of_program.dispatches = true;
+  if (name == "track_add") TheProgram().tracks = true;
+  if (name == "dispatch") TheProgram().dispatches = true;
   const bool opens = name.starts_with("initialize");
   if ((!opens && name != "finalize") || !IsFirstProcess()) return real();
   const bool before = std::exchange(t_in_library, true);  // one of them calls the other
@@ -118,7 +118,7 @@ cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outpu
     std::exchange(g_world_client->before_connecting, nullptr)();
   }
   if (!g_world_client->traces || !RunningThread().of_program) return CountConnections(name, real);
-  const int64_t call = TheWorld().of_program.next_call++;
+  const int64_t call = TheProgram().next_call++;
   {
     CallLine line('>', call);
     inputs(line.text().Word(name));
@@ -287,8 +287,7 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;
         static auto& all = *new std::deque<Tracked>;
-        tracked =
-            &all.emplace_back(Tracked{notify, user_data, TheWorld().of_program.next_call - 1});
+        tracked = &all.emplace_back(Tracked{notify, user_data, TheProgram().next_call - 1});
       },
       [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
 }

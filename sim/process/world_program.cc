@@ -28,24 +28,24 @@ namespace cmapsim {
 inline namespace process {
 namespace {
 
-void Note(std::string_view text) { TheWorld().of_program.Note(text); }
+void Note(std::string_view text) { TheProgram().Note(text); }
 
 void NoteStack(std::string_view word) {
-  if (TheWorld().of_program.takes_notes) NoteCallStack(word, &Note);
+  if (TheProgram().takes_notes) NoteCallStack(word, &Note);
 }
 
 void NoteStrikesOfService() {
-  for (int& left = TheWorld().of_program.unnoted_strikes; left > 0; --left) NoteStack("struck ");
+  for (int& left = TheProgram().unnoted_strikes; left > 0; --left) NoteStack("struck ");
 }
 
 void OnStrike() {
   NoteStrikesOfService();
-  if (TheWorld().of_program.NoteStrike()) NoteStack("struck ");
+  if (TheProgram().NoteStrike()) NoteStack("struck ");
 }
 
 void NoteEnd() {
   if (!IsFirstProcess()) return;
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   state.blocks = g_program_blocks;
   WriteEdges(&Note);
 }
@@ -53,16 +53,15 @@ void NoteEnd() {
 // The world ends (sim/kernel/closing.h), or the process crashes.
 void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kHarness);
-  World& world = TheWorld();
   if (signal == kCloseSignal) {
     if (g_world_client->program.is_client) NoteStrikesOfService();
-    if (world.turn == world.detail) NoteStack("ended ");
+    if (TheScheduler().running == TheEnd().detail) NoteStack("ended ");
     NoteEnd();
     std::fflush(nullptr);
     CallKernel(kFlushed);
   }
-  if (world.of_program.crash == 0) {
-    world.of_program.crash = signal;
+  if (TheProgram().crash == 0) {
+    TheProgram().crash = signal;
     NoteStack("crashed ");
   }
   NoteEnd();
@@ -76,7 +75,7 @@ NamedProgram& OwnProgram() {
   ProgramName name = {};
   const size_t size = path.substr(path.rfind('/') + 1).copy(name.data(), name.size() - 1);
   std::replace_if(name.begin(), name.begin() + size, std::not_fn(&FitsProgramName), '_');
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   for (size_t i = 0; i < state.programs; ++i) {
     if (state.named[i].name == name) return state.named[i];
   }
@@ -88,14 +87,14 @@ NamedProgram& OwnProgram() {
 void ReachFunction() {
   if (!IsFirstProcess()) return;
   const Unnoticed unnoticed;
-  const uint64_t plans = TheWorld().plans;
+  const uint64_t plans = TheScenario().plans;
   CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
-  if (plans == TheWorld().plans) return;
+  if (plans == TheScenario().plans) return;
   const Caller caller = t_client;
   const int error = errno;
   SetClient(Caller::kHarness);
-  g_world_client->plan.faults = FaultsOf(TheWorld()).faults;
-  g_world_client->faults_size = TheWorld().faults_size;
+  g_world_client->plan.faults = FaultsOf(TheMemory()).faults;
+  g_world_client->faults_size = TheScenario().faults_size;
   g_world_client->of_first.ReplaceFaults();
   g_world_client->of_program.ReplaceFaults();
   SetClient(caller);
@@ -103,7 +102,7 @@ void ReachFunction() {
 }
 
 void HookFunction() {
-  SnapshotState& snapshot = TheWorld().snapshot;
+  SnapshotState& snapshot = TheSnapshot();
   if (snapshot.function[0] == '\0' || HookEntry({snapshot.function.data()}, &ReachFunction)) return;
   snapshot.obstacle = Obstacle::kNoFunction;
 }
@@ -113,11 +112,10 @@ void HookFunction() {
 bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
 void CountCalls() {
-  World& world = TheWorld();
   // env only starts the program.
-  if (IsFirstProcess() && !world.guest.exists() &&
+  if (IsFirstProcess() && !TheAdopted().expected &&
       program_invocation_short_name != std::string_view("env")) {
-    if (world.of_program.takes_notes) FindEdges();
+    if (TheProgram().takes_notes) FindEdges();
     HookFunction();
     CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kMain));
     CallKernel(kOpenGate);
@@ -129,13 +127,13 @@ void CountCalls() {
       .shared = *shared,
       .trace = TraceWriter(shared, begin + kTraceAt + kTraceTextOffset, kTraceTextCapacity),
       .program = OwnProgram(),
-      .traces = world.traces,
-      .lists_calls = world.lists_calls,
-      .plan = FaultsOf(world),
-      .faults_size = world.faults_size};
+      .traces = TheConfig().traces,
+      .lists_calls = TheConfig().lists_calls,
+      .plan = FaultsOf(TheMemory()),
+      .faults_size = TheScenario().faults_size};
   g_world_client = &client;
   client.note_strikes = &NoteStrikesOfService;
-  if (world.lists_calls && world.of_program.takes_notes) client.note_place = &NotePlace;
+  if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
   // Each process draws other numbers for faults with a chance.
   if (!IsFirstProcess()) client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
@@ -146,12 +144,12 @@ void CountCalls() {
   }
   if (IsFirstProcess()) {
     client.program.has_first = true;
-    const CallCounts& counts = world.of_program.counts;
+    const CallCounts& counts = TheProgram().counts;
     client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
-    world.of_program.open_fds = shared->connections_left = 0;
+    TheProgram().open_fds = shared->connections_left = 0;
     shared->phase = ProgramPhase::kRuns;
     ScheduleTurns(client.plan);
-    if (world.snapshot.place == SnapshotPlace::kFunction && world.snapshot.function[0] == '\0') {
+    if (TheSnapshot().place == SnapshotPlace::kFunction && TheSnapshot().function[0] == '\0') {
       client.before_connecting = &ReachFunction;
     }
   }

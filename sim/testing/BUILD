@@ -36,7 +36,7 @@ cc_binary(
     linkshared = 1,
     deps = [
         ":headers",
-        "//sim/process",
+        "//sim/process:guest",
         "//sim/process:program_calls",
     ],
 )

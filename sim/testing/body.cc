@@ -15,11 +15,12 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
+#include "sim/init/service/corosync_state.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/process/guest/guest_client.h"
+#include "sim/process/guest/service_requests.h"
 #include "sim/process/world_program.h"
-#include "sim/world/guest/guest_world.h"
 
 namespace cmapsim {
 inline namespace testing {
@@ -41,7 +42,7 @@ struct Later {
 void* RunLater(void* given) {
   SetClient(Caller::kHarness);
   const Later later = *std::unique_ptr<Later>(static_cast<Later*>(given));
-  SleepInWorld(later.due_ns - TheWorld().now);
+  SleepInWorld(later.due_ns - TheClock().now);
   SetClient(Caller::kClient);
   later.function(later.context);
   SetClient(Caller::kHarness);
@@ -161,7 +162,7 @@ void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::strin
 std::string Body::Tell(Step step) {
   used_ = true;
   step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
-  return Order(step);
+  return RequestStep(step);
 }
 
 void Body::CarryOut(const char* asker, Step step) {
@@ -213,7 +214,7 @@ const char* Body::Get(const char* key) {
   if (HasCorosync() && MapOfKey(*step.key) != kIcmap) {
     Misuse("cmapsim_get", *step.key + ": beside the real corosync, read statistics with libcmap");
   }
-  answer_ = Order(step);
+  answer_ = RequestStep(step);
   constexpr std::string_view kFound = "CS_OK ";
   if (answer_.starts_with(kFound)) return answer_.c_str() + kFound.size();
   if (answer_ == "CS_ERR_NOT_EXIST") return nullptr;
@@ -249,7 +250,7 @@ void Body::Inject(const char* fault, int64_t nth) {
       "cmapsim: 1\nfaults:\n- {nth: " + std::to_string(nth) + ", fault: " + fault + "}\n", "fault");
   // Drop the position: the user has not written this plan.
   if (!parsed) Misuse("cmapsim_inject", parsed.error().substr(parsed.error().find(": ") + 2));
-  if (FaultsOf(TheWorld()).faults.size() >= kMostFaults)
+  if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
     Misuse("cmapsim_inject", "a test has at most 4,095 faults");
   Fault added = parsed->faults.front();
   // Count from now on, not from the start of the body. The service does that itself.
@@ -284,13 +285,13 @@ void Body::UsePlan(const char* asker, std::string_view text, std::string_view na
 
 const char* Body::TraceText() {
   const AsHarness harness;
-  trace_answer_ = TraceOf(TheWorld());
+  trace_answer_ = TraceOf(TheMemory());
   return trace_answer_.c_str();
 }
 
 // Time -------------------------------------------------------------------------------------------
 
-int64_t Body::Now() const { return TheWorld().now - TheWorld().program_start; }
+int64_t Body::Now() const { return TheClock().now - TheInit().program_start; }
 
 void Body::Advance(int64_t duration_ns) {
   const AsHarness harness;
@@ -305,11 +306,11 @@ void Body::After(int64_t delay_ns, void (*function)(void* context), void* contex
   if (delay_ns < 0) Misuse("cmapsim_after", "time does not go back");
   ExpectWait(delay_ns);
   pthread_t thread = {};
-  auto* const later = new Later{TheWorld().now + delay_ns, function, context};
+  auto* const later = new Later{TheClock().now + delay_ns, function, context};
   const int error = StartInWorld(&thread, nullptr, &RunLater, later);
   SetClient(Caller::kHarness);
   if (error != 0) Misuse("cmapsim_after", "the machine has no more threads");
-  later_.insert(TheWorld().last_number);
+  later_.insert(TheProcesses().last_number);
   pthread_detach(thread);
 }
 

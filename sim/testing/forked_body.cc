@@ -20,7 +20,8 @@
 #include "sim/testing/body.h"
 #include "sim/testing/crash_places.h"
 #include "sim/trace/ending.h"
-#include "sim/world/guest/guest_world.h"
+#include "sim/world/child_host.h"
+#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace testing {
@@ -39,20 +40,22 @@ std::string OwnFile() {
   return own.dli_fname;
 }
 
-std::unique_ptr<GuestWorld> BeginWorld(const Plan& plan, bool forks) {
-  const char* const corosync = std::getenv("CMAPSIM_COROSYNC");
+std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
+  std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
+  if (corosync) corosync->UseTransport(plan.transport);
   // The real corosync is never idle, so its time is not free.
-  const Nanos horizon_ns = corosync == nullptr ? 30 * kDay : 2 * kHour;
+  const Nanos horizon_ns = corosync ? 2 * kHour : 30 * kDay;
   // Programs wait longer than a plan's steps, and read clocks while they work.
-  auto world =
-      GuestWorld::Begin(plan, {.folder = SimFolderOf(OwnFile()),
-                               .preload = "process/libcmapsim_preload.so",
-                               .corosync = corosync == nullptr ? "" : corosync,
-                               .call_ns = plan.clock_reading_ns.value_or(1),
-                               .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
-                               .call_limit = 4 * kMostIdleCalls,
-                               .idle_limit = kMostIdleCalls,
-                               .processor_limit_ns = forks ? 2 * kSecond : 0});
+  const WorldSpec spec = {.entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(1)},
+                          .variables = {"LC_ALL=C", "TZ=UTC"},
+                          .corosync = std::move(corosync),
+                          .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
+                                     .call_limit = 4 * kMostIdleCalls,
+                                     .cpu_limit_ns = forks ? 2 * kSecond : 0,
+                                     .idle_limit = kMostIdleCalls},
+                          .recording = {.traces = true}};
+  auto world = World::Start(ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(OwnFile()))), spec,
+                            std::cref(plan));
   if (!world) Refuse(world.error());
   return std::move(*world);
 }
@@ -84,10 +87,12 @@ std::string ReadErrors(int fd) {
 }
 
 // What the world could not do fails the one test.
-void Take(ErrorOr<GuestEnd> ended, Reports& reports, BodyEnd& end) {
+void Take(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   if (!ended) {
     reports.Add(CMAPSIM_FATAL, "", 0, ended.error());
-    ended = GuestEnd{"finished", EndingLine(0, "finished")};
+    end.ending = "finished";
+    end.trace = EndingLine(0, end.ending);
+    return;
   }
   end.ending = std::move(ended->ending);
   end.trace = std::move(ended->trace);
@@ -98,9 +103,7 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
   if (errors < 0) Refuse(SystemError("no memory for its standard error").value());
   const auto world = BeginWorld(plan.plan, /*forks=*/true);
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
-  const pid_t pid = fork();
-  if (pid < 0) Refuse(SystemError("fork").value());
-  if (pid == 0) {
+  const auto child = world->Fork([errors] {
     dup2(errors, STDERR_FILENO);
     close(errors);
     // A framework's handlers would go on with the next test.
@@ -108,17 +111,20 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
       std::signal(crash, SIG_DFL);
     }
     PrepareEnvironment();
-    world->Join();
+  });
+  if (!child) Refuse(child.error());
+  if (*child == 0) {
     Body own(reports, plan, nullptr);
     own.Run(body, context);
     std::fflush(nullptr);
     _exit(0);
   }
   BodyEnd end;
-  const auto look = [&] {
-    if (SizeOf(errors) > kMostErrors) world->End(WorldEnd::kOutput);
+  const auto look = [&](std::string_view /*trace*/) {
+    if (SizeOf(errors) > kMostErrors) world->StopForOutput();
+    return true;
   };
-  Take(world->Await(pid, look), reports, end);
+  Take(world->Run(look), reports, end);
   end.errors = ReadErrors(errors);
   close(errors);
   end.places = CrashPlaces(world->shared());
@@ -141,7 +147,7 @@ BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), voi
   AdviseDebugger();
   PrepareEnvironment();
   const auto world = BeginWorld(plan.plan, /*forks=*/false);
-  if (auto joined = world->JoinAsOwner(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());
+  if (auto joined = world->Join(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());
   std::jmp_buf again;
   {
     // The body has called nothing before, so only memory of its frames is lost.

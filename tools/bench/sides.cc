@@ -8,7 +8,7 @@
 #include <optional>
 #include <sstream>
 
-#include "conformance/targets/daemon/daemon.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/sandbox/sandbox.h"
 

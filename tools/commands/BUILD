@@ -2,8 +2,8 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_
 
 # For compile_commands_test.
 exports_files([
-    "search/written_files.cc",
-    "search/written_files.h",
+    "search/status_screen.cc",
+    "search/status_screen.h",
 ])
 
 cc_room(
@@ -11,26 +11,17 @@ cc_room(
     # The only source that compiles CLI11: that takes less time where nothing is optimised.
     apart = ["command_line.cc"],
     deps = [
-        "//conformance/cluster",
+        "//conformance/cluster/runner",
+        "//conformance/programs/runner",
         "//conformance/report",
         "//conformance/report/page",
-        "//tools/commands/isolation",
         "@system//:cli11",
         "@system//:dw",
     ],
 )
 
 cc_room_tests(
-    data = SIMULATED + [
-        "//conformance/targets:service_shim.so",
-        "//fixtures/programs:changes_process",
-        "//fixtures/programs:snapshots",
-        "//fixtures/programs/wrong:watcher_right",
-        "//sim/process:libcmapsim_preload.so",
-        "//sim/init:first_process",
-        "//sim/kernel",
-        "@system//:corosync_daemon",
-    ],
+    data = SIMULATED,
     tags = NO_SANITIZER,
     deps = [":commands"],
 )

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/compare.h"
@@ -21,7 +22,6 @@
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
-#include "tools/commands/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/fixed/fixed_cases.h"
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_folder.h"
@@ -22,7 +23,6 @@
 #include "sim/core/words.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
-#include "tools/commands/read_file.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/identity.h"
 

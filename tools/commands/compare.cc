@@ -5,10 +5,10 @@
 #include <memory>
 #include <string>
 
+#include "conformance/fixed/read_file.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
-#include "tools/commands/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -12,6 +12,7 @@
 #include <system_error>
 #include <utility>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/programs/fuzz/program_fuzz.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
@@ -24,7 +25,6 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_search.h"
-#include "tools/commands/read_file.h"
 #include "tools/commands/search/status_screen.h"
 
 namespace cmapsim {

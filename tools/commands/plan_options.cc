@@ -3,11 +3,11 @@
 #include <utility>
 
 #include "conformance/cluster/plan_text.h"
-#include "conformance/targets/daemon/daemon.h"
+#include "conformance/fixed/read_file.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/corosync/build.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "tools/commands/read_file.h"
-#include "tools/commands/runfiles.h"
-#include "tools/commands/world/real_corosync.h"
 
 namespace cmapsim {
 inline namespace tools {

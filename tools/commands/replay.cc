@@ -9,19 +9,21 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/words.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
+#include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
+#include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
-#include "tools/commands/world/run_world.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -95,19 +97,20 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   if (!plan) return Error(plan.error());
   const auto bounds = BoundsOf(BoundOptions(), *plan, false);
   if (!bounds) return Error(bounds.error());
-  auto world = PrepareWorld(
-      {options.run.plan, {}, options.program, {target.corosync, options.configuration}}, *plan);
+  const auto corosync = SetupOf({target.corosync, options.configuration});
+  if (!corosync) return Error(corosync.error());
+  auto world = PrepareWorld({options.run.plan, {}, options.program, *corosync}, *plan);
   if (!world) return Error(world.error());
-  world->start.bounds = *bounds;
-  world->start.traces = true;
-  world->start.output = STDERR_FILENO;
-  const auto ended = RunInWorld(world->start);
+  world->spec.bounds = *bounds;
+  world->spec.recording.traces = true;
+  world->spec.output = STDERR_FILENO;
+  const auto ended = RunWorld(world->spec, std::cref(*plan));
   if (!ended) return Error(ended.error());
-  for (const std::string& note : PlanNotes(*plan, ended->run.trace)) {
+  for (const std::string& note : PlanNotes(*plan, ended->trace)) {
     Inform("cmapsim: note: " + options.run.plan + ": " + note);
   }
   std::string trace;
-  for (std::string_view rest = ended->run.trace; !rest.empty();) {
+  for (std::string_view rest = ended->trace; !rest.empty();) {
     const TraceLine line = TakeLine(rest);
     if (line.mark != '|' || options.level != "api") trace.append(line.text) += '\n';
   }

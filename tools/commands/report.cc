@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/page/page.h"
 #include "conformance/report/results/checklist.h"
 #include "conformance/report/results/chrome_trace.h"
@@ -12,7 +13,6 @@
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
-#include "tools/commands/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -7,26 +7,28 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/programs/runner/executable.h"
+#include "conformance/programs/runner/prepared_world.h"
+#include "conformance/programs/runner/program_file.h"
+#include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/sandbox/isolation/isolation.h"
+#include "sim/world/environment.h"
+#include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
-#include "tools/commands/isolation/isolation.h"
 #include "tools/commands/led_service.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/backtrace.h"
-#include "tools/commands/program/environment.h"
+#include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/plan_notes.h"
-#include "tools/commands/program/program_file.h"
-#include "tools/commands/program/program_kind.h"
-#include "tools/commands/program/program_run.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/program/test_program.h"
-#include "tools/commands/runfiles.h"
-#include "tools/commands/world/run_world.h"
-#include "tools/commands/world/world_log.h"
+#include "tools/commands/program/world_log.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -61,7 +63,7 @@ ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
 
 // Notes that a test must not ignore. With --strict they decide the exit status.
 std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
-                                 const ProgramRun& run) {
+                                 const RunResult& run) {
   std::vector<std::string> notes = PlanNotes(plan, run.trace);
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
   if (run.missed_events) {
@@ -83,7 +85,7 @@ std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan,
   return notes;
 }
 
-void PrintKeys(const ProgramRun& run) {
+void PrintKeys(const RunResult& run) {
   if (!run.keys) {
     Inform("cmapsim: the keys are not known: the program was ended from outside");
     return;
@@ -96,7 +98,7 @@ void PrintKeys(const ProgramRun& run) {
 }
 
 // Writes what the run has left, tells how it ended, and returns the command's exit status.
-int Finish(const RunOptions& options, const Plan& plan, const ProgramRun& run,
+int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
            const RunBounds& bounds) {
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
@@ -158,18 +160,10 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
                        .name = options.program.front(),
                        .arguments = {options.program.begin() + 1, options.program.end()},
                        .variables = std::move(variables)};
-  std::unique_ptr<WorldFolder> folder;
-  if (!options.corosync.build.empty()) {
-    const auto corosync = FindRealCorosync(options.corosync);
-    if (!corosync) return Trouble(corosync.error());
-    auto made = WorldFolder::Make();
-    if (!made) return Trouble(made.error());
-    folder = std::move(*made);
-    if (auto used = UseCorosync(*corosync, folder->path(), tests); !used)
-      return Trouble(used.error());
-  } else if (!options.corosync.configuration.empty()) {
-    return Trouble("--config: is for the real corosync; expected --corosync as well");
-  }
+  const auto corosync = SetupOf(options.corosync);
+  if (!corosync) return Trouble(corosync.error());
+  if (auto used = *corosync ? UseCorosync(**corosync, tests) : ErrorOr<void>(); !used)
+    return Trouble(used.error());
   if (const auto become = BecomeForDebugger(tests); !become) return Trouble(become.error());
   const auto isolation = Isolation::Enter({.companion = LedService({})});
   if (!isolation) return Trouble(isolation.error());
@@ -182,34 +176,35 @@ bool HasTests(const std::string& program, const std::vector<std::string>& variab
   return KindOf(program).has_tests || std::any_of(variables.begin(), variables.end(), says_so);
 }
 
-int RunWorld(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
-             std::vector<std::string> variables) {
+int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
+               std::vector<std::string> variables) {
   if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan, options.same_as});
       !ready) {
     return Trouble(ready.error());
   }
   const auto earlier = options.same_as.empty() ? std::string() : ReadWorldLog(options.same_as);
   if (!earlier) return Trouble("--same-as=" + options.same_as + ": " + earlier.error());
-  auto world =
-      PrepareWorld({options.plan, std::move(variables), options.program, options.corosync}, plan);
+  const auto corosync = SetupOf(options.corosync);
+  if (!corosync) return Trouble(corosync.error());
+  auto world = PrepareWorld({options.plan, std::move(variables), options.program, *corosync}, plan);
   if (!world) return Trouble(world.error());
-  WorldStart& start = world->start;
-  start.bounds = bounds;
-  start.logs = !options.world_log.empty() || !options.same_as.empty();
-  start.traces = !options.trace.empty();
-  start.lists_calls = options.list_calls;
-  start.dump_keys = options.dump_keys;
-  start.real_time = options.real_time;
-  auto ended = RunInWorld(start);
+  WorldSpec& spec = world->spec;
+  spec.bounds = bounds;
+  spec.recording = {.logs = !options.world_log.empty() || !options.same_as.empty(),
+                    .traces = !options.trace.empty(),
+                    .lists_calls = options.list_calls,
+                    .keys = options.dump_keys};
+  spec.real_time = options.real_time;
+  auto ended = RunWorld(spec, std::cref(plan));
   if (!ended) return Trouble(ended.error());
   if (!options.world_log.empty()) {
     if (auto written = WriteOutput(options.world_log, ended->log); !written) {
       return Trouble(written.error());
     }
   }
-  ended->run.told.insert(ended->run.told.end(), world->told.begin(), world->told.end());
-  const int status = Finish(options, plan, ended->run, bounds);
-  if (("\n" + ended->notes).find("\ncorosync-failed ") != std::string::npos) {
+  ended->told.insert(ended->told.end(), world->told.begin(), world->told.end());
+  const int status = Finish(options, plan, *ended, bounds);
+  if (ended->corosync_failed) {
     return Trouble("corosync itself failed during the run, as said above");
   }
   const std::string differs = options.same_as.empty() ? "" : FirstDifference(*earlier, ended->log);
@@ -233,7 +228,7 @@ int Run(const RunOptions& options) {
   const auto file = FindExecutable(options.program.front());
   if (!file) return Trouble(file.error());
   if (HasTests(*file, *variables)) return RunOwnTests(options, *file, std::move(*variables));
-  return RunWorld(options, *plan, *bounds, std::move(*variables));
+  return RunProgram(options, *plan, *bounds, std::move(*variables));
 }
 
 }  // namespace

@@ -15,16 +15,16 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/programs/runner/executable.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
+#include "sim/sandbox/isolation/isolation.h"
 #include "sim/server/leader.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
-#include "tools/commands/isolation/isolation.h"
 #include "tools/commands/led_service.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/program/program_run.h"
 
 namespace cmapsim {
 inline namespace tools {

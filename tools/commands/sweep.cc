@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/generate/scenarios.h"
 #include "conformance/report/progress.h"
 #include "conformance/search/lists.h"
@@ -26,7 +27,6 @@
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/sweep_program.h"
-#include "tools/commands/read_file.h"
 #include "tools/commands/target/target_options.h"
 
 namespace cmapsim {

@@ -7,8 +7,8 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "conformance/targets/daemon/daemon.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 #include "sim/trace/trace.h"
 

@@ -7,10 +7,10 @@
 #include <string_view>
 #include <thread>
 
-#include "conformance/targets/daemon/handshake.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "sim/client/cmap_api.h"
 #include "sim/core/match/pattern.h"
+#include "sim/corosync/handshake.h"
 #include "sim/sandbox/sandbox.h"
 
 namespace cmapsim {

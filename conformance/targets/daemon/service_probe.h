@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/targets/daemon/daemon.h"
 #include "sim/core/error_or.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

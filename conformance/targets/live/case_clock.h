@@ -12,12 +12,12 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/targets/daemon/daemon.h"
 #include "conformance/targets/live/live_environment.h"
 #include "conformance/targets/live/live_state.h"
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

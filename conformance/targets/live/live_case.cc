@@ -25,8 +25,8 @@
 #include "sim/calls/turns.h"
 #include "sim/client/client_task.h"
 #include "sim/client/trace_writer.h"
+#include "sim/init/persistent/persistent_world.h"
 #include "sim/trace/trace.h"
-#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -12,8 +12,8 @@
 
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/forked_children.h"
+#include "sim/init/persistent/persistent_world.h"
 #include "sim/trace/trace.h"
-#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -16,12 +16,12 @@
 #include <set>
 #include <vector>
 
-#include "conformance/targets/daemon/service_orders.h"
 #include "conformance/targets/live/live_state.h"
 #include "sim/client/client_task.h"
 #include "sim/client/message_channel.h"
 #include "sim/client/trace_writer.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/corosync/local/service_orders.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

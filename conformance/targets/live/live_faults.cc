@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "conformance/targets/daemon/service_orders.h"
+#include "sim/corosync/local/service_orders.h"
 #include "sim/plan/fault.h"
 
 namespace cmapsim {

@@ -11,6 +11,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "sim/corosync/build.h"
 #include "sim/plan/plan_codec.h"
 
 namespace cmapsim {

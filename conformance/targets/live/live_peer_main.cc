@@ -14,10 +14,10 @@
 
 #include "conformance/targets/live/live_peer.h"
 #include "sim/client/cmap_api.h"
+#include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/operations.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/trace.h"
-#include "sim/world/lasting/lasting_world.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -6,7 +6,7 @@
 //       [--transport=shm|socket] [--clock=virtual|real] [--job=N]
 //       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N]
 //
-// On the virtual clock it begins a world (sim/world/lasting/lasting_world.h), whose first process
+// On the virtual clock it begins a world (sim/init/persistent/persistent_world.h), whose first process
 // is this program again.
 //
 // The library's folder comes first in LD_LIBRARY_PATH, so that its own libqb is found; the daemon
@@ -31,8 +31,6 @@
 #include <string>
 #include <vector>
 
-#include "conformance/targets/daemon/daemon.h"
-#include "conformance/targets/daemon/daemon_places.h"
 #include "conformance/targets/driver/piped_driver.h"
 #include "conformance/targets/live/live_case.h"
 #include "conformance/targets/live/live_faults.h"
@@ -44,17 +42,22 @@
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
+#include "sim/core/process/process.h"
+#include "sim/corosync/build.h"
+#include "sim/corosync/local/daemon.h"
+#include "sim/corosync/local/daemon_places.h"
 #include "sim/driver/remote_api.h"
+#include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/sandbox/sandbox.h"
-#include "sim/world/lasting/lasting_world.h"
+#include "sim/world/child_host.h"
+#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace targets {
 namespace {
 
 constexpr int kWrongUse = 2;
-constexpr char kKernel[] = "sim/kernel/kernel";
 
 struct Options {
   int control_fd = -1;
@@ -285,18 +288,22 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
     static_cast<void>(control.Send("E" + entered.error()));
     return 1;
   }
-  const auto status =
-      RunLastingWorld({.kernel = self.parent_path().parent_path().parent_path() / kKernel,
-                       .words = std::move(words),
-                       .link = options.control_fd,
-                       .processor_limit_ns = options.patience.cpu_limit.count() * kMillisecond,
-                       .job = options.job});
-  if (!status) {
-    static_cast<void>(control.Send("E" + status.error()));
+  WorldFiles files = WorldFiles().Below(self.parent_path().parent_path().parent_path());
+  files.preload = "/dev/null";  // no calls are counted by it
+  const WorldSpec spec = {
+      .entry = OwnInitEntry{std::move(words)},
+      .variables = OwnVariables(),
+      .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond}};
+  const Plan none;
+  const auto world = World::Start(ChildHost::InSandbox(files, options.control_fd, options.job),
+                                  spec, std::cref(none));
+  const auto ended = world ? (*world)->Run() : Error(world.error());
+  if (!ended) {
+    static_cast<void>(control.Send("E" + ended.error()));
     return 1;
   }
-  if (WIFSIGNALED(*status)) raise(WTERMSIG(*status));
-  return WEXITSTATUS(*status);
+  if (WIFSIGNALED(ended->status)) raise(WTERMSIG(ended->status));
+  return WEXITSTATUS(ended->status);
 }
 
 // The world knows the standard input as what leads outside.

@@ -11,7 +11,7 @@
 #include <thread>
 #include <utility>
 
-#include "sim/world/lasting/lasting_world.h"
+#include "sim/init/persistent/persistent_world.h"
 
 namespace cmapsim {
 inline namespace targets {

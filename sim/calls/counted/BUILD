@@ -13,7 +13,7 @@ cc_room(
     without = DEFINITIONS,
     deps = [
         "//sim/calls",
-        "//sim/world",
+        "//sim/kernel/shared",
     ],
 )
 

@@ -59,7 +59,7 @@ void TakeTurns() {
   const Thread& me = RunningThread();
   std::vector<const Thread*> others;
   for (const Thread& thread : UsedThreads()) {
-    const bool woken = thread.needs_poll || thread.deadline <= TheWorld().now;
+    const bool woken = thread.needs_poll || thread.deadline <= TheClock().now;
     const bool can_run = thread.state == State::kReady || (thread.state == State::kWaits && woken);
     if (can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task)) {
       others.push_back(&thread);
@@ -84,7 +84,7 @@ void EndCall() {
   Thread& me = RunningThread();
   me.libc_call = 0;
   const WorldClient& client = *g_world_client;
-  if (TheWorld().of_program.unnoted_strikes > 0 && client.note_strikes != nullptr &&
+  if (TheProgram().unnoted_strikes > 0 && client.note_strikes != nullptr &&
       client.program.is_client && me.of_program) {
     const AsHarness harness;
     const int error = errno;
@@ -110,7 +110,7 @@ void PayCall() {
   Thread& me = RunningThread();
   if (!me.of_program) return;
   if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs) me.work.idle = 0;
-  me.work.AddCall(TheWorld().of_program.call_cost);
+  me.work.AddCall(TheProgram().call_cost);
   if (me.work.of_turn >= kCallsOfATurn) CallKernel(kEndTurn);
 }
 
@@ -118,7 +118,7 @@ void CountWork(LibcCall call) {
   WorldClient& client = *g_world_client;
   Thread& me = RunningThread();
   PayCall();
-  if (me.work.idle > kMostIdleCalls) ++TheWorld().of_program.untraced;
+  if (me.work.idle > kMostIdleCalls) ++TheProgram().untraced;
   if (client.last_task > 0 && IsFirstProcess() && OwnTurns().armed()) TakeTurns();
   if (client.trace.full()) CallKernel(kTraceIsFull);
   ++client.shared.calls;
@@ -128,23 +128,22 @@ void CountWork(LibcCall call) {
 // What strikes the call that `counts` has counted last.
 void Strike(Injector& injector, const CallCounts& counts, LibcCall call, Struck& all) {
   if (!injector.armed(call)) return;
-  World& world = TheWorld();
   injector.SetCounts(counts);
   g_world_client->trace.Follow();
-  const Struck struck = injector.Take(call, world.now - world.program_start);
+  const Struck struck = injector.Take(call, TheClock().now - TheInit().program_start);
   if (all.error == 0) all.error = struck.error;
   if (struck.most >= 0) all.most = struck.most;
   all.end = all.end || struck.end;
   if (struck.ready) all.revents = struck.revents;
   all.ready = all.ready || struck.ready;
   all.delay_ns += struck.delay_ns;
-  world.jumped += struck.jump_ns;
+  TheClock().jumped += struck.jump_ns;
   if (struck.signal != 0) all.signal = struck.signal;
 }
 
 void FollowFaults(WorldClient& client) {
-  client.faults_size = TheWorld().faults_size;
-  client.plan.faults = FaultsOf(TheWorld()).faults;
+  client.faults_size = TheScenario().faults_size;
+  client.plan.faults = FaultsOf(TheMemory()).faults;
   client.of_first.BeginAddedFaults();
   client.of_program.BeginAddedFaults();
 }
@@ -170,19 +169,19 @@ void* RunThread(void* given) {
 
 }  // namespace
 
-bool IsFirstProcess() { return RunningThread().process == TheWorld().program; }
+bool IsFirstProcess() { return RunningThread().process == TheInit().program; }
 
 Unnoticed::Unnoticed() {
   if (g_world_client == nullptr) return;
   work_ = RunningThread().work;
-  calls_ = TheWorld().calls;
+  calls_ = TheScheduler().calls;
   keeps_turn_ = std::exchange(RunningThread().keeps_turn, true);
 }
 
 Unnoticed::~Unnoticed() {
   if (g_world_client == nullptr) return;
   RunningThread().work = work_;
-  TheWorld().calls = calls_;
+  TheScheduler().calls = calls_;
   RunningThread().keeps_turn = keeps_turn_;
 }
 
@@ -190,15 +189,14 @@ void SetCounted(int fd, bool counted) {
   auto& all = g_world_client->counted_fds;
   if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
   const bool before = std::exchange(all[static_cast<size_t>(fd)], counted);
-  if (before != counted && IsFirstProcess()) TheWorld().of_program.open_fds += counted ? 1 : -1;
+  if (before != counted && IsFirstProcess()) TheProgram().open_fds += counted ? 1 : -1;
 }
 
 TraceWriter& WorldLine(char mark) {
-  World& world = TheWorld();
   TraceWriter& trace = g_world_client->trace;
-  const Nanos now = world.now - world.program_start;
+  const Nanos now = TheClock().now - TheInit().program_start;
   trace.Follow();
-  const auto untraced = static_cast<int64_t>(std::exchange(world.of_program.untraced, 0));
+  const auto untraced = static_cast<int64_t>(std::exchange(TheProgram().untraced, 0));
   if (untraced > 0) trace.Begin(now, '|').Word("untraced").Field("calls", untraced).End();
   return trace.Begin(now, mark);
 }
@@ -212,14 +210,14 @@ TraceWriter* WorldLine(LibcCall call) {
 int32_t WorldTask() { return IsFirstProcess() ? RunningThread().task : RunningThread().number; }
 
 void AwaitUnlock(pthread_spinlock_t* lock) {
-  int& spinners = TheWorld().of_program.spinners;
+  int& spinners = TheProgram().spinners;
   ++spinners;
   CallFutex(lock, FUTEX_WAIT, *lock);
   --spinners;
 }
 
 void NoteUnlock(pthread_spinlock_t* lock) {
-  if (TheWorld().of_program.spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
+  if (TheProgram().spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
 }
 
 void WorkInWorld() {
@@ -228,7 +226,7 @@ void WorkInWorld() {
 
 Struck CountInWorld(LibcCall call) {
   WorldClient& client = *g_world_client;
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   const auto index = static_cast<size_t>(call);
   const bool first = IsFirstProcess();
   const int before = errno;
@@ -244,7 +242,7 @@ Struck CountInWorld(LibcCall call) {
     const CallCounts& counts = first ? state.counts : client.program.counts;
     line->Word("nth").Field(LibcCallName(call), counts[index]).End();
   }
-  if (client.faults_size != TheWorld().faults_size) FollowFaults(client);
+  if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
   Struck struck;
   if (first) Strike(client.of_first, state.counts, call, struck);
   Strike(client.of_program, client.program.counts, call, struck);
@@ -275,7 +273,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
 }
 
 void NoteMapping(const void* address, size_t size, bool is_there) {
-  if (!TheWorld().guest.exists()) return;
+  if (!TheAdopted().expected) return;
   SetClient(Caller::kHarness);
   auto& mappings = g_world_client->mappings;
   const auto begin = reinterpret_cast<uintptr_t>(address);
@@ -328,7 +326,8 @@ int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*st
   me.keeps_turn = false;
   if (error != 0) delete given;
   for (Thread& each : UsedThreads()) {
-    if (error != 0 || each.state == State::kFree || each.number != TheWorld().last_number) continue;
+    if (error != 0 || each.state == State::kFree || each.number != TheProcesses().last_number)
+      continue;
     each.task = ++g_world_client->last_task;
   }
   SetClient(Caller::kClient);

@@ -69,12 +69,12 @@ class ProgramProcesses {
     int status = 0;
     for (pid_t pid = 0; !end_ && (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
       if (std::erase(own_, pid) == 0) {
-        if (status != 0) orphan_ = {status, TheWorld().now};
+        if (status != 0) orphan_ = {status, TheClock().now};
         continue;
       }
       // A daemon can fail before the shell that has started it ends.
       constexpr Nanos kMoment = 10 * kMillisecond;
-      if (status == 0 && TheWorld().now - orphan_.at < kMoment) status = orphan_.status;
+      if (status == 0 && TheClock().now - orphan_.at < kMoment) status = orphan_.status;
       if (status == 0) own_ = Children();
       if (status != 0 || own_.empty()) end_ = status;
     }
@@ -87,7 +87,7 @@ class ProgramProcesses {
  private:
   [[nodiscard]] std::vector<pid_t> Children() const {
     std::vector<pid_t> children;
-    for (pid_t pid = before_ + 1; pid <= TheWorld().last_number; ++pid) {
+    for (pid_t pid = before_ + 1; pid <= TheProcesses().last_number; ++pid) {
       siginfo_t ended = {};
       if (waitid(P_PID, static_cast<id_t>(pid), &ended, WEXITED | WNOHANG | WNOWAIT) == 0) {
         children.push_back(pid);
@@ -112,7 +112,7 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   RunningCommand running(node, source, index);
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   if (source == Source::kProgram) prctl(PR_SET_CHILD_SUBREAPER, 1);
-  const pid_t before_shell = TheWorld().last_number;
+  const pid_t before_shell = TheProcesses().last_number;
   // NOLINTNEXTLINE(cert-env33-c): the user's own command
   FILE* const shell = popen(("exec 2>&1; " + command).c_str(), "r");
   if (shell == nullptr) {

@@ -17,6 +17,7 @@
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_library.h"
 #include "sim/init/program/corosync_service.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 
 namespace cmapsim {
@@ -30,7 +31,7 @@ constexpr uint64_t kStorm = 20'000;
 
 class Leader {
  public:
-  Leader(World& world, ClusterScenario scenario, ProbeState* probe_states)
+  Leader(WorldMemory& world, ClusterScenario scenario, ProbeState* probe_states)
       : world_(world),
         scenario_(std::move(scenario)),
         plan_(scenario_.plan),
@@ -40,9 +41,9 @@ class Leader {
 
   void Lead() {
     if (!Form()) return Note(kNoNode, EventKind::kUnformed);
-    formed_ = world_.now;
+    formed_ = world_.clock.now;
     Note(kNoNode, EventKind::kFormed);
-    world_.turns = static_cast<uint32_t>(plan_.turns);
+    world_.scheduler.preemptions = static_cast<uint32_t>(plan_.turns);
     for (size_t i = 0; i < plan_.steps.size(); ++i) Take(plan_.steps[i], static_cast<int>(i));
     Pass(formed_ + plan_.until);
     for (const ClusterNode& node : nodes_) Pass(node.held_until());
@@ -67,17 +68,17 @@ class Leader {
   // Returns whether it came true in time.
   bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
     while (!comes_true()) {
-      if (world_.now >= deadline) return false;
+      if (world_.clock.now >= deadline) return false;
       Attend(deadline);
     }
     return true;
   }
   void Pass(Nanos deadline) {
-    while (world_.now < deadline) Attend(deadline);
+    while (world_.clock.now < deadline) Attend(deadline);
   }
   void AwaitCommands() {
     Await([&] { return std::ranges::none_of(nodes_, &ClusterNode::has_awaited); },
-          world_.now + timing_.patience);
+          world_.clock.now + timing_.patience);
   }
 
   // Waits for a daemon's log, and does what is due.
@@ -88,24 +89,24 @@ class Leader {
       logs.push_back({node.log(), POLLIN, 0});
       if (node.paused_until() != 0) deadline = std::min(deadline, node.paused_until());
     }
-    const Nanos left = std::max<Nanos>(deadline - world_.now, 1);
+    const Nanos left = std::max<Nanos>(deadline - world_.clock.now, 1);
     const timespec timeout = {left / kSecond, left % kSecond};
     ppoll(logs.data(), logs.size(), &timeout, nullptr);
     for (int i = 0; i < plan_.size(); ++i) {
       At(i).GoOn();
       if (logs[static_cast<size_t>(i)].revents == 0) continue;
       At(i).ReadLog([&](Phase phase) {
-        last_phase_ = world_.now;
+        last_phase_ = world_.clock.now;
         if (awaited_ == nullptr || awaited_->when != phase) return;
         if (awaited_->at == 0 || Has(awaited_->at, i)) ++seen_;
       });
     }
-    if (world_.signals != signals_) Reap();
-    if (world_.now >= next_tick_) Tick();
+    if (world_.scheduler.signals != signals_) Reap();
+    if (world_.clock.now >= next_tick_) Tick();
   }
 
   void Reap() {
-    signals_ = world_.signals;
+    signals_ = world_.scheduler.signals;
     int status = 0;
     for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
       for (ClusterNode& node : nodes_) node.Ended(pid, status);
@@ -113,19 +114,19 @@ class Leader {
   }
 
   void Tick() {
-    next_tick_ = (world_.now / kTick + 1) * kTick;
+    next_tick_ = (world_.clock.now / kTick + 1) * kTick;
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       const NodeSet with = Where([&](int node) { return At(node).HasFile(plan_.once[i]); });
       if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
       Note(kNoNode, EventKind::kTwice, {static_cast<int64_t>(i), with});
     }
-    if (world_.now / kSecond != second_) {
-      second_ = world_.now / kSecond;
-      carried_ = world_.carried;
+    if (world_.clock.now / kSecond != second_) {
+      second_ = world_.clock.now / kSecond;
+      carried_ = world_.network.carried;
     }
     // The token alone takes as many turns as the links allow.
     const auto turns = static_cast<uint64_t>(kSecond / std::max(plan_.latency, kMicrosecond));
-    const uint64_t carried = world_.carried - carried_;
+    const uint64_t carried = world_.network.carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
     Note(kNoNode, EventKind::kStorm, {static_cast<int64_t>(carried)});
     _exit(0);
@@ -144,7 +145,7 @@ class Leader {
              (plan_.talk == Talk::kNone || probe_state.group == started);
     };
     const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
-                             world_.now + timing_.patience);
+                             world_.clock.now + timing_.patience);
     if (!ended || Running() != started) return false;
     for (ClusterNode& node : nodes_) {
       if (node.runs()) node.SetKeys();
@@ -158,12 +159,12 @@ class Leader {
     if (step.when != Phase::kNone) {
       awaited_ = &step;
       seen_ = 0;
-      if (!Await([&] { return seen_ >= step.nth; }, world_.now + 3 * timing_.detect)) {
+      if (!Await([&] { return seen_ >= step.nth; }, world_.clock.now + 3 * timing_.detect)) {
         Note(kNoNode, EventKind::kMissed, {number});
       }
       awaited_ = nullptr;
     }
-    Pass(world_.now + step.wait);
+    Pass(world_.clock.now + step.wait);
     Note(kNoNode, EventKind::kStep, {number});
     if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
@@ -181,7 +182,7 @@ class Leader {
 
   bool IsCalm(Nanos since) {
     // A token that was lost before shows only when its timeout is over.
-    if (world_.now < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
+    if (world_.clock.now < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
     const NodeSet running = Running();
     return ForAllRunning([&](int i) {
       return !At(i).stops() && At(i).is_ready() &&
@@ -203,20 +204,20 @@ class Leader {
       return got;
     };
     for (int64_t before = -1; std::exchange(before, count()) != count();) {
-      if (Await(comes_true, world_.now + timing_.patience)) return;
+      if (Await(comes_true, world_.clock.now + timing_.patience)) return;
     }
   }
 
   // Gives the cluster time to come back, and asks each node what it sees.
   bool ComesBack() {
-    const Nanos begin = world_.now;
+    const Nanos begin = world_.clock.now;
     for (int look = 1; Await([&] { return IsCalm(begin); }, begin + timing_.patience); ++look) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
       // A process that is still joining would miss the last words of the others.
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
       Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
-            world_.now + timing_.patience);
+            world_.clock.now + timing_.patience);
       Note(kNoNode, EventKind::kLook);
       for (ClusterNode& node : nodes_) node.Look(look);
       AwaitGroup(
@@ -233,7 +234,7 @@ class Leader {
       trouble = "a command has started a corosync";
     }
     if (trouble != nullptr) {
-      Pass(world_.now + 2 * timing_.detect);
+      Pass(world_.clock.now + 2 * timing_.detect);
       return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
     }
     if (!ComesBack()) return Note(kNoNode, EventKind::kRestless);
@@ -250,7 +251,7 @@ class Leader {
     AwaitCommands();
   }
 
-  World& world_;
+  WorldMemory& world_;
   const ClusterScenario scenario_;
   const ClusterPlan& plan_;
   const Timing& timing_;
@@ -269,10 +270,9 @@ class Leader {
 
 }  // namespace
 
-int LeadCluster(World& world, std::span<const std::string> words) {
+int LeadCluster(WorldMemory& world) {
   // It must go on when a node is frozen or killed.
   MoveTo(world, kMostNodes);
-  world.is_cluster = true;
   void* const probe_states = mmap(nullptr, sizeof(ProbeState) * kMostNodes, PROT_READ | PROT_WRITE,
                                   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (probe_states == MAP_FAILED) return 1;
@@ -280,8 +280,7 @@ int LeadCluster(World& world, std::span<const std::string> words) {
   for (const char* const name : {"libquorum.so.5", "libcpg.so.4", "libcmap.so.4"}) {
     static_cast<void>(CorosyncLibrary(name));
   }
-  ClusterScenario scenario = DecodeScenario(words);
-  world.simulates_users = scenario.simulates_users;
+  ClusterScenario scenario = DecodeScenario(ScenarioOf(world));
   Leader(world, std::move(scenario), static_cast<ProbeState*>(probe_states)).Lead();
   return 0;
 }

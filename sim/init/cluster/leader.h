@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace init {
 
 // Returns the exit status, which is 0 whatever corosync does.
-[[nodiscard]] int LeadCluster(World& world, std::span<const std::string> words);
+[[nodiscard]] int LeadCluster(WorldMemory& world);
 
 }  // namespace init
 }  // namespace cmapsim

@@ -12,10 +12,10 @@ namespace {
 // corosync's default for `max_network_delay`.
 constexpr Nanos kLongestDelay = 50 * kMillisecond;
 
-Node& NodeAt(int node) { return TheWorld().node[static_cast<size_t>(node)]; }
+Machine& NodeAt(int node) { return MachineAt(node); }
 
 Link& LinkAt(int from, int to, int ring) {
-  return TheWorld()
+  return TheNetwork()
       .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
 }
 
@@ -61,7 +61,7 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
 
 NodeSet ReachOf(int node) {
   NodeSet reach = Only(node);
-  for (int other = 0; other < TheWorld().nodes; ++other) {
+  for (int other = 0; other < TheNodes().count; ++other) {
     for (int ring = 0; ring < RingsOf(node, other); ++ring) {
       if (IsOpen(node, other, ring) && IsOpen(other, node, ring)) reach |= Only(other);
     }
@@ -70,8 +70,8 @@ NodeSet ReachOf(int node) {
 }
 
 const char* TroubleOfLinks(NodeSet nodes) {
-  for (int from = 0; from < TheWorld().nodes; ++from) {
-    for (int to = 0; to < TheWorld().nodes; ++to) {
+  for (int from = 0; from < TheNodes().count; ++from) {
+    for (int to = 0; to < TheNodes().count; ++to) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
       if (Has(ReachOf(from), to) && (ReachOf(from) & nodes) != (ReachOf(to) & nodes)) {
         return "some nodes reach each other only through others";

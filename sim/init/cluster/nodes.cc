@@ -26,12 +26,12 @@ namespace {
 constexpr int kLeadersNode = kMostNodes;
 constexpr std::string_view kRunFolder = "/run/";
 
-Node& MachineOf(int node) { return TheWorld().node[static_cast<size_t>(node)]; }
+Machine& MachineOf(int node) { return MachineAt(node); }
 
 // All but the first process of the world and its service.
 std::vector<const Thread*> ThreadsOn(int node) {
   std::vector<const Thread*> threads;
-  for (const Thread& thread : TheWorld().threads) {
+  for (const Thread& thread : TheScheduler().threads) {
     if (thread.state != State::kFree && thread.node == node && thread.process > kFirstNumber + 1) {
       threads.push_back(&thread);
     }
@@ -59,24 +59,24 @@ ClusterNode::ClusterNode(const ClusterScenario& scenario, int index, ProbeState&
       planned_(scenario.plan.nodes[static_cast<size_t>(index)]),
       index_(index),
       state_(probe_state) {
-  MoveTo(TheWorld(), index);
+  MoveTo(TheMemory(), index);
   configuration_ = open("/etc/corosync/corosync.conf", O_WRONLY | O_APPEND | O_CLOEXEC);
   run_folder_ = open("/run", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  MoveTo(TheWorld(), kLeadersNode);
+  MoveTo(TheMemory(), kLeadersNode);
 }
 
 pid_t ClusterNode::Fork() const {
   const pid_t pid = fork();
   // The leader moves it too: a step that follows at once must find it there.
-  for (Thread& thread : TheWorld().threads) {
+  for (Thread& thread : TheScheduler().threads) {
     if (thread.state != State::kFree && thread.process == pid) thread.node = index_;
   }
-  if (pid == 0) MoveTo(TheWorld(), index_);
+  if (pid == 0) MoveTo(TheMemory(), index_);
   return pid;
 }
 
 void ClusterNode::Take(const ClusterStep& step, int number) {
-  const Nanos end = TheWorld().now + step.value;
+  const Nanos end = TheClock().now + step.value;
   switch (step.verb) {
     case Verb::kKill:
       return Kill();
@@ -181,9 +181,9 @@ void ClusterNode::Kill() {
   served_ = stops_ = false;
   next_start_.reset();
   paused_until_ = MachineOf(index_).frozen_until = 0;
-  MoveTo(TheWorld(), index_);
+  MoveTo(TheMemory(), index_);
   RemoveVolatileFiles();
-  MoveTo(TheWorld(), kLeadersNode);
+  MoveTo(TheMemory(), kLeadersNode);
 }
 
 void ClusterNode::Reload(int number) {
@@ -267,7 +267,7 @@ void ClusterNode::Ended(pid_t pid, int status) {
 }
 
 void ClusterNode::GoOn() {
-  if (paused_until_ == 0 || paused_until_ > TheWorld().now) return;
+  if (paused_until_ == 0 || paused_until_ > TheClock().now) return;
   paused_until_ = 0;
   kill(daemon_, SIGCONT);
 }
@@ -285,7 +285,7 @@ Nanos ClusterNode::Spinning() const {
   for (const Thread* const thread : ThreadsOn(index_)) {
     const bool busy = thread->awaits == kNothing || (thread->awaits & kBusy) != 0;
     if (thread->process != daemon_ || thread->stopped || !busy) continue;
-    longest = std::max(longest, TheWorld().now - thread->waited);
+    longest = std::max(longest, TheClock().now - thread->waited);
   }
   return longest;
 }

@@ -76,9 +76,8 @@ struct {
 } own;
 
 int NodeOfId(uint32_t id) {
-  const World& world = TheWorld();
-  for (int node = 0; node < world.nodes; ++node) {
-    if (world.node[static_cast<size_t>(node)].id == id) return node;
+  for (int node = 0; node < TheNodes().count; ++node) {
+    if (MachineAt(node).id == id) return node;
   }
   return kStranger;
 }
@@ -212,7 +211,7 @@ class Probe {
 
   // Returns when it has more to say.
   Nanos Speak() {
-    const Nanos now = TheWorld().now;
+    const Nanos now = TheClock().now;
     if (!Has(state_.group, own.node)) return now + kHour;
     if (std::exchange(own.has_news, false) || now >= next_) {
       if (state_.look == 0) owed_ = pace_.in_a_row;
@@ -236,7 +235,7 @@ class Probe {
   }
 
   void Await(Nanos instant) {
-    const Nanos left = std::max<Nanos>(instant - TheWorld().now, 0);
+    const Nanos left = std::max<Nanos>(instant - TheClock().now, 0);
     const timespec timeout = {left / kSecond, left % kSecond};
     sigset_t none;
     sigemptyset(&none);

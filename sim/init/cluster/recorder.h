@@ -23,7 +23,7 @@ inline void Note(int node, EventKind kind, std::vector<int64_t> numbers = {},
   auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
   if (size + kLongestEvent > kTraceTextCapacity) return;
   const std::string line =
-      FormatEvent({TheWorld().now, node, kind, std::move(numbers), std::move(text)});
+      FormatEvent({TheClock().now, node, kind, std::move(numbers), std::move(text)});
   size += line.copy(trace + kTraceTextOffset + size, kLongestEvent);
 }
 

@@ -48,7 +48,7 @@ void EditConfiguration(int node, const Step& reload) {
 
 }  // namespace
 
-CorosyncLeader::CorosyncLeader(World& world, const Plan& plan, std::vector<pid_t> daemons,
+CorosyncLeader::CorosyncLeader(WorldMemory& world, const Plan& plan, std::vector<pid_t> daemons,
                                const CorosyncClient& client, int input)
     : world_(world),
       state_(CorosyncStateOf(world)),
@@ -63,7 +63,7 @@ void CorosyncLeader::Begin() {
   for (const int signal : {SIGCHLD, SIGTERM}) sigaddset(&set, signal);
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
-  if (world_.guest.exists()) ListenToGuest();
+  if (TheAdopted().expected) ListenToGuest();
   TakeAsPeer(kFirstKeys);
   // A step without a delay is over when the program starts, unless it needs the program.
   std::vector<size_t> later;
@@ -76,25 +76,25 @@ void CorosyncLeader::Begin() {
     Take(static_cast<int64_t>(i));
     AwaitPeers(1);
   }
-  world_.program_start = world_.now;
+  world_.init.program_start = world_.clock.now;
   for (const size_t i : later) {
     const Nanos after_ns = std::max(plan_.steps[i].after_ns.value_or(0), kMicrosecond);
-    scheduler_.At(world_.program_start + after_ns, kStep, static_cast<int64_t>(i));
+    scheduler_.At(world_.init.program_start + after_ns, kStep, static_cast<int64_t>(i));
     if (plan_.steps[i].op != Op::kSignal) continue;
-    state_.last_signal = std::max(state_.last_signal, world_.program_start + after_ns);
+    state_.last_signal = std::max(state_.last_signal, world_.init.program_start + after_ns);
   }
 }
 
 void CorosyncLeader::Run() {
   for (;;) {
-    while (const auto due = scheduler_.PopDue(world_.now)) {
-      if (world_.closing != WorldEnd::kNone) continue;
+    while (const auto due = scheduler_.PopDue(world_.clock.now)) {
+      if (world_.end.closing != WorldEnd::kNone) continue;
       if (due->kind == kStep) Take(due->a);
       if (due->kind == kStart) Act(ServiceAction::kStart, 0);
       if (due->kind == kContinue) Act(ServiceAction::kContinue, 0);
     }
     const auto next_ns = scheduler_.NextTime();
-    const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - world_.now, 0) : 0;
+    const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - world_.clock.now, 0) : 0;
     const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
     std::array<pollfd, 3> polled = {
         {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {orders_, POLLIN, 0}}};
@@ -122,13 +122,13 @@ void CorosyncLeader::Take(int64_t index) {
     return;
   }
   if (step.op == Op::kSync) {
-    if (world_.now >= state_.sync_end) state_.sync_begin = world_.now;
-    state_.sync_end = std::max(state_.sync_end, world_.now + step.duration_ns);
+    if (world_.clock.now >= state_.sync_end) state_.sync_begin = world_.clock.now;
+    state_.sync_end = std::max(state_.sync_end, world_.clock.now + step.duration_ns);
     return;
   }
   if (step.op != Op::kMember) return trace_.Reach(step);
   for (size_t node = 0; node < daemons_.size(); ++node) {
-    if (world_.node[node].id != step.node) continue;
+    if (world_.nodes.all[node].id != step.node) continue;
     Act(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
   }
 }
@@ -173,7 +173,7 @@ void CorosyncLeader::LookAtDaemons() {
     if (by_fault) {
       server::LastingState& lasting = state_.lasting;
       const Nanos after_ns = stops ? lasting.continue_after_ns : lasting.restart_after_ns;
-      if (after_ns > 0) scheduler_.At(world_.now + after_ns, stops ? kContinue : kStart);
+      if (after_ns > 0) scheduler_.At(world_.clock.now + after_ns, stops ? kContinue : kStart);
     } else if (!stops) {
       NoteEnd(static_cast<size_t>(daemon - daemons_.begin()), status);
     }
@@ -187,7 +187,7 @@ void CorosyncLeader::NoteEnd(size_t node, int status) {
   if (!crashed) return;
   const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
                                               : "status " + std::to_string(WEXITSTATUS(status));
-  world_.of_program.Note("corosync-failed " + how + "\n");
+  world_.program.Note("corosync-failed " + how + "\n");
 }
 
 void CorosyncLeader::StoreKeysOfDaemon() {
@@ -234,7 +234,7 @@ void CorosyncLeader::TakeAsPeer(int64_t index) {
   if (index != kFirstKeys) {
     const Step& step = plan_.steps[static_cast<size_t>(index)];
     if (step.op == Op::kReload) {
-      for (int node = 0; node < world_.nodes; ++node) EditConfiguration(node, step);
+      for (int node = 0; node < world_.nodes.count; ++node) EditConfiguration(node, step);
       return trace_.OnStep(step, CsErrorName(CorosyncClient::Reload()));
     }
     CorosyncClient& peer = peers_.try_emplace(step.peer, unconnected_).first->second;
@@ -249,8 +249,7 @@ void CorosyncLeader::TakeAsPeer(int64_t index) {
     step.value = first.value;
     const std::string result = client.CarryOut(step);
     if (result == "CS_OK" || state_.prepares) continue;
-    world_.of_program.Note("told corosync refuses the first key " + first.key + ": " + result +
-                           "\n");
+    world_.program.Note("told corosync refuses the first key " + first.key + ": " + result + "\n");
   }
   client.Disconnect();
   state_.prepares = false;

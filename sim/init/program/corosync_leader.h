@@ -26,7 +26,7 @@ inline namespace init {
 class CorosyncLeader {
  public:
   // `daemons`: by node; -1: none runs. `client` is loaded. `input` is as for ServiceTrace.
-  CorosyncLeader(World& world, const Plan& plan, std::vector<pid_t> daemons,
+  CorosyncLeader(WorldMemory& world, const Plan& plan, std::vector<pid_t> daemons,
                  const CorosyncClient& client, int input);
 
   void Begin();
@@ -54,7 +54,7 @@ class CorosyncLeader {
   void ServePeers();
   void TakeAsPeer(int64_t step);
 
-  World& world_;
+  WorldMemory& world_;
   CorosyncState& state_;
   const Plan& plan_;
   std::vector<pid_t> daemons_;

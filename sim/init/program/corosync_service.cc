@@ -35,8 +35,8 @@ constexpr Nanos kPause = 100 * kMillisecond;
 
 void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c_str()); }
 
-std::string NameOf(const World& world, size_t node) {
-  return std::string("corosync on ") + world.node[node].name.data();
+std::string NameOf(const WorldMemory& world, size_t node) {
+  return std::string("corosync on ") + world.nodes.all[node].name.data();
 }
 
 std::string EndOf(int status) {
@@ -56,7 +56,7 @@ void ShowLog(int node) {
 }
 
 // Tells of the first daemon that has ended.
-bool OneHasEnded(World& world, const std::vector<pid_t>& daemons) {
+bool OneHasEnded(WorldMemory& world, const std::vector<pid_t>& daemons) {
   int status = 0;
   for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
     const auto daemon = std::find(daemons.begin(), daemons.end(), pid);
@@ -75,13 +75,13 @@ bool HasDevice(CorosyncClient& client) {
   return client.CarryOut(get) == "CS_OK";
 }
 
-bool IsReady(World& world, CorosyncClient& client) {
+bool IsReady(WorldMemory& world, CorosyncClient& client) {
   int wanted = 0;
-  for (int node = 0; node < world.nodes; ++node) {
-    if (!world.node[static_cast<size_t>(node)].later) ++wanted;
+  for (int node = 0; node < world.nodes.count; ++node) {
+    if (!world.nodes.all[static_cast<size_t>(node)].later) ++wanted;
   }
-  for (int node = 0; node < world.nodes; ++node) {
-    if (world.node[static_cast<size_t>(node)].later) continue;
+  for (int node = 0; node < world.nodes.count; ++node) {
+    if (world.nodes.all[static_cast<size_t>(node)].later) continue;
     MoveTo(world, node);
     const bool ready =
         (client.IsQuorate() || HasDevice(client)) && std::ssize(client.Members()) >= wanted;
@@ -100,7 +100,7 @@ void GiveUp(int /*signal*/) {
   _exit(1);
 }
 
-bool AwaitReady(World& world, const std::vector<pid_t>& daemons, CorosyncClient& client) {
+bool AwaitReady(WorldMemory& world, const std::vector<pid_t>& daemons, CorosyncClient& client) {
   signal(SIGALRM, &GiveUp);
   alarm(kPatience / kSecond);
   for (; !IsReady(world, client); Sleep(kPause)) {
@@ -118,8 +118,8 @@ bool NeedsShim(const Plan& plan) {
 
 }  // namespace
 
-void MoveTo(World& world, int node) {
-  for (Thread& thread : world.threads) {
+void MoveTo(WorldMemory& world, int node) {
+  for (Thread& thread : world.scheduler.threads) {
     if (thread.state != State::kFree && thread.process == getpid()) thread.node = node;
   }
 }
@@ -155,23 +155,24 @@ void BecomeDaemon(const char* program, const char* libraries, int log, const cha
   _exit(127);
 }
 
-pid_t StartDaemon(World& world, int node) {
+pid_t StartDaemon(WorldMemory& world, int node) {
   const pid_t pid = fork();
   if (pid != 0) return pid;
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   MoveTo(world, node);
-  BecomeDaemon(world.corosync.data(), world.libraries.data(),
-               open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644), CorosyncStateOf(world).shim.data());
+  BecomeDaemon(CorosyncStateOf(world).daemon.c_str(), CorosyncStateOf(world).libraries.c_str(),
+               open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644),
+               CorosyncStateOf(world).shim.c_str());
 }
 
-void TellEnd(World& world, int node, int status, bool with_log) {
+void TellEnd(WorldMemory& world, int node, int status, bool with_log) {
   Say(NameOf(world, static_cast<size_t>(node)) + " ended with " + EndOf(status));
   if (with_log) ShowLog(node);
 }
 
-int ServeCorosync(World& world, int ready, int input) {
+int ServeCorosync(WorldMemory& world, int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-corosync");
   CorosyncClient client;
   if (auto loaded = client.Load(); !loaded) {
@@ -179,15 +180,16 @@ int ServeCorosync(World& world, int ready, int input) {
     return 1;
   }
   std::vector<pid_t> daemons;
-  daemons.reserve(static_cast<size_t>(world.nodes));
-  for (int node = 0; node < world.nodes; ++node) {
-    daemons.push_back(world.node[static_cast<size_t>(node)].later ? -1 : StartDaemon(world, node));
+  daemons.reserve(static_cast<size_t>(world.nodes.count));
+  for (int node = 0; node < world.nodes.count; ++node) {
+    daemons.push_back(world.nodes.all[static_cast<size_t>(node)].later ? -1
+                                                                       : StartDaemon(world, node));
   }
   if (!AwaitReady(world, daemons, client)) return 1;
   // Until here no fault and no step has mattered, and no client is connected.
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(world).attached) {
-    GiveUp(std::string(world.corosync.data()) +
+    GiveUp(std::string(CorosyncStateOf(world).daemon.c_str()) +
            ": faults of the service cannot strike it; expected a daemon that loads libqb.so");
   }
   CorosyncLeader leader(world, plan, std::move(daemons), client, input);

@@ -14,18 +14,18 @@ namespace cmapsim {
 inline namespace init {
 
 // The calling process goes on on this node: names of files and sockets are the node's.
-void MoveTo(World& world, int node);
+void MoveTo(WorldMemory& world, int node);
 // The calling process becomes the daemon of its node, which writes to the descriptor `log`.
 // `shim`: the library that serves the world's program in it, or null.
 [[noreturn]] void BecomeDaemon(const char* program, const char* libraries, int log,
                                const char* shim = nullptr);
-[[nodiscard]] pid_t StartDaemon(World& world, int node);
+[[nodiscard]] pid_t StartDaemon(WorldMemory& world, int node);
 // Says that the daemon of a node has ended with this status of wait(2), and perhaps its last words.
-void TellEnd(World& world, int node, int status, bool with_log);
+void TellEnd(WorldMemory& world, int node, int status, bool with_log);
 
 // Returns the exit status if the daemons do not get ready. It has then said why. `input` is as for
 // ServiceTrace.
-[[nodiscard]] int ServeCorosync(World& world, int ready, int input);
+[[nodiscard]] int ServeCorosync(WorldMemory& world, int ready, int input);
 
 }  // namespace init
 }  // namespace cmapsim

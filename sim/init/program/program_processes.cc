@@ -32,20 +32,19 @@ std::map<int, std::string> Alive() {
 }  // namespace
 
 void TraceProcesses() {
-  World& world = TheWorld();
-  if (!world.traces || world.program == 0) return;
-  char* const memory = reinterpret_cast<char*>(&world) + kTraceAt;
+  if (!TheConfig().traces || TheInit().program == 0) return;
+  char* const memory = reinterpret_cast<char*>(&TheMemory()) + kTraceAt;
   TraceWriter line(reinterpret_cast<SharedState*>(memory), memory + kTraceTextOffset,
                    kTraceTextCapacity);
   line.Follow();
-  const Nanos now = world.closing != WorldEnd::kNone ? world.closed_at : world.now;
-  line.Begin(now - world.program_start, '|').Word("processes");
+  const Nanos now = TheEnd().closing != WorldEnd::kNone ? TheEnd().closed_at : TheClock().now;
+  line.Begin(now - TheInit().program_start, '|').Word("processes");
   const std::map<int, std::string> alive = Alive();
   std::string names;
   for (const auto& [number, name] : alive) names += (names.empty() ? "" : ",") + name;
-  line.Field("first", alive.contains(world.program) ? 1 : 0).Field("signs", world.of_program.signs);
-  line.Field("worked", world.of_program.worked);
-  if (world.of_program.reboots) line.Field("reboots", 1);
+  line.Field("first", alive.contains(TheInit().program) ? 1 : 0).Field("signs", TheProgram().signs);
+  line.Field("worked", TheProgram().worked);
+  if (TheProgram().reboots) line.Field("reboots", 1);
   if (!names.empty()) line.Field("alive", names);
   line.End();
 }
@@ -58,12 +57,11 @@ pid_t Receiver() {
 void AwaitOthers() {
   constexpr Nanos kGrace = 10 * kSecond;
   constexpr Nanos kPause = 250 * kMillisecond;
-  World& world = TheWorld();
-  const Nanos signal_ns = CorosyncStateOf(world).last_signal;
-  if (!HasCorosync(world)) return;
-  const Nanos until =
-      std::min(std::max(signal_ns, world.now) + kGrace, world.program_start + world.until - kPause);
-  while (signal_ns != 0 && world.closing == WorldEnd::kNone && world.now < until &&
+  const Nanos signal_ns = CorosyncStateOf(TheMemory()).last_signal;
+  if (!HasCorosync(TheMemory())) return;
+  const Nanos until = std::min(std::max(signal_ns, TheClock().now) + kGrace,
+                               TheInit().program_start + TheScheduler().until - kPause);
+  while (signal_ns != 0 && TheEnd().closing == WorldEnd::kNone && TheClock().now < until &&
          Receiver() != 0) {
     Sleep(kPause);
     while (waitpid(-1, nullptr, WNOHANG) > 0) {

@@ -16,16 +16,17 @@ Plan AwaitPlan(int ready) {
   if (write(ready, &kServiceReady, 1) != 1) _exit(1);
   close(ready);
   CallKernel(kAwaitGate);
-  auto plan = DecodePlan({reinterpret_cast<char*>(kWorldAddress) + kPlanAt, TheWorld().plan_size});
+  if (TheScenario().plans == 0) return {};
+  auto plan =
+      DecodePlan({reinterpret_cast<char*>(kWorldAddress) + kPlanAt, TheScenario().plan_size});
   if (!plan) GiveUp("the plan cannot be decoded: the parts of cmapsim are of different builds");
   return std::move(*plan);
 }
 
 void GiveUp(const std::string& why) {
   std::fprintf(stderr, "cmapsim: %s\n", why.c_str());
-  World& world = TheWorld();
-  world.no_service = true;
-  if (world.program != 0) kill(world.program, SIGKILL);
+  TheInit().no_service = true;
+  if (TheInit().program != 0) kill(TheInit().program, SIGKILL);
   CallKernel(kPassGate);
   _exit(1);
 }

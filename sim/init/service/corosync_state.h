@@ -1,10 +1,9 @@
 // What the command, the leader of the real corosync (corosync_service.h) and the shim in its daemon
-// (conformance/targets/daemon/world_shim.cc) share. It outlives a daemon that is killed.
+// (conformance/targets/shim/world_shim.cc) share. It outlives a daemon that is killed.
 //
-//   CorosyncStateOf(TheWorld()).lasting.restart_after_ns
+//   CorosyncStateOf(TheMemory()).lasting.restart_after_ns
 #pragma once
 
-#include <array>
 #include <cstdint>
 
 #include "sim/core/time.h"
@@ -19,7 +18,10 @@ inline constexpr char kServesWorld[] = "CMAPSIM_SERVES_WORLD";
 
 // All zeros at first.
 struct CorosyncState {
-  std::array<char, 4096> shim;  // its file: set by the command
+  // Set by the outside.
+  FixedPath daemon;     // empty: the service is the simulated one
+  FixedPath libraries;  // for LD_LIBRARY_PATH
+  FixedPath shim;
 
   // Set by the leader.
   bool prepares;    // a new daemon does not have the plan's first keys yet
@@ -33,10 +35,13 @@ struct CorosyncState {
   bool raised;    // a fault has killed or stopped it, and the leader has not seen that yet
   server::LastingState lasting;
 };
-static_assert(sizeof(CorosyncState) <= sizeof(World::of_corosync));
+static_assert(sizeof(CorosyncState) <= sizeof(WorldMemory::service));
 
-[[nodiscard]] inline CorosyncState& CorosyncStateOf(World& world) {
-  return *reinterpret_cast<CorosyncState*>(world.of_corosync.data());
+[[nodiscard]] inline CorosyncState& CorosyncStateOf(WorldMemory& world) {
+  return *reinterpret_cast<CorosyncState*>(world.service.data());
+}
+[[nodiscard]] inline bool HasCorosync(const WorldMemory& world = TheMemory()) {
+  return !reinterpret_cast<const CorosyncState*>(world.service.data())->daemon.empty();
 }
 
 }  // namespace init

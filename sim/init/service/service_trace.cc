@@ -22,14 +22,14 @@ namespace {
 char* TraceMemory() { return reinterpret_cast<char*>(kWorldAddress + kTraceAt); }
 
 void NoteEvent() {
-  Nanos& last = TheWorld().of_program.last_event;
-  last = std::max(last, TheWorld().now);
+  Nanos& last = TheProgram().last_event;
+  last = std::max(last, TheClock().now);
 }
 
 }  // namespace
 
 ServiceTrace::ServiceTrace(const Plan& plan, int input)
-    : plans_(TheWorld().plans),
+    : plans_(TheScenario().plans),
       trace_(reinterpret_cast<SharedState*>(TraceMemory()), TraceMemory() + kTraceTextOffset,
              kTraceTextCapacity),
       input_(input),
@@ -38,37 +38,35 @@ ServiceTrace::ServiceTrace(const Plan& plan, int input)
 
 TraceWriter& ServiceTrace::Line(char mark) {
   trace_.Follow();
-  return trace_.Begin(TheWorld().program == 0 ? 0 : TheWorld().now - TheWorld().program_start,
-                      mark);
+  return trace_.Begin(TheInit().program == 0 ? 0 : TheClock().now - TheInit().program_start, mark);
 }
 
 void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
-  if (fault >= faults_.size()) faults_ = FaultsOf(TheWorld()).faults;  // a guest may add some
+  if (fault >= faults_.size()) faults_ = FaultsOf(TheMemory()).faults;  // a guest may add some
   const std::string name = FaultName(faults_.at(fault));
   Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
-  if (ProgramState& state = TheWorld().of_program; state.NoteStrike()) ++state.unnoted_strikes;
+  if (ProgramState& state = TheProgram(); state.NoteStrike()) ++state.unnoted_strikes;
 }
 
 void ServiceTrace::OnPoint(FaultKind kind, int64_t nth) {
-  TheWorld().of_program.points[static_cast<size_t>(kind)] = nth;
+  TheProgram().points[static_cast<size_t>(kind)] = nth;
 }
 
-void ServiceTrace::OnEvent() { TheWorld().of_program.has_events = true; }
+void ServiceTrace::OnEvent() { TheProgram().has_events = true; }
 
 const std::vector<Fault>* ServiceTrace::NewFaults() {
-  const World& world = TheWorld();
-  if (std::exchange(plans_, world.plans) == world.plans) return nullptr;
-  faults_ = FaultsOf(world).faults;
+  if (std::exchange(plans_, TheScenario().plans) == TheScenario().plans) return nullptr;
+  faults_ = FaultsOf(TheMemory()).faults;
   return &faults_;
 }
 
 void ServiceTrace::OnRefused(std::string_view service) {
-  TheWorld().of_program.Note("refused " + std::string(service) + "\n");
+  TheProgram().Note("refused " + std::string(service) + "\n");
 }
 
 void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, int64_t nth) {
   NoteEvent();
-  if (!TheWorld().traces) return;
+  if (!TheConfig().traces) return;
   std::string key;
   std::string value;
   if (!request.key.empty()) AppendTraceKey(request.key, key);
@@ -84,7 +82,7 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
 void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool needs_ring,
                              int64_t nth) {
   NoteEvent();
-  if (!TheWorld().traces) return;
+  if (!TheConfig().traces) return;
   TraceWriter& line = Line('|').Word("service").Field("connection", connection);
   line.Field("request", request);
   if (needs_ring) line.Field("needs", "ring");
@@ -92,7 +90,7 @@ void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool 
 }
 
 TraceWriter* ServiceTrace::OfCorosync(std::string_view word) {
-  if (!TheWorld().traces || TheWorld().closed_at != 0) return nullptr;
+  if (!TheConfig().traces || TheEnd().closed_at != 0) return nullptr;
   return &Line('|').Word("corosync").Word(word);
 }
 
@@ -103,11 +101,13 @@ void ServiceTrace::OnStep(const Step& step, std::string_view result) {
 
 void ServiceTrace::OnLastKeys(std::vector<FirstKey> keys) { StoreKeys(std::move(keys)); }
 
-void ServiceTrace::OnBacklog(bool waits) { TheWorld().guest.backlog = waits ? TheWorld().turn : 0; }
+void ServiceTrace::OnBacklog(bool waits) {
+  TheAdopted().backlog = waits ? TheScheduler().running : 0;
+}
 
 void ServiceTrace::Reach(const Step& step) {
   if (step.op == Op::kSignal) {
-    kill(TheWorld().program, step.signal);
+    kill(TheInit().program, step.signal);
     return;
   }
   const std::string& bytes = step.value->bytes;
@@ -124,7 +124,7 @@ void ServiceTrace::Reach(const Step& step) {
   input_ = -1;
 }
 
-void StoreKeys(std::optional<std::vector<FirstKey>> keys) { PutKeys(std::move(keys), TheWorld()); }
+void StoreKeys(std::optional<std::vector<FirstKey>> keys) { PutKeys(std::move(keys), TheMemory()); }
 
 }  // namespace init
 }  // namespace cmapsim

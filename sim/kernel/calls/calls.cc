@@ -68,7 +68,7 @@ long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
     if ((paths >> i & 1) == 0 || AsksForLinkToProgram(call, i)) continue;
     const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
     call.arguments[i] = reinterpret_cast<uint64_t>(name);
-    if (!TheWorld().has_namespaces && Me().of_program &&
+    if (!TheConfig().has_namespaces && Me().of_program &&
         IsOfMachinesLibqb(call.FolderOf(i), name)) {
       return -EACCES;
     }
@@ -97,7 +97,7 @@ long Call::Pass() const {
 bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
   if (const int signal = std::exchange(Me().raises, 0)) {
     Syscall(SYS_tgkill, Me().pid, Me().tid, signal);
-    ++TheWorld().signals;
+    ++TheScheduler().signals;
   }
   const SignalsRun run = TakeSignals(call);
   Own().restarts = run.ran && run.restarts && restarts && deadline == kNever;
@@ -129,11 +129,11 @@ long OwnCall(Call& call) {
   }
   if (request == kLetOthersFinish) {
     for (Thread& thread : UsedThreads()) {
-      if (thread.state == State::kWaits && thread.deadline <= TheWorld().now)
+      if (thread.state == State::kWaits && thread.deadline <= TheClock().now)
         thread.needs_poll = true;
     }
     Own().empty_looks = 0;
-    Wait(kNothing, TheWorld().now);
+    Wait(kNothing, TheClock().now);
     return 0;
   }
   if (request != kEndTurn && request != kSpins) return -ENOSYS;
@@ -142,13 +142,12 @@ long OwnCall(Call& call) {
 }
 
 long Execute(Call& call) {
-  World& world = TheWorld();
   const auto number = static_cast<size_t>(call.number);
   // When a program's heap grows depends on what cmapsim has put there: on the plan's faults.
   const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&
                        !ForcesBuffer(call);
-  if (call.number != SYS_brk) ++world.calls;
-  if (world.gate != Gate::kOpen && Me().of_program &&
+  if (call.number != SYS_brk) ++TheScheduler().calls;
+  if (TheScheduler().gate != Gate::kOpen && Me().of_program &&
       (call.number == SYS_socket || !StopsAtMain())) {
     OpenGate();
   }
@@ -161,7 +160,7 @@ long Execute(Call& call) {
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<Path, 2> rooms;
-  if (world.holds > 0) SendHeldBytes();
+  if (TheNetwork().holds > 0) SendHeldBytes();
   long result = TranslateNames(call, row.paths, rooms);
   if (result == 0) {
     NoteReaction(call);

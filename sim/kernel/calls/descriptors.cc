@@ -51,7 +51,7 @@ Nanos SocketDeadline(int fd, int option) {
   socklen_t size = sizeof timeout;
   const long known = Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &timeout, &size);
   if (known != 0 || (timeout.tv_sec == 0 && timeout.tv_usec == 0)) return kNever;
-  return TheWorld().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
+  return TheClock().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
 }
 
 // 0 when the descriptor is ready, or an error.
@@ -65,7 +65,7 @@ long AwaitReady(const Call& call, int fd, short events) {
   const bool reads = events == POLLIN;
   const Nanos deadline = SocketDeadline(fd, reads ? SO_RCVTIMEO : SO_SNDTIMEO);
   while (!IsReady(fd, events)) {
-    if (TheWorld().now >= deadline) return -EAGAIN;
+    if (TheClock().now >= deadline) return -EAGAIN;
     if (WaitInterrupted(call, reads ? kData : kRoom, deadline, true)) return -EINTR;
   }
   return 0;
@@ -99,7 +99,7 @@ long WriteInParts(Call& call) {
       result = Syscall(SYS_write, fd, bytes + written, size - written);
     }
     const long so_far = static_cast<long>(written);
-    if (result == -EPIPE) ++TheWorld().signals;
+    if (result == -EPIPE) ++TheScheduler().signals;
     if (result > 0) {
       written += static_cast<uint64_t>(result);
       Wake(kData);
@@ -112,9 +112,8 @@ long WriteInParts(Call& call) {
 }
 
 void CountOutput(uint64_t bytes) {
-  World& world = TheWorld();
-  world.written += bytes;
-  if (world.output_limit != 0 && world.written > world.output_limit) {
+  TheFiles().written += bytes;
+  if (TheConfig().output_limit != 0 && TheFiles().written > TheConfig().output_limit) {
     EndWorld(WorldEnd::kOutput, Own().index);
   }
 }
@@ -160,13 +159,13 @@ bool IsNonblocking(int fd) {
 }
 
 bool IsOutside(int fd) {
-  const auto& outside = TheWorld().outside;
+  const auto& outside = TheFiles().outside;
   return std::find(outside.begin(), outside.end(), IdentityOf(StatusOf(fd))) != outside.end();
 }
 
 void RememberOutside() {
   for (int fd = 0; fd < 3; ++fd) {
-    TheWorld().outside[static_cast<size_t>(fd)] = IdentityOf(StatusOf(fd));
+    TheFiles().outside[static_cast<size_t>(fd)] = IdentityOf(StatusOf(fd));
   }
 }
 
@@ -201,14 +200,14 @@ long Write(Call& call) {
     result = AwaitReady(call, fd, POLLOUT);
     if (result == 0) result = call.Pass();
   }
-  if (result == -EPIPE) ++TheWorld().signals;
+  if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0 && !S_ISSOCK(mode)) {
     if ((mode & S_IFMT) != 0) Me().work.idle = 0;
     NoteChange(status);
     CountOutput(static_cast<uint64_t>(result));
   }
   Wake(kData);
-  if (fd <= 2) WakeOn(kMostNodes, kData);  // who leads a cluster reads the daemons' logs
+  if (fd <= 2) WakeOn(kInitNode, kData);  // the first process reads the daemons' logs
   return result;
 }
 
@@ -229,7 +228,7 @@ long Transfer(Call& call) {
   const Nonblocking reader(from);
   const Nonblocking writer(to);
   const long result = call.Pass();
-  if (result == -EPIPE) ++TheWorld().signals;
+  if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0) NoteChange(StatusOf(to));
   Wake(kData | kRoom);
   return result;
@@ -237,7 +236,6 @@ long Transfer(Call& call) {
 
 // libqb reserves 3 MiB for each connection, and uses a few pages of it. To get and free the others
 // takes longer than a short program's run. A program still notices a /dev/shm that is nearly full.
-// A guest does not: its plans and tests have hundreds of connections.
 long Allocate(Call& call) {
   constexpr uint64_t kSpare = uint64_t{16} << 20;
   struct statfs system = {};
@@ -247,7 +245,7 @@ long Allocate(Call& call) {
                          system.f_type == TMPFS_MAGIC;
   const bool has_room =
       end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
-  if (!in_memory || (!has_room && !TheWorld().guest.exists())) return call.Pass();
+  if (!in_memory || (!has_room && !TheConfig().ignores_full_shm)) return call.Pass();
   if (static_cast<off_t>(end) <= StatusOf(call.Int(0)).st_size) return 0;
   return Syscall(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
 }

@@ -34,8 +34,8 @@ long Exchange(const Call& call, int flags, bool sends, Try attempt) {
       socklen_t size = sizeof timeout;
       Syscall(SYS_getsockopt, fd, SOL_SOCKET, sends ? SO_SNDTIMEO : SO_RCVTIMEO, &timeout, &size);
       const Nanos duration = timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
-      deadline = duration == 0 ? kNever : TheWorld().now + duration;
-    } else if (TheWorld().now >= deadline) {
+      deadline = duration == 0 ? kNever : TheClock().now + duration;
+    } else if (TheClock().now >= deadline) {
       return result;
     }
     if (WaitInterrupted(call, sends ? kRoom : kData, deadline, true)) return -EINTR;

@@ -31,7 +31,7 @@ int ChangedName(long number) {
 }
 
 void SaveOpened(void (*save)(int folder, const char* name), int fd) {
-  if (!TheWorld().of_program.takes_notes) return;
+  if (!TheProgram().takes_notes) return;
   Path name;
   NameOfDescriptor(fd, name);
   if (name.view().starts_with('/')) save(AT_FDCWD, name.c_str());
@@ -59,8 +59,7 @@ long MakeLink(Call& call) {
 
 // A file that is opened to append to it is not saved then.
 long TruncateOpened(Call& call) {
-  if (TheWorld().of_program.takes_notes &&
-      (Syscall(SYS_fcntl, call.Int(0), F_GETFL) & O_APPEND) != 0) {
+  if (TheProgram().takes_notes && (Syscall(SYS_fcntl, call.Int(0), F_GETFL) & O_APPEND) != 0) {
     SaveOpened(&SaveContent, call.Int(0));
   }
   return call.Pass();

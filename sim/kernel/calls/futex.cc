@@ -24,10 +24,10 @@ long WaitAt(const Call& call, uint64_t address, bool shared, Nanos deadline, uin
   if (ValueAt(address) != expected) return -EAGAIN;
   me.futex = address;
   me.shares_futex = shared;
-  me.futex_order = ++TheWorld().order;
+  me.futex_order = ++TheScheduler().order;
   me.woken = false;
   for (;;) {
-    if (TheWorld().now >= deadline) return -ETIMEDOUT;
+    if (TheClock().now >= deadline) return -ETIMEDOUT;
     const bool interrupted = WaitInterrupted(call, kFutex, deadline, true);
     if (me.woken || ValueAt(address) != expected) return 0;
     if (interrupted) return -EINTR;
@@ -44,12 +44,11 @@ bool Concerns(const Thread& thread, uint64_t address, bool shared) {
 }
 
 long WakeAt(uint64_t address, bool shared, int most) {
-  World& world = TheWorld();
   int woken = 0;
   for (; woken < most || shared; ++woken) {
     Thread* first = nullptr;
-    for (int i = 0; i < world.top; ++i) {
-      Thread& thread = world.threads[static_cast<size_t>(i)];
+    for (int i = 0; i < TheScheduler().top; ++i) {
+      Thread& thread = ThreadAt(i);
       if (!Concerns(thread, address, shared)) continue;
       if (first == nullptr || thread.futex_order < first->futex_order) first = &thread;
     }

@@ -25,11 +25,11 @@ uint64_t heap = kHeap;  // its end, as the program set it; 0: Linux has it
 
 uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
 
-// corosync writes 100 MB when it starts. In pages of 4 KiB their faults are most of that start, and
+// A daemon may write 100 MB when it starts. In pages of 4 KiB their faults are most of that start, and
 // of the time that a snapshot takes to go back.
 constexpr uint64_t kLargePage = uint64_t{2} << 20;
-bool IsBesideCorosync() { return HasCorosync() && !Me().of_program; }
-bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && IsBesideCorosync(); }
+bool WantsLargePages() { return TheConfig().large_pages && !Me().of_program; }
+bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && WantsLargePages(); }
 
 // The end of the memory that a heap with this end has.
 uint64_t MappedEnd(uint64_t end) {
@@ -59,7 +59,7 @@ long Map(Call& call) {
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();
   if (result > 0) static_cast<void>(TakeAddresses(size));
-  if (result > 0 && flags == (kOwn | MAP_FIXED) && size >= 8 * kLargePage && IsBesideCorosync())
+  if (result > 0 && flags == (kOwn | MAP_FIXED) && size >= 8 * kLargePage && WantsLargePages())
     Syscall(SYS_madvise, result, size, MADV_HUGEPAGE);
   return result;
 }
@@ -84,7 +84,7 @@ long LockAllMemory(Call& call) {
   return when == 0 || (when & ~(MCL_CURRENT | MCL_FUTURE)) != 0 ? -EINVAL : 0;
 }
 
-// Programs do without. But the C library of a guest has seen rseq(2) work, and aborts if it fails.
+// Programs do without. But the C library of an adopted process has seen rseq(2) work, and aborts if it fails.
 long RegisterSequences(Call& /*call*/) { return heap == 0 ? 0 : -ENOSYS; }
 
 long SetHeapEnd(Call& call) {

@@ -103,7 +103,7 @@ long Bind(const Call& call, NetworkSocket& socket) {
 long Route(const NetworkSocket& socket, Place& to) {
   if (to.ip == kAnyIpv4) to.ip = Ipv4(127, 0, 0, 1);
   if (to.ip == kAnyIpv6) to.ip.back() = 1;
-  const bool down = TheWorld().node[static_cast<size_t>(socket.node)].down && !IsLoopback(to.ip);
+  const bool down = MachineAt(socket.node).down && !IsLoopback(to.ip);
   return down || NodeOf(to.ip, socket.node) < 0 ? -ENETUNREACH : 0;
 }
 
@@ -117,7 +117,7 @@ void BecomeConnected(NetworkSocket& socket, const Place& to) {
 long ConnectStream(const Call& call, NetworkSocket& socket, const Place& to) {
   const int fd = call.Int(0);
   const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
-  const Nanos deadline = TheWorld().now + kConnectTime;
+  const Nanos deadline = TheClock().now + kConnectTime;
   const int node = NodeOf(to.ip, socket.node);
   if (IsCut(socket.node, to.ip) || IsCut(node, SourceFor(to.ip, socket.node))) return -EHOSTUNREACH;
   const NetworkSocket before = socket;
@@ -133,7 +133,7 @@ long ConnectStream(const Call& call, NetworkSocket& socket, const Place& to) {
       Wake(kData);
       return 0;
     }
-    if (result == -EAGAIN && TheWorld().now < deadline) {
+    if (result == -EAGAIN && TheClock().now < deadline) {
       if (WaitInterrupted(call, kRoom, deadline, true)) {
         result = -EINTR;
         break;

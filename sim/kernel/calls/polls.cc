@@ -32,25 +32,26 @@ void CountEmptyLook() {
   constexpr int kFree = 2;
   constexpr int kMostDoublings = 9;
   const int looks = ++Own().empty_looks;
-  if (const Nanos now = TheWorld().now; TheWorld().free_work) {
+  const EmptyPolls rule = TheScheduler().policy.empty_polls;
+  if (const Nanos now = TheClock().now; rule == EmptyPolls::kWaitForMillisecond) {
     // libqb looks once for each priority of its jobs, and begins with any of them.
     constexpr int kAllPriorities = 4;
     if (looks > kAllPriorities) Wait(kData | kBusy, now - now % kMillisecond + kMillisecond);
     return;
   }
-  if (looks <= kFree || (TheWorld().guest.exists() && TheWorld().of_program.call_cost == 0)) return;
-  Wait(kNothing, TheWorld().now + (kMicrosecond << std::min(looks - kFree, kMostDoublings)));
+  if (looks <= kFree || rule == EmptyPolls::kFree) return;
+  Wait(kNothing, TheClock().now + (kMicrosecond << std::min(looks - kFree, kMostDoublings)));
 }
 
 // `look` asks Linux, and gets how long it may really wait, in milliseconds.
 template <typename Look>
 long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look) {
-  const bool waits = deadline > TheWorld().now;
+  const bool waits = deadline > TheClock().now;
   for (;;) {
     const long result = look(std::exchange(Me().waits_really, false) ? -1 : 0);
     if (result != 0 || waits) Own().empty_looks = 0;
     if (result != 0) return result;
-    if (TheWorld().now >= deadline) break;
+    if (TheClock().now >= deadline) break;
     if (WaitInterrupted(call, awaits, deadline, false)) return -EINTR;
   }
   if (!waits) CountEmptyLook();
@@ -122,10 +123,10 @@ long SelectUntil(const Call& call, Nanos deadline) {
 bool IsTimeout(const timespec* timeout) { return timeout == nullptr || IsTime(*timeout); }
 
 long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
-  while (TheWorld().now < deadline) {
+  while (TheClock().now < deadline) {
     if (!WaitInterrupted(call, kSignal, deadline, false)) continue;
-    if (TheWorld().now >= deadline && !Me().closes) break;
-    if (left != nullptr) *left = TimeOf(deadline - TheWorld().now);
+    if (TheClock().now >= deadline && !Me().closes) break;
+    if (left != nullptr) *left = TimeOf(deadline - TheClock().now);
     return -EINTR;
   }
   return 0;
@@ -148,7 +149,7 @@ long Select(Call& call) {
   const timespec duration = {timeout->tv_sec, timeout->tv_usec * 1000};
   const Nanos deadline = After(&duration);
   const long result = SelectUntil(call, deadline);
-  const timespec left = TimeOf(std::max<Nanos>(deadline - TheWorld().now, 0));
+  const timespec left = TimeOf(std::max<Nanos>(deadline - TheClock().now, 0));
   if (deadline != kNever) *timeout = {left.tv_sec, left.tv_nsec / 1000};
   return result;
 }
@@ -159,7 +160,7 @@ long SelectMasked(Call& call) {
   const auto* const mask = call.Pointer<SignalMask*>(5);
   const Nanos deadline = After(timeout);
   const long result = SelectUntil(WithMask(call, mask == nullptr ? nullptr : *mask), deadline);
-  if (deadline != kNever) *timeout = TimeOf(std::max<Nanos>(deadline - TheWorld().now, 0));
+  if (deadline != kNever) *timeout = TimeOf(std::max<Nanos>(deadline - TheClock().now, 0));
   return result;
 }
 
@@ -182,7 +183,7 @@ long EpollWait(Call& call) {
   const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
   const auto look = [&](int really_ms) {
     Me().epoll = call.Int(0) + 1;
-    Me().signals = TheWorld().signals;
+    Me().signals = TheScheduler().signals;
     return Syscall(SYS_epoll_wait, call.Int(0), call.arguments[1], call.Int(2), really_ms);
   };
   const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look);
@@ -232,7 +233,7 @@ long AwaitSignal(Call& call) {
   for (;;) {
     const long result =
         Syscall(call.number, call.arguments[0], call.arguments[1], &at_once, call.arguments[3]);
-    if (result != -EAGAIN || TheWorld().now >= deadline) {
+    if (result != -EAGAIN || TheClock().now >= deadline) {
       auto* const information = call.Pointer<siginfo_t>(1);
       const bool has_sender =
           result > 0 && information != nullptr && information->si_code != SI_TIMER;

@@ -112,7 +112,7 @@ long Fork(const Wanted& wanted, int index) {
   Own().handler_stack_size = parent.handler_stack_size;
   static_cast<void>(CatchCalls());
   AwaitTurn();
-  WorkedBefore() = TheWorld().of_program.worked;
+  WorkedBefore() = TheProgram().worked;
   return 0;
 }
 
@@ -135,14 +135,13 @@ long Begin(const Call& call, Wanted wanted) {
   if ((wanted.flags & CLONE_VFORK) != 0 && wanted.stack == 0) {
     wanted.flags &= ~uint64_t{CLONE_VFORK | CLONE_VM};
   }
-  World& world = TheWorld();
   Thread& me = Me();
   const int index = NewThread();
   if (wanted.stack != 0 && HandlerStackOf(index) == 0) return -EAGAIN;
-  Thread& child = world.threads[static_cast<size_t>(index)];
+  Thread& child = ThreadAt(index);
   const bool is_thread = (wanted.flags & CLONE_THREAD) != 0;
   const bool borrows = (wanted.flags & CLONE_VFORK) != 0;
-  const int number = child.number = ++world.last_number;
+  const int number = child.number = ++TheProcesses().last_number;
   child.process = is_thread ? me.process : number;
   child.program = me.program;
   child.node = me.node;
@@ -161,7 +160,7 @@ long Begin(const Call& call, Wanted wanted) {
     child.lender = Own().index;
     child.state = State::kRuns;
     me.state = State::kLends;
-    world.turn = index;
+    TheScheduler().running = index;
   }
   const long tid = wanted.stack == 0 ? Fork(wanted, index) : BeginOnStack(call, wanted, index);
   if (tid == 0) {
@@ -173,7 +172,7 @@ long Begin(const Call& call, Wanted wanted) {
     if (tid == -ENOMEM) GiveUpIfShortOfMemory(0);
     child.state = State::kFree;
     me.state = State::kRuns;
-    world.turn = Own().index;
+    TheScheduler().running = Own().index;
     return tid;
   }
   if (borrows) {
@@ -224,7 +223,7 @@ void TellOfRights(const char* name, const struct stat& status) {
   if (!other_user && !other_group) return;
   Path note("told ");
   note << name << " is set-user-ID or set-group-ID, and ran without these rights\n";
-  TheWorld().of_program.Note(note.view());
+  TheProgram().Note(note.view());
 }
 
 // 0, or -errno. Linux would check the file, but it executes only the kernel.
@@ -270,7 +269,7 @@ bool HasThreads(int pid) {
 
 // A parent may hear of a process that was killed from outside before the scheduler does.
 void NoteIfLost(int pid) {
-  if (pid > 0 && HasThreads(pid) && IsOver(pid, pid)) TheWorld().lost_process = true;
+  if (pid > 0 && HasThreads(pid) && IsOver(pid, pid)) TheScheduler().lost_process = true;
 }
 
 bool HasThread(int tid) {
@@ -282,7 +281,7 @@ bool HasThread(int tid) {
 // The thread with this number, if it is one of the parent whose memory this process shares. Or -1.
 int IndexToTrace(int number) {
   const long parent = Own().shares_memory ? Syscall(SYS_getppid) : 0;
-  for (int i = 0; parent != 0 && i < TheWorld().top; ++i) {
+  for (int i = 0; parent != 0 && i < TheScheduler().top; ++i) {
     const Thread& thread = UsedThreads()[static_cast<size_t>(i)];
     if (thread.state != State::kFree && thread.number == number && thread.pid == parent) return i;
   }
@@ -294,12 +293,11 @@ int GroupOf(int pid) { return static_cast<int>(Syscall(SYS_getpgid, pid)); }
 // Sends a signal to all processes that `reaches` takes, to this one last.
 template <typename Reaches>
 long SendToAll(int signal, Reaches reaches) {
-  World& world = TheWorld();
   const int own = Me().pid;
   bool to_own = false;
   long result = -ESRCH;
-  for (int i = 0; i < world.top; ++i) {
-    const Thread& thread = world.threads[static_cast<size_t>(i)];
+  for (int i = 0; i < TheScheduler().top; ++i) {
+    const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.tid != thread.pid || !reaches(thread)) continue;
     result = 0;
     if (thread.pid == own) {
@@ -314,7 +312,7 @@ long SendToAll(int signal, Reaches reaches) {
 long TranslatedNumber(long pid) { return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid; }
 
 void CountSign(int pid, int signal) {
-  if (Me().of_program && pid != Me().pid && signal != 0) ++TheWorld().of_program.signs;
+  if (Me().of_program && pid != Me().pid && signal != 0) ++TheProgram().signs;
 }
 
 }  // namespace
@@ -328,13 +326,12 @@ stack_t UseHandlerStack() {
 }
 
 long CatchCalls() {
-  World& world = TheWorld();
-  if (!world.by_filter &&
+  if (!TheProcesses().by_filter &&
       Syscall(SYS_prctl, kDispatch, kDispatchOn, kKernelAddress, kKernelSize, 0) == 0) {
     return 0;
   }
-  world.by_filter = true;
-  if (world.filtered) return 0;
+  TheProcesses().by_filter = true;
+  if (TheProcesses().filtered) return 0;
   constexpr uint32_t kUpperHalf = offsetof(seccomp_data, instruction_pointer) + 4;
   std::array<sock_filter, 4> filter = {{
       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, kUpperHalf),
@@ -346,7 +343,7 @@ long CatchCalls() {
   Syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
   const long result =
       Syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program);
-  world.filtered = result == 0;
+  TheProcesses().filtered = result == 0;
   return result;
 }
 
@@ -379,15 +376,14 @@ long ExecuteProgram(Call& call) {
 
   NoteLoss();
   // Linux ends the process's other threads.
-  World& world = TheWorld();
   Thread& me = Me();
   std::array<State, kMostThreads> states;
   for (size_t i = 0; i < UsedThreads().size(); ++i) {
-    Thread& thread = world.threads[i];
+    Thread& thread = TheScheduler().threads[i];
     states[i] = thread.state;
     if (&thread != &me && thread.pid == me.pid) thread.state = State::kFree;
   }
-  const char* const kernel = world.guest.exists() ? world.guest.kernel.data() : "/proc/self/exe";
+  const char* const kernel = TheConfig().kernel.c_str();
   const int tid = me.tid;
   me.tid = me.pid;
   const SignalMask all = ~SignalMask{0};
@@ -395,7 +391,7 @@ long ExecuteProgram(Call& call) {
   const long error = Syscall(SYS_execve, kernel, words, call.arguments[2]);
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, sizeof all);
   me.tid = tid;
-  for (size_t i = 0; i < UsedThreads().size(); ++i) world.threads[i].state = states[i];
+  for (size_t i = 0; i < UsedThreads().size(); ++i) TheScheduler().threads[i].state = states[i];
   return error;
 }
 
@@ -491,10 +487,10 @@ long Kill(Call& call) {
   const int number = call.Int(0);
   const int signal = call.Int(1);
   if (number == -1) {
-    // The world's own processes are no targets: the first process, and the service.
+    // The world's own processes are no targets: the first ones, and the program's service.
     constexpr int kLastOwn = kFirstNumber + 2;
     return SendToAll(signal, [](const Thread& thread) {
-      const bool own = TheWorld().has_program ? !thread.of_program : thread.process <= kLastOwn;
+      const bool own = Me().of_program ? !thread.of_program : thread.process <= kLastOwn;
       return !own && thread.pid != Me().pid;
     });
   }
@@ -517,7 +513,6 @@ long KillThread(Call& call) {
   const bool has_process = call.number == SYS_tgkill;
   const int tid = PidOf(call.Int(has_process ? 1 : 0));
   const int signal = call.Int(has_process ? 2 : 1);
-  World& world = TheWorld();
   const auto is_it = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.tid == tid;
   };
@@ -526,7 +521,7 @@ long KillThread(Call& call) {
   if (has_process && found->process != call.Int(0)) return -ESRCH;
   if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(found->pid, signal);
   const long result = Syscall(SYS_tgkill, found->pid, tid, signal);
-  ++world.signals;
+  ++TheScheduler().signals;
   Wake(kAnything);
   return result;
 }
@@ -543,7 +538,7 @@ long QueueSignal(Call& call) {
   if (information.si_code == SI_QUEUE) information.si_pid = PidOf(information.si_pid);
   call.arguments[to_thread ? 3 : 2] = reinterpret_cast<uint64_t>(&information);
   const long result = call.Pass();
-  ++TheWorld().signals;
+  ++TheScheduler().signals;
   Wake(kAnything);
   return result;
 }
@@ -563,7 +558,7 @@ long GetRelated(Call& call) { return TranslatedNumber(call.Pass()); }
 long GetParent(Call& call) {
   const long parent = GetRelated(call);
   const bool is_orphan =
-      parent == kFirstNumber && Me().of_program && Me().process != TheWorld().program;
+      parent == kFirstNumber && Me().of_program && Me().process != TheInit().program;
   return is_orphan ? 1 : parent;
 }
 

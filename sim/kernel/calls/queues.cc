@@ -19,7 +19,7 @@ inline namespace kernel {
 namespace {
 
 void NeedNamespace(const Call& call) {
-  if (!TheWorld().has_namespaces) EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
+  if (!TheConfig().has_namespaces) EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
 }
 
 }  // namespace
@@ -49,10 +49,10 @@ long UseQueue(Call& call) {
   for (;;) {
     const long result = call.Pass();
     if (result >= 0) {
-      ++TheWorld().signals;  // mq_notify
+      ++TheScheduler().signals;  // mq_notify
       Wake(kAnything);
     }
-    if (result != -ETIMEDOUT || TheWorld().now >= deadline) return result;
+    if (result != -ETIMEDOUT || TheClock().now >= deadline) return result;
     if (WaitInterrupted(call, kData | kRoom, deadline, true)) return -EINTR;
   }
 }
@@ -83,7 +83,7 @@ long UseSemaphores(Call& call) {
     const long result =
         Syscall(SYS_semtimedop, call.Int(0), operations, call.arguments[2], &at_once);
     if (result == 0) Wake(kData | kRoom);
-    if (result != -EAGAIN || TheWorld().now >= deadline ||
+    if (result != -EAGAIN || TheClock().now >= deadline ||
         std::any_of(operations, operations + call.arguments[2],
                     [](const sembuf& one) { return (one.sem_flg & IPC_NOWAIT) != 0; })) {
       return result;

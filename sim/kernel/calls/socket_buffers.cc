@@ -37,11 +37,11 @@ uint64_t SocketFile(int fd) {
 
 // Null: it has the size that Linux tells.
 ForcedBuffer* FindForced(int fd, int option) {
-  World& world = TheWorld();
-  const uint64_t file = world.forcings == 0 ? 0 : SocketFile(fd);
-  const size_t used = std::min<size_t>(world.forcings, world.forced.size());
+  const uint64_t file = TheNetwork().forcings == 0 ? 0 : SocketFile(fd);
+  const size_t used = std::min<size_t>(TheNetwork().forcings, TheNetwork().forced.size());
   for (size_t i = 0; file != 0 && i < used; ++i) {
-    if (world.forced[i].file == file && world.forced[i].option == option) return &world.forced[i];
+    if (TheNetwork().forced[i].file == file && TheNetwork().forced[i].option == option)
+      return &TheNetwork().forced[i];
   }
   return nullptr;
 }
@@ -49,8 +49,8 @@ ForcedBuffer* FindForced(int fd, int option) {
 long SendAgainIfForced(Call& call, CallFunction carry_out) {
   long result = -EAGAIN;
   if (!IsSend(call.number) || FindForced(call.Int(0), SO_SNDBUF) == nullptr) return result;
-  const Nanos deadline = TheWorld().now + kLongestWaitForRoom;
-  while (result == -EAGAIN && TheWorld().now < deadline && !Me().closes) {
+  const Nanos deadline = TheClock().now + kLongestWaitForRoom;
+  while (result == -EAGAIN && TheClock().now < deadline && !Me().closes) {
     Wait(kRoom, deadline);
     result = carry_out(call);
   }
@@ -65,7 +65,7 @@ constexpr uint64_t kBeginningSize = kStandInSize - sizeof(uint64_t);
 
 Text<64> FileOfDatagram(uint64_t number) {
   Text<64> path("/dev/shm");
-  return path << TheWorld().folder.data() << "/datagram-" << number;
+  return path << TheConfig().directory.c_str() << "/datagram-" << number;
 }
 
 int MessageFlags(const Call& call) {
@@ -92,7 +92,7 @@ long SendLarge(const Call& call) {
   }
   const uint64_t size = SizeOfParts(parts.data(), parts.size());
   if (size <= kStandInSize || size > kLargestDatagram) return -EMSGSIZE;
-  uint64_t number = ++TheWorld().order;
+  uint64_t number = ++TheScheduler().order;
   uint64_t left = kBeginningSize;
   for (size_t i = 0; i < parts.size(); left -= stand_in[i++].iov_len) {
     stand_in[i] = {parts[i].iov_base, std::min(parts[i].iov_len, left)};
@@ -166,10 +166,9 @@ long SetBuffer(Call& call) {
   if (error != 0) return error;
   if (ForcedBuffer* const earlier = FindForced(fd, option)) *earlier = {};
   if (IsForcing(call.Int(2)) && wanted > static_cast<int>(kStockLimit)) {
-    World& world = TheWorld();
     // Linux doubles the size, for its own bookkeeping.
-    world.forced[world.forcings++ % world.forced.size()] = {SocketFile(fd), option,
-                                                            2 * std::min(wanted, INT_MAX / 2)};
+    TheNetwork().forced[TheNetwork().forcings++ % TheNetwork().forced.size()] = {
+        SocketFile(fd), option, 2 * std::min(wanted, INT_MAX / 2)};
   }
   return 0;
 }

@@ -68,7 +68,7 @@ long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t*
                      sends ? static_cast<uint64_t>(size == nullptr ? 0 : *size)
                            : reinterpret_cast<uint64_t>(size));
     });
-    if (result == -EPIPE) ++TheWorld().signals;
+    if (result == -EPIPE) ++TheScheduler().signals;
     if (result <= 0) return done > 0 ? static_cast<long>(done) : result;
     done += static_cast<uint64_t>(result);
     Wake(sends ? kData : kRoom);
@@ -95,7 +95,7 @@ long SendHeader(const Call& call, const msghdr& given) {
     return Syscall(SYS_sendmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
   TranslateCredentials(message, &ForProgram);
-  if (result == -EPIPE) ++TheWorld().signals;
+  if (result == -EPIPE) ++TheScheduler().signals;
   Wake(kData);
   return result;
 }

@@ -205,7 +205,7 @@ long SetHandlerStack(Call& call) {
 
 long Yield(Call& /*call*/) {
   if (Me().borrows) return 0;
-  Wait(kNothing, TheWorld().now + kMicrosecond);
+  Wait(kNothing, TheClock().now + kMicrosecond);
   return 0;
 }
 
@@ -216,7 +216,7 @@ long GetPriority(Call& /*call*/) {
 
 long Succeed(Call& /*call*/) { return 0; }
 long Reboot(Call& /*call*/) {
-  TheWorld().of_program.reboots = true;
+  TheProgram().reboots = true;
   return -EPERM;
 }
 
@@ -226,7 +226,7 @@ long NotForThese(Call& /*call*/) { return -EINVAL; }
 
 long GetNames(Call& call) {
   const long result = call.Pass();
-  const std::string_view node = TheWorld().node[static_cast<size_t>(Me().node)].name.data();
+  const std::string_view node = MachineAt(Me().node).name.data();
   auto& names = *call.Pointer<utsname>(0);
   if (result == 0) names.nodename[node.copy(names.nodename, sizeof names.nodename - 1)] = '\0';
   return result;
@@ -234,7 +234,7 @@ long GetNames(Call& call) {
 
 long GetMachine(Call& call) {
   struct sysinfo machine = {};
-  machine.uptime = TheWorld().now / kSecond;
+  machine.uptime = TheClock().now / kSecond;
   machine.totalram = uint64_t{1} << 32;
   machine.freeram = uint64_t{1} << 31;
   machine.mem_unit = 1;

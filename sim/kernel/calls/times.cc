@@ -53,7 +53,7 @@ int ClockOf(const itimerspec& spec) {
 TimerSetting SettingOf(const itimerspec& spec, int clock) {
   Nanos left = NanosOf(spec.it_value);
   if (left > 0 && clock >= 0) {
-    left = std::max<Nanos>(AtTime(clock, spec.it_value) - TheWorld().now, 1);
+    left = std::max<Nanos>(AtTime(clock, spec.it_value) - TheClock().now, 1);
   }
   return {left, NanosOf(spec.it_interval)};
 }

@@ -19,7 +19,7 @@ namespace {
 constexpr long kLargestCompared = 64 << 10;
 
 FileChange* ChangeOf(uint64_t file) {
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   for (uint64_t i = state.changes; i-- > 0 && i + state.changed.size() >= state.changes;) {
     FileChange& change = state.changed[i % state.changed.size()];
     if (change.file == file) return &change;
@@ -28,7 +28,7 @@ FileChange* ChangeOf(uint64_t file) {
 }
 
 bool IsNew(std::string_view name) {
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   const uint64_t hash = Hash(1, name.data(), name.size());
   const auto end = state.written.begin() + state.written_files;
   if (end == state.written.end() || std::find(state.written.begin(), end, hash) != end)
@@ -44,7 +44,7 @@ void NoteEscaped(std::string_view bytes) {
   for (const char byte : bytes) {
     const auto value = static_cast<unsigned char>(byte);
     const std::array<char, 4> escaped = {'\\', 'x', kDigits[value >> 4], kDigits[value & 15]};
-    TheWorld().of_program.Note({escaped.data(), escaped.size()});
+    TheProgram().Note({escaped.data(), escaped.size()});
   }
 }
 
@@ -59,7 +59,7 @@ void NameOfDescriptor(long fd, Path& name) {
 
 void NoteChange(const struct stat& status, bool by_hand) {
   if (!S_ISREG(status.st_mode)) return;
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   const uint64_t file = IdentityOf(status.st_dev, status.st_ino);
   FileChange* change = ChangeOf(file);
   if (change == nullptr) change = &state.changed[state.changes++ % state.changed.size()];
@@ -67,14 +67,14 @@ void NoteChange(const struct stat& status, bool by_hand) {
 }
 
 timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written) {
-  if (real.tv_sec * kSecond + real.tv_nsec < TheWorld().real_start) return real;
+  if (real.tv_sec * kSecond + real.tv_nsec < TheConfig().real_start) return real;
   const FileChange* const change = written ? ChangeOf(IdentityOf(device, inode)) : nullptr;
   if (change == nullptr) return TimeOf(kEpoch);
   return change->at < 0 ? real : TimeOf(change->at);
 }
 
 void NoteWriting(int folder, const char* name, bool replaces) {
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   if (!state.takes_notes || !Me().of_program || name == nullptr) return;
   Path whole;
   if (name[0] != '/') {

@@ -28,7 +28,7 @@ constexpr int kMarkOfLog = 514;
 
 // The other half of the notes stays for the call stacks at the end.
 bool TakesReactions() {
-  const ProgramState& state = TheWorld().of_program;
+  const ProgramState& state = TheProgram();
   return state.takes_notes && state.notes_size < state.notes.size() / 2;
 }
 
@@ -47,14 +47,13 @@ void NoteRemoval(const char* name) {
   if (fd < 0) return;
   const long size = std::max(Syscall(SYS_read, fd, bytes.data(), bytes.size()), 0L);
   Syscall(SYS_close, fd);
-  World& world = TheWorld();
   Text<64> head("removed ");
-  world.of_program.Note(
-      (head << static_cast<uint64_t>(world.now - world.program_start) << " ").view());
+  TheProgram().Note(
+      (head << static_cast<uint64_t>(TheClock().now - TheInit().program_start) << " ").view());
   NoteEscaped(path);
-  world.of_program.Note(" ");
+  TheProgram().Note(" ");
   NoteEscaped({bytes.data(), static_cast<size_t>(size)});
-  world.of_program.Note("\n");
+  TheProgram().Note("\n");
 }
 
 bool NamesLog(const void* address, uint64_t size) {
@@ -84,8 +83,8 @@ long NoteMessage(std::span<const iovec> parts) {
     }
   }
   if (TakesReactions()) {
-    TheWorld().of_program.Note(message.view().substr(0, message.view().find_last_not_of(' ') + 1));
-    TheWorld().of_program.Note("\n");
+    TheProgram().Note(message.view().substr(0, message.view().find_last_not_of(' ') + 1));
+    TheProgram().Note("\n");
   }
   return static_cast<long>(size);
 }
@@ -94,14 +93,14 @@ long NoteMessage(std::span<const iovec> parts) {
 
 void NoteReaction(const Call& call) {
   if (!Me().of_program || !TakesReactions()) return;
-  if (call.number == SYS_listen) TheWorld().of_program.Note("listens\n");
+  if (call.number == SYS_listen) TheProgram().Note("listens\n");
   if (call.number == SYS_unlink) NoteRemoval(call.Pointer<const char>(0));
   if (call.number == SYS_unlinkat) NoteRemoval(call.Pointer<const char>(1));
 }
 
 long AnswerForSystemLog(const Call& call, long result) {
   const bool has_no_peer = result == -ENOENT || result == -ECONNREFUSED || result == -ENOTCONN;
-  if (!has_no_peer || !Me().of_program || HasCorosync()) return result;
+  if (!has_no_peer || !Me().of_program || !TheConfig().answers_system_log) return result;
   const int fd = call.Int(0);
   const iovec whole = {call.Pointer<void>(1), call.arguments[2]};
   switch (call.number) {

@@ -15,8 +15,8 @@ inline namespace kernel {
 // Before a call, whose names of files are Linux's.
 void NoteReaction(const Call& call);
 
-// After a call: a program beside the simulated service reaches /dev/log, though nobody listens
-// there. Returns the result that the program gets.
+// After a call: with WorldConfig::answers_system_log the program reaches /dev/log, though nobody
+// listens there. Returns the result that the program gets.
 [[nodiscard]] long AnswerForSystemLog(const Call& call, long result);
 
 }  // namespace kernel

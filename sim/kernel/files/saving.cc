@@ -45,7 +45,7 @@ bool NameOfOpened(int folder, const char* name, const char* shown, Path& path) {
 
 // `follows`: a symbolic link stands for its target. Returns false if there is nothing to save.
 bool FindEntry(int folder, const char* name, bool follows, Entry& entry) {
-  if (!TheWorld().of_program.takes_notes || !Me().of_program || name == nullptr) return false;
+  if (!TheProgram().takes_notes || !Me().of_program || name == nullptr) return false;
   if (IsOfWorld(name) || std::string_view(name) == "/dev/null") return false;
   std::string_view given = name;
   while (given.size() > 1 && given.ends_with('/')) given.remove_suffix(1);
@@ -90,7 +90,7 @@ Path TargetOf(const Entry& entry) {
 uint64_t HashOf(const Entry& entry) { return Hash(1, entry.path.c_str(), entry.path.size()); }
 
 bool IsSaved(const Entry& entry) {
-  const ProgramState& state = TheWorld().of_program;
+  const ProgramState& state = TheProgram();
   const auto end = state.saved.begin() + state.saved_paths;
   return std::find(state.saved.begin(), end, HashOf(entry)) != end;
 }
@@ -112,7 +112,7 @@ void AppendContent(const Entry& entry) {
 
 // A record that is not complete is the last one, and the command ignores it.
 void AppendRecord(SavedFile::Kind kind, const Entry& entry, std::string_view text) {
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   const bool copies = kind == SavedFile::kPresent && S_ISREG(entry.status.st_mode);
   const SavedFile record = {kind, entry.path.size(),
                             copies ? static_cast<uint64_t>(entry.status.st_size) : text.size(),
@@ -138,7 +138,7 @@ bool LeadsToOthers(const Entry& entry) {
 // The records of a path are undone among those of all others. So one record is enough only for as
 // long as no directory or link changes. `may_lead`: the entry may become one.
 void SaveEntry(const Entry& entry, bool may_lead = false) {
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   if (may_lead || LeadsToOthers(entry)) state.saved_paths = 0;
   if (IsSaved(entry)) return;
   const Path target = TargetOf(entry);
@@ -226,7 +226,7 @@ long SaveBeforeRename(int from_folder, const char* from, int to_folder, const ch
   }
   // It is renamed back, and so stays the same file. Until then the saved paths name other files.
   AppendRecord(SavedFile::kRenamed, source, target.path.view());
-  TheWorld().of_program.saved_paths = 0;
+  TheProgram().saved_paths = 0;
   return 0;
 }
 

@@ -10,13 +10,13 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// As Note of cluster/recorder.h, which needs a C library.
+// As the first process records its events, but without a C library.
 void RecordOfCommand(const Thread& thread, std::string_view word, int signal) {
   char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
   auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
   if (size + kLongestEvent > kTraceTextCapacity) return;
   Text<128> line;
-  line << static_cast<uint64_t>(TheWorld().now) << " " << static_cast<uint64_t>(thread.node) << " "
+  line << static_cast<uint64_t>(TheClock().now) << " " << static_cast<uint64_t>(thread.node) << " "
        << word;
   for (const int number : {thread.command.source, thread.command.index, signal}) {
     line << " " << static_cast<uint64_t>(number);

@@ -1,4 +1,4 @@
-// Records what happens to the processes of a cluster's commands, as events of cluster/events.h.
+// Records what happens to the processes of a plan's commands, as events of their nodes.
 // The shell of a command does not see the end of each process, nor who sends a signal.
 #pragma once
 

@@ -23,13 +23,13 @@ CredentialIds& IdsOf(const Call& call) {
 }  // namespace
 
 void SimulateOwner(uint32_t& user, uint32_t& group) {
-  if (!TheWorld().simulates_users) return;
+  if (!TheConfig().simulates_users) return;
   user = Me().user.effective;
   group = Me().group.effective;
 }
 
 void SimulateCredentials(ucred& credentials) {
-  if (!TheWorld().simulates_users) return;
+  if (!TheConfig().simulates_users) return;
   credentials.uid = credentials.gid = 0;
   for (const Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree || thread.process != credentials.pid) continue;
@@ -39,27 +39,27 @@ void SimulateCredentials(ucred& credentials) {
 }
 
 void RestoreCredentials(ucred& credentials) {
-  if (!TheWorld().simulates_users) return;
+  if (!TheConfig().simulates_users) return;
   credentials.uid = static_cast<uid_t>(Syscall(SYS_geteuid));
   credentials.gid = static_cast<gid_t>(Syscall(SYS_getegid));
 }
 
-long GetRealId(Call& call) { return TheWorld().simulates_users ? IdsOf(call).real : call.Pass(); }
+long GetRealId(Call& call) { return TheConfig().simulates_users ? IdsOf(call).real : call.Pass(); }
 
 long GetEffectiveId(Call& call) {
-  return TheWorld().simulates_users ? IdsOf(call).effective : call.Pass();
+  return TheConfig().simulates_users ? IdsOf(call).effective : call.Pass();
 }
 
 long GetIds(Call& call) {
   const long result = call.Pass();
-  if (result != 0 || !TheWorld().simulates_users) return result;
+  if (result != 0 || !TheConfig().simulates_users) return result;
   *call.Pointer<uint32_t>(0) = IdsOf(call).real;
   *call.Pointer<uint32_t>(1) = *call.Pointer<uint32_t>(2) = IdsOf(call).effective;
   return 0;
 }
 
 long SetIds(Call& call) {
-  if (!TheWorld().simulates_users) return call.Pass();
+  if (!TheConfig().simulates_users) return call.Pass();
   const bool has_one = call.number == SYS_setuid || call.number == SYS_setgid;
   const auto real = static_cast<uint32_t>(call.arguments[0]);
   const auto effective = static_cast<uint32_t>(call.arguments[has_one ? 0 : 1]);
@@ -69,10 +69,10 @@ long SetIds(Call& call) {
 }
 
 // Simulated users have no supplementary groups.
-long OnGroups(Call& call) { return TheWorld().simulates_users ? 0 : call.Pass(); }
+long OnGroups(Call& call) { return TheConfig().simulates_users ? 0 : call.Pass(); }
 
 long ChangeOwner(Call& call) {
-  if (TheWorld().simulates_users) {
+  if (TheConfig().simulates_users) {
     const int first = call.number == SYS_fchownat ? 2 : 1;
     call.arguments[first] = call.arguments[first + 1] = kUnchangedId;
   }

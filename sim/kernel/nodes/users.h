@@ -1,4 +1,4 @@
-// The users of a cluster's nodes, where the caller cannot become others (World::simulates_users).
+// The users of the nodes, where the caller cannot become others (WorldConfig::simulates_users).
 // Processes begin as root and can take any id. For Linux all of them remain the caller.
 #pragma once
 

@@ -4,6 +4,5 @@ cc_room(
     name = "shared",
     deps = [
         "//sim/client",
-        "//sim/kernel:calls_table",
     ],
 )

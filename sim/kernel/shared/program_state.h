@@ -1,4 +1,4 @@
-// What a world (world.h) knows of the program that it runs, and of its children. The kernel, the
+// What a world knows of the program that it runs, and of its children. The kernel, the
 // library that counts their calls (sim/calls/counted/world_client.h) and the service write it. The
 // command reads it at the end.
 #pragma once
@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "sim/core/time.h"
+#include "sim/kernel/shared/capacity.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
@@ -31,8 +32,6 @@ struct Work {
   }
 };
 inline constexpr uint64_t kCallsOfATurn = 1'000;
-// After so many calls without data a thread is taken to wait busily. Traces leave out the rest.
-inline constexpr uint64_t kMostIdleCalls = 250'000;
 
 // The system call with which cmapsim's code in a program speaks to the kernel: tuxcall(2), which
 // Linux does not have. Its argument is one of these.
@@ -62,7 +61,7 @@ struct NamedProgram {
   ProgramName name;
   int processes;
   bool has_first;  // the first process of the program is one of them
-  bool is_client;  // one of them has connected to a service of corosync, or tried to
+  bool is_client;  // one of them has connected to the service, or tried to
   CallCounts counts;
 };
 inline constexpr size_t kMostPrograms = 256;
@@ -78,9 +77,8 @@ inline constexpr size_t kNotesRoom = size_t{16} << 20;
 struct ProgramState {
   // Set by the command.
   Nanos call_cost;
-  bool counts_service;  // the calls of the real corosync are counted, too
-  bool takes_notes;     // for a search
-  bool runs_alone;      // no other run of the search goes on, so this one may change files
+  bool takes_notes;  // for a search
+  bool runs_alone;   // no other run of the search goes on, so this one may change files
 
   Nanos worked;  // all time that work has taken: what clocks of processor time show
 

@@ -1,8 +1,7 @@
-// The memory of a world (world.h) for those who have a C library: what they put there before it
-// begins, and what they read at its end.
+// The plan and the trace, which stand behind the shared memory, for those who have a C library.
 //
-//   if (auto put = PutPlan(plan, world); !put) ...
-//   const auto ending = EndingOf(world, world.status, /*stalls=*/false);   // "deadlock poll"
+//   if (auto put = PutPlan(plan, memory); !put) ...
+//   TraceOf(memory);
 #pragma once
 
 #include <optional>
@@ -17,26 +16,20 @@
 namespace cmapsim {
 inline namespace kernel {
 
-[[nodiscard]] ErrorOr<void> PutPlan(const Plan& plan, World& world);
+// Puts the encoded scenario there, of whatever kind it is.
+[[nodiscard]] ErrorOr<void> PutScenario(std::string_view bytes, uint64_t seed, WorldMemory& world);
+[[nodiscard]] std::string_view ScenarioOf(const WorldMemory& world);
+[[nodiscard]] ErrorOr<void> PutPlan(const Plan& plan, WorldMemory& world);
 // What each process of the program reads of a plan: its seed, faults and schedule.
-[[nodiscard]] ErrorOr<void> PutFaults(const Plan& plan, World& world);
-[[nodiscard]] Plan FaultsOf(const World& world);
+[[nodiscard]] ErrorOr<void> PutFaults(const Plan& plan, WorldMemory& world);
+[[nodiscard]] Plan FaultsOf(const WorldMemory& world);
 
 // The keys of the service. Too many are left out.
-void PutKeys(std::optional<std::vector<FirstKey>> keys, World& world);
-[[nodiscard]] std::optional<std::vector<FirstKey>> KeysOf(const World& world);
+void PutKeys(std::optional<std::vector<FirstKey>> keys, WorldMemory& world);
+[[nodiscard]] std::optional<std::vector<FirstKey>> KeysOf(const WorldMemory& world);
 
-[[nodiscard]] const SharedState& SharedOf(const World& world);
+[[nodiscard]] const SharedState& SharedOf(const WorldMemory& world);
 // The trace so far.
-[[nodiscard]] std::string_view TraceOf(const World& world);
-// The lines near the end of the host level that count calls (docs/traces.md).
-[[nodiscard]] std::string CountLines(const World& world, Nanos end_ns, bool has_faults);
-
-// The words of the trace's last line. `status` is the program's, as from wait. `stalls`: it is a
-// stall if virtual time has come to its bound. Fails if the world could not do its part, such as a
-// system call that it does not know: `name` names that one.
-[[nodiscard]] ErrorOr<std::string> EndingOf(const World& world, int status, bool stalls,
-                                            std::string (*name)(int call) = nullptr);
-
+[[nodiscard]] std::string_view TraceOf(const WorldMemory& world);
 }  // namespace kernel
 }  // namespace cmapsim

@@ -5,35 +5,32 @@
 namespace cmapsim {
 inline namespace kernel {
 
-void Settle() { Wait(kNothing, TheWorld().now); }
+void Settle() { Wait(kNothing, TheClock().now); }
 
 void AwaitGate() {
-  while (TheWorld().gate == Gate::kShut) Wait(kGate, kNever);
+  while (TheScheduler().gate == Gate::kShut) Wait(kGate, kNever);
 }
 
 void PassGate() {
-  World& world = TheWorld();
-  world.gate = Gate::kOpen;
-  world.program_start = world.now;
+  TheScheduler().gate = Gate::kOpen;
+  TheInit().program_start = TheClock().now;
   Wake(kGate);
 }
 
 bool UnlockGate() {
-  World& world = TheWorld();
-  if (world.gate != Gate::kShut) return false;
-  world.gate = Gate::kUnlocked;
-  world.random = world.seed;
+  if (TheScheduler().gate != Gate::kShut) return false;
+  TheScheduler().gate = Gate::kUnlocked;
+  TheScheduler().random = TheScenario().seed;
   Wake(kGate);
   return true;
 }
 
 void OpenGate() {
-  World& world = TheWorld();
-  if (world.gate == Gate::kOpen) return;
+  if (TheScheduler().gate == Gate::kOpen) return;
   UnlockGate();
-  while (world.gate != Gate::kOpen) Wait(kGate, kNever);
+  while (TheScheduler().gate != Gate::kOpen) Wait(kGate, kNever);
   Settle();  // steps of others without a delay come first
-  world.calls_at_move = world.calls;
+  TheScheduler().calls_at_move = TheScheduler().calls;
 }
 
 }  // namespace kernel

@@ -1,4 +1,4 @@
-// The gate: a program is loaded, and corosync is quorate, before anybody reads the plan. So runs of
+// The gate: a program is loaded, and the service is ready, before anybody reads the plan. So runs of
 // all plans can begin from one snapshot (snapshot.h).
 //
 //   AwaitGate();      // the service; then it reads the plan, and gets ready

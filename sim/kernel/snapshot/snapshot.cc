@@ -41,7 +41,7 @@ int saved_pid = 0;  // a child has this memory, too
 bool forks_in_part = false;
 
 Saved& OwnSaved() { return *reinterpret_cast<Saved*>(kSavedAddress); }
-SnapshotState& Snapshot() { return TheWorld().snapshot; }
+SnapshotState& Snapshot() { return TheSnapshot(); }
 bool IsSavedProcess() { return saved_pid != 0 && saved_pid == Me().pid; }
 
 bool IsAlive(const Thread& thread) { return thread.state != State::kFree || thread.parked; }
@@ -136,15 +136,14 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
 }
 
 Obstacle ObstacleOfWorld() {
-  const World& world = TheWorld();
-  if (Snapshot().place == SnapshotPlace::kMain && world.gate != Gate::kShut) {
+  if (Snapshot().place == SnapshotPlace::kMain && TheScheduler().gate != Gate::kShut) {
     return Obstacle::kBegun;
   }
-  if (world.of_program.written_files > 0 || world.of_program.has_saved) return Obstacle::kFiles;
+  if (TheProgram().written_files > 0 || TheProgram().has_saved) return Obstacle::kFiles;
   siginfo_t child = {};
   const auto is_another = [](const Thread& thread) {
     return thread.state != State::kFree &&
-           (thread.stopped || (thread.of_program && thread.process != TheWorld().program));
+           (thread.stopped || (thread.of_program && thread.process != TheInit().program));
   };
   const bool has_children =
       Me().of_program && Syscall(SYS_waitid, P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT, 0) == 0;
@@ -298,11 +297,11 @@ bool Park(int status) {
     Tell(SnapshotNews::kLost);
     return false;
   }
-  // Beside corosync a run goes on with the orphans, which look for their parent.
+  // Orphans that go on look for their parent.
   const auto stays = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program && thread.pid != me.pid;
   };
-  if (me.of_program && HasCorosync() && std::ranges::any_of(UsedThreads(), stays)) {
+  if (me.of_program && TheConfig().outlives_program && std::ranges::any_of(UsedThreads(), stays)) {
     return false;
   }
   if (Snapshot().lost || Syscall(SYS_getppid) != UsedThreads().front().pid) return false;

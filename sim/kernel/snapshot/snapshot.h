@@ -4,10 +4,10 @@
 //
 // The processes that a world has at the snapshot are saved. After a run they go back in place: their
 // memory (pages.h), their descriptors (descriptors.h), and what else Linux knows of them.
-// Newer processes and threads end. The command puts the World and the world's folder back.
+// Newer processes and threads end. The outside restores the shared memory and the files.
 //
 // A thread that sleeps has its registers on its stack (scheduler.h), so it goes back with its memory.
-// A kept process that the first process waits for does not really end: it rests. A run that does
+// A saved process that the first process waits for does not really end: it is parked. A run that does
 // what cannot be undone loses the snapshot, but its result is still right.
 #pragma once
 
@@ -34,10 +34,10 @@ void NoteAction(int signal);
 // This process does what cannot be undone.
 void NoteLoss();
 
-// This process ends with this status, as from wait. Returns true if it rests instead. Does not
+// This process ends with this status, as from wait. Returns true if it is parked instead. Does not
 // return if that ends a run, and the world can go back.
 [[nodiscard]] bool Park(int status);
-// As wait4(2), for a child that rests. 0: there is none.
+// As wait4(2), for a parked child. 0: there is none.
 [[nodiscard]] int WaitForParked(int number, int* status);
 
 }  // namespace kernel

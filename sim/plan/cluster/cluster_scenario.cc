@@ -10,23 +10,25 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-// Writes fields as words, or reads them: one list of fields serves both.
+// Writes fields, each with a zero byte at its end, or reads them. One list serves both.
 class Words {
  public:
   Words() = default;
-  explicit Words(std::span<const std::string> words) : reads_(true), left_(words) {}
+  explicit Words(std::string_view words) : reads_(true), left_(words) {}
 
   template <typename... Field>
   void operator()(Field&... fields) {
     (Visit(fields), ...);
   }
-  std::vector<std::string> Take() { return std::move(written_); }
+  std::string Take() { return std::move(written_); }
 
  private:
   void Visit(std::string& text) {
-    if (!reads_) return written_.push_back(text);
-    text = left_.front();
-    left_ = left_.subspan(1);
+    if (reads_) {
+      text = TakeTo(left_, {"", 1});
+    } else {
+      written_.append(text, 0, text.find('\0')).push_back('\0');
+    }
   }
   template <typename Number>
   requires std::is_scalar_v<Number>
@@ -53,25 +55,24 @@ class Words {
     ClusterPlan& plan = scenario.plan;
     (*this)(plan.nodes, plan.rings, plan.latency, plan.jitter, plan.loss, plan.turns, plan.talk,
             plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until);
-    (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience,
-            scenario.simulates_users);
+    (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience);
     (*this)(scenario.daemons[0], scenario.daemons[1], scenario.libraries[0], scenario.libraries[1]);
   }
 
   bool reads_ = false;
-  std::span<const std::string> left_;
-  std::vector<std::string> written_;
+  std::string_view left_;
+  std::string written_;
 };
 
 }  // namespace
 
-std::vector<std::string> EncodeScenario(ClusterScenario scenario) {
+std::string EncodeScenario(ClusterScenario scenario) {
   Words words;
   words(scenario);
   return words.Take();
 }
 
-ClusterScenario DecodeScenario(std::span<const std::string> words) {
+ClusterScenario DecodeScenario(std::string_view words) {
   ClusterScenario scenario;
   Words reader(words);
   reader(scenario);

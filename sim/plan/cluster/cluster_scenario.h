@@ -1,12 +1,11 @@
-// What the leader of a cluster (leader.h) is told, as the words of its command line.
+// What the first process of a world is told of a cluster.
 //
 //   DecodeScenario(EncodeScenario(scenario)).plan.steps == scenario.plan.steps
 #pragma once
 
 #include <array>
-#include <span>
 #include <string>
-#include <vector>
+#include <string_view>
 
 #include "sim/core/time.h"
 #include "sim/plan/cluster/cluster_plan.h"
@@ -27,12 +26,11 @@ struct ClusterScenario {
   // The first build, and the other one.
   std::array<std::string, 2> daemons;
   std::array<std::string, 2> libraries;
-  bool simulates_users = false;  // sim/kernel/nodes/users.h
 };
 
-[[nodiscard]] std::vector<std::string> EncodeScenario(ClusterScenario scenario);
-// The words must be those of EncodeScenario. What only the judge needs is not among them.
-[[nodiscard]] ClusterScenario DecodeScenario(std::span<const std::string> words);
+[[nodiscard]] std::string EncodeScenario(ClusterScenario scenario);
+// The bytes must be those of EncodeScenario. What only the judge needs is not among them.
+[[nodiscard]] ClusterScenario DecodeScenario(std::string_view bytes);
 
 }  // namespace plan
 }  // namespace cmapsim

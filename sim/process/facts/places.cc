@@ -76,7 +76,7 @@ void NotePlace(LibcCall call) {
   if (known == nullptr || known->noted[index] || !RunningThread().of_program) return;
   known->noted[index] = true;
 
-  ProgramState& state = TheWorld().of_program;
+  ProgramState& state = TheProgram();
   const NamedProgram& program = g_world_client->program;
   const auto next = [&state](FaultKind kind) {
     return state.points[static_cast<size_t>(kind)] + 1;

@@ -1,6 +1,7 @@
 #include "sim/process/guest/guest_case.h"
 
 #include <poll.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -15,10 +16,13 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/process/guest/guest_client.h"
+#include "sim/process/guest/service_requests.h"
 #include "sim/process/world_program.h"
-#include "sim/world/guest/guest_world.h"
+#include "sim/world/child_host.h"
+#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace process {
@@ -34,26 +38,24 @@ constexpr uint64_t kMostPrinted = uint64_t{64} << 20;
 struct CaseWorker {
   const MessageChannel& command;
   char* mapping;  // of the command's trace
-  std::string folder;
-  std::string preload;
+  WorldFiles files;
 };
 
-ErrorOr<std::unique_ptr<GuestWorld>> BeginWorld(const CaseWorker& worker, const Plan& plan,
-                                                TraceLevel level) {
+ErrorOr<std::unique_ptr<World>> BeginWorld(const CaseWorker& worker, const Plan& plan,
+                                           TraceLevel level) {
   Plan of_service = plan;  // the client orders the steps of others when it comes to them
   of_service.steps.clear();
   of_service.tasks.clear();
-  return GuestWorld::Begin(of_service,
-                           {.folder = worker.folder,
-                            .preload = worker.preload,
-                            .is_plan_client = true,
-                            .traces = level == TraceLevel::kHost,
-                            .call_ns = plan.clock_reading_ns.value_or(0),
-                            .horizon_ns = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon,
-                            .call_limit = plan.steps.size() < kStepsOfLongPlan ? kStillCalls : 0,
-                            .idle_limit = kIdleCalls,
-                            .output_limit = kMostPrinted,
-                            .processor_limit_ns = 2 * kSecond});
+  const WorldSpec spec = {
+      .entry = AdoptEntry{.is_plan_client = true, .call_ns = plan.clock_reading_ns.value_or(0)},
+      .variables = {"LC_ALL=C", "TZ=UTC"},
+      .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon,
+                 .call_limit = plan.steps.size() < kStepsOfLongPlan ? kStillCalls : 0,
+                 .cpu_limit_ns = 2 * kSecond,
+                 .output_limit = kMostPrinted,
+                 .idle_limit = kIdleCalls},
+      .recording = {.traces = level == TraceLevel::kHost}};
+  return World::Start(ChildHost::WithKeeper(worker.files), spec, std::cref(of_service));
 }
 
 // The ending always has room.
@@ -91,19 +93,21 @@ class Waiting {
 bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
   auto& shared = *reinterpret_cast<SharedState*>(worker.mapping);
   auto world = BeginWorld(worker, plan, level);
-  const pid_t guest = world ? fork() : -1;
-  if (guest == 0) {
+  const auto prepare = [] {
     close(kWorkerControlFd);
     rlimit descriptors = {};  // a plan may have a thousand connections
     getrlimit(RLIMIT_NOFILE, &descriptors);
     descriptors.rlim_cur = descriptors.rlim_max;
     setrlimit(RLIMIT_NOFILE, &descriptors);
-    world->release()->Join();
+  };
+  const auto child = world ? (*world)->Fork(prepare) : Error(world.error());
+  if (child == 0) {
+    static_cast<void>(world->release());  // its end would make calls in the world
     return true;
   }
-  if (world && guest < 0) world = SystemError("no process for a case");
   // The world watches for hangs. The command takes calls for a sign of life.
-  const auto end = world ? (*world)->Await(guest, [&] { ++shared.calls; }) : Error(world.error());
+  const auto lives = [&](std::string_view /*trace*/) { return ++shared.calls != 0; };
+  const auto end = child ? (*world)->Run(lives) : Error(child.error());
   if (end) {
     GiveTrace(end->trace, worker.mapping);
     shared.calls = (*world)->shared().calls.load();
@@ -125,7 +129,8 @@ Plan ServeCases(const std::string& own_file, const std::string& preload,
   const std::string greeting =
       has_trace ? "R" + information : "Ethe driver has closed the descriptor of the trace";
   if (!command.Send(greeting) || !has_trace) _exit(2);
-  const CaseWorker worker = {command, static_cast<char*>(mapping), SimFolderOf(own_file), preload};
+  const CaseWorker worker = {command, static_cast<char*>(mapping),
+                             WorldFiles{.preload = "sim/" + preload}.Below(RootOfFile(own_file))};
   for (std::string message;;) {
     RunRequest request = {};
     if (!command.Receive(message) || message.size() < sizeof request) _exit(0);
@@ -141,7 +146,7 @@ Plan ServeCases(const std::string& own_file, const std::string& preload,
 }
 
 GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
-  TheWorld().program_start = TheWorld().now;
+  TheInit().program_start = TheClock().now;
   CountCalls();
   LeaveClient();
 }
@@ -150,7 +155,7 @@ void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
   ClientTask task(api, *this, g_world_client->trace);
   const int64_t blocks = g_program_blocks;
   task.Run(plan_);
-  if (TheWorld().traces) NoteLeft(counts_blocks ? g_program_blocks - blocks : 0);
+  if (TheConfig().traces) NoteLeft(counts_blocks ? g_program_blocks - blocks : 0);
   End("finished");
 }
 
@@ -165,7 +170,7 @@ void GuestCase::End(std::string_view ending) {
 Nanos GuestCase::Now() {
   g_world_client->trace.Follow();
   if (g_world_client->trace.full()) CallKernel(kTraceIsFull);
-  return TheWorld().now - TheWorld().program_start;
+  return TheClock().now - TheInit().program_start;
 }
 
 void GuestCase::EnterClient() {
@@ -187,7 +192,7 @@ void GuestCase::OtherStep(const Step& step) {
   const Waiting waiting(LibcCall::recv);
   RunningThread().work.idle = 0;
   ExpectWait(step.after_ns.value_or(0) + (step.op == Op::kSync ? step.duration_ns : 0));
-  static_cast<void>(Order(step));  // the service writes the result into the trace
+  static_cast<void>(RequestStep(step));  // the service writes the result into the trace
 }
 
 void GuestCase::Sleep(Nanos duration_ns) {

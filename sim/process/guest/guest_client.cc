@@ -6,25 +6,25 @@
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
 #include "sim/kernel/shared/memory.h"
-#include "sim/world/guest/guest_world.h"
+#include "sim/process/guest/service_requests.h"
 
 namespace cmapsim {
 inline namespace process {
 
 void SleepInWorld(Nanos duration_ns) {
-  World& world = TheWorld();
-  const Nanos until_ns = world.now + std::clamp<Nanos>(duration_ns, 0, kNever - 1 - world.now);
-  ExpectWait(until_ns - world.now);
+  const Nanos until_ns =
+      TheClock().now + std::clamp<Nanos>(duration_ns, 0, kNever - 1 - TheClock().now);
+  ExpectWait(until_ns - TheClock().now);
   // A wait without a system call of its own would not let others do what is due.
   do {
-    const Nanos left_ns = until_ns - world.now;
+    const Nanos left_ns = until_ns - TheClock().now;
     const timespec left = {left_ns / kSecond, left_ns % kSecond};
     Real().nanosleep(&left, nullptr);
-  } while (world.now < until_ns);
+  } while (TheClock().now < until_ns);
 }
 
 int64_t OccurredInWorld(const Fault& fault) {
-  const ProgramState& state = TheWorld().of_program;
+  const ProgramState& state = TheProgram();
   const auto* const end = state.named.begin() + state.programs;
   const auto* const named = std::find_if(
       state.named.begin(), end, [&](const NamedProgram& one) { return one.name == fault.process; });
@@ -36,9 +36,8 @@ int64_t OccurredInWorld(const Fault& fault) {
 }
 
 void NoteLeft(int64_t heap_blocks) {
-  World& world = TheWorld();
   const ServiceLeft left = LeftInService();
-  std::string fields = "fds=" + std::to_string(world.of_program.open_fds);
+  std::string fields = "fds=" + std::to_string(TheProgram().open_fds);
   const auto add = [&fields](const char* name, int64_t count) {
     fields.append(" ").append(name).append("=").append(std::to_string(count));
   };
@@ -49,7 +48,7 @@ void NoteLeft(int64_t heap_blocks) {
   // Both are rare, so traces leave out a 0.
   if (left.empty_folders > 0) add("empty_folders", left.empty_folders);
   if (left.damaged > 0) add("damaged", left.damaged);
-  fields.copy(world.guest.left.data(), world.guest.left.size() - 1);
+  fields.copy(TheAdopted().left.data(), TheAdopted().left.size() - 1);
 }
 
 }  // namespace process

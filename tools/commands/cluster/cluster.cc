@@ -39,9 +39,14 @@ std::string LeftOutOf(const ClusterTrace& trace) {
   return text;
 }
 
+ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
+  return options.log.empty() ? ErrorOr<void>() : WriteOutput(options.log, run.log);
+}
+
 // Writes the trace and the last line, and returns the exit status.
 ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run) {
   const ClusterTrace& trace = run.trace;
+  if (auto written = WriteLog(options, run); !written) return Error(written.error());
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, FormatClusterTrace(trace)); !written) {
       return Error(written.error());
@@ -50,7 +55,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run) {
   if (run.trouble && !run.trouble->details.empty()) {
     std::fputs(("cmapsim: " + run.trouble->details).c_str(), stderr);
   }
-  const bool found = !Counting(options.verdict, trace).empty();
+  const bool found = !Counting(options.verdict.clause, trace).empty();
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
   if (run.trouble) {
@@ -61,7 +66,9 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run) {
            " of virtual time" + LeftOutOf(trace));
   }
   if (Interrupted()) return kInterruptedStatus;
-  return found ? kFinding : MissesWhatWasAsked(options.verdict, trace) ? kTrouble : kConforms;
+  return found                                               ? kFinding
+         : MissesWhatWasAsked(options.verdict.clause, trace) ? kTrouble
+                                                             : kConforms;
 }
 
 ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
@@ -72,7 +79,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
     if (written && !lines.empty()) written = WriteOutput({}, lines);
   };
   const auto follow = [&](const ClusterTrace& trace) { print(story.Continue(trace)); };
-  const auto run = RunCluster(file.plan, builds, {file.source, options.log, follow});
+  const auto run = RunCluster(file.plan, builds, {file.source, !options.log.empty(), follow});
   if (!run) return Error(run.error());
   if (run->trace.First(EventKind::kFormed) == nullptr) print(story.Finish(run->trace));
   if (!written) return Error(written.error());
@@ -85,9 +92,9 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, ClusterPlanFile file, con
   int64_t missed = 0;
   std::string left_out;
   for (int64_t number = 1; number <= options.runs; ++number, ++file.plan.seed) {
-    const auto run = RunCluster(file.plan, builds, {file.source, options.log});
+    const auto run = RunCluster(file.plan, builds, {file.source, !options.log.empty()});
     if (!run) return Error(run.error());
-    const bool found = !Counting(options.verdict, run->trace).empty();
+    const bool found = !Counting(options.verdict.clause, run->trace).empty();
     if (found || run->trouble) {
       Inform(std::string("cmapsim: ") + (found ? "found" : "stopped") + " in run " +
              std::to_string(number) + "; --seed=" + std::to_string(file.plan.seed) + " repeats it");
@@ -95,9 +102,10 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, ClusterPlanFile file, con
       if (auto written = WriteOutput({}, story); !written) return Error(written.error());
       return Conclude(options, *run);
     }
+    if (auto written = WriteLog(options, *run); !written) return Error(written.error());
     if (run->trace.unjudged().empty()) continue;
     ++partial;
-    missed += MissesWhatWasAsked(options.verdict, run->trace) ? 1 : 0;
+    missed += MissesWhatWasAsked(options.verdict.clause, run->trace) ? 1 : 0;
     left_out = LeftOutOf(run->trace).replace(0, 1, "; in " + std::to_string(partial) + " of them");
   }
   Inform("cmapsim: nothing found in " + std::to_string(options.runs) + " runs" + left_out);

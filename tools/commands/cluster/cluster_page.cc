@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "conformance/cluster/shown/picture.h"
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/results/result_file.h"
-#include "tools/commands/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

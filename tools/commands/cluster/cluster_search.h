@@ -1,18 +1,18 @@
-// Runs many plans of clusters, groups what they show by id, shrinks a plan for each, and tells it.
+// The options of the searches of clusters, and how their results are told.
 //
 //   AddClusterSearchOptions(line, options);
 //   return SearchClusters(options, builds, {.words = "fuzz --cluster", .runs = 9, .plan_of = ...});
 #pragma once
 
-#include <cstdint>
-#include <functional>
 #include <string>
-#include <vector>
 
-#include "tools/commands/cluster/cluster_run.h"
+#include "conformance/cluster/runner/cluster_search.h"
+#include "tools/commands/command_line.h"
 
 namespace cmapsim {
 inline namespace tools {
+
+void AddBuildOptions(CommandLine& line, BuildOptions& options);
 
 // Which findings count, and what the exit status is for.
 struct VerdictOptions {
@@ -21,10 +21,6 @@ struct VerdictOptions {
 };
 void AddVerdictOptions(CommandLine& line, VerdictOptions& options);
 [[nodiscard]] ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options);
-[[nodiscard]] std::vector<ClusterFinding> Counting(const VerdictOptions& options,
-                                                   const ClusterTrace& trace);
-// Whether the run left out a command's expectation, the oracles, or all clauses that count.
-[[nodiscard]] bool MissesWhatWasAsked(const VerdictOptions& options, const ClusterTrace& trace);
 // The exit status of a command that would otherwise have this one. Says why it failed.
 [[nodiscard]] int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status);
 
@@ -42,22 +38,9 @@ struct ClusterSearchOptions {
 };
 void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options);
 
-struct ClusterSearch {
-  std::string words;             // of the command that repeats it, but for the common options
-  std::string runs_option = {};  // the option that gets the number of runs; empty: none
-  uint64_t seed = 1;
-  int64_t runs = 0;
-  PlanSource source = {};  // of the plan that the others are made from
-  std::function<ClusterPlan(int64_t)> plan_of;
-};
-
 // Returns the exit status.
 [[nodiscard]] ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& builds,
                                           const ClusterSearch& search);
-
-// Makes the plan smaller while it shows a finding with this id.
-[[nodiscard]] ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan,
-                                    const Builds& builds, int runs);
 
 // Within 80 columns, or those of the terminal.
 [[nodiscard]] std::string Fitted(const std::string& text);

@@ -8,8 +8,9 @@
 #include "conformance/cluster/known_settings.h"
 #include "conformance/cluster/notes.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
-#include "tools/commands/read_file.h"
+#include "sim/corosync/nodelist.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -53,7 +54,7 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   // A daemon has the name of each key that it reads among its strings.
   const auto build_knows = [&](const std::string& key) {
     return std::ranges::any_of(std::array{&builds.first, &builds.other}, [&](const auto* build) {
-      return ReadFile(build->daemon()).value_or("").find('\0' + key + '\0') != std::string::npos;
+      return ReadFile(build->daemon).value_or("").find('\0' + key + '\0') != std::string::npos;
     });
   };
   PlanSource own = {.file = plan.configuration};

@@ -7,9 +7,9 @@
 #include <string>
 
 #include "conformance/cluster/plan_source.h"
+#include "conformance/cluster/runner/cluster_run.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/cluster/cluster_plan.h"
-#include "tools/commands/cluster/cluster_run.h"
 
 namespace cmapsim {
 inline namespace tools {

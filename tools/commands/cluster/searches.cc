@@ -67,7 +67,7 @@ ErrorOr<ClusterTrace> FirstRun(const SearchLine& line, const ClusterPlanFile& fi
                                const Builds& builds) {
   auto run = RunCluster(file.plan, builds, {file.source});
   if (!run) return Error(run.error());
-  if (!run->trouble || !Counting(line.common.verdict, run->trace).empty()) return run->trace;
+  if (!run->trouble || !Counting(line.common.verdict.clause, run->trace).empty()) return run->trace;
   if (!run->trouble->details.empty())
     std::fputs(("cmapsim: " + run->trouble->details).c_str(), stderr);
   return Error("not judged: " + run->trouble->line);
@@ -150,7 +150,7 @@ ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {
   }
   const auto trace = FirstRun(line, *file, builds);
   if (!trace) return Error(trace.error());
-  const std::vector<ClusterFinding> findings = Counting(line.common.verdict, *trace);
+  const std::vector<ClusterFinding> findings = Counting(line.common.verdict.clause, *trace);
   if (findings.empty()) return Error(line.plan + ": shows no finding; there is nothing to shrink");
   const std::string& id = findings.front().id;
   TakeInterrupt();

@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "conformance/targets/driver/driver_target.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/shell.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/driver/lessons.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
-#include "tools/commands/runfiles.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -11,7 +11,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// `frames` are those of a ProgramRun. Texts that are not frames are left out.
+// `frames` are those of a RunResult. Texts that are not frames are left out.
 [[nodiscard]] std::vector<std::string> DescribeFrames(const std::vector<std::string>& frames);
 
 }  // namespace tools

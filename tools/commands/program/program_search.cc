@@ -6,15 +6,16 @@
 #include <limits>
 #include <utility>
 
+#include "conformance/programs/runner/executable.h"
 #include "conformance/report/results/program_results.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
+#include "sim/world/environment.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/program/environment.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/target/identity.h"
 
@@ -225,15 +226,17 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
     // A name alone stays so, because its value may be a secret.
     search.command.run_words += " --env=" + ShellWord(text);
   }
+  const auto corosync = SetupOf(options.corosync);
+  if (!corosync) return Error(corosync.error());
   const auto prepared =
-      PrepareWorld({options.plan, variables, options.program, options.corosync}, search.plan);
+      PrepareWorld({options.plan, variables, options.program, *corosync}, search.plan);
   if (!prepared) return Error(prepared.error());
   auto worlds = MakeWorldPrograms(*prepared, jobs, *bounds, options.snapshot);
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) Say(search, sentence);
   search.command.run_words += options.corosync.Words();
-  search.baseline.real_corosync = prepared->corosync != nullptr;
+  search.baseline.real_corosync = corosync->has_value();
   return search;
 }
 

@@ -17,10 +17,11 @@
 
 #include "conformance/programs/baseline.h"
 #include "conformance/programs/findings/program_report.h"
+#include "conformance/programs/runner/world_program.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/command_line.h"
+#include "tools/commands/program/corosync_options.h"
 #include "tools/commands/search/expectation_options.h"
-#include "tools/commands/world/world_program.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "sim/core/text.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/yaml/duration_problem.h"
 #include "sim/trace/ending.h"
@@ -16,11 +15,6 @@ namespace {
 
 // Programs sleep for longer than tests do.
 constexpr Nanos kDefaultUntil = 30 * kDay;
-// A few seconds of real time.
-constexpr uint64_t kDefaultCallLimit = 20'000'000;
-constexpr Nanos kDefaultCpuLimit = 60 * kSecond;
-constexpr Nanos kDefaultRealLimit = 600 * kSecond;
-constexpr uint64_t kDefaultOutputLimit = uint64_t{1} << 30;
 
 constexpr std::pair<std::string_view, int> kUnits[] = {{"GiB", 30}, {"MiB", 20}, {"KiB", 10}};
 
@@ -30,7 +24,7 @@ ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text) {
   return Error(option + ": \"" + text + "\" " + DurationProblem(text));
 }
 
-bool Is(const ProgramRun& run, EndingKind kind) { return ParseEnding(run.ending) == kind; }
+bool Is(const RunResult& run, EndingKind kind) { return ParseEnding(run.ending) == kind; }
 
 std::string ExplainUntil(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
@@ -47,7 +41,7 @@ std::string ExplainUntil(const RunBounds& bounds) {
   return {};
 }
 
-std::string ExplainLimit(const ProgramRun& run, const RunBounds& bounds) {
+std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
   if (run.ending.ends_with("trace")) {
     return "the trace is full at 64 MiB; --until=DURATION ends the run sooner, and without --trace "
            "there is no such limit";
@@ -69,7 +63,7 @@ std::string ExplainLimit(const ProgramRun& run, const RunBounds& bounds) {
          "bound, 0 none, and --until=DURATION ends the run sooner";
 }
 
-std::string ExplainKind(const ProgramRun& run, const RunBounds& bounds, bool has_plan) {
+std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_plan) {
   if (Is(run, EndingKind::kDeadlock) && run.ending.find(" SIG") != run.ending.npos)
     return "it was stopped, and nobody sends it SIGCONT";
   if (run.ending == "crash SIGKILL") {
@@ -160,7 +154,7 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
   return bounds;
 }
 
-std::string ExplainEnding(const ProgramRun& run, const RunBounds& bounds, bool has_plan) {
+std::string ExplainEnding(const RunResult& run, const RunBounds& bounds, bool has_plan) {
   std::string why = ExplainKind(run, bounds, has_plan);
   if (run.in_exit) {
     why.insert(
@@ -169,7 +163,7 @@ std::string ExplainEnding(const ProgramRun& run, const RunBounds& bounds, bool h
   return why;
 }
 
-int OwnStatus(const ProgramRun& run, const RunBounds& bounds) {
+int OwnStatus(const RunResult& run, const RunBounds& bounds) {
   constexpr int kShellSignal = 128;  // shells add the signal's number to this
   const std::string_view ending = run.ending;
   const std::string_view detail = ending.substr(std::min(ending.find(' ') + 1, ending.size()));
@@ -178,7 +172,7 @@ int OwnStatus(const ProgramRun& run, const RunBounds& bounds) {
   return signal ? kShellSignal + *signal : StatusOfEnding(run, bounds);
 }
 
-int StatusOfEnding(const ProgramRun& run, const RunBounds& bounds) {
+int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
   if (run.ending == "exit 0") return kConforms;
   if (Is(run, EndingKind::kUntil) && bounds.until_by == UntilBy::kUser) return kConforms;
   // Other limits may have another cause than the program.

@@ -15,8 +15,9 @@
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
+#include "sim/world/bounds.h"
+#include "sim/world/run_result.h"
 #include "tools/commands/command_line.h"
-#include "tools/commands/program/program_run.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -32,29 +33,17 @@ struct BoundOptions {
 
 void AddBoundOptions(CommandLine& run, BoundOptions& options);
 
-// The source of the bound of virtual time.
-enum class UntilBy : uint8_t { kDefault, kPlan, kUser };
-
-struct RunBounds {
-  Nanos until_ns = 0;
-  UntilBy until_by = UntilBy::kDefault;
-  uint64_t call_limit = 0;    // calls without a wait; 0: none
-  Nanos cpu_limit_ns = 0;     // without a call; 0: none
-  Nanos real_limit_ns = 0;    // 0: none
-  uint64_t output_limit = 0;  // bytes; 0: none
-};
-
 [[nodiscard]] ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan,
                                           bool real_time);
 
 // Explains the ending. Empty if the ending needs no explanation.
-[[nodiscard]] std::string ExplainEnding(const ProgramRun& run, const RunBounds& bounds,
+[[nodiscard]] std::string ExplainEnding(const RunResult& run, const RunBounds& bounds,
                                         bool has_plan);
 // The exit status with --pass-status: the program's own, or 128 and the signal's number after a
 // crash. If the program did not end by itself, the result of StatusOfEnding.
-[[nodiscard]] int OwnStatus(const ProgramRun& run, const RunBounds& bounds);
+[[nodiscard]] int OwnStatus(const RunResult& run, const RunBounds& bounds);
 // The exit status of the command.
-[[nodiscard]] int StatusOfEnding(const ProgramRun& run, const RunBounds& bounds);
+[[nodiscard]] int StatusOfEnding(const RunResult& run, const RunBounds& bounds);
 
 // Formats virtual time for the last line, without the few milliseconds of its work. Traces
 // show them.

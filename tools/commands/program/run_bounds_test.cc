@@ -36,7 +36,7 @@ TEST(RunBounds, HaveNoDefaultForRealTimeWithRealTime) {
 }
 
 int StatusOf(const std::string& ending, UntilBy by = UntilBy::kDefault) {
-  ProgramRun run;
+  RunResult run;
   run.ending = ending;
   RunBounds bounds;
   bounds.until_by = by;

@@ -1,7 +1,5 @@
 #include "tools/commands/program/test_program.h"
 
-#include <fcntl.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -9,11 +7,10 @@
 #include <cstdlib>
 #include <map>
 
+#include "conformance/programs/runner/executable.h"
+#include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/process/process.h"
-#include "sim/world/guest/guest_world.h"
-#include "tools/commands/program/program_kind.h"
-#include "tools/commands/program/program_run.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -54,25 +51,13 @@ ErrorOr<void> BecomeForDebugger(const TestProgram& tests) {
   return SystemError("cannot start " + tests.program);
 }
 
-ErrorOr<void> UseCorosync(const RealCorosync& corosync, const std::string& folder,
-                          TestProgram& tests) {
+ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests) {
   if (std::getenv("CMAPSIM_NO_FORK") != nullptr) {
     return Error(
         "CMAPSIM_NO_FORK: is for the simulated service; unset it, or leave --corosync out");
   }
-  const std::string file = folder + "/" + kModelOfWorld;
-  const int fd = open(file.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-  void* const memory =
-      fd < 0 || ftruncate(fd, sizeof(World)) != 0
-          ? MAP_FAILED
-          : mmap(nullptr, sizeof(World), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-  const auto failure = SystemError("writing " + file);
-  close(fd);
-  if (memory == MAP_FAILED) return failure;
-  auto put = corosync.PutInto(*static_cast<World*>(memory), folder);
-  munmap(memory, sizeof(World));
-  tests.variables.push_back("CMAPSIM_COROSYNC=" + folder);
-  return put;
+  for (const std::string& variable : VariablesOf(corosync)) tests.variables.push_back(variable);
+  return {};
 }
 
 ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "tools/commands/isolation/isolation.h"
-#include "tools/commands/world/real_corosync.h"
+#include "sim/corosync/setup.h"
+#include "sim/sandbox/isolation/isolation.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -31,9 +31,8 @@ struct TestProgram {
 // debugger follows only one process. Returns if the variable is not set, or with an error.
 [[nodiscard]] ErrorOr<void> BecomeForDebugger(const TestProgram& tests);
 
-// Puts into `folder` what the world of each test begins with, and adds the variable that names it.
-[[nodiscard]] ErrorOr<void> UseCorosync(const RealCorosync& corosync, const std::string& folder,
-                                        TestProgram& tests);
+// Gives the world of each test the real corosync.
+[[nodiscard]] ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests);
 
 // Returns the exit status, or 128 plus the number of the signal that ended the program.
 [[nodiscard]] ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation);

@@ -2,11 +2,11 @@
 
 #include <utility>
 
+#include "conformance/fixed/read_file.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
-#include "tools/commands/read_file.h"
 #include "tools/commands/search/run_check.h"
 
 namespace cmapsim {

@@ -1,6 +1,6 @@
 #include "tools/commands/search/expectations_file.h"
 
-#include "tools/commands/read_file.h"
+#include "conformance/fixed/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

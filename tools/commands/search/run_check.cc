@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "conformance/targets/memory_file.h"
+#include "sim/core/machine/memory_file.h"
 #include "sim/core/process/process.h"
 
 namespace cmapsim {

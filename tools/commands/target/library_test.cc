@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "tools/commands/runfiles.h"
+#include "sim/core/machine/runfiles.h"
 
 namespace cmapsim {
 inline namespace tools {

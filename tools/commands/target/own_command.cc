@@ -7,11 +7,11 @@
 #include <filesystem>
 #include <system_error>
 
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
-#include "tools/commands/runfiles.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -12,17 +12,18 @@
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/targets/daemon/daemon.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/driver/driver_target.h"
 #include "conformance/targets/live/live_target.h"
 #include "conformance/targets/replay_command.h"
 #include "conformance/targets/simulated/simulated_target.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
+#include "sim/corosync/build.h"
+#include "sim/corosync/build_tree.h"
+#include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 #include "tools/commands/program/machine_limits.h"
-#include "tools/commands/runfiles.h"
-#include "tools/commands/target/build_tree.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -1,0 +1,156 @@
+#include "conformance/cluster/runner/cluster_run.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "conformance/cluster/judge/cluster_judge.h"
+#include "conformance/fixed/read_file.h"
+#include "conformance/targets/interruption.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/core/machine/memory_file.h"
+#include "sim/core/sha256.h"
+#include "sim/corosync/build.h"
+#include "sim/corosync/configuration.h"
+#include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/world/environment.h"
+#include "sim/world/sandboxed/sandbox_host.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// The leader follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
+constexpr std::string_view kLogging =
+    "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
+    "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
+    "  logger_subsys {\n    subsys: SYNC\n    debug: on\n  }\n}\n";
+
+ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
+  if (!plan.configuration.empty()) {
+    const auto text = ReadFile(plan.configuration);
+    if (!text) return Error(plan.configuration + ": " + text.error());
+    return *text + "\n" + plan.corosync;
+  }
+  std::vector<std::string> names;
+  for (const PlannedNode& node : plan.nodes) {
+    if (node.member) names.push_back(node.name);
+  }
+  const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
+  return ClusterConfigurationOf(names, plan.rings, strictest.encryption) + plan.corosync;
+}
+
+std::vector<std::string> VariablesOfNodes(const CorosyncBuild& corosync) {
+  std::vector<std::string> variables = ProgramEnvironment({});
+  std::erase_if(variables, [](const std::string& variable) {
+    return variable.starts_with("LD_LIBRARY_PATH=");
+  });
+  if (!corosync.libraries.empty()) variables.push_back("LD_LIBRARY_PATH=" + corosync.libraries);
+  return variables;
+}
+
+// Root can, unless its user namespace has no others.
+bool CanBecomeOtherUsers() {
+  const MemoryFile file("cmapsim-owner");
+  return geteuid() == 0 && fchown(file.fd(), 1, 1) == 0;
+}
+
+// The first process has its own bounds of virtual time.
+constexpr RunBounds kClusterBounds = {.until_ns = 36'500 * kDay,
+                                      .call_limit = kDefaultCallLimit,
+                                      .cpu_limit_ns = 20 * kSecond,
+                                      .real_limit_ns = kDefaultRealLimit,
+                                      .output_limit = kDefaultOutputLimit};
+
+ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const CorosyncBuild& build,
+                                const std::string& configuration) {
+  auto setup = SetUpCorosync(build, configuration + std::string(kLogging));
+  if (!setup) return setup;
+  // A later nodelist changes the nodes of the first.
+  const auto members =
+      static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));
+  setup->nodes.resize(members);
+  for (const PlannedNode& node : plan.nodes) {
+    if (!node.member) setup->AddHost(node.name);
+  }
+  setup->own.clear();
+  for (const PlannedNode& node : plan.nodes) setup->own.push_back(node.corosync);
+  return setup;
+}
+
+}  // namespace
+
+ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
+  const auto first = FindCorosyncBuild(options.corosync);
+  if (!first) return Error(first.error());
+  const bool has_other = !options.other.empty();
+  const auto other = has_other ? FindCorosyncBuild(options.other) : first;
+  constexpr std::string_view kOption = "--corosync";
+  if (!other) return Error("--other" + other.error().substr(kOption.size()));
+  Builds builds = {.first = *first, .other = *other, .has_other = has_other};
+  for (const CorosyncBuild* const build : {&builds.other, &builds.first}) {
+    const auto bytes = ReadFile(build->daemon);
+    if (!bytes) return Error(build->daemon + ": " + bytes.error());
+    // `corosync -v` prints these words among its features.
+    if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
+    builds.sha256 = Sha256Hex(*bytes);
+  }
+  const auto word = [](const std::string& build) {
+    return build == kMachinesCorosync ? build : AbsoluteWord(build);
+  };
+  if (options.corosync != kMachinesCorosync) builds.words = " --corosync=" + word(options.corosync);
+  if (has_other) builds.words += " --other=" + word(options.other);
+  return builds;
+}
+
+ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds) {
+  return ConfigurationFor(plan, builds).map([&](const auto& text) { return RulesOf(plan, text); });
+}
+
+ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
+                               const ClusterRunOptions& options) {
+  const auto configuration = ConfigurationFor(plan, builds);
+  if (!configuration) return Error(configuration.error());
+  const auto corosync = SetupFor(plan, builds.first, *configuration);
+  if (!corosync) return Error(corosync.error());
+  ClusterCase judged = {plan, RulesOf(plan, *configuration), options.source};
+  for (size_t i = 0; i < plan.nodes.size(); ++i) judged.files.push_back(corosync->FileOf(i));
+  if (!plan.configuration.empty()) {
+    judged.own_lines = static_cast<int>(std::ranges::count(*configuration, '\n') -
+                                        std::ranges::count(plan.corosync, '\n'));
+  }
+  ClusterJudge judge(judged);
+  size_t read = 0;
+  const auto follow = [&](std::string_view events) {
+    const std::string_view lines = events.substr(0, events.rfind('\n') + 1);
+    judge.Read(lines.substr(std::exchange(read, lines.size())));
+    if (options.follows) options.follows(judge.trace());
+    return !judge.trouble() && !WasInterrupted();
+  };
+  const ClusterScenario scenario = {.plan = plan,
+                                    .timing = judged.rules.timing,
+                                    .daemons = {builds.first.daemon, builds.other.daemon},
+                                    .libraries = {builds.first.libraries, builds.other.libraries}};
+  const auto world = RunWorld({.entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers()},
+                               .variables = VariablesOfNodes(builds.first),
+                               .corosync = *corosync,
+                               .bounds = kClusterBounds,
+                               .recording = {.logs = options.logs}},
+                              std::cref(scenario), follow);
+  if (WasInterrupted()) judge.GiveUp("interrupted");
+  if (!world && !judge.trouble()) return Error(world.error());
+  if (world) follow(world->trace);
+  const std::string ending = world ? world->ending : "";
+  if (ending == "limit real-time") judge.GiveUp("the run takes more than ten minutes of real time");
+  judge.Finish(ending);
+  if (options.follows) options.follows(judge.trace());
+  ClusterRun run = {judge.trace(), judge.trouble(), world ? world->log : ""};
+  std::ranges::stable_sort(run.trace.events, {}, &ClusterEvent::at);
+  return run;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

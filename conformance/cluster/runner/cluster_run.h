@@ -1,0 +1,56 @@
+// One run of a cluster's plan: in a world, and judged.
+//
+//   const auto builds = FindBuilds({});                  // the machine's corosync
+//   RunCluster(plan, *builds)->trace.findings();
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/settings.h"
+#include "sim/core/error_or.h"
+#include "sim/corosync/build.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct BuildOptions {
+  std::string corosync = kMachinesCorosync;
+  std::string other = {};  // empty: the same
+};
+
+struct Builds {
+  CorosyncBuild first;
+  CorosyncBuild other;
+  bool has_other = false;
+  // corosync can be built without these.
+  bool has_udpu = true;
+  std::string sha256 = {};  // of the first daemon
+  std::string words = {};   // the options that name them, each after a space
+};
+[[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
+
+[[nodiscard]] ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds);
+
+struct ClusterRunOptions {
+  PlanSource source = {};
+  bool logs = false;  // each system call
+  // Gets the trace whenever it may have grown. Its verdicts are not yet in the order of time.
+  std::function<void(const ClusterTrace&)> follows = {};
+};
+
+struct ClusterRun {
+  ClusterTrace trace;
+  std::optional<ClusterTrouble> trouble;
+  std::string log = {};
+};
+
+// After Ctrl-C, the run has what is known.
+[[nodiscard]] ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
+                                             const ClusterRunOptions& options = {});
+
+}  // namespace cluster
+}  // namespace cmapsim

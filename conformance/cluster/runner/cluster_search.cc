@@ -1,0 +1,221 @@
+#include "conformance/cluster/runner/cluster_search.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/in_processes.h"
+#include "conformance/cluster/variations.h"
+#include "conformance/report/progress.h"
+#include "conformance/search/findings/finding.h"
+#include "conformance/targets/interruption.h"
+#include "conformance/targets/replay_command.h"
+#include "sim/core/real_machine.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+bool IsAboutEnd(const std::string& unjudged) {
+  return unjudged.starts_with(kEndOfRun) || unjudged.starts_with(kRestOfRun);
+}
+
+class Searcher {
+ public:
+  Searcher(const ClusterSearchSettings& settings, const Builds& builds, const ClusterSearch& search)
+      : settings_(settings), builds_(builds), search_(search) {}
+
+  ErrorOr<ClusterSearchEnd> Run() {
+    if (settings_.duration_ns) deadline_ = RealNow() + *settings_.duration_ns;
+    if (auto done = RunAll(); !done) results_.trouble = done.error();
+    if (missed_ > 0 && missed_ == results_.runs) results_.trouble = "in each run, " + last_missed_;
+    if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
+    if (WasInterrupted()) results_.trouble = "interrupted";
+    for (auto& [id, found] : found_) {
+      if (auto written = Write(found); !written) return Error(written.error());
+      results_.causes.push_back(found);
+    }
+    return ClusterSearchEnd{results_, last_ + 1};
+  }
+
+ private:
+  struct Found : ClusterCause {
+    ClusterPlan smallest;  // of the runs that have shown it
+  };
+
+  // A trace, or why there is none.
+  [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan) const {
+    const auto run = RunCluster(plan, builds_, {search_.source});
+    if (!run) return run.error() + "\n";
+    if (run->trouble && Counting(settings_.clause, run->trace).empty()) {
+      return run->trouble->line + "\n" + run->trouble->details;
+    }
+    return FormatClusterTrace(run->trace);
+  }
+
+  [[nodiscard]] ClusterPlan PlanOf(int64_t index) const {
+    return search_.plan_of(index * settings_.shards + settings_.shard);
+  }
+
+  ErrorOr<void> RunAll() {
+    const int64_t count =
+        (search_.runs - settings_.shard + settings_.shards - 1) / settings_.shards;
+    const bool endless = settings_.duration_ns && !search_.runs_option.empty();
+    progress_.Begin("clusters");
+    auto done = InProcesses(
+        count, settings_.jobs, [&](int64_t i) { return ResultOfRun(PlanOf(i)); },
+        [&](int64_t i, const std::string& result) {
+          const bool goes_on = Take(i, result);
+          last_ = i * settings_.shards + settings_.shard;
+          progress_.Update(i + 1, endless ? i + 1 : count);
+          if (RealNow() < deadline_) return goes_on;
+          if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
+          return false;
+        });
+    progress_.End();
+    return done;
+  }
+
+  // Returns whether the search goes on.
+  bool Take(int64_t index, const std::string& result) {
+    const auto trace = ParseClusterTrace(result);
+    if (!trace) {
+      progress_.Say("run " + std::to_string(index + 1) + ": " +
+                    result.substr(0, result.size() - 1));
+      results_.trouble = std::to_string(++unjudged_) +
+                         " more could not be judged: " + result.substr(0, result.find('\n'));
+      // A build or a plan that never works.
+      constexpr int64_t kEnough = 3;
+      return results_.runs > 0 || unjudged_ < kEnough;
+    }
+    ++results_.runs;
+    const std::vector<std::string> left_out = trace->unjudged();
+    results_.partial += std::ranges::any_of(left_out, &IsAboutEnd) ? 1 : 0;
+    if (MissesWhatWasAsked(settings_.clause, *trace)) {
+      ++missed_;
+      last_missed_ = left_out.back();
+    }
+    std::set<std::string_view> clauses;
+    const std::vector<ClusterFinding> findings = Counting(settings_.clause, *trace);
+    for (const ClusterFinding& finding : findings) {
+      if (clauses.insert(ClauseOfId(finding.id)).second) {
+        ++results_.failing[std::string(ClauseOfId(finding.id))];
+      }
+      Found& found = found_[finding.id];
+      const ClusterPlan plan = PlanOf(index);
+      if (!found.AddRuns(1, plan.steps.size() * plan.nodes.size())) continue;
+      if (found.runs == 1) {
+        progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id);
+      }
+      found.id = finding.id;
+      found.plan = FormatClusterPlan(plan);
+      found.trace = result;
+      found.smallest = plan;
+    }
+    return !settings_.stops_at_finding || found_.empty();
+  }
+
+  ErrorOr<void> ShrinkAll() {
+    if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
+    std::vector<Found*> all;
+    for (auto& [id, found] : found_) all.push_back(&found);
+    progress_.Begin("shrinking");
+    const auto shrink = [&](int64_t i) {
+      const Found& found = *all[static_cast<size_t>(i)];
+      const ClusterPlan plan = ShrinkFor(found.id, found.smallest, builds_, settings_.shrink_runs);
+      return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
+    };
+    auto done = InProcesses(std::ssize(all), settings_.jobs, shrink,
+                            [&](int64_t i, const std::string& both) {
+                              ClusterCause& cause = *all[static_cast<size_t>(i)];
+                              cause.plan = both.substr(0, both.find('\0'));
+                              cause.trace = both.substr(cause.plan.size() + 1);
+                              progress_.Update(i + 1, std::ssize(all));
+                              return true;
+                            });
+    progress_.End();
+    return done;
+  }
+
+  ErrorOr<void> Write(ClusterCause& cause) {
+    const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
+    bool is_its = false;  // the event is the finding, or of its report
+    for (const ClusterEvent& event : trace.events) {
+      if (event.kind == EventKind::kReport) {
+        if (is_its) cause.report.push_back(event.text);
+        continue;
+      }
+      is_its = event.kind == EventKind::kFinding && event.text.starts_with(cause.id + " ");
+      if (!is_its) continue;
+      cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
+                     event.text.substr(cause.id.size() + 1);
+    }
+    if (cause.detail.empty()) {
+      cause.detail = "it did not show again; do the plan's commands depend on the machine?";
+      results_.trouble = cause.id + " is flaky";
+    }
+    const std::string folder = settings_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
+                               std::to_string(search_.seed);
+    const std::string name = folder + "/" + FileNameOf(cause.id);
+    cause.path = name + ".yaml";
+    cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
+    const std::string head =
+        Commented(cause.id + ": " + cause.detail + "\nreplay: " + cause.replay);
+    if (auto written = WriteFindingFile(name + ".trace", cause.trace); !written) return written;
+    return WriteFindingFile(cause.path, head + cause.plan);
+  }
+
+  const ClusterSearchSettings& settings_;
+  const Builds& builds_;
+  const ClusterSearch& search_;
+  Nanos deadline_ = INT64_MAX;
+  Progress progress_{stderr};
+  std::map<std::string, Found> found_;
+  int64_t unjudged_ = 0;
+  int64_t missed_ = 0;  // runs that left out what was asked
+  std::string last_missed_;
+  int64_t last_ = 0;  // the number of the last run among those of all shards
+  ClusterResults results_;
+};
+
+}  // namespace
+
+std::vector<ClusterFinding> Counting(const std::string& clause, const ClusterTrace& trace) {
+  std::vector<ClusterFinding> findings = trace.findings();
+  std::erase_if(findings, [&](const auto& one) { return !MatchesId(clause, one.id); });
+  return findings;
+}
+
+bool MissesWhatWasAsked(const std::string& clause, const ClusterTrace& trace) {
+  const std::vector<ClusterClause> asked = ClausesMatching(clause);
+  const bool asks_commands = std::ranges::count(asked, "command.expected", &ClusterClause::id) != 0;
+  const bool asks_only_end =
+      std::ranges::count(asked, JudgedWhen::kAlways, &ClusterClause::when) == 0;
+  return std::ranges::any_of(trace.unjudged(), [&](const std::string& unjudged) {
+    if (unjudged.starts_with(kRestOfRun)) return true;
+    return unjudged.starts_with(kEndOfRun) ? asks_only_end : asks_commands;
+  });
+}
+
+ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Builds& builds,
+                      int runs) {
+  return ShrinkClusterPlan(plan, runs, [&](const ClusterPlan& smaller) {
+    if (WasInterrupted()) return false;
+    const auto run = RunCluster(smaller, builds);
+    return run && !WasInterrupted() &&
+           std::ranges::count(run->trace.findings(), id, &ClusterFinding::id) > 0;
+  });
+}
+
+ErrorOr<ClusterSearchEnd> RunClusterSearch(const ClusterSearchSettings& settings,
+                                           const Builds& builds, const ClusterSearch& search) {
+  return Searcher(settings, builds, search).Run();
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

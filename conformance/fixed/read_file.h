@@ -1,0 +1,18 @@
+// Reads a whole file as text.
+//
+//   auto text = ReadFile("plan.yaml");   // or "No such file or directory"
+#pragma once
+
+#include <string>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim {
+inline namespace fixed {
+
+// "-" is standard input. Fails if the file is longer than 64 MiB. The project's own plans,
+// "fixtures/plans/...", are found from any folder, because messages name them so.
+[[nodiscard]] ErrorOr<std::string> ReadFile(const std::string& path);
+
+}  // namespace fixed
+}  // namespace cmapsim

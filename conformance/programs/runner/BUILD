@@ -1,0 +1,25 @@
+load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
+
+cc_room(
+    name = "runner",
+    deps = [
+        "//conformance/fixed",
+        "//conformance/programs",
+        "//sim/world/sandboxed",
+    ],
+)
+
+cc_room_tests(
+    data = SIMULATED + [
+        "//conformance/targets:service_shim.so",
+        "//fixtures/programs:changes_process",
+        "//fixtures/programs:snapshots",
+        "//fixtures/programs/wrong:watcher_right",
+        "//sim/process:libcmapsim_preload.so",
+        "//sim/init:first_process",
+        "//sim/kernel",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+    deps = [":runner"],
+)

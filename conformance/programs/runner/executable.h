@@ -1,0 +1,19 @@
+// Finds the program that a user has named, and says why it did not start.
+#pragma once
+
+#include <string>
+
+#include "sim/core/error_or.h"
+#include "sim/sandbox/isolated.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// An error if the program could not be started, or its sandbox was lost.
+[[nodiscard]] ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end);
+
+// Returns the path of a program. A name without a slash is searched in PATH and the sbin folders.
+[[nodiscard]] ErrorOr<std::string> FindExecutable(const std::string& name);
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,32 @@
+#include "conformance/programs/runner/inherited.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+
+#include "sim/world/bounds.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::string>& arguments) {
+  constexpr int kHighest = 1023;
+  constexpr size_t kMostStandIns = 8;  // a message to the launcher has room for 16 descriptors
+  static const int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
+  std::vector<std::pair<int, int>> stand_ins;
+  for (int fd = 3; fd <= kHighest && nothing >= 0 && stand_ins.size() < kMostStandIns; ++fd) {
+    struct stat status = {};
+    const bool is_of_world = fd >= kFirstOwnFd && fd <= kMemoryFd;
+    if (is_of_world || fcntl(fd, F_GETFD) != 0 || fstat(fd, &status) != 0) continue;
+    const bool reads = (fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDONLY;
+    const bool is_named = std::ranges::any_of(arguments, [fd](const std::string& argument) {
+      return argument.ends_with("/fd/" + std::to_string(fd));
+    });
+    if (!reads || (S_ISFIFO(status.st_mode) && !is_named)) stand_ins.emplace_back(nothing, fd);
+  }
+  return stand_ins;
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,121 @@
+#include "conformance/programs/runner/program_file.h"
+
+#include <elf.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <cstring>
+#include <string_view>
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// Enough bytes for the headers of a program, or the first line of a script.
+constexpr size_t kHead = 4096;
+// Scripts may name scripts (execve(2)).
+constexpr int kMostScripts = 5;
+
+std::string HeadOf(const std::string& path) {
+  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return {};
+  std::string head(kHead, '\0');
+  const ssize_t size = read(fd, head.data(), head.size());
+  close(fd);
+  head.resize(size > 0 ? static_cast<size_t>(size) : 0);
+  return head;
+}
+
+// The first word after "#!".
+std::string InterpreterOf(std::string_view head) {
+  constexpr std::string_view kBlank = " \t\n";
+  const size_t begin = std::min(head.find_first_not_of(" \t", 2), head.size());
+  head.remove_prefix(begin);
+  return std::string(head.substr(0, head.find_first_of(kBlank)));
+}
+
+std::string MachineName(uint16_t machine) {
+  switch (machine) {
+    case EM_386:
+      return "32-bit x86";
+    case EM_AARCH64:
+      return "AArch64";
+    case EM_ARM:
+      return "32-bit ARM";
+    case EM_PPC64:
+      return "PowerPC 64";
+    case EM_RISCV:
+      return "RISC-V";
+    case EM_S390:
+      return "S/390";
+    default:
+      return "machine number " + std::to_string(machine);
+  }
+}
+
+bool IsStatic(std::string_view head, const Elf64_Ehdr& elf) {
+  for (uint64_t i = 0; i < elf.e_phnum; ++i) {
+    const uint64_t at = elf.e_phoff + i * sizeof(Elf64_Phdr);
+    if (at + sizeof(Elf64_Phdr) > head.size()) return false;
+    Elf64_Phdr part;
+    std::memcpy(&part, head.data() + at, sizeof part);
+    if (part.p_type == PT_INTERP) return false;
+  }
+  return true;
+}
+
+ErrorOr<bool> CheckElf(std::string_view head) {
+  Elf64_Ehdr elf = {};
+  std::memcpy(&elf, head.data(), std::min(sizeof elf, head.size()));
+  // The machine has the same offset in 32-bit and 64-bit files.
+  if (elf.e_machine != EM_X86_64) {
+    return Error("is for " + MachineName(elf.e_machine) +
+                 ", and cmapsim is for x86-64; build it for that");
+  }
+  if (elf.e_type != ET_EXEC && elf.e_type != ET_DYN) {
+    return Error("is no program: expected an executable file");
+  }
+  return !IsStatic(head, elf);
+}
+
+// Whether the program is set-user-ID or set-group-ID. Nothing can be preloaded into it (ld.so(8)).
+bool TakesOtherRights(const std::string& path) {
+  struct stat status = {};
+  if (stat(path.c_str(), &status) != 0) return false;
+  return ((status.st_mode & S_ISUID) != 0 && status.st_uid != getuid()) ||
+         ((status.st_mode & S_ISGID) != 0 && status.st_gid != getgid());
+}
+
+}  // namespace
+
+ErrorOr<bool> TakesPreload(const std::string& path) {
+  // The dynamic linker itself is static, but it still preloads libraries.
+  if (path.substr(path.rfind('/') + 1).starts_with("ld-linux")) return true;
+  std::string file = path;
+  for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
+    const std::string head = HeadOf(file);
+    const std::string whose = scripts == 0 ? "" : "needs " + file + ", which ";
+    if (head.starts_with(ELFMAG)) {
+      if (TakesOtherRights(file)) {
+        return Error(whose +
+                     "is set-user-ID or set-group-ID, and cmapsim cannot give it these rights; run "
+                     "a copy without that");
+      }
+      const auto takes = CheckElf(head);
+      return takes ? takes : Error(whose + takes.error());
+    }
+    if (!head.starts_with("#!")) return true;  // execve(2) decides
+    file = InterpreterOf(head);
+    if (access(file.c_str(), X_OK) != 0) {
+      return Error("is a script whose interpreter " + file +
+                   " is not there; install it, or mend the line");
+    }
+  }
+  return true;
+}
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,380 @@
+#include "conformance/programs/runner/world_program.h"
+
+#include <algorithm>
+#include <map>
+#include <mutex>
+#include <numeric>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "conformance/programs/daemons/daemon_trials.h"
+#include "conformance/programs/runner/inherited.h"
+#include "conformance/programs/runner/run_files.h"
+#include "conformance/sweep/points.h"
+#include "sim/core/text.h"
+#include "sim/plan/host_calls.h"
+#include "sim/plan/plan_codec.h"
+#include "sim/trace/line.h"
+#include "sim/trace/trace.h"
+#include "sim/world/sandboxed/saved_files.h"
+#include "sim/world/snapshot.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+// The trackers that the program has not deleted, on connections that it has not closed.
+std::vector<TrackedKey> TrackedIn(std::string_view trace) {
+  struct Tracker {
+    std::string_view handle;
+    std::string_view name;
+    TrackedKey tracked;
+  };
+  std::vector<Tracker> trackers;
+  std::map<std::string_view, std::string_view> adding;  // the arguments, by the call's number
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    const std::string_view op = line.mark == '>' ? line.Word(1) : "";
+    if (op == "track_add") adding[line.Word(0)] = line.rest;
+    if (op == "finalize" || op == "track_delete") {
+      std::erase_if(trackers, [&](const Tracker& one) {
+        return one.handle == FieldIn(line.rest, "handle") &&
+               (op == "finalize" || one.name == FieldIn(line.rest, "track"));
+      });
+    }
+    if (line.mark != '<' || line.Word(1) != "CS_OK" || !adding.contains(line.Word(0))) continue;
+    const std::string_view call = adding[line.Word(0)];
+    const std::string_view key = FieldIn(call, "key");
+    trackers.push_back({FieldIn(call, "handle"),
+                        FieldIn(line.rest, "track"),
+                        {key == kTraceNull ? "" : ParseTraceKey(key).value_or(""),
+                         ParseNumber<int32_t>(FieldIn(call, "track")).value_or(0)}});
+  }
+  std::vector<TrackedKey> tracked;
+  tracked.reserve(trackers.size());
+  for (Tracker& one : trackers) tracked.push_back(std::move(one.tracked));
+  return tracked;
+}
+
+std::string LinesOfKeys(const std::vector<FirstKey>& keys) {
+  std::string text;
+  for (const FirstKey& one : keys) {
+    AppendTraceKey(one.key, text);
+    text += ' ';
+    AppendTraceValue(one.value.type, one.value.bytes, text);
+    text += '\n';
+  }
+  return text;
+}
+
+bool KillsService(const Plan& plan) {
+  const auto by_fault = [](const Fault& fault) {
+    return MeaningOf(fault.kind) == FaultMeaning::kKills ||
+           MeaningOf(fault.kind) == FaultMeaning::kRestarts;
+  };
+  const auto by_step = [](const Step& step) {
+    return step.op == Op::kService && step.action == ServiceAction::kKill;
+  };
+  return std::ranges::any_of(plan.faults, by_fault) || std::ranges::any_of(plan.steps, by_step);
+}
+
+// Plans that are equal in this lose a snapshot, or do not.
+std::string RiskOf(const Plan& plan) {
+  std::set<std::string> parts;
+  for (const Fault& fault : plan.faults) parts.insert(FaultName(fault));
+  for (const Step& step : plan.steps) {
+    parts.insert(std::string(OpName(step.op)) + std::to_string(step.signal) +
+                 std::string(ServiceActionName(step.action)));
+  }
+  return std::accumulate(parts.begin(), parts.end(), std::string());
+}
+
+// Whether the nth run from a snapshot is compared with one in a new world.
+bool IsSample(int64_t nth) {
+  constexpr int64_t kFirst = 16;
+  constexpr int64_t kEach = 512;
+  return nth == kFirst || nth % kEach == 0;
+}
+
+std::string TextOf(Obstacle obstacle, const std::string& function) {
+  using enum Obstacle;
+  switch (obstacle) {
+    case kNeverThere:
+      return "it never comes there";
+    case kNoFunction:
+      return "neither the program nor its libraries have a function " + function;
+    case kBegun:
+      return "it waits or connects before";
+    case kChildren:
+      return "it has started processes before";
+    case kFiles:
+      return "it has written to files before";
+    case kUnread:
+      return "data or signals are under way there";
+    case kMemory:
+      return "it has too much memory, or some that a fork does not copy";
+    case kRefused:
+      return "the kernel does not show the memory of a process to its parent";
+    case kNone:
+      break;
+  }
+  return "its runs do what cannot be undone, such as exec, or closing an older socket";
+}
+
+auto ErrorOf(const std::string& error, const MemoryFile& errors) {
+  const std::string said = errors.Read();
+  return Error(said.empty() ? error : "\n" + said + error);
+}
+
+}  // namespace
+
+ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const PreparedWorld& prepared,
+                                                                      int jobs,
+                                                                      const ServedBounds& bounds,
+                                                                      const std::string& snapshot) {
+  std::vector<std::unique_ptr<WorldProgram>> programs;
+  const auto shared = std::make_shared<WorldProgram::Jobs>();
+  shared->change_files = jobs == 1;
+  for (int job = 0; job < jobs; ++job) {
+    WorldProgram& program = *programs.emplace_back(std::make_unique<WorldProgram>());
+    program.prepared_ = prepared;
+    program.snapshot_ = snapshot;
+    program.jobs_ = shared;
+    WorldSpec& spec = program.prepared_.spec;
+    ExecEntry& exec = std::get<ExecEntry>(spec.entry);
+    spec.recording = {.traces = true, .keys = true, .notes = true};
+    exec.own_input = true;
+    spec.descriptors = StandInsForInherited(exec.arguments);
+    spec.bounds.until_by = UntilBy::kPlan;
+    spec.bounds.call_limit = 4 * kMostIdleCalls;
+    spec.bounds.cpu_limit_ns = bounds.cpu_seconds * kSecond;
+    spec.bounds.real_limit_ns = bounds.real_seconds * kSecond;
+    spec.bounds.output_limit = static_cast<uint64_t>(bounds.output_bytes);
+    spec.bounds.idle_limit = kMostIdleCalls;
+    // The sanitizers reserve terabytes.
+    if (!prepared.has_sanitizer)
+      spec.bounds.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
+    for (size_t i = 0; i < program.begins_.size(); ++i) {
+      WorldProgram::Begin& begin = program.begins_[i];
+      begin.place = static_cast<SnapshotPlace>(i);
+      if (begin.place == SnapshotPlace::kFunction && snapshot == "main") continue;
+      auto host = SandboxHost::Make(jobs > 1 ? job : -1);
+      if (!host) return Error(host.error());
+      begin.host = std::move(*host);
+    }
+  }
+  return programs;
+}
+
+bool WorldProgram::FitsFunction(const Plan& plan) {
+  // A new snapshot costs as much as several runs.
+  constexpr int64_t kWorthwhile = 3;
+  // Fuzzing draws many plans that come only once.
+  constexpr size_t kMostAsked = 1000;
+  // Without any fault the service does not count its points. Corosync reads its faults once.
+  const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };
+  if (plan.faults.empty() ||
+      (prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service))) {
+    return false;
+  }
+  Plan without = plan;
+  without.faults.clear();
+  without.horizon_ns = 0;
+  std::string common;
+  EncodePlan(without, common);
+  if (asked_.size() > kMostAsked) asked_.clear();
+  const int64_t asked = ++asked_[common];
+  if (common == common_) return true;
+  if (asked < asked_[common_] + kWorthwhile) return false;
+  common_ = std::move(common);
+  begins_.back().world.reset();
+  return true;
+}
+
+ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
+  begin.world.reset();
+  if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
+  WorldSpec& spec = prepared_.spec;
+  spec.bounds.until_ns = plan.horizon_ns;
+  spec.output = begin.output.fd();
+  spec.errors = begin.errors.fd();
+  const bool is_named = begin.place == SnapshotPlace::kFunction && snapshot_ != kFirstCmapCall;
+  spec.snapshot = {begin.place, is_named ? snapshot_ : ""};
+  auto world = World::Start(begin.host, spec, std::cref(plan));
+  if (!world) return Error(world.error());
+  begin.world = std::move(*world);
+  auto ended = begin.world->Run();
+  if (!ended) return ErrorOf(ended.error(), begin.errors);
+  return ended;
+}
+
+ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
+  Plan harmless = plan;
+  harmless.faults = {NoFault()};
+  auto ended = RunNew(harmless, begin);
+  if (!ended) return Error(ended.error());
+  if (ended->paused) return {};
+  begin.obstacle = ended->obstacle;
+  static_cast<void>(
+      OutcomeOf(std::move(*ended), harmless, begin));  // notes the files that it wrote
+  return RestoreFiles();
+}
+
+ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin& begin) {
+  if (!begin.host || begin.obstacle != Obstacle::kNone || begin.IsInVain()) {
+    return std::nullopt;
+  }
+  // The simulated service starts when the program is at main.
+  const bool has_service = prepared_.spec.corosync || begin.place == SnapshotPlace::kFunction;
+  if (has_service && KillsService(plan)) return std::nullopt;
+  const std::string risk = RiskOf(plan);
+  if (begin.risks[risk] > 0 || (begin.place == SnapshotPlace::kFunction && !FitsFunction(plan))) {
+    return std::nullopt;
+  }
+  if (begin.snapshot() == nullptr) {
+    if (auto taken = TakeSnapshot(plan, begin); !taken) return Error(taken.error());
+  }
+  if (begin.snapshot() == nullptr || !begin.snapshot()->IsEarlyFor(plan)) return std::nullopt;
+  const auto restored = begin.world->Restore(plan, prepared_.spec.runs_alone);
+  if (!restored) return Error(restored.error());
+  std::optional<RunResult> ended;
+  if (*restored) {
+    auto run = begin.world->Run();
+    if (!run) return ErrorOf(run.error(), begin.errors);
+    ended = std::move(*run);
+  }
+  const bool lost = begin.snapshot() == nullptr;
+  ++begin.runs;
+  begin.losses += lost ? 1 : 0;
+  // A new snapshot costs about as much as two new worlds.
+  begin.risks[risk] += lost ? 2 : -1;
+  return ended;
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
+  return KeepingFiles(&WorldProgram::RunFromLatest, plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
+  return KeepingFiles(&WorldProgram::RunInNewWorld, plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::KeepingFiles(Runner run, const Plan& plan) {
+  const auto has_saved = [](const Begin& begin) {
+    return begin.host && HasSavedFiles(begin.host->facts().saved_files);
+  };
+  if (!jobs_->change_files) {
+    const std::shared_lock lock(jobs_->files);
+    prepared_.spec.runs_alone = false;
+    auto outcome = (this->*run)(plan);
+    if (std::ranges::none_of(begins_, has_saved)) return outcome;
+    jobs_->change_files = true;
+    if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
+  }
+  const std::unique_lock lock(jobs_->files);
+  prepared_.spec.runs_alone = true;
+  auto outcome = (this->*run)(plan);
+  if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
+  return outcome;
+}
+
+ErrorOr<void> WorldProgram::RestoreFiles() {
+  for (const Begin& begin : begins_) {
+    if (!begin.host) continue;
+    if (auto restored = RestoreSavedFiles(begin.host->facts().saved_files); !restored)
+      return restored;
+  }
+  return {};
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::RunFromLatest(const Plan& plan) {
+  // The calls of corosync are counted from its spec.
+  const bool afresh = jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
+  for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
+    auto ended = RunFrom(plan, begins_[i]);
+    if (!ended) return Error(ended.error());
+    if (!*ended) continue;
+    ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begins_[i]);
+    // A bound of real time ends a run anywhere.
+    if (!IsSample(begins_[i].runs) || outcome.ending == "hang" ||
+        outcome.ending.starts_with("limit")) {
+      return outcome;
+    }
+    if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
+    auto fresh = RunInNewWorld(plan);
+    if (fresh && fresh->trace != outcome.trace) jobs_->afresh = true;
+    return fresh;
+  }
+  return RunInNewWorld(plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::RunInNewWorld(const Plan& plan) {
+  Begin& begin = begins_.front();
+  ++begin.runs;
+  auto ended = RunNew(plan, begin);
+  if (!ended) return Error(ended.error());
+  return OutcomeOf(std::move(*ended), plan, begin);
+}
+
+ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin) {
+  ProgramOutcome outcome;
+  outcome.ending = ended.ending == "limit cpu-time" ? "hang" : ended.ending;
+  outcome.end_ns = ended.end_ns;
+  outcome.output = begin.output.Read();
+  outcome.errors = begin.errors.Read();
+  outcome.trace = std::move(ended.trace);
+  ReadNotes(ended.notes, EndSignalOf(plan), outcome);
+  if (ended.crash != 0) outcome.crashed = SignalName(ended.crash);
+  outcome.tracked = TrackedIn(outcome.trace);
+  if (ended.keys) outcome.keys = LinesOfKeys(*ended.keys);
+  files_.Add(outcome.wrote);
+  outcome.files = files_.Lines() + LinesBelowRun(begin.host->facts().directory);
+  return outcome;
+}
+
+ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
+  // A call stack for each call takes time.
+  constexpr int kSlower = 4;
+  WorldSpec& spec = prepared_.spec;
+  const RunBounds bounds = spec.bounds;
+  spec.recording.lists_calls = true;
+  spec.bounds.cpu_limit_ns *= kSlower;
+  auto run = RunAfresh(plan);
+  spec.recording.lists_calls = false;
+  spec.bounds = bounds;
+  if (!run) return Error(run.error());
+  return std::move(run->places);
+}
+
+int64_t WorldProgram::RunsFrom(SnapshotPlace place) const {
+  return begins_[static_cast<size_t>(place)].runs;
+}
+
+std::string WorldProgram::WhySlow() const {
+  if (jobs_->afresh) {
+    return "earlier runs change a run from a snapshot, so it was started for each run, which takes "
+           "longer";
+  }
+  const auto is_unused = [this](SnapshotPlace place) {
+    const Begin& begin = begins_[static_cast<size_t>(place)];
+    return begin.obstacle != Obstacle::kNone || begin.IsInVain();
+  };
+  if (is_unused(SnapshotPlace::kMain) &&
+      (is_unused(SnapshotPlace::kFunction) || !begins_.back().host)) {
+    const Obstacle obstacle = begins_[static_cast<size_t>(SnapshotPlace::kMain)].obstacle;
+    // Another sentence says that cmapsim has no code in such a program.
+    if (obstacle == Obstacle::kNeverThere) return {};
+    return "no run began at main, so it was started for each run, which takes longer: " +
+           TextOf(obstacle, snapshot_);
+  }
+  // A script never connects itself.
+  const Obstacle obstacle = begins_.back().obstacle;
+  const bool never_calls = obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall;
+  if (!is_unused(SnapshotPlace::kFunction) || never_calls) return {};
+  return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
+}
+
+}  // namespace programs
+}  // namespace cmapsim

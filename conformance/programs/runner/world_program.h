@@ -1,0 +1,119 @@
+// Runs one program many times in worlds, each time from the latest snapshot that fits the plan.
+//
+//   const auto programs = MakeWorldPrograms(*prepared, jobs, bounds, "first-cmap-call");
+//   const auto outcome = programs->front()->Run(plan);
+//
+// | snapshot        | its runs                                                               |
+// | at a function   | have the plan that comes most often, with faults that strike later     |
+// | at main         | have any plan                                                          |
+// | of the service  | start the program anew                                                 |
+//
+// Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
+// earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
+//
+// Files of the machine that a run changes are restored after it. From the first such run on, the
+// runs of all jobs come one at a time.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <shared_mutex>
+#include <string>
+#include <vector>
+
+#include "conformance/programs/outcome.h"
+#include "conformance/programs/runner/prepared_world.h"
+#include "conformance/programs/runner/written_files.h"
+#include "sim/core/error_or.h"
+#include "sim/core/machine/memory_file.h"
+#include "sim/world/sandboxed/sandbox_host.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+inline constexpr char kFirstCmapCall[] = "first-cmap-call";
+
+// Of one run.
+struct ServedBounds {
+  int64_t cpu_seconds = 2;
+  int64_t real_seconds = 60;
+  int64_t output_bytes = 16 << 20;
+  int64_t memory_bytes = int64_t{2} << 30;
+};
+
+class WorldProgram : public ProgramRunner {
+ public:
+  [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
+  [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
+  [[nodiscard]] ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& plan) override;
+  // Also concerns the programs that were made together with this one.
+  [[nodiscard]] bool StartAfresh() override { return !jobs_->afresh.exchange(true); }
+
+  // How many runs began there. kNone: in a new world.
+  [[nodiscard]] int64_t RunsFrom(SnapshotPlace place) const;
+  // Why runs took longer than they could, as a sentence for the user. Empty: they did not.
+  [[nodiscard]] std::string WhySlow() const;
+
+ private:
+  friend ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
+      const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
+      const std::string& snapshot);
+
+  struct Begin {
+    SnapshotPlace place = {};
+    std::shared_ptr<SandboxHost> host;  // null: no run begins here
+    std::unique_ptr<World> world;       // the last one
+    MemoryFile output{"cmapsim-output"};
+    MemoryFile errors{"cmapsim-errors"};
+    Obstacle obstacle = {};
+    int64_t runs = 0;
+    int64_t losses = 0;
+    std::map<std::string, int64_t> risks;  // losses less other runs, by what plans do
+
+    [[nodiscard]] const WorldSnapshot* snapshot() const {
+      return world ? world->snapshot() : nullptr;
+    }
+    [[nodiscard]] bool IsInVain() const { return losses >= 3 && 2 * losses > runs; }
+  };
+
+  // What the programs of all jobs share.
+  struct Jobs {
+    std::atomic<bool> afresh = false;
+    std::atomic<bool> change_files = false;
+    std::shared_mutex files;  // a run that may change them has it alone
+  };
+
+  using Runner = ErrorOr<ProgramOutcome> (WorldProgram::*)(const Plan& plan);
+  [[nodiscard]] ErrorOr<ProgramOutcome> KeepingFiles(Runner run, const Plan& plan);
+  [[nodiscard]] ErrorOr<ProgramOutcome> RunFromLatest(const Plan& plan);
+  [[nodiscard]] ErrorOr<ProgramOutcome> RunInNewWorld(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> RestoreFiles();
+  [[nodiscard]] bool FitsFunction(const Plan& plan);
+  // Runs a new world, up to its end or its snapshot.
+  [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
+  [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
+  // Nothing: the run cannot begin there.
+  [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin);
+  [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin);
+
+  PreparedWorld prepared_;
+  std::string snapshot_;         // as the user has named it
+  std::array<Begin, 4> begins_;  // by SnapshotPlace
+  std::shared_ptr<Jobs> jobs_;
+  std::string common_;                    // the plan of the snapshot at a function, without faults
+  std::map<std::string, int64_t> asked_;  // how often such plans came
+  WrittenFiles files_;
+};
+
+// One for each job. Call this while the command has one thread. `snapshot` is the latest place:
+// "main", kFirstCmapCall, or the name of a function.
+[[nodiscard]] ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
+    const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
+    const std::string& snapshot);
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,214 @@
+#include "conformance/programs/runner/world_program.h"
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/corosync/build.h"
+#include "sim/corosync/configuration.h"
+#include "sim/plan/yaml/plan_yaml.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+struct ProgramRow {
+  std::string name;
+  std::string program;
+  std::vector<std::string> arguments;
+  std::string plan;
+};
+
+std::vector<ProgramRow> ProgramRows() {
+  return {{"lists", "/usr/sbin/corosync-cmapctl", {}, ""},
+          {"fails",
+           "/usr/sbin/corosync-cmapctl",
+           {"-g", "totem.version"},
+           "faults: [{fault: host.malloc.errno, errno: ENOMEM, nth: 9}]\n"},
+          {"tracks",
+           "/usr/sbin/corosync-cmapctl",
+           {"-t", "a."},
+           "transport: socket\nsteps: [{op: set, by: peer, after: 1h, key: a.b, value: uint8:1}, "
+           "{op: service, action: kill, after: 2h}]\n"},
+          {"watches",
+           "fixtures/programs/wrong/watcher_right",
+           {},
+           "steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"}};
+}
+
+struct SnapshotRow {
+  std::string name;
+  std::string program;
+  std::vector<std::string> arguments;
+  std::string snapshot;
+  int64_t before = 0;  // at least this many faults strike before the snapshot
+};
+
+std::vector<SnapshotRow> SnapshotRows() {
+  return {{"gets", "/usr/sbin/corosync-cmapctl", {"-g", "totem.version"}, "first-cmap-call"},
+          {"watches", "fixtures/programs/wrong/watcher_right", {}, "first-cmap-call"},
+          {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
+}
+
+// Steps and faults of plans. Each fault strikes at its first points, and some of these come before
+// the snapshot.
+std::vector<std::string> EarlyFaults() {
+  std::vector<std::string> plans;
+  for (int nth = 1; nth <= 8; ++nth) {
+    for (const char* const fault :
+         {"host.malloc.errno, errno: ENOMEM", "host.clock.jump, jump: 1h",
+          "host.poll.delay, delay: 5s", "service.reply.error, error: CS_ERR_TRY_AGAIN"}) {
+      plans.push_back("steps: [{op: signal, signal: SIGTERM, after: 1h}]\nfaults: [{nth: " +
+                      std::to_string(nth) + ", fault: " + fault + "}]\n");
+    }
+  }
+  return plans;
+}
+
+// Scripts that could harm the process that runs them, each with its expected ending.
+std::vector<std::pair<std::string, std::string>> HarmfulScripts() {
+  return {{"while :; do :; done", "hang"},
+          {"sleep 100 & sleep 100 & exit 3", "exit 3"},
+          {"while :; do echo 0123456789012345678901234567890123456789; done", "limit output"},
+          {"kill -SEGV $$", "crash SIGSEGV"}};
+}
+
+using enum SnapshotPlace;
+
+std::unique_ptr<WorldProgram> Make(const std::string& program, std::vector<std::string> words,
+                                   const std::string& snapshot = "main",
+                                   const ServedBounds& bounds = {}, const std::string& build = "") {
+  words.insert(words.begin(), program);
+  WorldOptions options = {"", {}, words};
+  if (!build.empty()) {
+    const CorosyncBuild found = FindCorosyncBuild(build).value();
+    options.corosync =
+        SetUpCorosync(found, ClusterConfigurationOf({"node1"}, 1, found.encryption)).value();
+  }
+  const auto prepared = PrepareWorld(options, Plan());
+  EXPECT_TRUE(prepared) << prepared.error();
+  auto programs = MakeWorldPrograms(*prepared, 1, bounds, snapshot);
+  EXPECT_TRUE(programs) << programs.error();
+  return std::move(programs->front());
+}
+
+Plan PlanOf(const std::string& text) {
+  const auto plan = ParsePlan("cmapsim: 1\nhorizon: 3h\n" + text, "");
+  EXPECT_TRUE(plan) << plan.error();
+  return plan.value_or(Plan());
+}
+
+// Returns the run in a new world.
+ProgramOutcome ExpectAsAfresh(WorldProgram& program, const Plan& plan, int times = 1) {
+  const auto fresh = program.RunAfresh(plan);
+  EXPECT_TRUE(fresh) << fresh.error();
+  for (int i = 0; i < times && fresh; ++i) {
+    const auto run = program.Run(plan);
+    EXPECT_TRUE(run) << run.error();
+    if (!run) break;
+    EXPECT_EQ(run->trace, fresh->trace);
+    EXPECT_EQ(run->output, fresh->output);
+    EXPECT_EQ(run->errors, fresh->errors);
+    EXPECT_EQ(run->keys, fresh->keys);
+  }
+  return fresh.value_or(ProgramOutcome());
+}
+
+TEST(WorldProgram, RunsFromMainAreAsInANewWorld) {
+  std::vector<ProgramRow> rows = ProgramRows();
+  rows.push_back(
+      {"reads",
+       "/bin/sh",
+       {"-c", "read a; cd /run; echo $a >>f; cat f; corosync-cmapctl -s a.b u8 $a; sleep 9 &"},
+       "steps: [{op: input, value: 'string:\"7\"'}]\n"});
+  for (const ProgramRow& row : rows) {
+    SCOPED_TRACE(row.name);
+    const auto program = Make(row.program, row.arguments);
+    ExpectAsAfresh(*program, PlanOf(row.plan), 3);
+    EXPECT_EQ(program->RunsFrom(kMain), 3);
+  }
+}
+
+TEST(WorldProgram, TheRealCorosyncStartsOnce) {
+  const auto program = Make("/usr/sbin/corosync-quorumtool", {"-s"}, "main", {}, kMachinesCorosync);
+  for (const char* const plan : {"", "faults: [{fault: host.open.errno, errno: EMFILE, nth: 9}]\n",
+                                 "steps: [{op: set, by: peer, key: a.b, value: uint8:1}]\n"}) {
+    SCOPED_TRACE(plan);
+    ExpectAsAfresh(*program, PlanOf(plan), 2);
+  }
+  EXPECT_EQ(program->RunsFrom(kMain), 6);
+}
+
+// What a run has changed in its process is undone.
+TEST(WorldProgram, RunsInOneProcessDoNotSeeEachOther) {
+  for (const char* const change : {"memory", "files", "signal", "constant", "shared", "folder",
+                                   "mask", "limit", "thread", "child"}) {
+    SCOPED_TRACE(change);
+    const auto program = Make("fixtures/programs/changes_process", {change});
+    const ProgramOutcome run = ExpectAsAfresh(*program, PlanOf(""), 4);
+    EXPECT_EQ(run.ending, "exit 0");
+    EXPECT_TRUE(run.output.starts_with("runs 0, written 0, variable (null), free ")) << run.output;
+    EXPECT_EQ(program->RunsFrom(kMain), 4);
+  }
+}
+
+TEST(WorldProgram, AProgramThatCannotGoBackStartsAnew) {
+  const auto program = Make("/bin/sh", {"-c", "exec corosync-cmapctl -g totem.version"});
+  ExpectAsAfresh(*program, PlanOf(""), 4);
+  EXPECT_EQ(program->RunsFrom(kMain), 1);
+  EXPECT_EQ(program->RunsFrom(kService), 3);
+}
+
+TEST(WorldProgram, RunsFromTheMiddleAreAsInANewWorld) {
+  for (const SnapshotRow& row : SnapshotRows()) {
+    SCOPED_TRACE(row.name);
+    const auto program = Make(row.program, row.arguments, row.snapshot);
+    for (const std::string& faults : EarlyFaults()) {
+      SCOPED_TRACE(faults);
+      ExpectAsAfresh(*program, PlanOf(faults));
+    }
+    EXPECT_EQ(program->WhySlow(), "");
+    EXPECT_GT(program->RunsFrom(kFunction), 16);
+    // The first plans start from main too, until a snapshot is worth its cost.
+    EXPECT_GE(program->RunsFrom(kMain), 2 + row.before);
+  }
+}
+
+TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
+  const std::vector<std::pair<std::string, std::string>> rows = {
+      {"NoSuchFunction", "have a function NoSuchFunction"},
+      {"NeverCalled", "it never comes there"},
+      {"AfterConnecting", "its runs do what cannot be undone"}};
+  for (const auto& [function, obstacle] : rows) {
+    SCOPED_TRACE(function);
+    const auto program = Make("fixtures/programs/snapshots", {}, function);
+    for (const char* const call : {"malloc", "calloc", "realloc", "mmap", "open"}) {
+      const std::string fault = std::string("host.") + call + ".errno, errno: ENOMEM, nth: 1000";
+      EXPECT_EQ(ExpectAsAfresh(*program, PlanOf("faults: [{fault: " + fault + "}]\n")).ending,
+                "exit 0");
+    }
+    EXPECT_NE(program->WhySlow().find(obstacle), std::string::npos) << program->WhySlow();
+  }
+}
+
+TEST(WorldProgram, SurvivesHarmfulPrograms) {
+  auto rows = HarmfulScripts();
+  rows.emplace_back("kill -KILL $$", "crash SIGKILL");
+  for (const auto& [script, ending] : rows) {
+    SCOPED_TRACE(script);
+    const auto shell =
+        Make("/bin/sh", {"-c", script}, "main", {.cpu_seconds = 1, .output_bytes = 1 << 16});
+    for (int i = 0; i < 2; ++i) {
+      const auto run = shell->Run(PlanOf(""));
+      ASSERT_TRUE(run) << run.error();
+      EXPECT_EQ(run->ending, ending);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace programs
+}  // namespace cmapsim

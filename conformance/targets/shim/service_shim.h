@@ -1,0 +1,119 @@
+// A shim between a real corosync and its libqb, which carries out a plan's faults of the service.
+// It is preloaded into the daemon of a live worker's sandbox, and into no other:
+//
+//   LD_PRELOAD=service_shim.so CMAPSIM_ORDERS_FD=5 corosync -f      // Daemon does it (daemon.h)
+//
+// The order of faults, delays and death is that of the simulated service (sim/server/endpoint.h).
+// Only the connections, requests, notifications and chunks of the client under test count. For
+// other clients, and without orders, the shim only calls libqb. Its handling of messages fits libqb
+// 2.0.6 and corosync 3.1.7.
+#pragma once
+
+#include <qb/qbipcs.h>
+#include <qb/qbloop.h>
+#include <qb/qbrb.h>
+#include <semaphore.h>
+#include <sys/types.h>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/calls/injector.h"
+#include "sim/client/trace_writer.h"
+#include "sim/corosync/local/service_orders.h"
+#include "sim/server/endpoint.h"
+#include "sim/wire/message_faults.h"
+
+namespace cmapsim {
+inline namespace targets {
+
+// Maps the memory whose descriptor the environment names. Null: it names none.
+[[nodiscard]] ServiceOrders* MapServiceOrders();
+
+// The daemon calls libqb on one thread.
+class ServiceShim : protected server::Endpoint::Below {
+ public:
+  // `counts`: for a shim without orders.
+  explicit ServiceShim(server::Endpoint::Counts* counts = nullptr)
+      : orders_(MapServiceOrders()),
+        lines_(kLinesSize),
+        writer_(&state_, lines_.data(), kLinesSize),
+        counts_(counts != nullptr ? *counts : no_counts_) {}
+
+  // Whether faults strike at this service of the daemon.
+  virtual bool Serves(const char* service, int32_t /*id*/) {
+    return std::string_view(service) == "cmap";
+  }
+  // Returns handlers that call ours first and then the service's.
+  qb_ipcs_service_handlers* Wrap(const qb_ipcs_service_handlers& handlers);
+  void SetLoop(qb_loop_t* loop) { loop_ = loop; }
+  [[nodiscard]] virtual bool Judged(qb_ipcs_connection_t* c);
+
+  virtual int32_t Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid);
+  virtual int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size);
+  virtual int32_t Closed(qb_ipcs_connection_t* c);
+  virtual ssize_t Reply(qb_ipcs_connection_t* c, std::string bytes);
+  virtual ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes);
+  // Libqb commits a chunk to a ring, and then wakes the reader by sem_post.
+  int32_t Commit(qb_ringbuffer_t* ring, size_t size);
+  void BeforePost(const sem_t* semaphore);
+
+ protected:
+  static constexpr size_t kLinesSize = size_t{64} << 10;
+
+  void Begin(uint32_t round);
+  virtual const Fault* Strike(FaultKind kind, int64_t occurrence);
+  void PublishLines();
+  void NoteNextDue();
+  void CloseLater(server::Endpoint::ClientId client);
+  void SetTimer();
+  void Wake(uintptr_t timer);
+
+  // A client of the endpoint is a connection's address.
+  Nanos Now() override;
+  std::optional<uint64_t> SeedOfFaults() override { return plan_.seed; }
+  void SendReply(server::Endpoint::ClientId client, std::string_view bytes) override;
+  bool SendEvent(server::Endpoint::ClientId client, server::Parts parts, bool again) override;
+  void WakeAt(server::Endpoint::ClientId client, Nanos due_ns) override;
+  void Close(server::Endpoint::ClientId client) override;
+  bool Raise(int signal, std::optional<Nanos> undone_after_ns) override;
+
+  ServiceOrders* const orders_;
+  qb_loop_t* loop_ = nullptr;
+  qb_ipcs_service_handlers own_{};
+  qb_ipcs_service_handlers wrapped_{};
+
+  // The round whose orders the shim carries out.
+  uint32_t round_ = 0;
+  Plan plan_;  // its faults and its seed
+  SharedState state_{};
+  std::vector<char> lines_;
+  TraceWriter writer_;
+  Injector injector_{writer_};
+  const wire::StrikeFn strike_ = [this](FaultKind kind, int64_t occurrence) {
+    return Strike(kind, occurrence);
+  };
+  server::Endpoint::Counts no_counts_;  // without orders
+  server::Endpoint::Counts& counts_;
+  server::Endpoint endpoint_{*this, strike_, orders_ != nullptr ? orders_->counts : counts_};
+  std::set<qb_ipcs_connection_t*> closing_;
+  std::multimap<Nanos, server::Endpoint::ClientId> wakes_;  // by the time they are due
+  uintptr_t timers_ = 0;                                    // that were set so far
+
+  bool writing_ = false;           // to the client under test
+  char* spoilt_header_ = nullptr;  // of the ring whose next chunk gets a wrong mark
+  size_t spoilt_begin_ = 0;        // of that chunk
+};
+
+// For the daemon that serves the program of a world (world_shim.cc). Null in any other.
+[[nodiscard]] ServiceShim* NewWorldShim();
+// The one shim of the daemon's process.
+ServiceShim& TheShim();
+
+}  // namespace targets
+}  // namespace cmapsim

@@ -1,0 +1,268 @@
+// The shim in the corosync that serves the program of a world (sim/world/service).
+//
+// Its clients are all processes of the program, at all services. It takes the faults from the
+// world when the first of them connects, and writes into the world's trace.
+#include <signal.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "conformance/targets/shim/libqb_calls.h"
+#include "conformance/targets/shim/service_shim.h"
+#include "sim/init/service/corosync_state.h"
+#include "sim/init/service/service_trace.h"
+#include "sim/kernel/shared/record.h"
+#include "sim/server/server_faults.h"
+#include "sim/trace/line.h"
+#include "sim/trace/trace.h"
+#include "sim/wire/messages.h"
+#include "sim/wire/setup.h"
+
+namespace cmapsim {
+inline namespace targets {
+namespace {
+
+// The names of the requests of the other services, in the order of their numbers. "*" marks those
+// that need the ring: corosync 3.1 refuses them while it synchronises.
+constexpr std::pair<std::string_view, std::string_view> kRequests[] = {
+    {"cfg",
+     "*ring_status_get *ring_reenable *kill_node *try_shutdown *replyto_shutdown get_node_addrs "
+     "local_get *reload_config reopen_log_files node_status_get *trackstart *trackstop"},
+    {"cpg",
+     "*join *leave mcast membership_get local_get iteration_initialize iteration_next "
+     "iteration_finalize *finalize *zcb_alloc *zcb_free *zcb_mcast *partial_mcast"},
+    {"quorum", "getquorate trackstart trackstop gettype model_gettype"},
+    {"votequorum",
+     "getinfo setexpected setvotes trackstart trackstop qdevice_register qdevice_unregister "
+     "qdevice_update qdevice_poll qdevice_master_wins"}};
+
+std::string_view RequestName(std::string_view service, int32_t id) {
+  for (auto [name, requests] : kRequests) {
+    for (int32_t at = 0; name == service && !requests.empty(); ++at) {
+      const std::string_view request = TakeWord(requests);
+      if (at == id) return request;
+    }
+  }
+  return "unknown";
+}
+
+class WorldShim : public ServiceShim {
+ public:
+  WorldShim() : ServiceShim(&Shared().lasting.counts) {}
+
+  bool Serves(const char* service, int32_t id) override {
+    Shared().attached = true;
+    services_[id] = service;
+    return true;
+  }
+
+  bool Judged(qb_ipcs_connection_t* c) override {
+    return Shared().wants_keys ? c == asked_ : clients_.contains(c);
+  }
+
+  int32_t Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid) override {
+    static const Real<decltype(qb_ipcs_service_id_get)> service_of{"qb_ipcs_service_id_get"};
+    clients_.erase(c);
+    const Thread* const thread = ThreadOf(c);
+    if (thread == nullptr || !thread->of_program) return own_.connection_accept(c, uid, gid);
+    if (Shared().prepares) return -EAGAIN;  // as corosync itself while it starts
+    if (!faults_) TakeFaults();
+    clients_[c] = {Shared().lasting.counts.connections + 1, services_[service_of.call(c)],
+                   TheClock().now};
+    const bool is_first = thread->process == TheInit().program;
+    std::string program = thread->program.data();
+    std::replace_if(program.begin(), program.end(), std::not_fn(&FitsProgramName), '_');
+    const int32_t result = ServiceShim::Accept(c, uid, gid);
+    if (TraceWriter* const line = trace_.OfCorosync(result == 0 ? "accepts" : "refuses")) {
+      line->Field("connection", clients_[c].number).Field("of", clients_[c].service);
+      line->Field("from", program);
+      if (is_first) line->Field("first", 1);
+      line->End();
+    }
+    if (result != 0) clients_.erase(c);
+    return result;
+  }
+
+  int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size) override {
+    if (Shared().wants_keys && !clients_.contains(c)) StoreAllKeys(c);
+    if (!Judged(c)) return own_.msg_process(c, data, size);
+    const Client& client = clients_.at(c);
+    const std::string_view bytes(static_cast<const char*>(data), size);
+    auto id = wire::Load<int32_t>(bytes.data(), 0);
+    std::string_view name = RequestName(client.service, id);
+    // It has no reply, and is neither counted nor struck.
+    if (name == "mcast") return own_.msg_process(c, data, size);
+    const auto endpoints = reinterpret_cast<server::Endpoint::ClientId>(c);
+    if (closing_.contains(c) || !endpoint_.Admit(endpoints)) return -ESHUTDOWN;
+    const bool needs_ring = name.starts_with('*');
+    if (needs_ring) name.remove_prefix(1);
+    if (client.service == "cmap") {
+      trace_.OnRequest(client.number, wire::ParseRequest(bytes), endpoint_.request());
+    } else {
+      trace_.OnRequest(client.number, std::string(client.service).append("_").append(name),
+                       needs_ring, endpoint_.request());
+      id = 0;  // corosync's own refusals are a header with this number
+    }
+    int32_t result = 0;
+    endpoint_.CarryOut(endpoints, id, [&] {
+      if (needs_ring && client.begin >= Shared().sync_begin && TheClock().now < Shared().sync_end) {
+        std::string refusal;
+        wire::EncodeErrorReply(0, cmap::CsError::kTryAgain, refusal);
+        endpoint_.Reply(endpoints, refusal);
+      } else {
+        result = own_.msg_process(c, data, size);
+      }
+    });
+    return result;
+  }
+
+  int32_t Closed(qb_ipcs_connection_t* c) override {
+    const auto client = clients_.extract(c);
+    TraceWriter* const line = client ? trace_.OfCorosync("closes") : nullptr;
+    if (line != nullptr) line->Field("connection", client.mapped().number).End();
+    return ServiceShim::Closed(c);
+  }
+
+  ssize_t Reply(qb_ipcs_connection_t* c, std::string bytes) override {
+    if (c != asked_) return ServiceShim::Reply(c, std::move(bytes));
+    answer_ = std::move(bytes);
+    return std::ssize(answer_);
+  }
+
+  ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes) override {
+    if (clients_.at(c).service == "cmap") trace_.OnEvent();
+    return ServiceShim::Event(c, bytes);
+  }
+
+ private:
+  struct Client {
+    int64_t number;
+    std::string_view service;
+    Nanos begin;
+  };
+
+  static CorosyncState& Shared() { return CorosyncStateOf(TheMemory()); }
+
+  static const Thread* ThreadOf(qb_ipcs_connection_t* c) {
+    qb_ipcs_connection_stats stats{};
+    if (Qb().stats_get.call(c, &stats, 0) != 0) return nullptr;
+    for (const Thread& thread : UsedThreads()) {
+      if (thread.state != State::kFree && thread.process == stats.client_pid) return &thread;
+    }
+    return nullptr;
+  }
+
+  void TakeFaults() {
+    plan_ = FaultsOf(TheMemory());
+    for (const Fault& fault : plan_.faults) armed_.push_back({fault, 0});
+    faults_.emplace(armed_, plan_.seed, Shared().lasting);
+    faults_->OnStrike([this](size_t fault, int64_t nth) { trace_.OnStrike(fault, nth); });
+  }
+
+  void TakeAddedFaults() {
+    if (std::exchange(faults_size_, TheScenario().faults_size) == TheScenario().faults_size) return;
+    plan_ = FaultsOf(TheMemory());
+    while (armed_.size() < plan_.faults.size()) {
+      armed_.push_back({plan_.faults[armed_.size()], 0});
+      faults_->Added();
+    }
+  }
+
+  const Fault* Strike(FaultKind kind, int64_t occurrence) override {
+    trace_.OnPoint(kind, occurrence);
+    if (TheAdopted().expected) TakeAddedFaults();
+    return faults_->Strike(kind, occurrence);
+  }
+
+  // Errors that are no answer to the question get a line.
+  void SendReply(server::Endpoint::ClientId client, std::string_view bytes) override {
+    using enum cmap::CsError;
+    const auto to = clients_.find(reinterpret_cast<qb_ipcs_connection_t*>(client));
+    const bool has_head = bytes.size() >= kErrorAt + sizeof(int32_t) && to != clients_.end();
+    const auto error = has_head ? wire::Load<cmap::CsError>(bytes.data(), kErrorAt) : kOk;
+    const bool is_answer = error == kOk || error == kNotExist || error == kNoSections;
+    if (TraceWriter* const line = is_answer ? nullptr : trace_.OfCorosync("answers")) {
+      line->Field("connection", to->second.number);
+      line->Field("error", CsErrorName(static_cast<int32_t>(error))).End();
+    }
+    ServiceShim::SendReply(client, bytes);
+  }
+
+  void Close(server::Endpoint::ClientId client) override { CloseLater(client); }
+
+  bool Raise(int signal, std::optional<Nanos> undone_after_ns) override {
+    server::LastingState& lasting = Shared().lasting;
+    (signal == SIGKILL ? lasting.restart_after_ns : lasting.continue_after_ns) =
+        undone_after_ns ? std::max<Nanos>(*undone_after_ns, 1) : 0;
+    Shared().raised = true;
+    kill(getpid(), signal);
+    return true;
+  }
+
+  // Lets the daemon answer a request that nobody has sent (docs/wire.md). `body`: behind the head.
+  bool Ask(wire::Operation operation, std::string_view body) {
+    std::string request(wire::kRequestHead, '\0');
+    request += body;
+    wire::Store(request.data(), 0, static_cast<int32_t>(operation));
+    wire::Store(request.data(), kSizeAt, static_cast<int32_t>(request.size()));
+    answer_.clear();
+    own_.msg_process(asked_, request.data(), request.size());
+    return !answer_.empty() &&
+           wire::Load<int32_t>(answer_.data(), kErrorAt) == static_cast<int>(cmap::CsError::kOk);
+  }
+
+  // A client would need two switches of processes for each of hundreds of requests, which is more
+  // than a short program's whole run.
+  void StoreAllKeys(qb_ipcs_connection_t* c) {
+    constexpr size_t kName = 264;  // its length, and from 8 on its characters
+    constexpr size_t kBody = 24;
+    asked_ = c;
+    std::vector<FirstKey> keys;
+    const bool begun = Ask(wire::Operation::kIterInit, std::string(kName, '\0'));
+    const std::string iterator = begun ? answer_.substr(kBody, sizeof(uint64_t)) : "";
+    while (begun && Ask(wire::Operation::kIterNext, iterator)) {
+      const std::string name_and_size = answer_.substr(kBody, kName + sizeof(uint64_t));
+      FirstKey first;
+      first.key = name_and_size.c_str() + sizeof(uint64_t);
+      if (!Ask(wire::Operation::kGet, name_and_size)) continue;
+      first.value.type = static_cast<ValueType>(answer_[kBody + 8]);
+      first.value.bytes = answer_.substr(kBody + 16, wire::Load<uint64_t>(answer_.data(), kBody));
+      std::string& bytes = first.value.bytes;
+      if (first.value.type == ValueType::kString && bytes.ends_with('\0')) bytes.pop_back();
+      keys.push_back(std::move(first));
+    }
+    asked_ = nullptr;
+    if (begun) StoreKeys(std::move(keys));
+  }
+
+  static constexpr size_t kSizeAt = 8;
+  static constexpr size_t kErrorAt = 16;
+
+  ServiceTrace trace_{plan_, -1};
+  std::map<int32_t, std::string> services_;  // by number
+  std::map<qb_ipcs_connection_t*, Client> clients_;
+  std::vector<server::ArmedFault> armed_;
+  std::optional<server::ServerFaults> faults_;
+  size_t faults_size_ = 0;                 // as in World, when a guest's faults were read
+  qb_ipcs_connection_t* asked_ = nullptr;  // whose replies go to `answer_`
+  std::string answer_;
+};
+
+}  // namespace
+
+ServiceShim* NewWorldShim() {
+  return std::getenv(kServesWorld) != nullptr ? new WorldShim : nullptr;
+}
+
+}  // namespace targets
+}  // namespace cmapsim

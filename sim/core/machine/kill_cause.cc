@@ -1,0 +1,45 @@
+#include "sim/core/machine/kill_cause.h"
+
+#include <cstdlib>
+
+#include "sim/core/process/proc.h"
+
+namespace cmapsim {
+inline namespace core {
+namespace {
+
+int64_t KillsIn(const std::string& path) {
+  return std::strtoll(FieldOf(path, "oom_kill ").c_str(), nullptr, 10);
+}
+
+// Counts the kills on this machine and in this process's control group, since both began.
+int64_t AllOutOfMemoryKills() {
+  const std::string group = FieldOf("/proc/self/cgroup", "0::");
+  return KillsIn("/proc/vmstat") +
+         (group.empty() ? 0 : KillsIn("/sys/fs/cgroup" + group + "/memory.events"));
+}
+
+int64_t KillsAtTheNote() {
+  static const int64_t kills = AllOutOfMemoryKills();
+  return kills;
+}
+
+}  // namespace
+
+void NoteOutOfMemoryKills() { KillsAtTheNote(); }
+
+int64_t OutOfMemoryKills() { return AllOutOfMemoryKills() - KillsAtTheNote(); }
+
+std::string CauseOfKill() {
+  const int64_t kills = OutOfMemoryKills();
+  if (kills > 0) {
+    return "the kernel's out-of-memory killer struck " + std::to_string(kills) +
+           (kills == 1 ? " time" : " times") +
+           " meanwhile: free memory, or raise the limit of this control group";
+  }
+  return "the kernel names no reason: look for who ends processes here (a time limit, a limit of "
+         "the container, kill), and run it again without that";
+}
+
+}  // namespace core
+}  // namespace cmapsim

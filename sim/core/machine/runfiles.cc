@@ -1,0 +1,123 @@
+#include "sim/core/machine/runfiles.h"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <climits>
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <system_error>
+#include <vector>
+
+#include "sim/core/process/files.h"
+
+namespace cmapsim {
+inline namespace core {
+namespace {
+
+std::string& RememberedCommand() {
+  static std::string command;
+  return command;
+}
+
+std::string FolderOf(const std::string& path) {
+  const size_t slash = path.rfind('/');
+  return slash == std::string::npos ? "." : path.substr(0, slash);
+}
+
+std::string OwnPath() {
+  std::array<char, PATH_MAX> path;
+  const ssize_t n = readlink("/proc/self/exe", path.data(), path.size());
+  return n > 0 ? std::string(path.data(), static_cast<size_t>(n)) : RememberedCommand();
+}
+
+std::vector<std::string> Roots() {
+  const std::string own = OwnPath();
+  std::vector<std::string> roots = {FolderOf(own) + "/..", own + ".runfiles/cmapsim"};
+  // A name without a slash was found in PATH, and does not show where the command is.
+  const std::string& called = RememberedCommand();
+  if (called.find('/') != std::string::npos) {
+    roots.push_back(FolderOf(called) + "/..");
+    roots.push_back(called + ".runfiles/cmapsim");
+  }
+  return roots;
+}
+
+std::optional<std::string> FindBelowRoots(std::string_view place, int mode) {
+  for (const std::string& root : Roots()) {
+    std::string path = root + "/" + std::string(place);
+    if (IsFile(path, mode)) return path;
+  }
+  return std::nullopt;
+}
+
+std::string Missing(std::string_view place) {
+  return "missing file: " + std::string(place) + ", expected below " + Roots()[0] +
+         "; install cmapsim again, or build it with: bazel build //tools:cmapsim";
+}
+
+// LD_PRELOAD takes blanks and colons for separators, and has no quotes. So a library whose path has
+// one gets a link in a temporary folder, until the command ends.
+class PlainNames {
+ public:
+  ~PlainNames() {
+    std::error_code error;
+    if (getpid() == owner_) std::filesystem::remove_all(folder_, error);
+  }
+
+  ErrorOr<std::string> Of(const std::string& path) {
+    const std::lock_guard lock(mutex_);
+    const std::string problem = path +
+                                ": cannot be preloaded from a path with a blank or a colon, and a "
+                                "link in /tmp cannot be made";
+    if (owner_ == 0) {
+      if (mkdtemp(folder_.data()) == nullptr) return SystemError(problem);
+      owner_ = getpid();
+      chmod(folder_.c_str(), 0755);  // a program may become another user
+    }
+    // The link is to the library's folder, from which the library finds others.
+    const std::string name = path.substr(path.rfind('/'));
+    const std::string link = folder_ + name + ".in";
+    if (symlink(FolderOf(path).c_str(), link.c_str()) != 0 && errno != EEXIST)
+      return SystemError(problem);
+    return link + name;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::string folder_ = "/tmp/cmapsim-XXXXXX";
+  pid_t owner_ = 0;
+};
+
+}  // namespace
+
+void RememberCommand(const char* argv0) { RememberedCommand() = argv0 == nullptr ? "" : argv0; }
+
+ErrorOr<std::string> FindWorker(std::string_view place) {
+  const auto found = FindBelowRoots(place, X_OK);
+  if (!found) return Error(Missing(place));
+  return *found;
+}
+
+std::optional<std::string> FindShippedFile(std::string_view place) {
+  return FindBelowRoots(place, R_OK);
+}
+
+ErrorOr<std::string> FindPreload(std::string_view place) {
+  const auto found = FindBelowRoots(place, R_OK);
+  if (!found) return Error(Missing(place));
+  const std::unique_ptr<char, decltype(&std::free)> absolute(realpath(found->c_str(), nullptr),
+                                                             &std::free);
+  const std::string path = absolute ? std::string(absolute.get()) : *found;
+  static PlainNames names;
+  const bool is_plain = !path.ends_with(".so") || path.find_first_of(" :") == std::string::npos;
+  return is_plain ? path : names.Of(path);
+}
+
+}  // namespace core
+}  // namespace cmapsim

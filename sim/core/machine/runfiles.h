@@ -1,0 +1,42 @@
+// Finds the programs that the command runs, such as its workers.
+//
+//   auto worker = FindWorker("sim/host/worker");
+//
+// All files of the command are below one root, at the same paths as in the repository. The command
+// itself is ROOT/tools/cmapsim. The root is PREFIX/lib/cmapsim after an installation, or Bazel's
+// output folder after a build. docs/install.md explains this to users.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim {
+inline namespace core {
+
+// Programs that Bazel builds with the command, by their paths in the repository.
+inline constexpr std::string_view kSimulatedWorker = "sim/host/worker";
+inline constexpr std::string_view kLiveWorker = "conformance/targets/live_worker";
+inline constexpr std::string_view kServedCorosync = "sim/server/corosync";
+
+// `argv0` is that of main. In a test it leads to the test's runfiles, which are another root.
+void RememberCommand(const char* argv0);
+
+[[nodiscard]] ErrorOr<std::string> FindWorker(std::string_view place);
+
+// Finds a file of the repository that is installed with the command, such as "fixtures/plans/...".
+// Returns nothing if there is none.
+[[nodiscard]] std::optional<std::string> FindShippedFile(std::string_view place);
+
+// The library that puts the virtual host into a program, with an absolute path.
+inline constexpr std::string_view kProgramHost = "sim/process/libcmapsim_preload.so";
+// The library for test programs.
+inline constexpr std::string_view kTestHost = "sim/testing/libcmapsim_tests.so";
+// The library for drivers.
+inline constexpr std::string_view kDriverHost = "sim/driver/libcmapsim_driver.so";
+[[nodiscard]] ErrorOr<std::string> FindPreload(std::string_view place = kProgramHost);
+
+}  // namespace core
+}  // namespace cmapsim

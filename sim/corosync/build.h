@@ -1,0 +1,41 @@
+// A build of corosync: the machine's, a program, or the tree in which it was built.
+//
+//   const auto build = FindCorosyncBuild("/home/me/corosync");
+//   build->daemon == "/home/me/corosync/exec/.libs/corosync";
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim {
+inline namespace corosync {
+
+// What --corosync alone means.
+inline constexpr char kMachinesCorosync[] = "machine";
+
+struct CorosyncBuild {
+  std::string daemon;
+  std::string libraries = {};  // for LD_LIBRARY_PATH; empty: the machine's
+  // Lines for `totem`, if the build refuses `crypto_cipher: none`. It does so even if a later line
+  // replaces that one. Empty: it runs without encryption.
+  std::string encryption = {};
+};
+
+// `name`: a program, a directory, or kMachinesCorosync. The error begins with "--corosync".
+[[nodiscard]] ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name);
+
+// Searches PATH and also /usr/sbin, which is usually only in an administrator's PATH.
+[[nodiscard]] std::optional<std::string> FindCorosync();
+
+// Sets the environment for a program that must use these libraries and no others. Empty: the
+// system's.
+void UseLibraries(const std::string& library_dir);
+
+// Returns the version that `corosync -v` prints, such as "3.1.7". The error says what to do.
+[[nodiscard]] ErrorOr<std::string> CorosyncVersion(const std::string& binary,
+                                                   const std::string& library_dir = {});
+
+}  // namespace corosync
+}  // namespace cmapsim

@@ -1,0 +1,47 @@
+// Writes corosync.conf and its key, for every daemon that cmapsim starts. Later sections of the file
+// change what earlier ones say, so callers append what they need.
+//
+//   ConfigurationOf({{"node1", {"127.0.0.1"}}}, "") + ContainmentSections("/run/cmapsim")
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace corosync {
+
+inline constexpr char kConfigurationPath[] = "/etc/corosync/corosync.conf";
+
+// Lines for the section `totem`.
+inline constexpr std::string_view kWithoutEncryption =
+    "  crypto_cipher: none\n  crypto_hash: none\n";
+inline constexpr std::string_view kWithEncryption =
+    "  crypto_cipher: aes256\n  crypto_hash: sha256\n";
+
+struct ConfiguredNode {
+  std::string name;
+  std::vector<std::string> addresses;  // by ring
+};
+
+// The sections `totem` and `nodelist`. `encryption`: lines for `totem`; empty: there is none.
+[[nodiscard]] std::string ConfigurationOf(const std::vector<ConfiguredNode>& nodes,
+                                          std::string_view encryption);
+// The same with votequorum, for nodes with the addresses 10.0.RING.NODE.
+[[nodiscard]] std::string ClusterConfigurationOf(const std::vector<std::string>& names, int rings,
+                                                 std::string_view encryption);
+
+// The daemon logs to standard error and keeps its state in this directory. It gets no cgroup, and
+// above all no watchdog, which it would start by itself. `system`: more lines for that section.
+[[nodiscard]] std::string ContainmentSections(std::string_view state_directory,
+                                              std::string_view system = {});
+// The line of the section `system` that chooses how clients talk to the daemon.
+[[nodiscard]] std::string TransportLine(Transport transport);
+
+// Any key is good enough for a network that nobody else can reach.
+[[nodiscard]] std::string AuthKey();
+
+}  // namespace corosync
+}  // namespace cmapsim

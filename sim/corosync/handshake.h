@@ -1,0 +1,32 @@
+// Asks a libqb server for a connection and closes it again. This tells without a client library
+// whether a service takes clients.
+//
+//   Handshake("cmap")   // kAccepted: cmap_initialize would succeed now
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace corosync {
+
+enum class HandshakeResult : uint8_t {
+  kNobody,   // no such socket in this network namespace
+  kRefused,  // a server refused the client, or hung up
+  kSilent,   // connected, but there was no answer in time
+  kAccepted,
+};
+
+// `service` is the abstract name: "cmap". If the service accepts, `transport` gets the transport
+// that it uses.
+[[nodiscard]] HandshakeResult Handshake(std::string_view service, int timeout_ms = 100'000,
+                                        Transport* transport = nullptr);
+
+// Returns a stream socket that is connected to the service; the caller closes it. -1: nobody
+// listens.
+[[nodiscard]] int ConnectTo(std::string_view service);
+
+}  // namespace corosync
+}  // namespace cmapsim

@@ -1,0 +1,66 @@
+#include "sim/corosync/nodelist.h"
+
+#include <arpa/inet.h>
+
+#include <optional>
+
+#include "sim/core/text.h"
+#include "sim/corosync/configuration_file.h"
+
+namespace cmapsim {
+inline namespace corosync {
+namespace {
+
+using IpBytes = decltype(NodeAddress::ip);
+
+std::optional<IpBytes> ReadIp(const std::string& text) {
+  IpBytes ip = {};
+  if (inet_pton(AF_INET6, text.c_str(), ip.data()) == 1) return ip;
+  ip[10] = ip[11] = 0xff;
+  if (inet_pton(AF_INET, text.c_str(), ip.data() + 12) == 1) return ip;
+  return std::nullopt;
+}
+
+}  // namespace
+
+NodeAddress AddressOf(const std::string& text, size_t ring, size_t number) {
+  if (const auto ip = ReadIp(text)) return {*ip};
+  // None for the 256th node: there are too many, as the caller says.
+  return {ReadIp("10.0." + std::to_string(ring) + "." + std::to_string(number)).value_or(IpBytes()),
+          text};
+}
+
+std::vector<ListedNode> NodesOf(std::string_view configuration) {
+  std::vector<ListedNode> nodes;
+  for (const auto& section : ConfigurationFile(configuration).Nodes()) {
+    ListedNode& node = nodes.emplace_back();
+    for (const auto& [key, value] : section.settings) {
+      if (key == "name") node.name = value;
+      if (key == "nodeid") node.id = ParseNumber<uint32_t>(value).value_or(0);
+      if (key.starts_with("ring") && key.ends_with("_addr")) {
+        node.addresses.push_back(AddressOf(value, static_cast<size_t>(key[4] - '0'), nodes.size()));
+      }
+    }
+  }
+  if (nodes.empty()) nodes.push_back({.addresses = {AddressOf("10.0.0.1", 0, 1)}});
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    ListedNode& node = nodes[i];
+    const NodeAddress first = node.addresses.empty() ? NodeAddress() : node.addresses.front();
+    // Without an id, corosync takes the IPv4 address.
+    for (size_t part = 12, given = node.id; part < first.ip.size() && given == 0; ++part) {
+      node.id = node.id << 8 | first.ip[part];
+    }
+    if (node.name.empty())
+      node.name = first.name.empty() ? "node" + std::to_string(i + 1) : first.name;
+  }
+  return nodes;
+}
+
+std::vector<std::string> NamesInNodelist(std::string_view configuration) {
+  std::vector<std::string> names;
+  for (const ListedNode& node : NodesOf(configuration)) names.push_back(node.name);
+  return names;
+}
+
+}  // namespace corosync
+}  // namespace cmapsim

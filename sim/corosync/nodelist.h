@@ -1,0 +1,34 @@
+// The nodes of a corosync.conf, with the addresses that they have in a world.
+//
+//   NodesOf(configuration).front().name == "node1"
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace corosync {
+
+struct NodeAddress {
+  std::array<uint8_t, 16> ip = {};  // IPv4 is mapped into IPv6: ::ffff:10.0.0.1
+  std::string name = {};            // if the file has a name in place of the address
+};
+
+struct ListedNode {
+  std::string name = {};
+  uint32_t id = 0;
+  std::vector<NodeAddress> addresses = {};  // by ring
+};
+
+// A name gets the address 10.0.RING.NUMBER.
+[[nodiscard]] NodeAddress AddressOf(const std::string& text, size_t ring, size_t number);
+
+// At least one. Nodes without a name or an id get the one that corosync gives them.
+[[nodiscard]] std::vector<ListedNode> NodesOf(std::string_view configuration);
+[[nodiscard]] std::vector<std::string> NamesInNodelist(std::string_view configuration);
+
+}  // namespace corosync
+}  // namespace cmapsim

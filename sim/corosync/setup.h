@@ -1,0 +1,49 @@
+// The real corosync of a world: a build, and a node for each one in the nodelist.
+//
+//   const auto setup = SetUpCorosync(*build, ClusterConfigurationOf({"node1"}, 1, ""));
+//   setup->FileOf(0);
+//
+// A daemon reads the user's configuration as it is. What is added after it keeps the daemon's log
+// and state in the world, and its watchdog off.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/corosync/build.h"
+#include "sim/corosync/nodelist.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace corosync {
+
+struct CorosyncSetup {
+  CorosyncBuild build;
+  std::string shim;           // the library that injects faults of the service
+  std::string configuration;  // of all nodes
+  std::vector<ListedNode> nodes;
+  std::vector<std::string> own;  // sections for each node alone
+
+  // The corosync.conf with which a node begins.
+  [[nodiscard]] std::string FileOf(size_t node) const { return configuration + own.at(node); }
+  // Adds a node that is not in the nodelist.
+  void AddHost(const std::string& name);
+  // From now on its clients have this transport.
+  void UseTransport(Transport transport);
+};
+
+[[nodiscard]] ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build,
+                                                   const std::string& configuration);
+
+// Why the real corosync cannot take the steps of this plan. `file` is the plan's, for the message.
+[[nodiscard]] ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan,
+                                         const std::string& file);
+
+// A test program starts its worlds itself, and gets the setup in its environment.
+[[nodiscard]] std::vector<std::string> VariablesOf(const CorosyncSetup& setup);
+[[nodiscard]] std::optional<CorosyncSetup> SetupFromEnvironment();
+
+}  // namespace corosync
+}  // namespace cmapsim

@@ -1,0 +1,90 @@
+// For a world that lasts over many cases. Its first process is a program of cmapsim's own
+// (OwnInitEntry), which starts a service and its clients, and controls them with these functions.
+//
+//   const FreeWork free_work(true);
+//   if (LookAtGroup(client).left_ns < 0) ...             // only others can wake the client
+//   SkipTime(kDay, daemon);
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// While this lives and `free` is true, only waits take time. Then the times of a case do not depend
+// on what the service's own timers do meanwhile. Outside of a world it does nothing.
+class FreeWork {
+ public:
+  explicit FreeWork(bool free);
+  ~FreeWork();
+  FreeWork(const FreeWork&) = delete;
+  FreeWork& operator=(const FreeWork&) = delete;
+
+ private:
+  bool before_ = false;
+};
+
+// Each write makes all threads that wait for data poll again, at the cost of a switch. While this
+// lives, the thread waits only for what others write under an Aside, and wakes only those. Outside
+// of a world it does nothing.
+class Aside {
+ public:
+  explicit Aside(bool aside = true);
+  ~Aside();
+  Aside(const Aside&) = delete;
+  Aside& operator=(const Aside&) = delete;
+
+ private:
+  bool before_ = false;
+};
+
+[[nodiscard]] bool IsInWorld();
+
+// While this lives, the other threads of this process stand still.
+class Alone {
+ public:
+  Alone();
+  ~Alone();
+  Alone(const Alone&) = delete;
+  Alone& operator=(const Alone&) = delete;
+};
+
+// Returns when no other process has anything to do at this instant.
+void LetOthersFinish();
+
+// Gives the thread that began last the number of a task.
+void NameNewTask(int task);
+[[nodiscard]] int OwnTask();
+// Gives the turn to this task if it can run. -1: `draw` chooses one of those that can.
+void GiveTurnToTask(int task, uint64_t draw);
+
+// Costs no system call.
+[[nodiscard]] bool HasEnded(pid_t process);
+
+// What a process group waits for.
+struct GroupLook {
+  Nanos left_ns = -1;    // until one of its threads wakes by itself; -1: none does
+  bool busy = false;     // a thread makes calls and does not wait
+  bool stopped = false;  // by a signal, or for computing too long
+};
+[[nodiscard]] GroupLook LookAtGroup(pid_t group);
+
+// Moves time at once. For the process `suspended` it is as if its machine had slept meanwhile: only
+// CLOCK_BOOTTIME and the date show it. So a day costs nothing, however often its timers are due.
+void SkipTime(Nanos duration_ns, pid_t suspended);
+// Takes time that has passed already from its clocks.
+void HideTime(Nanos duration_ns, pid_t suspended);
+
+// From here on random numbers are those of this seed, and it is a whole millisecond.
+void BeginAnew(uint64_t seed);
+// New processes get the lowest numbers that no later one has.
+void ReuseNumbers();
+// Whether time or process numbers are nearly used up.
+[[nodiscard]] bool IsWorn();
+
+}  // namespace init
+}  // namespace cmapsim

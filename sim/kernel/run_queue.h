@@ -1,0 +1,77 @@
+// Which threads can run at an instant, and when the others will. It makes no system call, so tests
+// need no process.
+//
+//   const RunQueue queue(UsedThreads(), TheNodes().all, TheClock().now);
+//   queue.CanRun(thread);  queue.FirstDue().at;
+#pragma once
+
+#include <algorithm>
+#include <span>
+#include <string_view>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+class RunQueue {
+ public:
+  RunQueue(std::span<const Thread> threads, std::span<const Machine> nodes, Nanos now)
+      : threads_(threads), nodes_(nodes), now_(now) {}
+
+  // Whether its process is stopped, or its node frozen.
+  [[nodiscard]] bool IsHeld(const Thread& thread) const {
+    return thread.stopped || FrozenUntil(thread) > now_;
+  }
+
+  // A thread whose deadline has come is not among these: FirstDue finds it when no other can run.
+  [[nodiscard]] bool CanRun(const Thread& thread) const {
+    const bool wants =
+        thread.state == State::kReady || (thread.state == State::kWaits && thread.needs_poll);
+    return wants && !IsHeld(thread);
+  }
+
+  struct Due {
+    int thread = -1;
+    Nanos at = kNever;  // kNever: no thread can run unless others do something
+  };
+  // The thread that can run first. Of several it is the one with the lowest index.
+  [[nodiscard]] Due FirstDue() const {
+    Due first;
+    for (const Thread& thread : threads_) {
+      if (const Nanos at = DueOf(thread); at < first.at) {
+        first = {static_cast<int>(&thread - threads_.data()), at};
+      }
+    }
+    return first;
+  }
+
+  // Returns which invariant a switch to this thread would break, or nothing. `last_switch` is the
+  // instant of the switch before.
+  [[nodiscard]] std::string_view BrokenBySwitch(int to, Nanos last_switch) const {
+    if (now_ < last_switch) return "time has gone back";
+    const State state = threads_[static_cast<size_t>(to)].state;
+    if (state != State::kReady && state != State::kWaits) return "the next thread cannot run";
+    const auto runs = [](const Thread& thread) { return thread.state == State::kRuns; };
+    return std::ranges::any_of(threads_, runs) ? "two threads would run" : "";
+  }
+
+ private:
+  [[nodiscard]] Nanos FrozenUntil(const Thread& thread) const {
+    return nodes_[static_cast<size_t>(thread.node)].frozen_until;
+  }
+
+  [[nodiscard]] Nanos DueOf(const Thread& thread) const {
+    if (thread.stopped || (thread.state != State::kWaits && thread.state != State::kReady))
+      return kNever;
+    const bool ready = thread.state == State::kReady || thread.needs_poll;
+    return std::max(ready ? 0 : thread.deadline, FrozenUntil(thread));
+  }
+
+  std::span<const Thread> threads_;
+  std::span<const Machine> nodes_;
+  Nanos now_;
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,22 @@
+// Limits of a world that also concern those who only use one.
+#pragma once
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+inline constexpr int kMostThreads = 512;
+inline constexpr int kMostNodes = 16;
+// After so many calls without data a thread is taken to wait busily. Traces leave out the rest.
+inline constexpr uint64_t kMostIdleCalls = 250'000;
+
+// Descriptors that each process of the world has, and that programs neither see nor close.
+inline constexpr int kMemoryFd = 199;   // of the WorldMemory
+inline constexpr int kLogFd = 198;      // of LogRecords
+inline constexpr int kPreloadFd = 197;  // the library that counts calls
+inline constexpr int kSavedFd = 196;    // of SavedFiles
+inline constexpr int kFirstOwnFd = kSavedFd;
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,81 @@
+// What the outside writes before a world begins. From then on it is only read.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// A text of at most kSize - 1 bytes. All zeros: it is empty.
+template <size_t kSize>
+struct FixedText {
+  std::array<char, kSize> bytes;
+
+  // What has no room is cut off.
+  FixedText& operator=(std::string_view text) {
+    bytes[text.copy(bytes.data(), kSize - 1)] = '\0';
+    return *this;
+  }
+  [[nodiscard]] const char* c_str() const { return bytes.data(); }
+  [[nodiscard]] std::string_view view() const { return bytes.data(); }
+  [[nodiscard]] bool empty() const { return bytes[0] == '\0'; }
+};
+using FixedPath = FixedText<4096>;
+
+// A path that means something else in a world than on the machine. The first row that fits counts.
+struct Mount {
+  enum Kind : uint8_t {
+    kNone,        // the end of the table
+    kVolatile,    // a directory that each node has for itself, until its power fails
+    kPersistent,  // the same, but it survives that
+    kHidden,      // no path that begins so exists
+    kAlias,       // this file is the machine's `source`
+  };
+  Kind kind;
+  bool below_any_prefix;  // it also fits the end of a longer path
+  FixedText<128> path;
+  FixedText<128> source;  // of a directory: which one of the node it is
+};
+inline constexpr size_t kMostMounts = 64;
+
+struct WorldConfig {
+  FixedText<16> directory;  // "/cmapsim-AbCdEf": in /dev/shm, with the directories of all nodes
+  FixedPath kernel;         // the file that each exec executes
+  std::array<Mount, kMostMounts> mounts;
+  Nanos real_start;  // files that change after this have virtual times
+
+  // What the world runs in.
+  bool has_namespaces;   // false: the machine's /dev/shm can be reached
+  bool needs_keeper;     // nobody outside ends its processes (sim/kernel/adoption.h)
+  bool simulates_users;  // sim/kernel/nodes/users.h
+  bool real_time;        // virtual time passes no faster than real time
+
+  // How some calls are answered.
+  bool large_pages;           // for large memory of the service
+  bool ignores_full_shm;      // fallocate(2) never notices that /dev/shm is nearly full
+  bool answers_system_log;    // the program reaches /dev/log (sim/kernel/files/reactions.h)
+  bool outlives_program;      // a run goes on with the orphans of the program's first process
+  FixedPath counted_service;  // a program of the service whose calls faults can strike, or empty
+
+  // What is recorded.
+  bool logs;         // each system call
+  bool traces;       // the trace has the host level
+  bool lists_calls;  // and numbers interposed calls
+  bool wants_keys;   // of the service, at the end
+  bool plans_input;  // the program's standard input comes from the plan
+
+  // 0: no limit.
+  uint64_t call_limit;  // calls without a wait
+  uint64_t idle_limit;  // calls without a wait and without data
+  Nanos processor_limit;
+  uint64_t memory_limit;  // bytes of data for each process of the program
+  uint64_t output_limit;  // bytes
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,135 @@
+// The threads of a world, and what the scheduler (sim/kernel/scheduler.h) knows beside them.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+
+#include "sim/core/time.h"
+#include "sim/kernel/shared/capacity.h"
+#include "sim/kernel/shared/policy.h"
+#include "sim/kernel/shared/program_state.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// kLends: Linux holds the thread until a child that borrows its memory has its own.
+enum class State : uint8_t { kFree, kReady, kRuns, kWaits, kLends };
+
+// What a waiting thread waits for, beside its deadline. What others do marks the threads that have
+// to poll again.
+enum Awaited : uint32_t {
+  kNothing = 0,
+  kData = 1,   // in a descriptor
+  kRoom = 2,   // in a descriptor
+  kChild = 4,  // a process that ends or stops
+  kFutex = 8,
+  kSignal = 16,   // nothing but a signal, or the deadline
+  kOutside = 32,  // data from outside the world
+  kBusy = 64,     // it has not asked to wait: it has had the turn for too long
+  kGate = 128,
+  kAnything = ~0U,
+};
+
+inline constexpr uint32_t kHasTurn = 1;
+
+// The command of a plan from which a process descends (sim/kernel/nodes/command_events.h).
+struct PlannedCommand {
+  bool exists;
+  int source;
+  int index;
+
+  bool operator==(const PlannedCommand&) const = default;
+};
+
+// Of a user or a group (nodes/users.h).
+struct CredentialIds {
+  uint32_t real;
+  uint32_t effective;
+};
+
+struct Thread {
+  std::atomic<uint32_t> go;  // kHasTurn, or a request (snapshot/snapshot.h)
+  State state;
+  bool needs_poll;    // something that it waits for may have come
+  bool woken;         // its futex
+  bool shares_futex;  // the futex is one between processes
+  bool borrows;       // a child that runs in its parent's memory until it executes a program
+  bool stopped;       // its process got SIGSTOP
+  bool waits_really;  // only data from outside can help: it waits in real time
+  uint32_t awaits;
+  int pid;  // Linux's numbers
+  int tid;
+  int process;  // the numbers that programs see
+  int number;
+  int node;    // the machine that it runs on: an index
+  int call;    // the system call that it is in
+  int lender;  // whose memory a child borrows: an index
+  Nanos deadline;
+  Nanos waited;      // when it last waited for something
+  int epoll;         // the instance in which it waits, plus 1
+  uint64_t signals;  // SchedulerState::signals when it began to wait there
+  uint64_t futex;
+  uint64_t futex_order;
+  uint64_t clear_tid;  // Linux clears this word when the thread ends
+  std::array<char, 16> program;
+
+  // A new thread or process has these from the thread that begins it.
+  bool of_program;        // and not of the service
+  uint64_t exit_handler;  // a handler for a crash and for kCloseSignal, or 0
+  PlannedCommand command;
+  CredentialIds user;
+  CredentialIds group;
+
+  bool aside;        // its descriptors lead only to threads that have this too (`Aside`)
+  bool unconnected;  // what the program sends cannot reach it, so it need not poll then
+  bool closes;       // its wait ends, because the world does (closing.h)
+  bool keeps_turn;   // for example while it writes a line of the trace
+  int task;          // its number in traces and schedules, in the first process of the program
+  int stop_signal;
+  int raises;     // a fault's signal, which comes when it waits next
+  int libc_call;  // a LibcCall that has not returned, plus 1
+  Work work;
+
+  // In a world with a snapshot.
+  bool sleeps;      // it does not use its stack
+  bool saved;       // it was there at the snapshot
+  bool parked;      // its process has ended, but only for the world
+  bool is_awaited;  // and the parent has not asked for `status` yet
+  int status;
+};
+
+// snapshot/gate.h
+enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
+
+enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
+
+struct SchedulerState {
+  SchedulingPolicy policy;  // a first process may change it
+  int processor;            // the one that all threads run on, plus 1; 0: where it begins
+  Nanos until;              // the bound of virtual time, counted as the policy says
+  uint32_t preemptions;     // calls of a million after which a thread of the service is preempted
+  uint64_t random;
+  Gate gate;
+
+  int running;             // the thread that has the turn
+  int top;                 // threads from here on were never used
+  Nanos switched_at;       // when the turn was given last
+  uint64_t calls;          // all system calls
+  uint64_t calls_at_move;  // their number when time moved last
+  uint64_t moves;          // how often time has moved because nobody could run
+  uint64_t burst;          // calls since the turn was given
+  uint64_t readings;       // of a clock, since a thread waited
+  uint64_t no_wait;        // calls since a thread really waited
+  uint64_t signals;        // counts what may have sent a signal to somebody
+  uint64_t order;          // numbers the waits for futexes
+  bool lost_process;       // one was killed, and not by a process of the world
+  // Who has given the turn away and is about to do this: the next thread waits for it.
+  Leaving leaving;
+  int leaving_pid;
+  int leaving_tid;
+  std::array<Thread, kMostThreads> threads;
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

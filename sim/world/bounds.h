@@ -1,0 +1,33 @@
+// What ends a world whose program does not end by itself.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/core/time.h"
+#include "sim/kernel/shared/capacity.h"
+
+namespace cmapsim {
+inline namespace world {
+
+// The source of the bound of virtual time.
+enum class UntilBy : uint8_t { kDefault, kPlan, kUser };
+
+struct RunBounds {
+  Nanos until_ns = 0;
+  UntilBy until_by = UntilBy::kDefault;
+  uint64_t call_limit = 0;    // calls without a wait; 0: none
+  Nanos cpu_limit_ns = 0;     // without a call; 0: none
+  Nanos real_limit_ns = 0;    // 0: none
+  uint64_t output_limit = 0;  // bytes; 0: none
+  uint64_t idle_limit = 0;    // calls without a wait and without data; 0: none
+  uint64_t memory_limit = 0;  // bytes, for each process of the program; 0: none
+};
+
+// A few seconds of real time.
+inline constexpr uint64_t kDefaultCallLimit = 20'000'000;
+inline constexpr Nanos kDefaultCpuLimit = 60 * kSecond;
+inline constexpr Nanos kDefaultRealLimit = 600 * kSecond;
+inline constexpr uint64_t kDefaultOutputLimit = uint64_t{1} << 30;
+
+}  // namespace world
+}  // namespace cmapsim

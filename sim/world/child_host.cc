@@ -1,0 +1,114 @@
+#include "sim/world/child_host.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <utility>
+
+#include "sim/core/process/process.h"
+#include "sim/core/real_machine.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+// `resets_signals`: the caller is a user's program, and what it does with signals is not for a world.
+ErrorOr<pid_t> SpawnFirst(const IsolatedStart& first, int input, bool resets_signals) {
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
+  for (const auto& [fd, number] : first.descriptors)
+    posix_spawn_file_actions_adddup2(&actions, fd, number);
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  if (resets_signals) {
+    sigset_t signals;
+    sigemptyset(&signals);
+    posix_spawnattr_setsigmask(&attributes, &signals);
+    sigfillset(&signals);
+    posix_spawnattr_setsigdefault(&attributes, &signals);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  }
+  pid_t pid = -1;
+  const int error = posix_spawn(&pid, first.program.c_str(), &actions, &attributes,
+                                Pointers(first.arguments).data(), Pointers(first.variables).data());
+  posix_spawnattr_destroy(&attributes);
+  posix_spawn_file_actions_destroy(&actions);
+  if (error != 0) return Error("cannot start " + first.program + ": " + std::strerror(error));
+  return pid;
+}
+
+}  // namespace
+
+std::string RootOfFile(const std::string& file) {
+  std::error_code error;
+  return std::filesystem::canonical(std::filesystem::path(file).parent_path() / "../..", error);
+}
+
+std::shared_ptr<ChildHost> ChildHost::WithKeeper(const WorldFiles& files) {
+  auto host = std::make_shared<ChildHost>();
+  host->facts_.files = files;
+  return host;
+}
+
+std::shared_ptr<ChildHost> ChildHost::InSandbox(const WorldFiles& files, int input, int job) {
+  auto host = std::make_shared<ChildHost>();
+  host->facts_ = {.files = files, .has_namespaces = true, .processor = ProcessorOf(job)};
+  host->input_ = input;
+  fcntl(input, F_SETFD, FD_CLOEXEC);
+  return host;
+}
+
+ChildHost::~ChildHost() {
+  std::error_code error;
+  if (child_ < 0 && !facts_.directory.empty()) std::filesystem::remove_all(facts_.directory, error);
+  if (end_ >= 0) close(end_);
+}
+
+ErrorOr<void> ChildHost::Prepare() {
+  return MakeWorldDirectory().map([this](const std::string& path) { facts_.directory = path; });
+}
+
+ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
+  std::array<int, 2> ends = {-1, input_};
+  if (has_keeper() && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    return SystemError("cannot make a socket pair");
+  }
+  end_ = AboveWorld(ends[0]);
+  const auto child = SpawnFirst(first, ends[1], has_keeper());
+  if (has_keeper()) close(ends[1]);
+  if (!child) return Error(child.error());
+  child_ = *child;
+  if (!has_keeper()) end_ = static_cast<int>(syscall(SYS_pidfd_open, child_, 0));
+  return {};
+}
+
+bool ChildHost::Ended(IsolatedEnd& end, int timeout_ms) {
+  pollfd polled = {end_, POLLIN, 0};
+  const bool waits = timeout_ms < 0 || poll(&polled, 1, timeout_ms) > 0;
+  // A user's program may wait for all its children itself.
+  return TEMP_FAILURE_RETRY(waitpid(child_, &end.status, waits ? 0 : WNOHANG)) != 0;
+}
+
+void ChildHost::Kill() {
+  if (has_keeper()) {
+    shutdown(end_, SHUT_WR);
+  } else {
+    kill(child_, SIGKILL);
+  }
+}
+
+void ChildHost::Release() { close(std::exchange(end_, -1)); }
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,45 @@
+// Starts the first process of a world as a child of this process, without a sandbox of its own.
+//
+//   World::Start(ChildHost::WithKeeper(files), {.entry = AdoptEntry()}, plan);
+#pragma once
+
+#include <sys/types.h>
+
+#include <memory>
+#include <string>
+
+#include "sim/world/world_host.h"
+
+namespace cmapsim {
+inline namespace world {
+
+class ChildHost final : public WorldHost {
+ public:
+  // For an adopted process. The kernel's keeper (sim/kernel/adoption.h) ends the world, also when
+  // this process ends.
+  [[nodiscard]] static std::shared_ptr<ChildHost> WithKeeper(const WorldFiles& files);
+  // For a caller in a daemon's sandbox (sim/sandbox/sandbox.h), with which the world ends. `input`
+  // becomes the standard input. The world keeps to the nth processor of `job`, counted round.
+  [[nodiscard]] static std::shared_ptr<ChildHost> InSandbox(const WorldFiles& files, int input,
+                                                            int job);
+  ~ChildHost() override;
+
+  [[nodiscard]] ErrorOr<void> Prepare() override;
+  [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override;
+  [[nodiscard]] bool Ended(IsolatedEnd& end, int timeout_ms) override;
+  void Kill() override;
+  void Release() override;
+
+ private:
+  [[nodiscard]] bool has_keeper() const { return input_ < 0; }
+
+  int input_ = -1;
+  int end_ = -1;  // can be read at the child's end: the socket to the keeper, or a pidfd
+  pid_t child_ = -1;
+};
+
+// The root of cmapsim's files, for a file that is two directories below it.
+[[nodiscard]] std::string RootOfFile(const std::string& file);
+
+}  // namespace world
+}  // namespace cmapsim

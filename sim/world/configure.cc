@@ -1,0 +1,150 @@
+#include "sim/world/configure.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <string_view>
+
+#include "sim/core/real_machine.h"
+#include "sim/corosync/configuration.h"
+#include "sim/init/service/corosync_state.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+template <typename Entry>
+bool Enters(const WorldSpec& spec) {
+  return std::holds_alternative<Entry>(spec.entry);
+}
+
+// An own first process starts its daemon itself.
+bool HasDaemons(const WorldSpec& spec) { return spec.corosync || Enters<OwnInitEntry>(spec); }
+
+template <size_t kSize>
+void Put(std::string_view text, std::array<char, kSize>& to) {
+  text.copy(to.data(), to.size() - 1);
+}
+
+ErrorOr<void> WriteFile(const std::filesystem::path& path, std::string_view text) {
+  std::error_code error;
+  std::filesystem::create_directories(path.parent_path(), error);
+  std::ofstream file(path, std::ios::binary);
+  file << text;
+  file.close();
+  if (file) return {};
+  return SystemError("writing " + path.string());
+}
+
+ErrorOr<void> PutCorosync(const CorosyncSetup& setup, const std::string& directory,
+                          WorldMemory& memory) {
+  CorosyncState& state = CorosyncStateOf(memory);
+  state.daemon = setup.build.daemon;
+  state.libraries = setup.build.libraries;
+  state.shim = setup.shim;
+  for (const ListedNode& node : setup.nodes) {
+    const auto index = static_cast<size_t>(memory.nodes.count++);
+    Machine& machine = memory.nodes.all.at(index);
+    Put(node.name, machine.name);
+    machine.id = node.id;
+    machine.addresses = std::min(static_cast<int>(node.addresses.size()), kMostAddresses);
+    for (size_t i = 0; i < static_cast<size_t>(machine.addresses); ++i) {
+      machine.ips[i] = node.addresses[i].ip;
+      Put(node.addresses[i].name, machine.names[i]);
+    }
+    std::filesystem::path file = directory + "/" + std::to_string(index) + kConfigurationPath;
+    if (auto written = WriteFile(file, setup.FileOf(index)); !written) return written;
+    if (auto written = WriteFile(file.replace_filename("authkey"), AuthKey()); !written)
+      return written;
+  }
+  return {};
+}
+
+}  // namespace
+
+SchedulingPolicy PolicyOf(const WorldSpec& spec) {
+  SchedulingPolicy policy = HasDaemons(spec) ? kDaemonPolicy : SchedulingPolicy();
+  // The service may need some time to tell its keys.
+  if (Enters<ExecEntry>(spec) || Enters<AdoptEntry>(spec)) policy.grace_ns = 10 * kSecond;
+  policy.charges_busy_threads = Enters<ExecEntry>(spec);
+  // corosync polls a ready socket for as long as it synchronises, which can be many seconds.
+  if (Enters<ClusterEntry>(spec)) policy.spin_backoff_max_ns = 20 * kMillisecond;
+  // Beside an adopted process the service is as quick as that of the virtual host.
+  if (const auto* const adopt = std::get_if<AdoptEntry>(&spec.entry)) {
+    policy.service_runs_first = policy.bound_follows_events = true;
+    if (adopt->call_ns == 0) policy.empty_polls = EmptyPolls::kFree;
+  }
+  return policy;
+}
+
+std::vector<Mount> MountsOf(const WorldSpec& spec) {
+  std::vector<Mount> mounts;
+  const auto add = [&](Mount::Kind kind, std::string_view path,
+                       std::string_view source = {}) -> Mount& {
+    Mount& mount = mounts.emplace_back();
+    mount.kind = kind;
+    mount.path = path;
+    mount.source = source.empty() ? path : source;
+    return mount;
+  };
+  // pacemaker looks for fence agents only there, and nothing of the machine's may change.
+  if (Enters<ClusterEntry>(spec)) add(Mount::kAlias, "/usr/sbin/fence_nothing", "/bin/true");
+  // The machine's hardware: it would restart the machine, or show its network.
+  for (const char* const path :
+       {"/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"})
+    add(Mount::kHidden, path);
+  // Those of cluster software, below whatever prefix it was built for.
+  add(Mount::kVolatile, "/var/run/corosync", "/run/corosync").below_any_prefix = true;
+  for (const char* const path : {"/var/lib/corosync", "/var/log/corosync", "/var/log/cluster",
+                                 "/var/lib/pacemaker", "/var/log/pacemaker"})
+    add(Mount::kPersistent, path).below_any_prefix = true;
+  // What Debian's packages make there.
+  for (const std::string name : {"blackbox", "cib", "cores", "pengine"})
+    add(Mount::kPersistent, "/var/lib/pacemaker/" + name);
+  if (HasDaemons(spec)) add(Mount::kPersistent, "/etc/corosync");
+  add(Mount::kVolatile, "/var/run", "/run");
+  for (const char* const path : {"/dev/shm", "/run", "/run/lock"}) add(Mount::kVolatile, path);
+  return mounts;
+}
+
+ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemory& memory) {
+  const auto* const exec = std::get_if<ExecEntry>(&spec.entry);
+  const auto* const adopt = std::get_if<AdoptEntry>(&spec.entry);
+  const auto* const cluster = std::get_if<ClusterEntry>(&spec.entry);
+  WorldConfig& config = memory.config;
+  config.directory = std::string_view(host.directory).substr(host.directory.rfind('/'));
+  config.kernel = adopt != nullptr ? host.files.kernel : "/proc/self/exe";
+  std::ranges::copy(MountsOf(spec), config.mounts.begin());
+  config.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as Linux stamps files
+  config.has_namespaces = host.has_namespaces;
+  config.needs_keeper = memory.adopted.expected = adopt != nullptr;
+  config.simulates_users = cluster != nullptr && cluster->simulates_users;
+  config.real_time = spec.real_time;
+  config.large_pages = config.outlives_program = HasDaemons(spec);
+  config.ignores_full_shm = adopt != nullptr;  // its plans and tests have hundreds of connections
+  config.answers_system_log = !HasDaemons(spec);
+  config.logs = spec.recording.logs;
+  config.traces = spec.recording.traces;
+  config.lists_calls = spec.recording.lists_calls;
+  config.wants_keys = spec.recording.keys;
+  config.plans_input = exec != nullptr && exec->own_input;
+  config.call_limit = spec.bounds.call_limit;
+  config.idle_limit = spec.bounds.idle_limit;
+  // There the outside keeps the real limit. With any limit the first process watches the one that
+  // has the turn, and so notices its crash after 50 ms, not after a second.
+  config.processor_limit = Enters<OwnInitEntry>(spec) ? kNever : spec.bounds.cpu_limit_ns;
+  config.memory_limit = spec.bounds.memory_limit;
+  config.output_limit = spec.bounds.output_limit;
+
+  memory.scheduler.policy = PolicyOf(spec);
+  memory.scheduler.processor = host.processor + 1;
+  memory.program.takes_notes = spec.recording.notes;
+  memory.adopted.is_plan_client = adopt != nullptr && adopt->is_plan_client;
+  memory.snapshot.place = spec.snapshot.place;
+  memory.snapshot.obstacle = Obstacle::kNeverThere;
+  Put(spec.snapshot.function, memory.snapshot.function);
+  return spec.corosync ? PutCorosync(*spec.corosync, host.directory, memory) : ErrorOr<void>();
+}
+
+}  // namespace world
+}  // namespace cmapsim

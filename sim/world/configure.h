@@ -1,0 +1,23 @@
+// Turns a WorldSpec into the data that the kernel reads: a scheduling policy, mounts, nodes and
+// limits. This is the only place that knows how the kinds of worlds differ for the kernel.
+#pragma once
+
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/world/world_host.h"
+#include "sim/world/world_spec.h"
+
+namespace cmapsim {
+inline namespace world {
+
+[[nodiscard]] SchedulingPolicy PolicyOf(const WorldSpec& spec);
+[[nodiscard]] std::vector<Mount> MountsOf(const WorldSpec& spec);
+
+// Fills the memory of a new world, and writes the files of its nodes.
+[[nodiscard]] ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host,
+                                      WorldMemory& memory);
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,212 @@
+#include "sim/world/read_result.h"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <cstdio>
+
+#include "sim/client/worker_protocol.h"
+#include "sim/core/text.h"
+#include "sim/init/service/corosync_state.h"
+#include "sim/kernel/shared/record.h"
+#include "sim/plan/fault.h"
+#include "sim/plan/host_calls.h"
+#include "sim/trace/ending.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+// Whether a thread waits for what others could do: an event, a signal, a request. One that waits
+// for a lock, or for another's end, does not.
+bool IsIdle(const Thread& thread) {
+  using enum LibcCall;
+  if (!thread.of_program || thread.state == State::kFree) return false;
+  const auto call = static_cast<LibcCall>(thread.libc_call - 1);
+  return call != pthread_mutex_lock && call != pthread_join && call != pthread_rwlock_rdlock &&
+         call != pthread_rwlock_wrlock && call != pthread_barrier_wait;
+}
+
+// With --until, a daemon that waits for others is not in a deadlock.
+bool IdlesUntilBound(const WorldMemory& world, const RunBounds& bounds) {
+  return world.end.closing == WorldEnd::kDeadlock && bounds.until_by == UntilBy::kUser &&
+         world.end.stopping_signal == 0 &&
+         std::any_of(world.scheduler.threads.begin(),
+                     world.scheduler.threads.begin() + world.scheduler.top, &IsIdle);
+}
+
+ErrorOr<std::string> EndingOfProgram(const WorldMemory& world, const RunBounds& bounds, int status,
+                                     CallNamer name) {
+  // The service has done nothing since the program's start.
+  constexpr Nanos kStart = 10 * kMillisecond;
+  const bool stalls = bounds.until_by != UntilBy::kUser && !HasCorosync(world) &&
+                      world.program.last_event - world.init.program_start < kStart;
+  if (IdlesUntilBound(world, bounds)) return "until";
+  return EndingOf(world, status, stalls, name);
+}
+
+// It has the endings of a plan on the virtual host.
+ErrorOr<std::string> EndingOfAdopted(const WorldMemory& world, int status) {
+  const WorldEnd how = world.end.how == WorldEnd::kNone ? world.end.closing : world.end.how.load();
+  if (how == WorldEnd::kProcessor) return "hang";
+  if (how == WorldEnd::kNone && !world.adopted.ended && !world.adopted.leaves) {
+    return Error("a process of the world was killed from outside");
+  }
+  const bool has_own =
+      how == WorldEnd::kNone && WIFEXITED(status) && world.adopted.ending[0] != '\0';
+  return has_own ? world.adopted.ending.data() : EndingOf(world, status, /*stalls=*/true, nullptr);
+}
+
+std::string Fields(const CallCounts& counts) {
+  std::string fields;
+  for (size_t i = 0; i < counts.size(); ++i) {
+    if (counts[i] == 0) continue;
+    fields.append(" ").append(LibcCallName(static_cast<LibcCall>(i)));
+    fields += "=" + std::to_string(counts[i]);
+  }
+  return fields;
+}
+
+std::string Fields(const PointCounts& points) {
+  std::string fields;
+  for (size_t i = 0; i < points.size(); ++i) {
+    if (points[i] == 0) continue;
+    fields.append(" ").append(RowOf(static_cast<FaultKind>(i)).name);
+    fields += "=" + std::to_string(points[i]);
+  }
+  return fields;
+}
+
+// The lines that count calls.
+std::string CountLines(const WorldMemory& world, Nanos end_ns) {
+  const ProgramState& state = world.program;
+  std::string text;
+  const auto add = [&](const std::string& line) {
+    text += std::to_string(end_ns) + " | " + line + "\n";
+  };
+  if (state.untraced > 0) add("untraced calls=" + std::to_string(state.untraced));
+  for (size_t i = 0; i < state.programs; ++i) {
+    const NamedProgram& program = state.named[i];
+    if (program.has_first && program.processes == 1) continue;
+    add(std::string("program ") + program.name.data() + (program.has_first ? " first" : " later") +
+        (program.is_client ? " client" : " other") + Fields(program.counts));
+  }
+  add("counts" + Fields(state.counts));
+  if (!FaultsOf(world).faults.empty()) {
+    add("reached" + Fields(state.points));
+    add("struck-at" + Fields(state.counts_at_strike) + Fields(state.points_at_strike));
+  }
+  return text;
+}
+
+// The frames of a crash, such as "5 | frame 0x11a9 client". They do not depend on directories.
+std::string FrameLines(const RunResult& run) {
+  std::string lines;
+  for (const std::string& frame : run.frames) {
+    const size_t path = frame.find(' ') + 1;
+    const size_t name = std::max(path, frame.rfind('/') + 1);
+    lines += std::to_string(run.end_ns) + " | frame " + frame.substr(0, path) + frame.substr(name) +
+             "\n";
+  }
+  return lines;
+}
+
+std::vector<std::string> FramesIn(const SharedState& shared) {
+  std::string_view text(shared.crash, std::min<size_t>(shared.crash_size.load(), kCrashCapacity));
+  std::vector<std::string> lines;
+  while (!text.empty()) lines.emplace_back(TakeTo(text, "\n"));
+  return lines;
+}
+
+// The last lines of the host level (docs/traces.md).
+std::string SummaryOf(const WorldMemory& world, const RunResult& run) {
+  const std::string left = std::to_string(run.end_ns) + " | left ";
+  if (world.adopted.expected) {
+    if (run.ending.starts_with("crash")) return {};
+    const std::string fields = world.adopted.left.data();
+    return CountLines(world, run.end_ns) + (fields.empty() ? "" : left + fields + "\n");
+  }
+  std::string text = FrameLines(run) + CountLines(world, run.end_ns);
+  if (!run.frames.empty()) return text;
+  return text + left + "fds=" + std::to_string(world.program.open_fds) +
+         " connections=" + std::to_string(SharedOf(world).connections_left) + "\n";
+}
+
+// Takes out of the notes what is for the user.
+void TakeNotes(const WorldMemory& world, RunResult& run) {
+  const ProgramState& state = world.program;
+  std::string_view notes(state.notes.data(), std::min(state.notes_size, state.notes.size()));
+  const auto add = [](std::vector<std::string>& to, const std::string& text) {
+    if (std::find(to.begin(), to.end(), text) == to.end()) to.push_back(text);
+  };
+  while (!notes.empty()) {
+    const std::string_view line = TakeTo(notes, "\n");
+    std::string_view rest = line;
+    const std::string_view word = TakeTo(rest, " ");
+    if (word == "told") add(run.told, std::string(rest));
+    if (word == "refused") add(run.refused, std::string(rest));
+    if (word == "corosync-failed") run.corosync_failed = true;
+    run.notes.append(line).append("\n");
+  }
+  run.missed_events = state.tracks && state.has_events && !state.dispatches;
+  run.notes += "blocks " + std::to_string(state.blocks) + "\n";
+  constexpr int kLastPlainSignal = 31;  // the next two are the C library's
+  for (int signal = 1; signal <= kLastPlainSignal; ++signal) {
+    if ((state.handled >> (signal - 1) & 1) != 0)
+      run.notes += "handler " + SignalName(signal) + "\n";
+  }
+}
+
+}  // namespace
+
+std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name) {
+  const size_t left = world.log.recorded % world.log.records.size();
+  bytes.append(reinterpret_cast<const char*>(world.log.records.data()), left * sizeof(LogRecord));
+  std::string text;
+  LogRecord record = {};
+  for (size_t at = 0; at + sizeof record <= bytes.size(); at += sizeof record) {
+    bytes.copy(reinterpret_cast<char*>(&record), sizeof record, at);
+    text += std::to_string(record.at) + " " + std::to_string(record.thread) + " " +
+            (name == nullptr ? &NameOfKnownCall : name)(record.call) + " = " +
+            std::to_string(record.result);
+    if (record.data != 0) {
+      char data[32];
+      std::snprintf(data, sizeof data, " data=%016lx", record.data);
+      text += data;
+    }
+    text += '\n';
+  }
+  return text;
+}
+
+ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, int status,
+                              const std::string& stopped, CallNamer name) {
+  const auto ending = !stopped.empty()         ? stopped
+                      : world.adopted.expected ? EndingOfAdopted(world, status)
+                                               : EndingOfProgram(world, spec.bounds, status, name);
+  if (!ending) return Error(ending.error());
+  const SharedState& shared = SharedOf(world);
+  RunResult run;
+  run.crash = world.program.crash;
+  run.obstacle = world.snapshot.obstacle;
+  run.ending = *ending;
+  const bool orderly =
+      stopped.empty() && (world.end.closing != WorldEnd::kNone || world.end.how == WorldEnd::kNone);
+  run.end_ns = std::max<Nanos>(
+      (orderly ? world.end.closed_at : world.clock.now) - world.init.program_start, 0);
+  if (IdlesUntilBound(world, spec.bounds)) run.end_ns = spec.bounds.until_ns;
+  run.counts_system_calls = world.program.programs == 0;
+  run.calls = run.counts_system_calls ? world.scheduler.calls : shared.calls.load();
+  run.keys = KeysOf(world);
+  run.in_exit = shared.phase == ProgramPhase::kExits;
+  if (run.ending.starts_with("exit")) run.connections_left = shared.connections_left;
+  run.frames = FramesIn(shared);
+  TakeNotes(world, run);
+  run.trace = TraceOf(world);
+  if (spec.recording.traces) run.trace += SummaryOf(world, run);
+  run.trace += EndingLine(run.end_ns, run.ending);
+  return run;
+}
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,24 @@
+// Reads what a world that has ended has left in its memory.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/world/ending.h"
+#include "sim/world/run_result.h"
+#include "sim/world/world_spec.h"
+
+namespace cmapsim {
+inline namespace world {
+
+// `status`: the program's, as from wait. `stopped`: the ending of a world that the outside has
+// ended, or empty.
+[[nodiscard]] ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec,
+                                            int status, const std::string& stopped, CallNamer name);
+// A line for each system call. `bytes`: the records that the world had no room for.
+[[nodiscard]] std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name);
+
+}  // namespace world
+}  // namespace cmapsim

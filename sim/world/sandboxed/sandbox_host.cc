@@ -1,0 +1,53 @@
+#include "sim/world/sandboxed/sandbox_host.h"
+
+#include <filesystem>
+#include <utility>
+
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/real_machine.h"
+#include "sim/world/sandboxed/call_names.h"
+
+namespace cmapsim {
+inline namespace world {
+
+ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job) {
+  auto host = std::make_shared<SandboxHost>();
+  HostFacts& facts = host->facts_;
+  for (std::string* const file : {&facts.files.kernel, &facts.files.init, &facts.files.preload}) {
+    auto found = FindPreload(*file);
+    if (!found) return Error(found.error());
+    *file = std::move(*found);
+  }
+  facts.saved_files = host->saved_.fd();
+  auto directory = WorldDirectory::Make(facts.saved_files);
+  if (!directory) return Error(directory.error());
+  host->directory_ = std::move(*directory);
+  auto isolation = Isolation::Enter({.filters_calls = false});
+  if (!isolation) return Error(isolation.error());
+  host->isolation_ = std::move(*isolation);
+  facts.directory = host->directory_->path();
+  facts.has_namespaces = host->isolation_->namespaces() != NamespaceKind::kNone;
+  facts.processor = ProcessorOf(job);
+  facts.name_of_call = &NameOfCall;
+  return host;
+}
+
+ErrorOr<void> SandboxHost::Prepare() {
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(facts_.directory, error)) {
+    std::filesystem::remove_all(entry.path(), error);
+  }
+  return {};
+}
+
+ErrorOr<RunResult> RunWorld(const WorldSpec& spec, const WorldScenario& scenario,
+                            const World::Follower& follows) {
+  const auto host = SandboxHost::Make();
+  if (!host) return Error(host.error());
+  const auto world = World::Start(*host, spec, scenario);
+  if (!world) return Error(world.error());
+  return (*world)->Run(follows);
+}
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,43 @@
+// Runs one world after the other in a sandbox. Their processes and files are gone when this object
+// or this process ends, in whatever way. Several hosts can work at once, each on a thread of its own.
+//
+//   const auto result = RunWorld(spec, plan);
+#pragma once
+
+#include <memory>
+
+#include "sim/core/machine/memory_file.h"
+#include "sim/sandbox/isolation/isolation.h"
+#include "sim/world/sandboxed/world_directory.h"
+#include "sim/world/world.h"
+
+namespace cmapsim {
+inline namespace world {
+
+class SandboxHost final : public WorldHost {
+ public:
+  // Call this while the command has one thread. The worlds of the nth `job` keep to the nth
+  // processor; -1: to the one on which they begin.
+  [[nodiscard]] static ErrorOr<std::shared_ptr<SandboxHost>> Make(int job = -1);
+
+  [[nodiscard]] ErrorOr<void> Prepare() override;
+  [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override {
+    return isolation_->Start(first);
+  }
+  [[nodiscard]] bool Ended(IsolatedEnd& end, int timeout_ms) override {
+    return isolation_->Ended(end, timeout_ms);
+  }
+  void Kill() override { isolation_->Kill(); }
+
+ private:
+  MemoryFile saved_{"cmapsim-saved"};
+  std::unique_ptr<WorldDirectory> directory_;
+  std::unique_ptr<Isolation> isolation_;  // ends before the directory is removed
+};
+
+// One run, in a sandbox of its own.
+[[nodiscard]] ErrorOr<RunResult> RunWorld(const WorldSpec& spec, const WorldScenario& scenario,
+                                          const World::Follower& follows = {});
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,167 @@
+#include "sim/world/snapshot.h"
+
+#include <dirent.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <numeric>
+#include <string_view>
+
+#include "sim/core/process/files.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+constexpr uintptr_t kPage = 4096;
+// Larger files are only appended to, or they are mapped and go back with their process.
+constexpr off_t kLargestCopied = 64 << 10;
+
+// The memory without its large arrays, of which runs use only what is behind the snapshot's part.
+std::vector<std::span<char>> PartsOf(WorldMemory& world) {
+  const auto at = [](auto* place) { return reinterpret_cast<char*>(place); };
+  using Gap = std::pair<char*, char*>;
+  const auto behind = [&](auto& array, auto used) {
+    return Gap(at(array.data() + used), at(array.data() + array.size()));
+  };
+  std::vector<Gap> gaps = {
+      {at(&world.snapshot), at(&world.snapshot + 1)},
+      behind(world.processes.names, 0),
+      behind(world.network.held, world.network.holds == 0 ? 0 : world.network.held.size()),
+      behind(world.network.datagram_bytes, world.network.datagram_top),
+      behind(world.log.records, 0),
+      behind(world.program.notes, 0)};
+  std::ranges::sort(gaps);
+  std::vector<std::span<char>> parts;
+  parts.reserve(gaps.size() + 1);
+  char* begin = at(&world);
+  for (const auto& [first, last] : gaps) parts.emplace_back(std::exchange(begin, last), first);
+  parts.emplace_back(begin, at(&world) + kTraceAt + sizeof(SharedState));
+  return parts;
+}
+
+// Visits the pieces of `part` that lie in pages which somebody has used.
+template <typename Visit>
+void ForEachUsed(std::span<char> part, Visit visit) {
+  char* const first = part.data() - reinterpret_cast<uintptr_t>(part.data()) % kPage;
+  char* const end = part.data() + part.size();
+  std::vector<unsigned char> used((static_cast<size_t>(end - first) + kPage - 1) / kPage, 1);
+  mincore(first, static_cast<size_t>(end - first), used.data());
+  for (size_t i = 0; i < used.size(); ++i) {
+    char* const page = first + i * kPage;
+    if ((used[i] & 1) != 0)
+      visit(std::span<char>{std::max(page, part.data()), std::min(page + kPage, end)});
+  }
+}
+
+// The number of what a fault's `nth` counts.
+int64_t Occurred(const Fault& fault, const CallCounts& counts) {
+  using enum LibcCall;
+  const auto of = [&](LibcCall call) { return counts[static_cast<size_t>(call)]; };
+  if (fault.kind == FaultKind::kHostClockJump)
+    return of(clock_gettime) + of(gettimeofday) + of(time);
+  return fault.call == kCount ? std::reduce(counts.begin(), counts.end()) : of(fault.call);
+}
+
+}  // namespace
+
+WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
+                             const std::vector<int>& outputs)
+    : world_(world),
+      folder_(std::move(folder)),
+      parts_(PartsOf(world)),
+      elapsed_(world.scheduler.gate == Gate::kShut ? 0
+                                                   : world.clock.now - world.init.program_start),
+      points_(world.program.points),
+      counts_{{ProgramName(), world.program.counts}} {
+  for (size_t i = 0; i < world.program.programs; ++i) {
+    counts_.emplace_back(world.program.named[i].name, world.program.named[i].counts);
+  }
+  for (const std::span<char> part : parts_) {
+    ForEachUsed(part, [this](std::span<char> piece) {
+      pages_[piece.data()].assign(piece.begin(), piece.end());
+    });
+  }
+  std::error_code error;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(folder_, error)) {
+    Entry& entry = entries_[file.path()];
+    entry.is_folder = is_directory(file.symlink_status(error));
+    if (!is_regular_file(file.symlink_status(error))) continue;
+    entry.size = static_cast<off_t>(file.file_size(error));
+    if (entry.size <= kLargestCopied) entry.bytes = ReadWhole(file.path()).value_or("");
+  }
+  for (const int fd : outputs) {
+    struct stat status = {};
+    if (fd >= 0 && fstat(fd, &status) == 0) outputs_.emplace_back(fd, status.st_size);
+  }
+}
+
+bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
+  if (plan.horizon_ns > 0 && plan.horizon_ns <= elapsed_) return false;
+  return std::ranges::all_of(plan.faults, [this](const Fault& fault) {
+    const int64_t first = fault.one_in > 0 ? 1 : std::max<int64_t>({fault.from, fault.nth, 1});
+    if (!RowOf(fault.kind).OfHost()) return first > points_[static_cast<size_t>(fault.kind)];
+    return std::ranges::all_of(counts_, [&](const auto& named) {
+      return named.first != fault.process || first > Occurred(fault, named.second);
+    });
+  });
+}
+
+void WorldSnapshot::RemoveNew(const std::string& folder) const {
+  DIR* const stream = opendir(folder.c_str());
+  if (stream == nullptr) return;
+  while (const dirent* const entry = readdir(stream)) {
+    const std::string_view name = entry->d_name;
+    if (name == "." || name == "..") continue;
+    const std::string path = folder + "/" + entry->d_name;
+    const auto known = entries_.find(path);
+    std::error_code error;
+    if (known == entries_.end()) {
+      std::filesystem::remove_all(path, error);
+    } else if (known->second.is_folder) {
+      RemoveNew(path);
+    }
+  }
+  closedir(stream);
+}
+
+bool WorldSnapshot::PutFilesBack(bool all) const {
+  return std::ranges::all_of(entries_, [all](const auto& named) {
+    const auto& [path, entry] = named;
+    if (!all && entry.size < 0) return true;
+    struct stat status = {};
+    if (lstat(path.c_str(), &status) != 0 || status.st_size < entry.size) return false;
+    if (entry.size < 0) return true;
+    if (status.st_size > entry.size && truncate(path.c_str(), entry.size) != 0) return false;
+    if (!all || entry.bytes.empty() || ReadWhole(path) == entry.bytes) return true;
+    return (std::ofstream(path, std::ios::binary | std::ios::in) << entry.bytes).good();
+  });
+}
+
+bool WorldSnapshot::PutBack() {
+  if (world_.processes.named > world_.processes.names.size())
+    return false;  // the oldest names are overwritten
+  const uint32_t used = std::exchange(world_.snapshot.used_folders, 0);
+  const bool all = (used & kUsedOtherFolders) != 0;
+  if (all) RemoveNew(folder_);
+  for (int node = 0; node < world_.nodes.count && used == kUsedSharedMemory; ++node) {
+    RemoveNew(folder_ + "/" + std::to_string(node) + "/dev/shm");
+  }
+  for (const std::span<char> part : parts_) {
+    ForEachUsed(part, [this](std::span<char> piece) {
+      if (!pages_.contains(piece.data())) std::memset(piece.data(), 0, piece.size());
+    });
+  }
+  for (const auto& [at, bytes] : pages_) bytes.copy(at, bytes.size());
+  return PutFilesBack(all) && std::ranges::all_of(outputs_, [](const auto& output) {
+           return ftruncate(output.first, output.second) == 0;
+         });
+}
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,54 @@
+// The outside's part of a snapshot (sim/kernel/snapshot/snapshot.h): the shared memory, the world's
+// directory, and the files of its output.
+//
+//   WorldSnapshot snapshot(world, folder, {output, errors});    // after SnapshotNews::kTaken
+//   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack()) ...    // before each run
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstddef>
+#include <map>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/kernel/shared/memory.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace world {
+
+class WorldSnapshot {
+ public:
+  WorldSnapshot(WorldMemory& world, std::string folder, const std::vector<int>& outputs);
+
+  // Whether no fault of this plan would have struck before, and its horizon is still ahead.
+  [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
+  // False: a run has done to the folder what cannot be undone.
+  [[nodiscard]] bool PutBack();
+
+ private:
+  struct Entry {
+    bool is_folder = false;
+    off_t size = -1;    // of a regular file
+    std::string bytes;  // of a small one
+  };
+
+  [[nodiscard]] bool PutFilesBack(bool all) const;
+  void RemoveNew(const std::string& folder) const;
+
+  WorldMemory& world_;
+  std::string folder_;
+  std::vector<std::span<char>> parts_;    // of the memory, that runs change
+  std::map<char*, std::string> pages_;    // their bytes; other pages are zeros
+  std::map<std::string, Entry> entries_;  // by path
+  std::vector<std::pair<int, off_t>> outputs_;
+  Nanos elapsed_;
+  PointCounts points_;
+  std::vector<std::pair<ProgramName, CallCounts>> counts_;  // no name: of the first process
+};
+
+}  // namespace world
+}  // namespace cmapsim

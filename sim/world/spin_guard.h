@@ -1,0 +1,32 @@
+// Watches a world with an own first process from outside. A process that computes for too long
+// without a system call is stopped, and the first process gets the turn and finds it so.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace world {
+
+class SpinGuard {
+ public:
+  SpinGuard(SchedulerState& scheduler, Nanos limit_ns)
+      : scheduler_(scheduler), limit_ns_(limit_ns) {}
+
+  // Call this often. False: the first process itself computes without end.
+  [[nodiscard]] bool Check();
+
+ private:
+  void TakeTurnFrom(Thread& busy);
+
+  SchedulerState& scheduler_;
+  const Nanos limit_ns_;
+  uint64_t calls_ = 0;
+  int turn_ = 0;
+  Nanos since_ns_ = 0;
+  bool service_looped_ = false;
+};
+
+}  // namespace world
+}  // namespace cmapsim

@@ -1,0 +1,335 @@
+#include "sim/world/world.h"
+
+#include <fcntl.h>
+#include <linux/futex.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+
+#include "sim/core/machine/kill_cause.h"
+#include "sim/core/real_machine.h"
+#include "sim/kernel/shared/record.h"
+#include "sim/world/configure.h"
+#include "sim/world/kernel_image.h"
+#include "sim/world/read_result.h"
+#include "sim/world/snapshot.h"
+#include "sim/world/spin_guard.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+constexpr int kLookMs = 20;
+
+// What a world needs before it can notice a shortage itself (sim/kernel/shortage.h).
+ErrorOr<void> CheckLimitsForWorld() {
+  constexpr rlim_t kLeastDescriptors = 256;
+  rlimit limit = {};
+  if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < kLeastDescriptors) {
+    return Error("this machine is too small: the limit on open files is " +
+                 std::to_string(limit.rlim_cur) + "; raise it with ulimit -n 1024");
+  }
+  if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < kWorldSize) {
+    return Error(
+        "this machine is too small: the limit on the size of files is " +
+        std::to_string(limit.rlim_cur / 1024) +
+        " KiB, and the memory of a world is a sparse file; raise it with ulimit -f 1048576");
+  }
+  return {};
+}
+
+SnapshotNews AwaitNews(SnapshotState& snapshot) {
+  const timespec patience = {.tv_sec = 0, .tv_nsec = kLookMs * kMillisecond};
+  syscall(SYS_futex, &snapshot.news, FUTEX_WAIT, SnapshotNews::kNone, &patience);
+  return snapshot.news.exchange(SnapshotNews::kNone);
+}
+
+// Until a step or a delay of the plan is over, something is still to come.
+Nanos LastPlanned(const Plan& plan) {
+  Nanos planned_ns = 0;
+  for (const Step& step : plan.steps) planned_ns = std::max(planned_ns, step.after_ns.value_or(0));
+  for (const Fault& fault : plan.faults) {
+    if (fault.kind != FaultKind::kHostClockJump) planned_ns = std::max(planned_ns, fault.delay_ns);
+  }
+  return planned_ns;
+}
+
+}  // namespace
+
+World::World(std::shared_ptr<WorldHost> host, WorldSpec spec)
+    : host_(std::move(host)), spec_(std::move(spec)) {}
+
+World::~World() {
+  End();
+  if (memory_ != nullptr) munmap(memory_, kWorldSize);
+  CloseDescriptors();
+}
+
+ErrorOr<std::unique_ptr<World>> World::Start(std::shared_ptr<WorldHost> host, const WorldSpec& spec,
+                                             const WorldScenario& scenario) {
+  NoteOutOfMemoryKills();
+  const HostFacts& facts = host->facts();
+  std::unique_ptr<World> world(new World(std::move(host), spec));
+  const bool adopts = std::holds_alternative<AdoptEntry>(spec.entry);
+  const auto load = [&](const auto& plan) { return world->Load(plan.get()); };
+  const auto started =
+      CheckLimitsForWorld()
+          .and_then([&] { return adopts ? MapKernel(facts.files.kernel) : ErrorOr<void>(); })
+          .and_then([&] { return world->host_->Prepare(); })
+          .and_then([&] { return world->MakeMemory(); })
+          .and_then([&] { return Configure(spec, facts, *world->memory_); })
+          .and_then([&] { return std::visit(load, scenario); })
+          .and_then([&] { return world->host_->Start(world->FirstProcess()); });
+  if (!started) return Error(started.error());
+  world->lives_ = true;
+  return world;
+}
+
+ErrorOr<void> World::MakeMemory() {
+  const std::string& preload = host_->facts().files.preload;
+  preload_fd_ = AboveWorld(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
+  if (preload_fd_ < 0) return SystemError("opening " + preload);
+  memory_fd_ = AboveWorld(memfd_create("cmapsim-world", MFD_CLOEXEC));
+  void* const memory =
+      memory_fd_ < 0 || ftruncate(memory_fd_, kWorldSize) != 0
+          ? MAP_FAILED
+          : mmap(nullptr, kWorldSize, PROT_READ | PROT_WRITE, MAP_SHARED, memory_fd_, 0);
+  if (memory == MAP_FAILED) {
+    return Error(SystemError("no memory for a world").value() + "; free some, or raise ulimit -v");
+  }
+  memory_ = static_cast<WorldMemory*>(memory);
+  if (spec_.recording.logs) log_ = std::make_unique<MemoryFile>("cmapsim-log");
+  return {};
+}
+
+// All in which runs from one snapshot can differ.
+ErrorOr<void> World::Load(const Plan& plan) {
+  WorldMemory& memory = *memory_;
+  memory.scheduler.until = spec_.bounds.until_ns;
+  memory.program.runs_alone = spec_.runs_alone;
+  memory.program.call_cost = plan.clock_reading_ns.value_or(kMicrosecond);
+  if (const auto* const adopt = std::get_if<AdoptEntry>(&spec_.entry)) {
+    const Nanos planned_ns = LastPlanned(plan);
+    memory.scheduler.until = std::min(spec_.bounds.until_ns, kNever - planned_ns) + planned_ns;
+    memory.scheduler.random = plan.seed;
+    memory.program.call_cost = adopt->call_ns;
+  } else if (spec_.corosync && std::ranges::any_of(plan.faults, &StrikesCorosync)) {
+    memory.config.counted_service = spec_.corosync->build.daemon;
+  }
+  // Else the steps are the same, and the program may have made calls.
+  if (memory.scenario.plans++ == 0 || memory.scheduler.gate == Gate::kShut) {
+    memory.program.next_call = static_cast<int64_t>(plan.steps.size());
+  }
+  return PutPlan(plan, memory);
+}
+
+ErrorOr<void> World::Load(const ClusterScenario& cluster) {
+  memory_->scheduler.until = spec_.bounds.until_ns;
+  memory_->scheduler.random = cluster.plan.seed;
+  for (Machine& machine : memory_->nodes.all) machine.later = true;
+  return PutScenario(EncodeScenario(cluster), cluster.plan.seed, *memory_);
+}
+
+// Another descriptor keeps the number of one that is missing.
+std::vector<std::pair<int, int>> World::Descriptors() const {
+  const int saved = host_->facts().saved_files;
+  return {{memory_fd_, kMemoryFd},
+          {log_ ? log_->fd() : preload_fd_, kLogFd},
+          {preload_fd_, kPreloadFd},
+          {saved < 0 ? preload_fd_ : saved, kSavedFd}};
+}
+
+// sim/init/main.cc has these words.
+IsolatedStart World::FirstProcess() const {
+  const WorldFiles& files = host_->facts().files;
+  const auto* const own = std::get_if<OwnInitEntry>(&spec_.entry);
+  const std::string& init = own != nullptr ? own->words.front() : files.init;
+  IsolatedStart first = {
+      files.kernel, {"cmapsim-world", init, init}, spec_.variables, spec_.descriptors};
+  const auto add = [&](const std::vector<std::string>& words) {
+    first.arguments.insert(first.arguments.end(), words.begin(), words.end());
+  };
+  if (own != nullptr) {
+    add(own->words);
+  } else if (const auto* const exec = std::get_if<ExecEntry>(&spec_.entry)) {
+    add({"cmapsim-first", exec->program});
+    add(exec->arguments);
+  } else if (std::holds_alternative<ClusterEntry>(spec_.entry)) {
+    add({"cmapsim-first", init, "cmapsim-cluster"});
+  } else {
+    add({"cmapsim-first"});
+  }
+  if (spec_.output >= 0) first.descriptors.emplace_back(spec_.output, STDOUT_FILENO);
+  if (spec_.errors >= 0) first.descriptors.emplace_back(spec_.errors, STDERR_FILENO);
+  for (const auto& descriptor : Descriptors()) first.descriptors.push_back(descriptor);
+  return first;
+}
+
+void World::CloseDescriptors() {
+  if (memory_fd_ >= 0) close(std::exchange(memory_fd_, -1));
+  if (preload_fd_ >= 0) close(std::exchange(preload_fd_, -1));
+}
+
+void World::End() {
+  snapshot_.reset();
+  if (!std::exchange(lives_, false)) return;
+  host_->Kill();
+  IsolatedEnd end;
+  static_cast<void>(host_->Ended(end, -1));
+}
+
+ErrorOr<RunResult> World::Run(const Follower& follows) {
+  WorldMemory& memory = *memory_;
+  const Nanos begin_ns = RealNow();
+  const Nanos limit_ns = spec_.bounds.real_limit_ns;
+  std::optional<SpinGuard> guard;
+  if (std::holds_alternative<OwnInitEntry>(spec_.entry))
+    guard.emplace(memory.scheduler, spec_.bounds.cpu_limit_ns);
+  IsolatedEnd end;
+  bool late = false;
+  for (auto news = SnapshotNews::kNone; lives_;) {
+    const bool tells = spec_.snapshot.place != SnapshotPlace::kNone && news == SnapshotNews::kNone;
+    if (tells) news = AwaitNews(memory.snapshot);
+    if (news == SnapshotNews::kBack) break;
+    if (news == SnapshotNews::kTaken) {
+      snapshot_ = std::make_unique<WorldSnapshot>(memory, host_->facts().directory,
+                                                  std::vector{spec_.output, spec_.errors});
+      RunResult result;
+      result.paused = true;
+      return result;
+    }
+    lives_ = !host_->Ended(end, tells ? 0 : kLookMs);
+    late = late || (limit_ns != 0 && RealNow() - begin_ns > limit_ns) ||
+           (follows && !follows(TraceOf(memory))) || (lives_ && guard && !guard->Check());
+    if (lives_ && (late || memory.end.how != WorldEnd::kNone || HasLostChild())) host_->Kill();
+  }
+  if (!lives_) snapshot_.reset();
+  return Conclude(end, late);
+}
+
+// Whether the child has ended before it came into the world.
+bool World::HasLostChild() {
+  if (child_ < 0 || memory_->adopted.pid != 0) return false;
+  siginfo_t ended = {};
+  waitid(P_PID, static_cast<id_t>(child_), &ended, WEXITED | WNOHANG | WNOWAIT);
+  if (ended.si_pid == 0 || memory_->adopted.pid != 0) return false;
+  return memory_->adopted.ended = true;
+}
+
+std::string World::WhyNotBegun() const {
+  const InitState& init = memory_->init;
+  const auto* const exec = std::get_if<ExecEntry>(&spec_.entry);
+  if (exec != nullptr && init.exec_error != 0) {
+    return "cannot start " + exec->program + ": " + WhyNotExecuted(init.exec_error);
+  }
+  if (!init.no_service) {
+    const bool never_began = exec != nullptr && spec_.corosync && init.program == 0;
+    return never_began ? "corosync never got ready: it computes or makes calls without end" : "";
+  }
+  if (exec == nullptr) return "the service did not start, and has said why on standard error";
+  return spec_.corosync ? "corosync was not ready, as said above, and so nothing else started"
+                        : "the service did not start, and so the program did not";
+}
+
+ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
+  const WorldMemory& memory = *memory_;
+  const HostFacts& host = host_->facts();
+  int status = memory.adopted.expected ? 0 : memory.init.status;
+  if (child_ > 0) {
+    kill(child_, SIGKILL);
+    TEMP_FAILURE_RETRY(waitpid(child_, &status, 0));
+    child_ = -1;
+  }
+  if (end.execution_error != 0) {
+    return Error("cannot start " + host.files.kernel + ": " + std::strerror(end.execution_error));
+  }
+  if (memory.end.reason[0] != '\0') return Error(memory.end.reason.data());
+  const bool by_itself = memory.end.how == WorldEnd::kNone;
+  if (std::holds_alternative<OwnInitEntry>(spec_.entry)) {
+    const std::string advice = "; expected --real-time";
+    if (late) return Error("the library computes without end while it is loaded" + advice);
+    if (!by_itself) return Error(WhyEnded(memory) + advice);
+    RunResult result;
+    result.status = end.status;
+    return result;
+  }
+  const bool was_killed = end.lost || (WIFSIGNALED(end.status) && by_itself && !late);
+  if ((memory.scheduler.lost_process || was_killed) && OutOfMemoryKills() > 0) {
+    return Error("this machine is too small: a process was killed; " + CauseOfKill());
+  }
+  if (std::string why = WhyNotBegun(); !why.empty()) return Error(std::move(why));
+  const bool stopped = by_itself && (late || end.lost || end.status != 0);
+  if (stopped && !late) return Error("the first process of the world was killed from outside");
+  auto result =
+      ReadResult(memory, spec_, status, stopped ? "limit real-time" : "", host.name_of_call);
+  if (result && log_) result->log = LogOf(memory, log_->Read(), host.name_of_call);
+  return result;
+}
+
+void World::StopForOutput() { memory_->end.how = WorldEnd::kOutput; }
+
+const SharedState& World::shared() const { return SharedOf(*memory_); }
+
+ErrorOr<bool> World::Restore(const Plan& plan, bool runs_alone) {
+  if (!snapshot_->PutBack()) {
+    End();
+    return false;
+  }
+  spec_.bounds.until_ns = plan.horizon_ns;
+  spec_.runs_alone = runs_alone;
+  if (auto loaded = Load(plan); !loaded) return Error(loaded.error());
+  SchedulerState& scheduler = memory_->scheduler;
+  std::atomic<uint32_t>& go = scheduler.threads[static_cast<size_t>(scheduler.running)].go;
+  go = kHasTurn;
+  syscall(SYS_futex, &go, FUTEX_WAKE, 1);
+  return true;
+}
+
+ErrorOr<void> World::Enter() {
+  for (const auto& [fd, number] : Descriptors()) dup2(fd, number);
+  CloseDescriptors();
+  const long result = VisitKernel(Visit::kBegins);
+  if (result == 0) return {};
+  memory_->end.detail = static_cast<int>(-result);
+  memory_->end.how = WorldEnd::kRefused;
+  return Conclude({}, /*late=*/false).map([](const RunResult&) {});
+}
+
+ErrorOr<pid_t> World::Fork(const std::function<void()>& prepare) {
+  const pid_t child = fork();
+  if (child < 0) return SystemError("fork");
+  if (child > 0) return child_ = child;
+  prepare();
+  host_->Release();
+  lives_ = false;  // the parent ends them
+  setpgid(0, 0);   // signals to its group reach nobody outside
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (!Enter()) _exit(1);
+  return 0;
+}
+
+ErrorOr<void> World::Join() {
+  constexpr int kDispatch = 59;  // PR_SET_SYSCALL_USER_DISPATCH: a filter could not be taken back
+  if (prctl(kDispatch, 0, 0, 0, 0) != 0) {
+    return Error("the kernel has no syscall user dispatch; expected Linux 5.11");
+  }
+  return Enter();
+}
+
+ErrorOr<RunResult> World::Leave() {
+  memory_->end.closed_at = memory_->clock.now;
+  static_cast<void>(VisitKernel(Visit::kEnds));
+  for (int fd = kFirstOwnFd; fd <= kMemoryFd; ++fd) close(fd);
+  return Conclude({}, /*late=*/false);
+}
+
+}  // namespace world
+}  // namespace cmapsim

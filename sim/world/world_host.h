@@ -1,0 +1,63 @@
+// Where the processes of a world run, and who ends them and removes their files. That is a sandbox
+// (sandboxed/sandbox_host.h), or for those who cannot have one, this process (child_host.h).
+#pragma once
+
+#include <string>
+
+#include "sim/core/error_or.h"
+#include "sim/sandbox/isolated.h"
+
+namespace cmapsim {
+inline namespace world {
+
+// The files of cmapsim with which each world begins.
+struct WorldFiles {
+  std::string kernel = "sim/kernel/kernel";
+  std::string init = "sim/init/first_process";
+  std::string preload = "sim/process/libcmapsim_preload.so";  // counts the program's calls
+
+  // The same files below the root of cmapsim's files.
+  [[nodiscard]] WorldFiles Below(const std::string& root) const {
+    return {root + "/" + kernel, root + "/" + init, root + "/" + preload};
+  }
+};
+
+struct HostFacts {
+  WorldFiles files = {};
+  std::string directory = {};  // in /dev/shm; empty until the first world begins
+  bool has_namespaces = false;
+  int processor = -1;    // the one that its worlds keep to; -1: where each begins
+  int saved_files = -1;  // sim/kernel/shared/saved_file.h
+  std::string (*name_of_call)(int number) = nullptr;  // null: the names that the kernel knows
+};
+
+// It has one world at a time.
+class WorldHost {
+ public:
+  WorldHost() = default;
+  virtual ~WorldHost() = default;
+  WorldHost(const WorldHost&) = delete;
+  WorldHost& operator=(const WorldHost&) = delete;
+
+  [[nodiscard]] const HostFacts& facts() const { return facts_; }
+
+  // Makes or empties the directory.
+  [[nodiscard]] virtual ErrorOr<void> Prepare() = 0;
+  [[nodiscard]] virtual ErrorOr<void> Start(const IsolatedStart& first) = 0;
+  // Waits up to `timeout_ms` (-1: without a limit), and returns whether all processes are gone.
+  [[nodiscard]] virtual bool Ended(IsolatedEnd& end, int timeout_ms) = 0;
+  virtual void Kill() = 0;
+  // In a child of this process that must not keep the world alive.
+  virtual void Release() {}
+
+ protected:
+  HostFacts facts_;
+};
+
+// Makes a directory in /dev/shm for the files of a world, and returns its path.
+[[nodiscard]] ErrorOr<std::string> MakeWorldDirectory();
+// Moves a descriptor above those of a world, so that no dup2 overwrites it.
+[[nodiscard]] int AboveWorld(int fd);
+
+}  // namespace world
+}  // namespace cmapsim

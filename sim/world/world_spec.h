@@ -1,0 +1,70 @@
+// All that a world (world.h) begins with, apart from its plan.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "sim/corosync/setup.h"
+#include "sim/kernel/shared/snapshot_state.h"
+#include "sim/world/bounds.h"
+
+namespace cmapsim {
+inline namespace world {
+
+// The first process starts the service, and then executes this program.
+struct ExecEntry {
+  std::string program;                 // a path
+  std::vector<std::string> arguments;  // argv[0] is the first
+  bool own_input = false;              // the plan's `input` steps are the standard input
+};
+
+// It starts the service, and then a process that runs already becomes the program: World::Join.
+struct AdoptEntry {
+  bool is_plan_client = false;  // as in sim/server/leader.h
+  Nanos call_ns = 0;            // what a call costs
+};
+
+// It starts the nodes of a cluster, and takes the steps of its plan.
+struct ClusterEntry {
+  bool simulates_users = false;  // sim/kernel/nodes/users.h
+};
+
+// This program is the first process, and starts what it needs (sim/init/persistent). A process that
+// computes for RunBounds::cpu_limit_ns without a system call stands still from then on.
+struct OwnInitEntry {
+  std::vector<std::string> words;
+};
+
+struct Recording {
+  bool logs = false;         // each system call
+  bool traces = false;       // the trace has the program's calls
+  bool lists_calls = false;  // and numbers them, as `nth` of a fault does
+  bool keys = false;         // of the service, at the end
+  bool notes = false;        // for a search
+};
+
+// Where the world pauses for a snapshot. Its plan must have no fault that strikes before.
+struct SnapshotSpec {
+  SnapshotPlace place = SnapshotPlace::kNone;
+  std::string function = {};
+};
+
+struct WorldSpec {
+  std::variant<ExecEntry, AdoptEntry, ClusterEntry, OwnInitEntry> entry;
+  std::vector<std::string> variables = {};     // the whole environment of the first process
+  std::optional<CorosyncSetup> corosync = {};  // with the nodes; none: the simulated service
+  RunBounds bounds = {};
+  Recording recording = {};
+  SnapshotSpec snapshot = {};
+  bool real_time = false;  // virtual time passes no faster than real time
+  bool runs_alone = true;  // false: the run fails before the program changes a file of the machine
+  int output = -1;         // descriptors for standard output and error; -1: this process's
+  int errors = -1;
+  std::vector<std::pair<int, int>> descriptors = {};  // more, each with its number in the program
+};
+
+}  // namespace world
+}  // namespace cmapsim

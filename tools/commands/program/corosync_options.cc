@@ -1,0 +1,53 @@
+#include "tools/commands/program/corosync_options.h"
+
+#include <cstdio>
+#include <filesystem>
+
+#include "conformance/fixed/read_file.h"
+#include "sim/core/shell.h"
+#include "sim/corosync/configuration.h"
+#include "sim/world/bounds.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+std::string RealCorosyncOptions::Words() const {
+  const auto word = [](const std::string& path) {
+    return ShellWord(std::filesystem::absolute(path).lexically_normal().string());
+  };
+  if (build.empty()) return {};
+  return " --corosync" + (build == kMachinesCorosync ? "" : "=" + word(build)) +
+         (configuration.empty() ? "" : " --config=" + word(configuration));
+}
+
+void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
+  line.AddFlag("--corosync", options.build, kMachinesCorosync,
+               "The real corosync serves the program: the machine's, or --corosync=BUILD");
+  line.AddOption("--config", options.configuration,
+                 "The configuration of that corosync; each of its nodes is in the world")
+      .TypeName("FILE");
+}
+
+ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options) {
+  if (options.build.empty()) {
+    if (options.configuration.empty()) return std::nullopt;
+    return Error("--config: is for the real corosync; expected --corosync as well");
+  }
+  const auto build = FindCorosyncBuild(options.build);
+  if (!build) return Error(build.error());
+  if (options.configuration.empty()) {
+    return SetUpCorosync(*build, ClusterConfigurationOf({"node1"}, /*rings=*/1, build->encryption));
+  }
+  const std::string option = "--config=" + options.configuration + ": ";
+  const auto text = ReadFile(options.configuration);
+  if (!text) return Error(option + text.error());
+  std::fprintf(stderr, "cmapsim: %sas it is, but log, state and watchdog are the world's\n",
+               option.c_str());
+  auto setup = SetUpCorosync(*build, *text);
+  if (!setup || setup->nodes.size() <= kMostNodes) return setup;
+  return Error(option + "has " + std::to_string(setup->nodes.size()) + " nodes; expected at most " +
+               std::to_string(kMostNodes));
+}
+
+}  // namespace tools
+}  // namespace cmapsim
