@@ -36,6 +36,10 @@ void CorosyncSetup::AddHost(const std::string& name) {
   own.emplace_back();
 }
 
+void CorosyncSetup::AdmitCaller() {
+  if (getuid() != 0) configuration += "uidgid {\n  uid: " + std::to_string(getuid()) + "\n}\n";
+}
+
 void CorosyncSetup::UseTransport(Transport transport) {
   if (transport != Transport::kShm)
     configuration += "system {\n" + TransportLine(transport) + "}\n";
@@ -44,10 +48,7 @@ void CorosyncSetup::UseTransport(Transport transport) {
 ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build, const std::string& configuration) {
   const auto shim = FindPreload(kShim);
   if (!shim) return Error(shim.error());
-  // Root may always connect.
-  const std::string user =
-      getuid() == 0 ? "" : "uidgid {\n  uid: " + std::to_string(getuid()) + "\n}\n";
-  return WithNodes(build, *shim, configuration + ContainmentSections("/var/lib/corosync") + user);
+  return WithNodes(build, *shim, configuration + ContainmentSections("/var/lib/corosync"));
 }
 
 ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan, const std::string& file) {

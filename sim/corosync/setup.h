@@ -30,6 +30,8 @@ struct CorosyncSetup {
   [[nodiscard]] std::string FileOf(size_t node) const { return configuration + own.at(node); }
   // Adds a node that is not in the nodelist.
   void AddHost(const std::string& name);
+  // Lets the caller connect. Root always may, and so may the simulated users of a cluster.
+  void AdmitCaller();
   // From now on its clients have this transport.
   void UseTransport(Transport transport);
 };

@@ -1,177 +1,21 @@
-// The first process of a world. It starts the simulated CMAP service or the real corosync, and then
-// the program. It takes orphans in, and ends when the program has ended. The command starts it as
+// The first process of a world. The outside (sim/world/world.cc) starts it as one of
 //
-//   cmapsim-first PROGRAM ARGUMENT...       # ARGUMENT: from argv[0] on
+//   cmapsim-first [PROGRAM ARGUMENT...]     # ARGUMENT: from argv[0] on
+//   cmapsim-cluster
 //
-// Its calls are caught like those of every process of the world.
-#include <fcntl.h>
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <array>
-#include <cerrno>
-#include <cstdio>
+// Its calls are caught like those of every process of the world, but they cost no virtual time.
 #include <cstdlib>
-#include <optional>
-#include <span>
-#include <string>
 #include <string_view>
-#include <utility>
-#include <vector>
 
-#include "sim/init/cluster/leader.h"
+#include "sim/init/cluster/cluster_steps.h"
 #include "sim/init/program/corosync_service.h"
-#include "sim/init/program/program_processes.h"
-#include "sim/init/program/service_plan.h"
-#include "sim/init/service/corosync_state.h"
-#include "sim/init/service/service_trace.h"
-#include "sim/kernel/shared/memory.h"
-#include "sim/kernel/shared/record.h"
-#include "sim/plan/plan_codec.h"
-#include "sim/server/leader.h"
-
-namespace cmapsim {
-inline namespace init {
-namespace {
-
-// As its first word, it makes this program the service.
-constexpr std::string_view kCorosync = "cmapsim-corosync";
-
-constexpr std::string_view kClusterLeader = "cmapsim-cluster";
-
-void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c_str()); }
-
-using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
-
-[[noreturn]] void Serve(int ready, int input) {
-  prctl(PR_SET_NAME, "cmapsim-leader");
-  setsid();
-  const Plan plan = AwaitPlan(ready);
-  ServiceTrace trace(plan, input);
-  const bool has_guest = TheAdopted().expected;
-  RunningThread().unconnected = !has_guest;  // only a guest gives orders
-  server::Leader leader(
-      {.plan = plan,
-       .control = std::string(kRequestSocket, has_guest ? sizeof kRequestSocket : 0),
-       .alone = true,
-       .say = &Say,
-       .serves_all = true,
-       .has_guest = has_guest,
-       .has_plan_client = TheAdopted().is_plan_client,
-       .tells_last_keys = has_guest || TheConfig().wants_keys,
-       .surroundings = &trace});
-  const auto begun = leader.Begin();
-  if (!begun) GiveUp(begun.error());
-  CallKernel(kPassGate);
-  if (!leader.Run(TheInit().program_start)) _exit(1);
-  if (auto keys = TheConfig().wants_keys ? leader.Keys() : std::nullopt) StoreKeys(std::move(keys));
-  _exit(0);
-}
-
-// A program of its own, because it loads the libraries that belong to the daemon.
-[[noreturn]] void ExecuteCorosync(int ready, int input) {
-  setsid();
-  fcntl(ready, F_SETFD, 0);
-  fcntl(input, F_SETFD, 0);
-  const std::string libraries =
-      std::string("LD_LIBRARY_PATH=") + CorosyncStateOf(TheMemory()).libraries.c_str();
-  const std::array<const char*, 3> variables = {
-      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", libraries.c_str(),
-      nullptr};
-  execle("/proc/self/exe", kCorosync.data(), std::to_string(ready).c_str(),
-         std::to_string(input).c_str(), nullptr, variables.data());
-  _exit(1);
-}
-
-// Returns when clients can connect: the service's process, or -1.
-pid_t StartService(const Pipe& input) {
-  Pipe ready;
-  if (pipe2(ready.data(), O_CLOEXEC) != 0) return -1;
-  const pid_t service = fork();
-  if (service == 0) {
-    if (HasCorosync()) ExecuteCorosync(ready[1], input[1]);
-    close(input[0]);
-    Serve(ready[1], input[1]);
-  }
-  close(ready[1]);
-  char word = 0;
-  const bool is_ready = service > 0 && read(ready[0], &word, 1) == 1 && word == kServiceReady;
-  close(ready[0]);
-  return is_ready ? service : -1;
-}
-
-[[noreturn]] void Become(char** words, const Pipe& input) {
-  // A group of its own: signals to the program's group do not reach the service.
-  setpgid(0, 0);
-  RunningThread().of_program = words[1] != kClusterLeader;
-  if (const uint64_t most = TheConfig().memory_limit; most != 0) {
-    const rlimit limit = {most, most};
-    setrlimit(RLIMIT_DATA, &limit);
-  }
-  if (input[0] >= 0) dup2(input[0], STDIN_FILENO);
-  execve(words[0], words + 1, environ);
-  TheInit().exec_error = errno;
-  _exit(127);
-}
-
-// Makes a thread for the guest, and returns its number.
-pid_t AdoptProcess() {
-  Thread& thread = ThreadAt(TheScheduler().top++);
-  thread.deadline = kNever;
-  thread.waited = TheProgram().last_event = TheClock().now;
-  thread.of_program = true;
-  thread.process = thread.number = ++TheProcesses().last_number;
-  thread.state = State::kReady;
-  TheAdopted().thread = static_cast<uint32_t>(TheScheduler().top);
-  return thread.number;
-}
-
-int Run(char** words) {
-  TheScheduler().gate = Gate::kShut;
-  prctl(PR_SET_CHILD_SUBREAPER, 1);
-  Pipe input = {-1, -1};
-  if (TheConfig().plans_input && pipe2(input.data(), O_CLOEXEC) != 0) return 1;
-  if (input[1] >= 0) fcntl(input[1], F_SETFL, O_NONBLOCK);
-  const pid_t service = StartService(input);
-  TheInit().no_service = service < 0;
-  if (service < 0) return 1;
-  close(input[1]);
-  CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kService));
-  TheInit().program_start = TheClock().now;
-  if (TheAdopted().expected || words[1] == kClusterLeader) CallKernel(kOpenGate);
-  const pid_t program = TheAdopted().expected ? AdoptProcess() : fork();
-  if (program == 0) Become(words, input);
-  close(input[0]);
-  TheInit().program = program;
-  for (pid_t ended = 0;
-       ended != program && TheEnd().closing == WorldEnd::kNone && !TheAdopted().ended;) {
-    ended = waitpid(-1, &TheInit().status, 0);
-    if (ended < 0 && errno != EINTR) return 1;
-  }
-  if (TheInit().no_service) return 1;
-  if (TheConfig().wants_keys) CallKernel(kOpenGate);  // if the program has not come to main
-  AwaitOthers();
-  if (TheEnd().closing == WorldEnd::kNone) TheEnd().closed_at = TheClock().now;
-  if (!TheConfig().wants_keys) return 0;  // all other processes are killed
-  for (Thread& thread : UsedThreads()) thread.stopped = thread.stopped || thread.of_program;
-  kill(service, SIGTERM);
-  while (waitpid(service, nullptr, 0) < 0 && errno == EINTR) {
-  }
-  return 0;
-}
-
-}  // namespace
-}  // namespace init
-}  // namespace cmapsim
+#include "sim/init/program/program_init.h"
 
 int main(int argc, char** argv) {
-  if (argc == 1 && argv[0] == cmapsim::kClusterLeader)
-    return cmapsim::LeadCluster(cmapsim::TheMemory());
-  if (argc == 3 && argv[0] == cmapsim::kCorosync) {
-    return cmapsim::ServeCorosync(cmapsim::TheMemory(), std::atoi(argv[1]), std::atoi(argv[2]));
+  const std::string_view role = argv[0];
+  if (role == "cmapsim-cluster") return cmapsim::RunClusterSteps();
+  if (role == cmapsim::kCorosyncRole && argc == 3) {
+    return cmapsim::ServeCorosync(std::atoi(argv[1]), std::atoi(argv[2]));
   }
-  return cmapsim::Run(argv + 1);
+  return cmapsim::RunWithProgram(argv + 1);
 }

@@ -1,4 +1,4 @@
-// Time for the processes that lead a world. They ask and wait as every program does.
+// Time for the first process and its helpers. They ask and wait as every program does.
 #pragma once
 
 #include <time.h>

@@ -53,6 +53,7 @@ void AddOverruns(siginfo_t& information);
 
 // A virtual draw: the same numbers in each run.
 [[nodiscard]] uint64_t Draw();
+[[nodiscard]] uint64_t DrawFrom(uint64_t& state);
 
 // The functions of the vDSO, which read clocks without a system call. Puts a copy of Linux's
 // at `copy` that calls ours, and returns its address, or 0 if there is none.

@@ -271,6 +271,8 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   Syscall(SYS_prctl, PR_SET_NAME, me.program.data());
   me.exit_handler = 0;
   me.libc_call = 0;
+  me.of_init = !me.of_program &&
+               (name == TheConfig().init.view() || (me.of_init && name == "/proc/self/exe"));
   ProgramState& state = TheProgram();
   if (me.process == TheInit().program) state.handled = 0;
   const bool counted = me.of_program || name == TheConfig().counted_service.view();

@@ -216,7 +216,7 @@ void SendToNode(int from, int to, const DatagramHead& head, const iovec* parts, 
   Link& link = LinkOf(from, to, head.to.ip);
   const size_t packet = SizeOf(parts, count) + (IsIpv4(head.to.ip) ? 28 : 48);
   if (IsCut(from, head.to.ip) || (link.mtu != 0 && packet > link.mtu)) return;
-  if (link.loss > 0 && Draw() % kMillion < link.loss) return;
+  if (link.loss > 0 && DrawFrom(TheNetwork().random) % kMillion < link.loss) return;
   Nanos sent = TheClock().now;
   if (link.rate != 0) {
     if (link.busy_until > TheClock().now + kLongestQueue) return;
@@ -224,7 +224,8 @@ void SendToNode(int from, int to, const DatagramHead& head, const iovec* parts, 
     link.busy_until = sent;
   }
   const auto more = static_cast<uint64_t>(link.jitter) + 1;
-  const auto delay = link.latency + static_cast<Nanos>(link.jitter > 0 ? Draw() % more : 0);
+  const auto delay =
+      link.latency + static_cast<Nanos>(link.jitter > 0 ? DrawFrom(TheNetwork().random) % more : 0);
   ++TheNetwork().carried;
   Keep(to, head, parts, count, sent + delay, false);
 }

@@ -176,7 +176,6 @@ void GiveTurn(int to) {
     GiveUp(
         (Text<128>("a defect of cmapsim's scheduler, which you should report: ") << broken).view());
   }
-  TheScheduler().burst = 0;
   TheScheduler().running = to;
   std::atomic<uint32_t>& go = ThreadAt(to).go;
   go = kHasTurn;
@@ -319,7 +318,7 @@ void AwaitTurn(void (*before)()) {
 void Wait(uint32_t awaits, Nanos deadline) {
   Thread& me = Me();
   const bool asked = awaits != kNothing && (awaits & kBusy) == 0;
-  if (asked) TheScheduler().no_wait = TheScheduler().readings = 0;
+  if (asked) TheScheduler().no_wait = TheScheduler().readings = me.slice = 0;
   const uint64_t moves = TheScheduler().moves;
   me.awaits = awaits;
   me.deadline = deadline;

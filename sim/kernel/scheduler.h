@@ -32,6 +32,8 @@
 // - The service pays for each full slice, and for reading a clock. If it spins, it stands still for
 //   an eighth of the time since it last waited, or until its node gets data. It is also preempted
 //   at random, at the rate SchedulerState::preemptions.
+// - The first process and its helpers pay nothing, and have random numbers of their own. So a change
+//   of their code moves no time. Only a slice full of calls that fail with EAGAIN costs, as a spin.
 //
 // Each switch checks the invariants: no other thread runs, the next one can, and time has not gone
 // back. A broken one ends the run without a verdict.

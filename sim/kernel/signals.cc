@@ -122,7 +122,8 @@ bool AnswerClockOf(ucontext_t& context) {
   if (!plain && !with_processor) return false;
   // The dynamic linker reads it, and takes no time.
   static Nanos readings = 0;
-  const Nanos cost = Me().of_program ? 0 : TheScheduler().policy.counter_read_cost_ns;
+  const Nanos cost =
+      Me().of_program || Me().of_init ? 0 : TheScheduler().policy.counter_read_cost_ns;
   TheClock().now += cost;
   if (cost == 0) readings += 10;
   const auto now = static_cast<uint64_t>(TheClock().now + readings);

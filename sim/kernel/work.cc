@@ -1,6 +1,7 @@
 #include "sim/kernel/work.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <utility>
 
 #include "sim/kernel/clock.h"
@@ -35,18 +36,21 @@ void Pass(Nanos duration) {
   TheProgram().worked += std::min(duration, TheClock().now - before);
 }
 
-void CountBurst() {
+void CountInSlice(long result) {
   if (TheConfig().call_limit != 0 && ++TheScheduler().no_wait > TheConfig().call_limit) {
     EndWorld(WorldEnd::kCalls, Own().index);
   }
   SchedulerState& scheduler = TheScheduler();
   const SchedulingPolicy& policy = scheduler.policy;
   const Nanos& now = TheClock().now;
-  if (policy.calls_per_slice == 0 || Me().borrows) return;
-  if (scheduler.preemptions != 0 && Draw() % 1'000'000 < scheduler.preemptions) Wait(kNothing, now);
-  if (++scheduler.burst < policy.calls_per_slice) return;
-  scheduler.burst = 0;
-  const Nanos busy = now - Me().waited;
+  Thread& me = Me();
+  if (me.of_init) ++scheduler.calls_at_move;
+  if (policy.calls_per_slice == 0 || me.borrows || (me.of_init && result != -EAGAIN)) return;
+  const bool may_be_preempted = scheduler.preemptions != 0 && !me.of_init;
+  if (may_be_preempted && Draw() % 1'000'000 < scheduler.preemptions) Wait(kNothing, now);
+  if (++me.slice < policy.calls_per_slice) return;
+  me.slice = 0;
+  const Nanos busy = now - me.waited;
   if (policy.spin_backoff_max_ns == 0 || busy < kSpinning)
     return Wait(kNothing, now + policy.slice_cost_ns);
   Wait(kBusy | kData, now + std::min(busy / 8, policy.spin_backoff_max_ns));
@@ -54,9 +58,11 @@ void CountBurst() {
 
 }  // namespace
 
-void CountSystemCall(bool in_turn) {
+void CountSystemCall(long result) {
   Thread& me = Me();
-  if (!me.of_program) return CountBurst();
+  if (!me.of_program) return CountInSlice(result);
+  // Another thread would take the signal that has ended the call.
+  const bool in_turn = result == -EINTR;
   if (!in_turn) AwaitService();
   // A call of the C library has been paid for.
   me.work.AddCall(me.libc_call == 0 ? TheProgram().call_cost : 0);
@@ -75,6 +81,7 @@ void PayReading() {
   Thread& me = Me();
   if (!me.of_program) {
     const SchedulingPolicy& policy = TheScheduler().policy;
+    if (me.of_init) return;
     if (policy.free_clock_reads != 0 && ++TheScheduler().readings < policy.free_clock_reads) return;
     TheClock().now += policy.clock_read_cost_ns;
     return;

@@ -19,8 +19,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// After each system call. `in_turn`: the turn must not end now.
-void CountSystemCall(bool in_turn);
+// After each system call, with its result.
+void CountSystemCall(long result);
 // Before a clock is read. Returns kEndTurn or kSpins if the thread must do that first, or 0.
 [[nodiscard]] uint64_t CountReading();
 void PayReading();

@@ -42,7 +42,10 @@ std::string OwnFile() {
 
 std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
   std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
-  if (corosync) corosync->UseTransport(plan.transport);
+  if (corosync) {
+    corosync->AdmitCaller();
+    corosync->UseTransport(plan.transport);
+  }
   // The real corosync is never idle, so its time is not free.
   const Nanos horizon_ns = corosync ? 2 * kHour : 30 * kDay;
   // Programs wait longer than a plan's steps, and read clocks while they work.

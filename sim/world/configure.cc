@@ -114,6 +114,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   WorldConfig& config = memory.config;
   config.directory = std::string_view(host.directory).substr(host.directory.rfind('/'));
   config.kernel = adopt != nullptr ? host.files.kernel : "/proc/self/exe";
+  if (!Enters<OwnInitEntry>(spec)) config.init = host.files.init;
   std::ranges::copy(MountsOf(spec), config.mounts.begin());
   config.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as Linux stamps files
   config.has_namespaces = host.has_namespaces;

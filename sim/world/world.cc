@@ -132,9 +132,10 @@ ErrorOr<void> World::Load(const Plan& plan) {
 }
 
 ErrorOr<void> World::Load(const ClusterScenario& cluster) {
-  memory_->scheduler.until = spec_.bounds.until_ns;
+  // Any number would do. With this one the plans of fixtures/clusters/findings keep their seeds.
+  constexpr uint64_t kNetworkStream = 0;
   memory_->scheduler.random = cluster.plan.seed;
-  for (Machine& machine : memory_->nodes.all) machine.later = true;
+  memory_->network.random = cluster.plan.seed + kNetworkStream;
   return PutScenario(EncodeScenario(cluster), cluster.plan.seed, *memory_);
 }
 
@@ -163,7 +164,7 @@ IsolatedStart World::FirstProcess() const {
     add({"cmapsim-first", exec->program});
     add(exec->arguments);
   } else if (std::holds_alternative<ClusterEntry>(spec_.entry)) {
-    add({"cmapsim-first", init, "cmapsim-cluster"});
+    add({"cmapsim-cluster"});
   } else {
     add({"cmapsim-first"});
   }

@@ -59,8 +59,7 @@ bool CanBecomeOtherUsers() {
 }
 
 // The first process has its own bounds of virtual time.
-constexpr RunBounds kClusterBounds = {.until_ns = 36'500 * kDay,
-                                      .call_limit = kDefaultCallLimit,
+constexpr RunBounds kClusterBounds = {.call_limit = kDefaultCallLimit,
                                       .cpu_limit_ns = 20 * kSecond,
                                       .real_limit_ns = kDefaultRealLimit,
                                       .output_limit = kDefaultOutputLimit};

@@ -16,6 +16,7 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
   if (spec.corosync) {
     if (auto fits = CheckPlanFor(*spec.corosync, plan, options.plan_file); !fits)
       return Error(fits.error());
+    spec.corosync->AdmitCaller();
     spec.corosync->UseTransport(plan.transport);
   }
   const auto program = FindExecutable(options.program.front());

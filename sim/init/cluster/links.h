@@ -1,4 +1,4 @@
-// The links between the nodes of a cluster, as its leader changes them.
+// The links between the nodes of a cluster, as the first process changes them.
 #pragma once
 
 #include "sim/plan/cluster/cluster_plan.h"

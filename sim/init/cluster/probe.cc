@@ -42,7 +42,7 @@ constexpr int kAgreed = 2;          // one order for all
 constexpr int kDispatchAll = 2;     // what is there
 constexpr uint32_t kTrackCurrentAndChanges = 3;
 
-// All watches talk at the same instants, and when the group has changed: each message lets
+// All probes talk at the same instants, and when the group has changed: each message lets
 // corosync's token go around for a while, which costs more than the message.
 struct Pace {
   Nanos pause;

@@ -13,16 +13,16 @@
 namespace cmapsim {
 inline namespace init {
 
-// Memory that the watch and the leader share.
+// Memory that the probe and the first process share.
 struct ProbeState {
-  // What the watch knows.
+  // What the probe knows.
   NodeSet members;
   bool quorate;
   NodeSet group;  // nodes with a process in it
   int64_t got;    // messages
   int answered;   // the last look at which it has asked CMAP
   NodeSet heard;  // nodes whose message for this look has come
-  // What the leader wants. It then sends kWake.
+  // What the first process wants. It then sends kWake.
   int64_t says;  // messages
   int64_t size;  // 0: many sizes
   int look;

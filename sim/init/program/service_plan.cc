@@ -6,7 +6,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
 
 namespace cmapsim {
@@ -16,15 +16,15 @@ Plan AwaitPlan(int ready) {
   if (write(ready, &kServiceReady, 1) != 1) _exit(1);
   close(ready);
   CallKernel(kAwaitGate);
-  if (TheScenario().plans == 0) return {};
-  auto plan =
-      DecodePlan({reinterpret_cast<char*>(kWorldAddress) + kPlanAt, TheScenario().plan_size});
+  auto plan = DecodePlan(ScenarioOf(TheMemory()));
   if (!plan) GiveUp("the plan cannot be decoded: the parts of cmapsim are of different builds");
   return std::move(*plan);
 }
 
+void Say(const std::string& line) { std::fprintf(stderr, "cmapsim: %s\n", line.c_str()); }
+
 void GiveUp(const std::string& why) {
-  std::fprintf(stderr, "cmapsim: %s\n", why.c_str());
+  Say(why);
   TheInit().no_service = true;
   if (TheInit().program != 0) kill(TheInit().program, SIGKILL);
   CallKernel(kPassGate);

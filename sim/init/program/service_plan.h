@@ -16,6 +16,8 @@ inline constexpr char kServiceReady = '!';
 
 // Writes kServiceReady to `ready`, and closes it: the program starts. Returns when it is at main.
 [[nodiscard]] Plan AwaitPlan(int ready);
+// Writes a line of cmapsim to standard error.
+void Say(const std::string& line);
 // Says why, and ends the world.
 [[noreturn]] void GiveUp(const std::string& why);
 

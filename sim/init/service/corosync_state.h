@@ -1,4 +1,4 @@
-// What the command, the leader of the real corosync (corosync_service.h) and the shim in its daemon
+// What the command, the first process of the real corosync (corosync_service.h) and the shim in its daemon
 // (conformance/targets/shim/world_shim.cc) share. It outlives a daemon that is killed.
 //
 //   CorosyncStateOf(TheMemory()).lasting.restart_after_ns
@@ -23,7 +23,7 @@ struct CorosyncState {
   FixedPath libraries;  // for LD_LIBRARY_PATH
   FixedPath shim;
 
-  // Set by the leader.
+  // Set by the first process.
   bool prepares;    // a new daemon does not have the plan's first keys yet
   bool wants_keys;  // the program has ended: the shim stores the keys at the next request
   Nanos sync_begin;
@@ -32,7 +32,7 @@ struct CorosyncState {
 
   // Set by the shim.
   bool attached;  // it stands between the daemon and libqb
-  bool raised;    // a fault has killed or stopped it, and the leader has not seen that yet
+  bool raised;    // a fault has killed or stopped it, and the first process has not seen that yet
   server::LastingState lasting;
 };
 static_assert(sizeof(CorosyncState) <= sizeof(WorldMemory::service));

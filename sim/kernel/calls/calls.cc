@@ -172,8 +172,7 @@ long Execute(Call& call) {
   }
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
-  // Another thread would take the signal that has ended the call.
-  if (is_work) CountSystemCall(result == -EINTR);
+  if (is_work) CountSystemCall(result);
   Record(call.number, given, result);
   return result;
 }

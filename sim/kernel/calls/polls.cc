@@ -31,6 +31,7 @@ uint32_t epoll_awaits = kData;
 void CountEmptyLook() {
   constexpr int kFree = 2;
   constexpr int kMostDoublings = 9;
+  if (Me().of_init) return;
   const int looks = ++Own().empty_looks;
   const EmptyPolls rule = TheScheduler().policy.empty_polls;
   if (const Nanos now = TheClock().now; rule == EmptyPolls::kWaitForMillisecond) {

@@ -145,6 +145,7 @@ long Begin(const Call& call, Wanted wanted) {
   child.process = is_thread ? me.process : number;
   child.program = me.program;
   child.node = me.node;
+  child.of_init = me.of_init;
   child.of_program = me.of_program;
   child.exit_handler = me.exit_handler;
   child.command = me.command;
@@ -487,10 +488,10 @@ long Kill(Call& call) {
   const int number = call.Int(0);
   const int signal = call.Int(1);
   if (number == -1) {
-    // The world's own processes are no targets: the first ones, and the program's service.
-    constexpr int kLastOwn = kFirstNumber + 2;
+    // The world's own processes are no targets: the first one, and the program's service.
     return SendToAll(signal, [](const Thread& thread) {
-      const bool own = Me().of_program ? !thread.of_program : thread.process <= kLastOwn;
+      const bool own =
+          thread.of_init || thread.process == kFirstNumber || thread.of_program != Me().of_program;
       return !own && thread.pid != Me().pid;
     });
   }

@@ -46,6 +46,7 @@ inline constexpr size_t kMostMounts = 64;
 struct WorldConfig {
   FixedText<16> directory;  // "/cmapsim-AbCdEf": in /dev/shm, with the directories of all nodes
   FixedPath kernel;         // the file that each exec executes
+  FixedPath init;           // the file of the first process; empty: its calls are not free
   std::array<Mount, kMostMounts> mounts;
   Nanos real_start;  // files that change after this have virtual times
 

@@ -35,7 +35,6 @@ struct Machine {
   Nanos frozen_until;
   Nanos clock_ahead;  // CLOCK_REALTIME
   bool down;          // eth0 is down, and has no addresses
-  bool later;         // its service does not start with the world
 };
 
 // The way from a node to one address of another node.
@@ -118,6 +117,7 @@ struct NodeTable {
 struct NetworkState {
   // By sender, receiver, and the index of the receiver's address.
   std::array<std::array<std::array<Link, kMostAddresses>, kMostNodes>, kMostNodes> links;
+  uint64_t random;   // decides losses and delays, and nothing else
   uint64_t carried;  // datagrams between nodes
   uint32_t forcings;
   std::array<ForcedBuffer, 2 * kMostNetworkSockets> forced;  // the last ones

@@ -75,6 +75,7 @@ struct Thread {
   std::array<char, 16> program;
 
   // A new thread or process has these from the thread that begins it.
+  bool of_init;           // it runs the program of the first process, whose calls are free
   bool of_program;        // and not of the service
   uint64_t exit_handler;  // a handler for a crash and for kCloseSignal, or 0
   PlannedCommand command;
@@ -90,6 +91,7 @@ struct Thread {
   int raises;     // a fault's signal, which comes when it waits next
   int libc_call;  // a LibcCall that has not returned, plus 1
   Work work;
+  uint64_t slice;  // of a thread of the service: calls since it waited
 
   // In a world with a snapshot.
   bool sleeps;      // it does not use its stack
@@ -110,6 +112,7 @@ struct SchedulerState {
   Nanos until;              // the bound of virtual time, counted as the policy says
   uint32_t preemptions;     // calls of a million after which a thread of the service is preempted
   uint64_t random;
+  uint64_t random_of_init;
   Gate gate;
 
   int running;             // the thread that has the turn
@@ -118,7 +121,6 @@ struct SchedulerState {
   uint64_t calls;          // all system calls
   uint64_t calls_at_move;  // their number when time moved last
   uint64_t moves;          // how often time has moved because nobody could run
-  uint64_t burst;          // calls since the turn was given
   uint64_t readings;       // of a clock, since a thread waited
   uint64_t no_wait;        // calls since a thread really waited
   uint64_t signals;        // counts what may have sent a signal to somebody

@@ -18,7 +18,7 @@ inline namespace trace {
 
 // Beside each: its numbers, and its text.
 enum class EventKind : uint8_t {
-  // Of the leader.
+  // Of the first process.
   kFormed,    // the plan's time begins
   kUnformed,  // it never will
   kStep,      // index; the command adds the step's nodes, and its words as the text
@@ -36,11 +36,11 @@ enum class EventKind : uint8_t {
   kTwice,     // index in `once`, nodes
   kStorm,     // datagrams in one second
   kSpins,     // for how long the daemon has not waited
-  kLook,      // all watches are asked for their last words
+  kLook,      // all probes are asked for their last words
   kCalm,      // the last look was at a cluster that had come back
   kRestless,  // or at one that had not
   kUnjudged,  // or there was none; why
-  // Of the watch of a node. A process is ProcessId.
+  // Of the probe of a node. A process is ProcessId.
   kWatch,   // process: a new one begins
   kBlind,   // it has ended
   kQuorum,  // quorate, members

@@ -1,20 +1,21 @@
-// Leads the daemons of a world through the plan, from the start of the program on: it takes the
-// steps of others, and brings back a daemon that a fault has killed or stopped.
+// Takes the steps of a program's plan beside the real corosync, from the start of the program on. It
+// also brings back a daemon that a fault has killed or stopped.
 //
-//   CorosyncLeader leader(world, plan, daemons, client, input);
-//   leader.Begin();      // what comes before the program
-//   leader.Run();        // until SIGTERM
+//   ProgramSteps steps(plan, nodes, client, input);
+//   steps.Begin();      // what comes before the program
+//   steps.Run();        // until SIGTERM
 #pragma once
 
 #include <sys/types.h>
 
 #include <array>
+#include <deque>
 #include <map>
 #include <string_view>
-#include <vector>
 
 #include "sim/core/scheduler.h"
 #include "sim/init/corosync_client.h"
+#include "sim/init/node.h"
 #include "sim/init/service/corosync_state.h"
 #include "sim/init/service/service_trace.h"
 #include "sim/kernel/shared/memory.h"
@@ -23,11 +24,10 @@
 namespace cmapsim {
 inline namespace init {
 
-class CorosyncLeader {
+class ProgramSteps {
  public:
-  // `daemons`: by node; -1: none runs. `client` is loaded. `input` is as for ServiceTrace.
-  CorosyncLeader(WorldMemory& world, const Plan& plan, std::vector<pid_t> daemons,
-                 const CorosyncClient& client, int input);
+  // `client` is loaded. `input` is as for ServiceTrace.
+  ProgramSteps(const Plan& plan, std::deque<Node>& nodes, const CorosyncClient& client, int input);
 
   void Begin();
   void Run();
@@ -37,16 +37,16 @@ class CorosyncLeader {
   static constexpr int64_t kFirstKeys = -1;  // for the peers, in place of a step's index
 
   void Take(int64_t step);
-  void Act(ServiceAction action, size_t node);
+  void Act(ServiceAction action, Node& node);
   void Tell(std::string_view word);
   void LookAtDaemons();
-  void NoteEnd(size_t node, int status);
+  static void NoteEnd(const Node& node);
   void StoreKeysOfDaemon();
 
-  // For a guest (corosync_orders.cc).
-  void ListenToGuest();
-  void TakeOrder();
-  [[nodiscard]] std::string Obey(const Step& step);
+  // For an adopted process (adopted_requests.cc).
+  void ListenForRequests();
+  void ReadRequest();
+  [[nodiscard]] std::string Handle(const Step& step);
 
   // Requests wait while the daemon is stopped. So the peers are a thread of their own.
   void AskPeers(int64_t step);
@@ -54,16 +54,16 @@ class CorosyncLeader {
   void ServePeers();
   void TakeAsPeer(int64_t step);
 
-  WorldMemory& world_;
   CorosyncState& state_;
   const Plan& plan_;
-  std::vector<pid_t> daemons_;
+  std::deque<Node>& nodes_;
+  Node& first_ = nodes_.front();  // the program's
   const CorosyncClient& unconnected_;
   ServiceTrace trace_;
   Scheduler scheduler_;
   int signals_ = -1;
-  int orders_ = -1;
-  CorosyncClient of_guest_ = unconnected_;
+  int requests_ = -1;
+  CorosyncClient of_adopted_ = unconnected_;
   std::map<int32_t, CorosyncClient> peers_;
   std::array<int, 2> link_ = {-1, -1};  // to the peers: this end, and theirs
   int asked_ = 0;                       // steps that they have not taken yet

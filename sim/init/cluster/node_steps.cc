@@ -1,13 +1,11 @@
-#include "sim/init/cluster/nodes.h"
+#include "sim/init/cluster/node_steps.h"
 
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <string_view>
 #include <utility>
 
@@ -15,67 +13,19 @@
 #include "sim/init/cluster/command.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
-#include "sim/init/program/corosync_service.h"
 #include "sim/init/virtual_time.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace init {
-namespace {
 
-constexpr int kLeadersNode = kMostNodes;
-constexpr std::string_view kRunFolder = "/run/";
-
-Machine& MachineOf(int node) { return MachineAt(node); }
-
-// All but the first process of the world and its service.
-std::vector<const Thread*> ThreadsOn(int node) {
-  std::vector<const Thread*> threads;
-  for (const Thread& thread : TheScheduler().threads) {
-    if (thread.state != State::kFree && thread.node == node && thread.process > kFirstNumber + 1) {
-      threads.push_back(&thread);
-    }
-  }
-  return threads;
-}
-
-// What a machine has in memory only.
-void RemoveVolatileFiles() {
-  namespace fs = std::filesystem;
-  std::error_code error;
-  std::vector<fs::path> files;
-  for (const char* const folder : {"/run", "/dev/shm"}) {
-    for (fs::recursive_directory_iterator at(folder, error), end; at != end; at.increment(error)) {
-      if (!at->is_directory(error)) files.push_back(at->path());
-    }
-  }
-  for (const fs::path& file : files) fs::remove(file, error);
-}
-
-}  // namespace
-
-ClusterNode::ClusterNode(const ClusterScenario& scenario, int index, ProbeState& probe_state)
+NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& probe_state)
     : scenario_(scenario),
-      planned_(scenario.plan.nodes[static_cast<size_t>(index)]),
-      index_(index),
-      state_(probe_state) {
-  MoveTo(TheMemory(), index);
-  configuration_ = open("/etc/corosync/corosync.conf", O_WRONLY | O_APPEND | O_CLOEXEC);
-  run_folder_ = open("/run", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  MoveTo(TheMemory(), kLeadersNode);
-}
+      planned_(scenario.plan.nodes[static_cast<size_t>(node.index())]),
+      node_(node),
+      state_(probe_state) {}
 
-pid_t ClusterNode::Fork() const {
-  const pid_t pid = fork();
-  // The leader moves it too: a step that follows at once must find it there.
-  for (Thread& thread : TheScheduler().threads) {
-    if (thread.state != State::kFree && thread.process == pid) thread.node = index_;
-  }
-  if (pid == 0) MoveTo(TheMemory(), index_);
-  return pid;
-}
-
-void ClusterNode::Take(const ClusterStep& step, int number) {
+void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = TheClock().now + step.value;
   switch (step.verb) {
     case Verb::kKill:
@@ -86,18 +36,18 @@ void ClusterNode::Take(const ClusterStep& step, int number) {
       next_start_.reset();
       if (!runs() || std::exchange(stops_, true)) return;
       Note(index_, EventKind::kStop);
-      kill(daemon_, SIGTERM);
+      node_.corosync().Terminate();
       return;
     case Verb::kFreeze:
-      MachineOf(index_).frozen_until = std::max(MachineOf(index_).frozen_until, end);
+      node_.FreezeUntil(end);
       return Note(index_, EventKind::kHeld, {end});
     case Verb::kPause:
       if (!runs()) return;
-      if (paused_until_ == 0) kill(daemon_, SIGSTOP);
+      if (paused_until_ == 0) node_.corosync().Apply(ServiceAction::kStop);
       paused_until_ = std::max(paused_until_, end);
       return Note(index_, EventKind::kHeld, {end});
     case Verb::kClock:
-      MachineOf(index_).clock_ahead += step.value;
+      node_.machine().clock_ahead += step.value;
       return;
     case Verb::kReload:
       return Configure(step.text);
@@ -117,11 +67,11 @@ void ClusterNode::Take(const ClusterStep& step, int number) {
   }
 }
 
-void ClusterNode::Configure(const std::string& sections) const {
-  if (write(configuration_, sections.data(), sections.size()) < 0) _exit(1);
+void NodeSteps::Configure(const std::string& sections) const {
+  if (!sections.empty()) node_.Configure(node_.Configuration() + sections);
 }
 
-void ClusterNode::Start(const ClusterStep& step) {
+void NodeSteps::Start(const ClusterStep& step) {
   if (!planned_.member) return StartPrograms();
   if (stops_) next_start_ = step;
   if (runs()) return;
@@ -134,14 +84,11 @@ void ClusterNode::Start(const ClusterStep& step) {
   Note(index_, EventKind::kStart);
   if (step.build >= 0) build_ = step.build;
   const auto build = static_cast<size_t>(build_);
-  daemon_ = Fork();
-  if (daemon_ == 0) {
-    BecomeDaemon(scenario_.daemons[build].c_str(), scenario_.libraries[build].c_str(), ends[1]);
-  }
+  node_.StartCorosync({scenario_.daemons[build], scenario_.libraries[build], ends[1]});
   close(ends[1]);
 }
 
-void ClusterNode::StartProbe() {
+void NodeSteps::StartProbe() {
   const int look = state_.look;
   state_ = {};
   state_.look = look;
@@ -150,44 +97,37 @@ void ClusterNode::StartProbe() {
   sigemptyset(&wake);
   sigaddset(&wake, kWake);
   sigprocmask(SIG_BLOCK, &wake, &before);
-  probe_ = Fork();
+  probe_ = node_.Fork();
   if (probe_ == 0) RunProbe(index_, scenario_.plan.talk, state_);
   sigprocmask(SIG_SETMASK, &before, nullptr);
 }
 
-void ClusterNode::EndProbe() {
+void NodeSteps::EndProbe() {
   if (!has_probe()) return;
   kill(std::exchange(probe_, -1), SIGKILL);
   state_.members = 0;
   Note(index_, EventKind::kBlind);
 }
 
-void ClusterNode::StartPrograms() {
+void NodeSteps::StartPrograms() {
   int number = 0;
   for (const std::string& program : scenario_.plan.ProgramsOf(index_)) {
     Run(program, Source::kProgram, number++, false);
   }
 }
 
-void ClusterNode::Kill() {
+void NodeSteps::Kill() {
   Note(index_, EventKind::kKill);
   EndProbe();
-  // A process may start another one between two signals.
-  for (auto left = ThreadsOn(index_); !left.empty(); left = ThreadsOn(index_)) {
-    kill(left.front()->process, SIGKILL);
-  }
-  daemon_ = -1;
+  node_.PowerOff();
   phase_ = Phase::kNone;
   served_ = stops_ = false;
   next_start_.reset();
-  paused_until_ = MachineOf(index_).frozen_until = 0;
-  MoveTo(TheMemory(), index_);
-  RemoveVolatileFiles();
-  MoveTo(TheMemory(), kLeadersNode);
+  paused_until_ = 0;
 }
 
-void ClusterNode::Reload(int number) {
-  if (Fork() != 0) return;
+void NodeSteps::Reload(int number) {
+  if (node_.Fork() != 0) return;
   if (const cs_error_t result = CorosyncClient::Reload(); result != CS_OK) {
     Note(index_, EventKind::kRefused, {static_cast<int>(Source::kStep), number},
          CsErrorName(result));
@@ -195,9 +135,9 @@ void ClusterNode::Reload(int number) {
   _exit(0);
 }
 
-void ClusterNode::SetKeys() {
+void NodeSteps::SetKeys() {
   if (scenario_.plan.keys.empty()) return;
-  awaited_.push_back(Fork());
+  awaited_.push_back(node_.Fork());
   if (awaited_.back() != 0) return;
   CorosyncClient client;
   if (!client.Load()) _exit(1);
@@ -215,22 +155,22 @@ void ClusterNode::SetKeys() {
   _exit(0);
 }
 
-void ClusterNode::Run(const std::string& command, Source source, int number, bool awaited) {
+void NodeSteps::Run(const std::string& command, Source source, int number, bool awaited) {
   if (source != Source::kStep) Note(index_, EventKind::kRuns, {static_cast<int>(source), number});
-  if (const pid_t pid = Fork(); pid != 0) {
+  if (const pid_t pid = node_.Fork(); pid != 0) {
     if (awaited) awaited_.push_back(pid);
     return;
   }
   BecomeCommand(index_, command, source, number);
 }
 
-void ClusterNode::Look(int look) {
+void NodeSteps::Look(int look) {
   state_.look = look;
   state_.heard = 0;
   if (has_probe()) kill(probe_, kWake);
 }
 
-void ClusterNode::ReadLog(const std::function<void(Phase)>& on_phase) {
+void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
   std::array<char, 16384> bytes;
   ssize_t size = -1;
   while (log_ >= 0 && (size = read(log_, bytes.data(), bytes.size())) > 0) {
@@ -252,46 +192,44 @@ void ClusterNode::ReadLog(const std::function<void(Phase)>& on_phase) {
   }
 }
 
-void ClusterNode::Ended(pid_t pid, int status) {
+void NodeSteps::NoteChild(pid_t pid) {
   std::erase(awaited_, pid);
   if (pid == probe_) probe_ = -1;
-  if (pid != daemon_) return;
-  daemon_ = -1;
+}
+
+void NodeSteps::NoteEndOfCorosync() {
   ReadLog({});
   EndProbe();
-  Note(index_, EventKind::kEnd, {status});
+  Note(index_, EventKind::kEnd, {node_.corosync().status()});
   phase_ = Phase::kNone;
   served_ = stops_ = false;
   paused_until_ = 0;
   if (const auto step = std::exchange(next_start_, std::nullopt)) Start(*step);
 }
 
-void ClusterNode::GoOn() {
+void NodeSteps::GoOn() {
   if (paused_until_ == 0 || paused_until_ > TheClock().now) return;
   paused_until_ = 0;
-  kill(daemon_, SIGCONT);
+  node_.corosync().Apply(ServiceAction::kContinue);
 }
 
-Nanos ClusterNode::held_until() const {
-  return std::max(paused_until_, MachineOf(index_).frozen_until);
+Nanos NodeSteps::held_until() const {
+  return std::max(paused_until_, node_.machine().frozen_until);
 }
 
-bool ClusterNode::HasFile(const std::string& path) const {
-  return faccessat(run_folder_, path.c_str() + kRunFolder.size(), F_OK, 0) == 0;
-}
-
-Nanos ClusterNode::Spinning() const {
+Nanos NodeSteps::Spinning() const {
   Nanos longest = 0;
-  for (const Thread* const thread : ThreadsOn(index_)) {
+  if (!runs()) return longest;
+  for (const Thread* const thread : node_.Threads()) {
     const bool busy = thread->awaits == kNothing || (thread->awaits & kBusy) != 0;
-    if (thread->process != daemon_ || thread->stopped || !busy) continue;
+    if (thread->process != node_.corosync().pid() || thread->stopped || !busy) continue;
     longest = std::max(longest, TheClock().now - thread->waited);
   }
   return longest;
 }
 
-bool ClusterNode::HasForeignDaemon() const {
-  return !runs() && std::ranges::any_of(ThreadsOn(index_), [](const Thread* thread) {
+bool NodeSteps::HasForeignDaemon() const {
+  return !runs() && std::ranges::any_of(node_.Threads(), [](const Thread* thread) {
     return thread->program.data() == std::string_view("corosync");
   });
 }

@@ -1,9 +1,9 @@
-// One node of a cluster, as its leader sees it: its daemon, its watch, its commands and its files.
+// Takes the steps of a cluster's plan that concern one node, and records what its corosync logs.
 //
-//   ClusterNode node(scenario, 2, probe_state);
+//   NodeSteps node(scenario, nodes[2], probe_state);
 //   node.Take(step);                       // kill, stop, start, freeze, ...
 //   node.ReadLog(on_phase);                // when node.log() is readable
-//   node.Ended(pid, status);               // for each child of the leader
+//   node.NoteChild(pid);                   // for each child that has ended
 #pragma once
 
 #include <sys/types.h>
@@ -14,15 +14,16 @@
 #include <vector>
 
 #include "sim/init/cluster/probe.h"
+#include "sim/init/node.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/trace/cluster/events.h"
 
 namespace cmapsim {
 inline namespace init {
 
-class ClusterNode {
+class NodeSteps {
  public:
-  ClusterNode(const ClusterScenario& scenario, int index, ProbeState& probe_state);
+  NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& probe_state);
 
   // `number`: the step's index in the plan.
   void Take(const ClusterStep& step, int number);
@@ -31,33 +32,30 @@ class ClusterNode {
   void SetKeys();
   // `awaited`: the run does not end before the command does.
   void Run(const std::string& command, Source source, int number, bool awaited);
-  // Asks the watch for its last words.
+  // Asks the probe what it sees at the end.
   void Look(int look);
 
   void ReadLog(const std::function<void(Phase)>& on_phase);
-  void Ended(pid_t pid, int status);
+  void NoteChild(pid_t pid);
+  void NoteEndOfCorosync();
   // Ends a pause that is over.
   void GoOn();
 
   [[nodiscard]] int log() const { return log_; }
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }
-  [[nodiscard]] bool runs() const { return daemon_ > 0; }
+  [[nodiscard]] bool runs() const { return node_.corosync().running(); }
   [[nodiscard]] bool stops() const { return stops_; }
   [[nodiscard]] bool has_probe() const { return probe_ > 0; }
   [[nodiscard]] bool is_ready() const { return phase_ == Phase::kReady; }
   [[nodiscard]] bool has_awaited() const { return !awaited_.empty(); }
   [[nodiscard]] Nanos paused_until() const { return paused_until_; }
   [[nodiscard]] Nanos held_until() const;
-  // `path` is below /run.
-  [[nodiscard]] bool HasFile(const std::string& path) const;
   // For how long a thread of the daemon has not waited.
   [[nodiscard]] Nanos Spinning() const;
-  // Whether a command has started a corosync here, of which the leader knows nothing.
+  // Whether a command has started a corosync here, which is not the node's own.
   [[nodiscard]] bool HasForeignDaemon() const;
 
  private:
-  // Returns 0 in a new process on this node.
-  [[nodiscard]] pid_t Fork() const;
   void Start(const ClusterStep& step);
   void StartProbe();
   void EndProbe();
@@ -67,14 +65,12 @@ class ClusterNode {
 
   const ClusterScenario& scenario_;
   const PlannedNode& planned_;
-  const int index_;
+  Node& node_;
+  const int index_ = node_.index();
   ProbeState& state_;
   int build_ = planned_.build;
-  int configuration_ = -1;  // descriptors, because the leader is on another node
-  int run_folder_ = -1;
   int log_ = -1;
   std::string unread_;  // the beginning of a line
-  pid_t daemon_ = -1;
   pid_t probe_ = -1;
   std::vector<pid_t> awaited_;
   Phase phase_ = Phase::kNone;

@@ -1,4 +1,4 @@
-#include "sim/init/program/corosync_leader.h"
+#include "sim/init/program/program_steps.h"
 
 #include <poll.h>
 #include <signal.h>
@@ -9,8 +9,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <fstream>
-#include <sstream>
 #include <thread>
 #include <utility>
 
@@ -34,36 +32,30 @@ const std::vector<FirstKey>& FirstKeys(const Plan& plan) {
   return plan.keys ? *plan.keys : plan.added_keys;
 }
 
-void EditConfiguration(int node, const Step& reload) {
-  constexpr char kPath[] = "/etc/corosync/corosync.conf";
-  const int before = std::exchange(RunningThread().node, node);
-  std::ostringstream text;
-  text << std::ifstream(kPath).rdbuf();
-  ConfigurationFile file(text.str());
+void EditConfiguration(const Node& node, const Step& reload) {
+  ConfigurationFile file(node.Configuration());
   for (const std::string& key : reload.deleted) file.Delete(key);
   for (const FirstKey& one : reload.keys) file.Set(one.key, SettingOf(one.value).value_or(""));
-  std::ofstream(kPath) << file.Text();
-  RunningThread().node = before;
+  node.Configure(file.Text());
 }
 
 }  // namespace
 
-CorosyncLeader::CorosyncLeader(WorldMemory& world, const Plan& plan, std::vector<pid_t> daemons,
-                               const CorosyncClient& client, int input)
-    : world_(world),
-      state_(CorosyncStateOf(world)),
+ProgramSteps::ProgramSteps(const Plan& plan, std::deque<Node>& nodes, const CorosyncClient& client,
+                           int input)
+    : state_(CorosyncStateOf(TheMemory())),
       plan_(plan),
-      daemons_(std::move(daemons)),
+      nodes_(nodes),
       unconnected_(client),
       trace_(plan, input) {}
 
-void CorosyncLeader::Begin() {
+void ProgramSteps::Begin() {
   sigset_t set;
   sigemptyset(&set);
   for (const int signal : {SIGCHLD, SIGTERM}) sigaddset(&set, signal);
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
-  if (TheAdopted().expected) ListenToGuest();
+  if (TheAdopted().expected) ListenForRequests();
   TakeAsPeer(kFirstKeys);
   // A step without a delay is over when the program starts, unless it needs the program.
   std::vector<size_t> later;
@@ -76,28 +68,28 @@ void CorosyncLeader::Begin() {
     Take(static_cast<int64_t>(i));
     AwaitPeers(1);
   }
-  world_.init.program_start = world_.clock.now;
+  TheInit().program_start = TheClock().now;
   for (const size_t i : later) {
     const Nanos after_ns = std::max(plan_.steps[i].after_ns.value_or(0), kMicrosecond);
-    scheduler_.At(world_.init.program_start + after_ns, kStep, static_cast<int64_t>(i));
+    scheduler_.At(TheInit().program_start + after_ns, kStep, static_cast<int64_t>(i));
     if (plan_.steps[i].op != Op::kSignal) continue;
-    state_.last_signal = std::max(state_.last_signal, world_.init.program_start + after_ns);
+    state_.last_signal = std::max(state_.last_signal, TheInit().program_start + after_ns);
   }
 }
 
-void CorosyncLeader::Run() {
+void ProgramSteps::Run() {
   for (;;) {
-    while (const auto due = scheduler_.PopDue(world_.clock.now)) {
-      if (world_.end.closing != WorldEnd::kNone) continue;
+    while (const auto due = scheduler_.PopDue(TheClock().now)) {
+      if (TheEnd().closing != WorldEnd::kNone) continue;
       if (due->kind == kStep) Take(due->a);
-      if (due->kind == kStart) Act(ServiceAction::kStart, 0);
-      if (due->kind == kContinue) Act(ServiceAction::kContinue, 0);
+      if (due->kind == kStart) Act(ServiceAction::kStart, first_);
+      if (due->kind == kContinue) Act(ServiceAction::kContinue, first_);
     }
     const auto next_ns = scheduler_.NextTime();
-    const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - world_.clock.now, 0) : 0;
+    const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - TheClock().now, 0) : 0;
     const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
     std::array<pollfd, 3> polled = {
-        {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {orders_, POLLIN, 0}}};
+        {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {requests_, POLLIN, 0}}};
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
     if (polled[1].revents != 0) AwaitPeers(0);
     bool ends = false;
@@ -106,103 +98,93 @@ void CorosyncLeader::Run() {
     }
     LookAtDaemons();
     if (ends) return StoreKeysOfDaemon();
-    if (polled[2].revents != 0) TakeOrder();
+    if (polled[2].revents != 0) ReadRequest();
   }
 }
 
-void CorosyncLeader::Take(int64_t index) {
+void ProgramSteps::Take(int64_t index) {
   const Step& step = plan_.steps[static_cast<size_t>(index)];
   if (IsOfPeer(step)) return AskPeers(index);
   AwaitPeers(1);  // steps keep their order, but a daemon that is stopped does not answer
   trace_.OnStep(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();
-  if (step.op == Op::kService) return Act(step.action, 0);
+  if (step.op == Op::kService) return Act(step.action, first_);
   if (step.op == Op::kSignal) {
     if (const pid_t receiver = Receiver(); receiver != 0) kill(receiver, step.signal);
     return;
   }
   if (step.op == Op::kSync) {
-    if (world_.clock.now >= state_.sync_end) state_.sync_begin = world_.clock.now;
-    state_.sync_end = std::max(state_.sync_end, world_.clock.now + step.duration_ns);
+    if (TheClock().now >= state_.sync_end) state_.sync_begin = TheClock().now;
+    state_.sync_end = std::max(state_.sync_end, TheClock().now + step.duration_ns);
     return;
   }
   if (step.op != Op::kMember) return trace_.Reach(step);
-  for (size_t node = 0; node < daemons_.size(); ++node) {
-    if (world_.nodes.all[node].id != step.node) continue;
-    Act(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
+  for (Node& node : nodes_) {
+    if (node.machine().id == step.node)
+      Act(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
   }
 }
 
-void CorosyncLeader::Act(ServiceAction action, size_t node) {
-  pid_t& daemon = daemons_[node];
-  if ((daemon < 0) != (action == ServiceAction::kStart)) return;
-  switch (action) {
-    case ServiceAction::kStart:
-      daemon = StartDaemon(world_, static_cast<int>(node));
-      if (node != 0) return;
-      Tell("starts");
-      state_.prepares = !FirstKeys(plan_).empty();
-      if (state_.prepares) AskPeers(kFirstKeys);
-      return;
-    case ServiceAction::kKill:
-      kill(daemon, SIGKILL);
-      waitpid(daemon, nullptr, 0);
-      daemon = -1;
-      if (node == 0) Tell("dies");
-      return;
-    case ServiceAction::kStop:
-    case ServiceAction::kContinue:
-      kill(daemon, action == ServiceAction::kStop ? SIGSTOP : SIGCONT);
-      if (action == ServiceAction::kContinue) Tell("continues");
-  }
+void ProgramSteps::Act(ServiceAction action, Node& node) {
+  const bool starts = action == ServiceAction::kStart;
+  if (node.corosync().running() == starts) return;
+  starts ? StartDaemon(node) : node.corosync().Apply(action);
+  if (&node != &first_) return;
+  // LookAtDaemons tells of a stop.
+  if (action == ServiceAction::kKill) Tell("dies");
+  if (action == ServiceAction::kContinue) Tell("continues");
+  if (!starts) return;
+  Tell("starts");
+  state_.prepares = !FirstKeys(plan_).empty();
+  if (state_.prepares) AskPeers(kFirstKeys);
 }
 
-void CorosyncLeader::Tell(std::string_view word) {
+void ProgramSteps::Tell(std::string_view word) {
   if (TraceWriter* const line = trace_.OfCorosync(word)) line->End();
 }
 
-void CorosyncLeader::LookAtDaemons() {
+void ProgramSteps::LookAtDaemons() {
   int status = 0;
   for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG | WUNTRACED)) > 0;) {
-    const auto daemon = std::find(daemons_.begin(), daemons_.end(), pid);
-    if (daemon == daemons_.end()) continue;
-    const bool by_fault = daemon == daemons_.begin() && std::exchange(state_.raised, false);
+    const Node* const node = NodeOfCorosync(nodes_, pid, status);
+    if (node == nullptr) continue;
+    const bool by_fault = node == &first_ && std::exchange(state_.raised, false);
     const bool stops = WIFSTOPPED(status);
-    if (!stops) *daemon = -1;
-    if (daemon == daemons_.begin()) Tell(stops ? "stops" : "dies");
+    if (node == &first_) Tell(stops ? "stops" : "dies");
     if (by_fault) {
       server::LastingState& lasting = state_.lasting;
       const Nanos after_ns = stops ? lasting.continue_after_ns : lasting.restart_after_ns;
-      if (after_ns > 0) scheduler_.At(world_.clock.now + after_ns, stops ? kContinue : kStart);
+      if (after_ns > 0) scheduler_.At(TheClock().now + after_ns, stops ? kContinue : kStart);
     } else if (!stops) {
-      NoteEnd(static_cast<size_t>(daemon - daemons_.begin()), status);
+      NoteEnd(*node);
     }
   }
 }
 
 // The program may have asked for the end, or sent the signal. It cannot ask for a crash.
-void CorosyncLeader::NoteEnd(size_t node, int status) {
+void ProgramSteps::NoteEnd(const Node& node) {
+  const int status = node.corosync().status();
   const bool crashed = WIFSIGNALED(status) ? WTERMSIG(status) != SIGKILL : WEXITSTATUS(status) != 0;
-  TellEnd(world_, static_cast<int>(node), status, crashed);
+  TellEnd(node, crashed);
   if (!crashed) return;
   const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
                                               : "status " + std::to_string(WEXITSTATUS(status));
-  world_.program.Note("corosync-failed " + how + "\n");
+  TheProgram().Note("corosync-failed " + how + "\n");
 }
 
-void CorosyncLeader::StoreKeysOfDaemon() {
-  if (daemons_.front() < 0) return;
+void ProgramSteps::StoreKeysOfDaemon() {
+  if (!first_.corosync().running()) return;
   constexpr unsigned kPatienceSeconds = 5;
   alarm(kPatienceSeconds);  // ends this process
   state_.wants_keys = true;
-  kill(daemons_.front(), SIGCONT);
+  first_.corosync().Apply(ServiceAction::kContinue);
   Step any;
   any.op = Op::kGet;
   any.key = "totem.version";
   static_cast<void>(CorosyncClient(unconnected_).CarryOut(any));
 }
 
-void CorosyncLeader::AskPeers(int64_t step) {
+void ProgramSteps::AskPeers(int64_t step) {
   if (link_[0] < 0) {
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link_.data()) != 0) return;
     std::thread([this] { ServePeers(); }).detach();
@@ -216,25 +198,25 @@ void CorosyncLeader::AskPeers(int64_t step) {
   }
 }
 
-void CorosyncLeader::AwaitPeers(int timeout_ms) {
+void ProgramSteps::AwaitPeers(int timeout_ms) {
   pollfd polled = {link_[0], POLLIN, 0};
   for (char done = 0; asked_ > 0 && poll(&polled, 1, timeout_ms) > 0; --asked_) {
     if (read(link_[0], &done, 1) != 1) return;
   }
 }
 
-void CorosyncLeader::ServePeers() {
+void ProgramSteps::ServePeers() {
   for (int64_t step = 0; read(link_[1], &step, sizeof step) == sizeof step;) {
     TakeAsPeer(step);
     if (write(link_[1], "!", 1) != 1) return;
   }
 }
 
-void CorosyncLeader::TakeAsPeer(int64_t index) {
+void ProgramSteps::TakeAsPeer(int64_t index) {
   if (index != kFirstKeys) {
     const Step& step = plan_.steps[static_cast<size_t>(index)];
     if (step.op == Op::kReload) {
-      for (int node = 0; node < world_.nodes.count; ++node) EditConfiguration(node, step);
+      for (const Node& node : nodes_) EditConfiguration(node, step);
       return trace_.OnStep(step, CsErrorName(CorosyncClient::Reload()));
     }
     CorosyncClient& peer = peers_.try_emplace(step.peer, unconnected_).first->second;
@@ -249,7 +231,7 @@ void CorosyncLeader::TakeAsPeer(int64_t index) {
     step.value = first.value;
     const std::string result = client.CarryOut(step);
     if (result == "CS_OK" || state_.prepares) continue;
-    world_.program.Note("told corosync refuses the first key " + first.key + ": " + result + "\n");
+    TheProgram().Note("told corosync refuses the first key " + first.key + ": " + result + "\n");
   }
   client.Disconnect();
   state_.prepares = false;

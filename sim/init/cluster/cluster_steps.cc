@@ -1,7 +1,8 @@
-#include "sim/init/cluster/leader.h"
+#include "sim/init/cluster/cluster_steps.h"
 
 #include <poll.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,11 +13,11 @@
 #include <utility>
 #include <vector>
 
+#include "sim/corosync/readiness.h"
 #include "sim/init/cluster/links.h"
-#include "sim/init/cluster/nodes.h"
+#include "sim/init/cluster/node_steps.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_library.h"
-#include "sim/init/program/corosync_service.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 
@@ -24,34 +25,31 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// Between two looks at what wakes nobody: the probe_states of the watches, and the files of `once`.
+// Between two looks at what wakes nobody: the probe_states of the probes, and the files of `once`.
 constexpr Nanos kTick = 50 * kMillisecond;
 // Datagrams of a node in one second. A busy cluster has a tenth of it.
 constexpr uint64_t kStorm = 20'000;
 
-class Leader {
+class ClusterSteps {
  public:
-  Leader(WorldMemory& world, ClusterScenario scenario, ProbeState* probe_states)
-      : world_(world),
-        scenario_(std::move(scenario)),
-        plan_(scenario_.plan),
-        timing_(scenario_.timing) {
-    for (int i = 0; i < plan_.size(); ++i) nodes_.emplace_back(scenario_, i, probe_states[i]);
+  ClusterSteps(ClusterScenario scenario, ProbeState* probe_states)
+      : scenario_(std::move(scenario)), plan_(scenario_.plan), timing_(scenario_.timing) {
+    for (Node& node : machines_) nodes_.emplace_back(scenario_, node, probe_states[node.index()]);
   }
 
-  void Lead() {
+  void Run() {
     if (!Form()) return Note(kNoNode, EventKind::kUnformed);
-    formed_ = world_.clock.now;
+    formed_ = TheClock().now;
     Note(kNoNode, EventKind::kFormed);
-    world_.scheduler.preemptions = static_cast<uint32_t>(plan_.turns);
+    TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
     for (size_t i = 0; i < plan_.steps.size(); ++i) Take(plan_.steps[i], static_cast<int>(i));
     Pass(formed_ + plan_.until);
-    for (const ClusterNode& node : nodes_) Pass(node.held_until());
+    for (const NodeSteps& node : nodes_) Pass(node.held_until());
     End();
   }
 
  private:
-  ClusterNode& At(int node) { return nodes_[static_cast<size_t>(node)]; }
+  NodeSteps& At(int node) { return nodes_[static_cast<size_t>(node)]; }
 
   NodeSet Where(const std::function<bool(int)>& holds) const {
     NodeSet found = 0;
@@ -68,67 +66,71 @@ class Leader {
   // Returns whether it came true in time.
   bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
     while (!comes_true()) {
-      if (world_.clock.now >= deadline) return false;
+      if (TheClock().now >= deadline) return false;
       Attend(deadline);
     }
     return true;
   }
   void Pass(Nanos deadline) {
-    while (world_.clock.now < deadline) Attend(deadline);
+    while (TheClock().now < deadline) Attend(deadline);
   }
   void AwaitCommands() {
-    Await([&] { return std::ranges::none_of(nodes_, &ClusterNode::has_awaited); },
-          world_.clock.now + timing_.patience);
+    Await([&] { return std::ranges::none_of(nodes_, &NodeSteps::has_awaited); },
+          TheClock().now + timing_.patience);
   }
 
   // Waits for a daemon's log, and does what is due.
   void Attend(Nanos deadline) {
     std::vector<pollfd> logs;
     deadline = std::min(deadline, next_tick_);
-    for (const ClusterNode& node : nodes_) {
+    for (const NodeSteps& node : nodes_) {
       logs.push_back({node.log(), POLLIN, 0});
       if (node.paused_until() != 0) deadline = std::min(deadline, node.paused_until());
     }
-    const Nanos left = std::max<Nanos>(deadline - world_.clock.now, 1);
+    const Nanos left = std::max<Nanos>(deadline - TheClock().now, 1);
     const timespec timeout = {left / kSecond, left % kSecond};
     ppoll(logs.data(), logs.size(), &timeout, nullptr);
     for (int i = 0; i < plan_.size(); ++i) {
       At(i).GoOn();
       if (logs[static_cast<size_t>(i)].revents == 0) continue;
       At(i).ReadLog([&](Phase phase) {
-        last_phase_ = world_.clock.now;
+        last_phase_ = TheClock().now;
         if (awaited_ == nullptr || awaited_->when != phase) return;
         if (awaited_->at == 0 || Has(awaited_->at, i)) ++seen_;
       });
     }
-    if (world_.scheduler.signals != signals_) Reap();
-    if (world_.clock.now >= next_tick_) Tick();
+    if (TheScheduler().signals != signals_) Reap();
+    if (TheClock().now >= next_tick_) Tick();
   }
 
   void Reap() {
-    signals_ = world_.scheduler.signals;
+    signals_ = TheScheduler().signals;
     int status = 0;
     for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-      for (ClusterNode& node : nodes_) node.Ended(pid, status);
+      for (NodeSteps& node : nodes_) node.NoteChild(pid);
+      if (const Node* const node = NodeOfCorosync(machines_, pid, status))
+        At(node->index()).NoteEndOfCorosync();
     }
   }
 
   void Tick() {
-    next_tick_ = (world_.clock.now / kTick + 1) * kTick;
+    next_tick_ = (TheClock().now / kTick + 1) * kTick;
     for (size_t i = 0; i < plan_.once.size(); ++i) {
-      const NodeSet with = Where([&](int node) { return At(node).HasFile(plan_.once[i]); });
+      const NodeSet with = Where(
+          [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
       if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
       Note(kNoNode, EventKind::kTwice, {static_cast<int64_t>(i), with});
     }
-    if (world_.clock.now / kSecond != second_) {
-      second_ = world_.clock.now / kSecond;
-      carried_ = world_.network.carried;
+    if (TheClock().now / kSecond != second_) {
+      second_ = TheClock().now / kSecond;
+      carried_ = TheNetwork().carried;
     }
     // The token alone takes as many turns as the links allow.
     const auto turns = static_cast<uint64_t>(kSecond / std::max(plan_.latency, kMicrosecond));
-    const uint64_t carried = world_.network.carried - carried_;
+    const uint64_t carried = TheNetwork().carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
     Note(kNoNode, EventKind::kStorm, {static_cast<int64_t>(carried)});
+    TheEnd().closed_at = TheClock().now;
     _exit(0);
   }
 
@@ -141,13 +143,15 @@ class Leader {
     const NodeSet started = Running();
     const auto has_formed = [&](int i) {
       const ProbeState& probe_state = At(i).probe_state();
-      return At(i).is_ready() && probe_state.quorate && probe_state.members == started &&
+      const DaemonStatus status = {At(i).is_ready(), probe_state.quorate,
+                                   std::popcount(probe_state.members & started)};
+      return IsReady(status, std::popcount(started)) &&
              (plan_.talk == Talk::kNone || probe_state.group == started);
     };
     const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
-                             world_.clock.now + timing_.patience);
+                             TheClock().now + timing_.patience);
     if (!ended || Running() != started) return false;
-    for (ClusterNode& node : nodes_) {
+    for (NodeSteps& node : nodes_) {
       if (node.runs()) node.SetKeys();
     }
     AwaitCommands();
@@ -159,12 +163,12 @@ class Leader {
     if (step.when != Phase::kNone) {
       awaited_ = &step;
       seen_ = 0;
-      if (!Await([&] { return seen_ >= step.nth; }, world_.clock.now + 3 * timing_.detect)) {
+      if (!Await([&] { return seen_ >= step.nth; }, TheClock().now + 3 * timing_.detect)) {
         Note(kNoNode, EventKind::kMissed, {number});
       }
       awaited_ = nullptr;
     }
-    Pass(world_.clock.now + step.wait);
+    Pass(TheClock().now + step.wait);
     Note(kNoNode, EventKind::kStep, {number});
     if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
@@ -182,7 +186,7 @@ class Leader {
 
   bool IsCalm(Nanos since) {
     // A token that was lost before shows only when its timeout is over.
-    if (world_.clock.now < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
+    if (TheClock().now < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
     const NodeSet running = Running();
     return ForAllRunning([&](int i) {
       return !At(i).stops() && At(i).is_ready() &&
@@ -200,26 +204,26 @@ class Leader {
   void AwaitGroup(const std::function<bool()>& comes_true) {
     const auto count = [&] {
       int64_t got = 0;
-      for (const ClusterNode& node : nodes_) got += node.probe_state().got;
+      for (const NodeSteps& node : nodes_) got += node.probe_state().got;
       return got;
     };
     for (int64_t before = -1; std::exchange(before, count()) != count();) {
-      if (Await(comes_true, world_.clock.now + timing_.patience)) return;
+      if (Await(comes_true, TheClock().now + timing_.patience)) return;
     }
   }
 
   // Gives the cluster time to come back, and asks each node what it sees.
   bool ComesBack() {
-    const Nanos begin = world_.clock.now;
+    const Nanos begin = TheClock().now;
     for (int look = 1; Await([&] { return IsCalm(begin); }, begin + timing_.patience); ++look) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
       // A process that is still joining would miss the last words of the others.
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
       Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
-            world_.clock.now + timing_.patience);
+            TheClock().now + timing_.patience);
       Note(kNoNode, EventKind::kLook);
-      for (ClusterNode& node : nodes_) node.Look(look);
+      for (NodeSteps& node : nodes_) node.Look(look);
       AwaitGroup(
           [&] { return has_changed() || ForAllRunning([&](int i) { return HasAnswered(i); }); });
       if (!has_changed()) return true;
@@ -230,11 +234,11 @@ class Leader {
   void End() {
     AwaitCommands();
     const char* trouble = TroubleOfLinks(Running());
-    if (std::ranges::any_of(nodes_, &ClusterNode::HasForeignDaemon)) {
+    if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
       trouble = "a command has started a corosync";
     }
     if (trouble != nullptr) {
-      Pass(world_.clock.now + 2 * timing_.detect);
+      Pass(TheClock().now + 2 * timing_.detect);
       return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
     }
     if (!ComesBack()) return Note(kNoNode, EventKind::kRestless);
@@ -244,25 +248,25 @@ class Leader {
     }
     Note(kNoNode, EventKind::kCalm);
     for (size_t i = 0; i < plan_.oracles.size(); ++i) {
-      for (ClusterNode& node : nodes_) {
+      for (NodeSteps& node : nodes_) {
         if (node.runs()) node.Run(plan_.oracles[i], Source::kOracle, static_cast<int>(i), true);
       }
     }
     AwaitCommands();
   }
 
-  WorldMemory& world_;
   const ClusterScenario scenario_;
   const ClusterPlan& plan_;
   const Timing& timing_;
-  std::deque<ClusterNode> nodes_;
+  std::deque<Node> machines_ = AllNodes();
+  std::deque<NodeSteps> nodes_;
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
   Nanos formed_ = 0;
   Nanos next_tick_ = 0;
   Nanos last_phase_ = 0;
   const ClusterStep* awaited_ = nullptr;  // waits for its phase
   int seen_ = 0;
-  uint64_t signals_ = 0;  // World::signals, which counts ends too, when it last looked for them
+  uint64_t signals_ = 0;  // the scheduler's, which counts ends too, when it last looked for them
   Nanos second_ = 0;
   uint64_t carried_ = 0;  // when this second began
   uint64_t asked_ = 0;    // datagrams that steps have asked for
@@ -270,18 +274,19 @@ class Leader {
 
 }  // namespace
 
-int LeadCluster(WorldMemory& world) {
-  // It must go on when a node is frozen or killed.
-  MoveTo(world, kMostNodes);
+int RunClusterSteps() {
+  RunningThread().node = kInitNode;
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
   void* const probe_states = mmap(nullptr, sizeof(ProbeState) * kMostNodes, PROT_READ | PROT_WRITE,
                                   MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (probe_states == MAP_FAILED) return 1;
-  // Once here, and not in each watch.
+  // Once here, and not in each probe.
   for (const char* const name : {"libquorum.so.5", "libcpg.so.4", "libcmap.so.4"}) {
     static_cast<void>(CorosyncLibrary(name));
   }
-  ClusterScenario scenario = DecodeScenario(ScenarioOf(world));
-  Leader(world, std::move(scenario), static_cast<ProbeState*>(probe_states)).Lead();
+  ClusterSteps(DecodeScenario(ScenarioOf(TheMemory())), static_cast<ProbeState*>(probe_states))
+      .Run();
+  TheEnd().closed_at = TheClock().now;
   return 0;
 }
 

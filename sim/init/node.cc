@@ -1,0 +1,141 @@
+#include "sim/init/node.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
+#include "sim/corosync/configuration.h"
+#include "sim/init/service/corosync_state.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
+  std::vector<std::string> variables = {
+      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+      "LD_LIBRARY_PATH=" + start.libraries};
+  if (!start.shim.empty()) {
+    // A build with AddressSanitizer wants its library to be the first.
+    variables.insert(variables.end(), {"LD_PRELOAD=" + start.shim, std::string(kServesWorld) + "=1",
+                                       "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"});
+    return variables;
+  }
+  // Every corosync leaks when it exits, so only the caller can ask for a report of that.
+  const auto options = [](const std::string& name, const std::string& usual) {
+    const char* const given = std::getenv(name.c_str());
+    return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
+  };
+  variables.insert(variables.end(),
+                   {options("ASAN_OPTIONS", "detect_leaks=0"), options("UBSAN_OPTIONS", "")});
+  return variables;
+}
+
+[[noreturn]] void BecomeDaemon(const CorosyncStart& start) {
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  setsid();
+  dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+  dup2(start.log, STDOUT_FILENO);
+  dup2(start.log, STDERR_FILENO);
+  close_range(3, ~0U, 0);
+  ExecuteDaemon(start.daemon, kConfigurationPath, Pointers(VariablesOfDaemon(start)).data());
+  std::fprintf(stderr, "%s: %s\n", start.daemon.c_str(), std::strerror(errno));
+  _exit(127);
+}
+
+void RemoveFilesBelow(const char* directory) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  std::vector<fs::path> files;
+  for (fs::recursive_directory_iterator at(directory, error), end; at != end; at.increment(error)) {
+    if (!at->is_directory(error)) files.push_back(at->path());
+  }
+  for (const fs::path& file : files) fs::remove(file, error);
+}
+
+}  // namespace
+
+OnNode::OnNode(int node) : before_(std::exchange(RunningThread().node, node)) {}
+
+OnNode::~OnNode() { RunningThread().node = before_; }
+
+pid_t Node::Fork() const {
+  const int before = std::exchange(RunningThread().node, index_);  // the child inherits it
+  const pid_t pid = fork();
+  if (pid != 0) RunningThread().node = before;
+  return pid;
+}
+
+void Node::StartCorosync(const CorosyncStart& start) {
+  const pid_t pid = Fork();
+  if (pid == 0) BecomeDaemon(start);
+  corosync_.Adopt(pid);
+}
+
+void Node::PowerOff() {
+  corosync_.Apply(ServiceAction::kKill);
+  // A process may start another one between two signals.
+  for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);
+  machine().frozen_until = 0;
+  const OnNode here(index_);
+  for (const Mount& mount : TheConfig().mounts) {
+    if (mount.kind == Mount::kVolatile) RemoveFilesBelow(mount.path.c_str());
+  }
+}
+
+void Node::FreezeUntil(Nanos instant) const {
+  machine().frozen_until = std::max(machine().frozen_until, instant);
+}
+
+std::string Node::Configuration() const {
+  const OnNode here(index_);
+  return ReadWhole(kConfigurationPath).value_or("");
+}
+
+void Node::Configure(const std::string& text) const {
+  const OnNode here(index_);
+  std::ofstream(kConfigurationPath) << text;
+}
+
+bool Node::HasFile(const std::string& path) const {
+  const OnNode here(index_);
+  return access(path.c_str(), F_OK) == 0;
+}
+
+std::vector<const Thread*> Node::Threads() const {
+  std::vector<const Thread*> threads;
+  for (const Thread& thread : UsedThreads()) {
+    if (thread.state != State::kFree && thread.node == index_ && thread.pid != RunningThread().pid)
+      threads.push_back(&thread);
+  }
+  return threads;
+}
+
+std::deque<Node> AllNodes() {
+  std::deque<Node> nodes;
+  for (int i = 0; i < TheNodes().count; ++i) nodes.emplace_back(i);
+  return nodes;
+}
+
+Node* NodeOfCorosync(std::deque<Node>& nodes, pid_t child, int status) {
+  for (Node& node : nodes) {
+    if (node.corosync().Take(child, status)) return &node;
+  }
+  return nullptr;
+}
+
+}  // namespace init
+}  // namespace cmapsim

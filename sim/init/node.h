@@ -1,0 +1,75 @@
+// A node of a world, as the first process controls it: its processes, its files, its power and its
+// corosync. A cluster has several. `run --corosync` is a cluster with a program on its first node.
+//
+//   std::deque<Node> nodes = AllNodes();
+//   nodes[1].StartCorosync({.daemon = path, .log = fd});
+//   nodes[1].corosync().Apply(ServiceAction::kStop);
+//   nodes[1].PowerOff();
+#pragma once
+
+#include <sys/types.h>
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "sim/corosync/daemon_process.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// While this lives, the calling thread is on that node: names of files and sockets are the node's.
+class OnNode {
+ public:
+  explicit OnNode(int node);
+  ~OnNode();
+  OnNode(const OnNode&) = delete;
+  OnNode& operator=(const OnNode&) = delete;
+
+ private:
+  int before_;
+};
+
+struct CorosyncStart {
+  std::string daemon;
+  std::string libraries;
+  int log;                // a descriptor for its standard output and error
+  std::string shim = {};  // the library that serves the world's program in it; empty: none
+};
+
+class Node {
+ public:
+  explicit Node(int index) : index_(index) {}
+
+  // Returns 0 in a new process on this node.
+  [[nodiscard]] pid_t Fork() const;
+  void StartCorosync(const CorosyncStart& start);
+  // Ends all its processes at once, and removes what a machine has in memory only.
+  void PowerOff();
+  // None of its threads runs before this instant.
+  void FreezeUntil(Nanos instant) const;
+
+  [[nodiscard]] std::string Configuration() const;
+  void Configure(const std::string& text) const;
+  [[nodiscard]] bool HasFile(const std::string& path) const;
+  // Those of other processes than the caller's.
+  [[nodiscard]] std::vector<const Thread*> Threads() const;
+
+  [[nodiscard]] int index() const { return index_; }
+  [[nodiscard]] Machine& machine() const { return MachineAt(index_); }
+  [[nodiscard]] DaemonProcess& corosync() { return corosync_; }
+  [[nodiscard]] const DaemonProcess& corosync() const { return corosync_; }
+
+ private:
+  const int index_;
+  DaemonProcess corosync_;
+};
+
+// One for each machine of the world. None runs anything yet.
+[[nodiscard]] std::deque<Node> AllNodes();
+// Gives the status of a child, as from wait, to the node whose corosync it is. Null: it is another.
+Node* NodeOfCorosync(std::deque<Node>& nodes, pid_t child, int status);
+
+}  // namespace init
+}  // namespace cmapsim
