@@ -124,7 +124,7 @@ sh_test(
         "//:fixtures/example_workspace/client/quota_test.cc",
         "//sim/testing:header_files",
         "//tools:cmapsim",
-        "//tools:run_testing.sh",
+        "//tools/tests:run_testing.sh",
     ],
     tags = [
         "no-asan",

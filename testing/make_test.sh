@@ -3,8 +3,8 @@
 # cmapsim.
 set -uo pipefail
 
-# shellcheck source=tools/run_testing.sh
-source tools/run_testing.sh
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 root=$PWD
 prefix=$TEST_TMPDIR/prefix
 mkdir -p "$prefix"/{bin,include,lib/pkgconfig} "$TEST_TMPDIR/client"

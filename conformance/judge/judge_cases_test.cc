@@ -21,7 +21,8 @@
 // `trace` and in later parts, a line with the name of a part stands for that part.
 //
 // If the environment variable CMAPSIM_JUDGED names a file, each case appends its observations to it
-// (observation_text.h), behind its name and a hash of its plan and trace. tools/baseline uses this.
+// (observation_text.h), behind its name and a hash of its plan and trace. tools/dev/baseline uses
+// this.
 #include <gtest/gtest.h>
 
 #include <algorithm>

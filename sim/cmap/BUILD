@@ -2,7 +2,7 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "cmap",
-    # tools/mutation links a mutant in place of the object of one source.
+    # tools/dev/mutation links a mutant in place of the object of one source.
     apart = glob(["**/*.cc"]),
     deps = ["//sim/plan"],
 )

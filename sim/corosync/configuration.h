@@ -1,5 +1,5 @@
-// Writes corosync.conf and its key, for every daemon that cmapsim starts. Later sections of the file
-// change what earlier ones say, so callers append what they need.
+// Writes corosync.conf and its key, for every daemon that cmapsim starts. Later sections of the
+// file change what earlier ones say, so callers append what they need.
 //
 //   ConfigurationOf({{"node1", {"127.0.0.1"}}}, "") + ContainmentSections("/run/cmapsim")
 #pragma once

@@ -1,4 +1,5 @@
-// The process of a real daemon: how it is executed, killed, stopped and continued, and how it ended.
+// The process of a real daemon: how it is executed, killed, stopped and continued, and how it
+// ended.
 //
 //   const pid_t child = fork();
 //   if (child == 0) ExecuteDaemon(build.daemon, kConfigurationPath, environ);

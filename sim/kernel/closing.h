@@ -1,7 +1,7 @@
 // How a world ends while its program still runs: at a bound, or when nobody can go on.
 //
-// All threads of the program stand still. Then each of its processes runs its exit handler, if it has
-// one: it writes what it has buffered, and notes where it is. At last the first process of the
+// All threads of the program stand still. Then each of its processes runs its exit handler, if it
+// has one: it writes what it has buffered, and notes where it is. At last the first process of the
 // world asks the service for its keys, and ends.
 #pragma once
 

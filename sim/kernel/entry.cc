@@ -1,6 +1,7 @@
-// The kernel is the first code of each process of a world. It is a static program at a fixed address
-// without a C library. It maps a program into its own process, and catches each of its system calls
-// (calls/calls.h) in the handler of a signal. The outside, and every exec, starts it as
+// The kernel is the first code of each process of a world. It is a static program at a fixed
+// address without a C library. It maps a program into its own process, and catches each of its
+// system calls (calls/calls.h) in the handler of a signal. The outside, and every exec, starts it
+// as
 //
 //   cmapsim-world FILE NAME ARGUMENT...   # FILE: as Linux has it; ARGUMENT: argv[0] first
 //

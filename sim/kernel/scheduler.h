@@ -12,7 +12,8 @@
 // that node sets `needs_poll` for it. It then tries its call again, and may have to wait again.
 //
 // The next thread is the first of these that exists:
-// 1. While the world is closing: a process that has output to flush, then the first one (closing.h).
+// 1. While the world is closing: a process that has output to flush, then the first one
+//    (closing.h).
 // 2. If the service runs first: a thread of the service that can run, or else the thread of the
 //    program that ran last. So each call of the program finds the service idle.
 // 3. The next thread that can run, round robin by index. A thread of the same process that would
@@ -32,8 +33,9 @@
 // - The service pays for each full slice, and for reading a clock. If it spins, it stands still for
 //   an eighth of the time since it last waited, or until its node gets data. It is also preempted
 //   at random, at the rate SchedulerState::preemptions.
-// - The first process and its helpers pay nothing, and have random numbers of their own. So a change
-//   of their code moves no time. Only a slice full of calls that fail with EAGAIN costs, as a spin.
+// - The first process and its helpers pay nothing, and have random numbers of their own. So a
+//   change of their code moves no time. Only a slice full of calls that fail with EAGAIN costs, as
+//   a spin.
 //
 // Each switch checks the invariants: no other thread runs, the next one can, and time has not gone
 // back. A broken one ends the run without a verdict.

@@ -73,9 +73,9 @@ cc_binary(
     srcs = ["guest/guest_worker.cc"],
     data = [
         ":libcmapsim_preload.so",
-        "//sim/server:corosync",
         "//sim/init:first_process",
         "//sim/kernel",
+        "//sim/server:corosync",
     ],
     linkopts = ["-rdynamic"],
     deps = [
@@ -95,7 +95,7 @@ sh_test(
         "//sim/driver:libcmapsim_driver.so",
         "//sim/host:worker",
         "//sim/testing:libcmapsim_tests.so",
-        "//tools:run_testing.sh",
+        "//tools/tests:run_testing.sh",
     ],
     tags = NO_SANITIZER,
 )

@@ -5,8 +5,8 @@
 # - a preloaded library brings what it needs into each program, and into each run's time.
 set -uo pipefail
 
-# shellcheck source=tools/run_testing.sh
-source tools/run_testing.sh
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 
 # needs FILE NAME...: it needs the C library, and otherwise at most these, in any version.
 needs() {

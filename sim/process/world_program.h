@@ -1,4 +1,4 @@
-// The calls of a program in a world (sim/kernel/shared/memory.h), for plans with faults of its host, and for
+// The calls of a program in a world, for plans with faults of its host, and for
 // traces: counts them, lets faults strike, and notes them. Then they are real.
 //
 //   if (IsCountedInWorld()) CountCalls();   // before its main

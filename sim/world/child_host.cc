@@ -22,7 +22,8 @@ namespace cmapsim {
 inline namespace world {
 namespace {
 
-// `resets_signals`: the caller is a user's program, and what it does with signals is not for a world.
+// `resets_signals`: the caller is a user's program, and what it does with signals is not for a
+// world.
 ErrorOr<pid_t> SpawnFirst(const IsolatedStart& first, int input, bool resets_signals) {
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);

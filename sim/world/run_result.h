@@ -20,8 +20,8 @@ struct RunResult {
   Nanos end_ns = 0;      // virtual time of the ending
   uint64_t calls = 0;    // interposed calls
   bool counts_system_calls = false;  // in their place: no call of the program can be interposed
-  // The simulated service's keys when the program ended. Empty without Recording::keys, or after a crash
-  // or a kill.
+  // The simulated service's keys when the program ended. Empty without Recording::keys, or after a
+  // crash or a kill.
   std::optional<std::vector<FirstKey>> keys;
   uint32_t connections_left = 0;     // that the program had not closed when it ended by itself
   std::vector<std::string> refused;  // services of corosync that it asked for in vain

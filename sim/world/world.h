@@ -72,8 +72,8 @@ class World {
 
   // Null: there is none, or the last run has lost it.
   [[nodiscard]] const WorldSnapshot* snapshot() const { return snapshot_.get(); }
-  // Goes back to the snapshot, and from there on with this plan, up to its horizon. Returns false if
-  // the last run has lost the snapshot after all.
+  // Goes back to the snapshot, and from there on with this plan, up to its horizon. Returns false
+  // if the last run has lost the snapshot after all.
   [[nodiscard]] ErrorOr<bool> Restore(const Plan& plan, bool runs_alone);
 
   // For an AdoptEntry: forks this process, which must have one thread. The child is the program of

@@ -3,7 +3,7 @@
     cc_room(name = "judge", deps = ["//conformance/spec"])
     cc_room_tests(deps = [":judge"])
 
-A new source or test needs no line in a BUILD file. All rooms are public: tools/floors says who may
+A new source or test needs no line in a BUILD file. All rooms are public: tools/dev/floors says who may
 include whom.
 """
 

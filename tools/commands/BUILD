@@ -1,11 +1,5 @@
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
-# For compile_commands_test.
-exports_files([
-    "search/status_screen.cc",
-    "search/status_screen.h",
-])
-
 cc_room(
     name = "commands",
     # The only source that compiles CLI11: that takes less time where nothing is optimised.

@@ -1,5 +1,5 @@
 // The version of cmapsim: what `cmapsim --version` prints. The newest entry of CHANGELOG.md has the
-// same number; //tools:cmapsim_test compares the two.
+// same number; //tools/tests:cmapsim_test compares the two.
 #pragma once
 
 #include <string_view>

@@ -41,11 +41,11 @@ sh_test(
     data = [
         ":installed",
         "//tools:cmapsim",
-        "//tools:run_testing.sh",
+        "//tools/tests:run_testing.sh",
         "@system//:corosync_daemon",
         "@system//:libcmap",
     ],
-    # As //tools:cmapsim_test.
+    # As //tools/tests:cmapsim_test.
     tags = ["no-asan"],
 )
 
@@ -79,12 +79,12 @@ sh_test(
         "//tools:conformance_test",
         "//tools:for_user.sh",
         "//tools:package",
-        "//tools:run_testing.sh",
         "//tools/bazel:for_user.bzl",
         "//tools/bazel:repositories.bzl",
         "//tools/bazel:system.BUILD",
+        "//tools/tests:run_testing.sh",
         "@system//:libcmap",
     ],
-    # As //tools:cmapsim_test.
+    # As //tools/tests:cmapsim_test.
     tags = ["no-asan"],
 )

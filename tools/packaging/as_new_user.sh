@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Does in one place of tools/machines what a new user does: as_new_user.sh PLACE DOCUMENTS
+# Does in one place of tools/dev/machines what a new user does: as_new_user.sh PLACE DOCUMENTS
 #
 # cmapsim is in PATH, and DOCUMENTS is its share/doc/cmapsim. Traces stay in the current directory.
 set -uo pipefail

@@ -3,8 +3,8 @@
 # and after the folder was moved.
 set -uo pipefail
 
-# shellcheck source=tools/run_testing.sh
-source tools/run_testing.sh
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 install=$PWD/tools/install
 unset "${!TEST_@}" DESTDIR PREFIX
 

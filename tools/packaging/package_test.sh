@@ -3,8 +3,8 @@
 # cmapsim works there.
 set -uo pipefail
 
-# shellcheck source=tools/run_testing.sh
-source tools/run_testing.sh
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 if ! command -v dpkg-shlibdeps >/dev/null; then
   echo 'SKIPPED: no dpkg-shlibdeps; install the package dpkg-dev'
   exit 0

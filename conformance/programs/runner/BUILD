@@ -1,9 +1,14 @@
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
+# For compile_commands_test.
+exports_files([
+    "written_files.cc",
+    "written_files.h",
+])
+
 cc_room(
     name = "runner",
     deps = [
-        "//conformance/fixed",
         "//conformance/programs",
         "//sim/world/sandboxed",
     ],
@@ -15,9 +20,9 @@ cc_room_tests(
         "//fixtures/programs:changes_process",
         "//fixtures/programs:snapshots",
         "//fixtures/programs/wrong:watcher_right",
-        "//sim/process:libcmapsim_preload.so",
         "//sim/init:first_process",
         "//sim/kernel",
+        "//sim/process:libcmapsim_preload.so",
         "@system//:corosync_daemon",
     ],
     tags = NO_SANITIZER,

@@ -5,7 +5,7 @@
 #include <set>
 #include <system_error>
 
-#include "conformance/fixed/read_file.h"
+#include "sim/core/process/files.h"
 #include "conformance/programs/outcome.h"
 
 namespace cmapsim {
@@ -27,7 +27,7 @@ std::string LinesBelowRun(const std::string& folder) {
   }
   std::string lines;
   for (const std::string& path : paths) {
-    if (const auto content = ReadFile(path))
+    if (const auto content = ReadWhole(path))
       lines += LinesOfRunFile(path.substr(root.size()), *content);
   }
   return lines;

@@ -1,4 +1,4 @@
-// A program in a world (sim/kernel/shared/memory.h). Like those of a client beside a real service, its calls
+// A program in a world. Like those of a client beside a real service, its calls
 // are counted and struck by faults, and then they are real. But the same calls count as on
 // the virtual host, and the trace shows them.
 //

@@ -1,5 +1,5 @@
-// Takes a cluster of real daemons through the steps of its plan. It judges nothing: the world's trace
-// gets the events (sim/trace/cluster/events.h).
+// Takes a cluster of real daemons through the steps of its plan. It judges nothing: the world's
+// trace gets the events (sim/trace/cluster/events.h).
 #pragma once
 
 namespace cmapsim {

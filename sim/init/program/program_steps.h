@@ -1,5 +1,5 @@
-// Takes the steps of a program's plan beside the real corosync, from the start of the program on. It
-// also brings back a daemon that a fault has killed or stopped.
+// Takes the steps of a program's plan beside the real corosync, from the start of the program on.
+// It also brings back a daemon that a fault has killed or stopped.
 //
 //   ProgramSteps steps(plan, nodes, client, input);
 //   steps.Begin();      // what comes before the program

@@ -1,5 +1,5 @@
-// What the command, the first process of the real corosync (corosync_service.h) and the shim in its daemon
-// (conformance/targets/shim/world_shim.cc) share. It outlives a daemon that is killed.
+// What the command, the first process of the real corosync (corosync_service.h) and the shim in its
+// daemon (conformance/targets/shim/world_shim.cc) share. It outlives a daemon that is killed.
 //
 //   CorosyncStateOf(TheMemory()).lasting.restart_after_ns
 #pragma once

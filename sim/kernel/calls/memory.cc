@@ -25,8 +25,8 @@ uint64_t heap = kHeap;  // its end, as the program set it; 0: Linux has it
 
 uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
 
-// A daemon may write 100 MB when it starts. In pages of 4 KiB their faults are most of that start, and
-// of the time that a snapshot takes to go back.
+// A daemon may write 100 MB when it starts. In pages of 4 KiB their faults are most of that start,
+// and of the time that a snapshot takes to go back.
 constexpr uint64_t kLargePage = uint64_t{2} << 20;
 bool WantsLargePages() { return TheConfig().large_pages && !Me().of_program; }
 bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && WantsLargePages(); }
@@ -84,7 +84,8 @@ long LockAllMemory(Call& call) {
   return when == 0 || (when & ~(MCL_CURRENT | MCL_FUTURE)) != 0 ? -EINVAL : 0;
 }
 
-// Programs do without. But the C library of an adopted process has seen rseq(2) work, and aborts if it fails.
+// Programs do without. But the C library of an adopted process has seen rseq(2) work, and aborts if
+// it fails.
 long RegisterSequences(Call& /*call*/) { return heap == 0 ? 0 : -ENOSYS; }
 
 long SetHeapEnd(Call& call) {

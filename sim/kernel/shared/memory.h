@@ -5,7 +5,8 @@
 //   TheClock().now;                 // inside a world
 //   memory.clock.now;               // outside, where it is mapped at another address
 //
-// Only one thread of a world runs at a time, so nothing here needs a lock. A new world is all zeros.
+// Only one thread of a world runs at a time, so nothing here needs a lock. A new world is all
+// zeros.
 #pragma once
 
 #include <array>

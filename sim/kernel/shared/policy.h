@@ -30,8 +30,8 @@ struct SchedulingPolicy {
   bool charges_busy_threads = false;
   // The bound of virtual time counts from the last event, and not from the program's start.
   bool bound_follows_events = false;
-  // For how long the service goes on after the world has stopped the program (sim/kernel/closing.h).
-  // 0: the world ends at once.
+  // For how long the service goes on after the world has stopped the program
+  // (sim/kernel/closing.h). 0: the world ends at once.
   Nanos grace_ns = 0;
 };
 

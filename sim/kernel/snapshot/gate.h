@@ -1,5 +1,5 @@
-// The gate: a program is loaded, and the service is ready, before anybody reads the plan. So runs of
-// all plans can begin from one snapshot (snapshot.h).
+// The gate: a program is loaded, and the service is ready, before anybody reads the plan. So runs
+// of all plans can begin from one snapshot (snapshot.h).
 //
 //   AwaitGate();      // the service; then it reads the plan, and gets ready
 //   OpenGate();       // the program at main; returns after the service's PassGate()

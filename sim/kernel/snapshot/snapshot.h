@@ -2,13 +2,13 @@
 //
 //   ReachPlace(SnapshotPlace::kMain);    // returns once for each run
 //
-// The processes that a world has at the snapshot are saved. After a run they go back in place: their
-// memory (pages.h), their descriptors (descriptors.h), and what else Linux knows of them.
+// The processes that a world has at the snapshot are saved. After a run they go back in place:
+// their memory (pages.h), their descriptors (descriptors.h), and what else Linux knows of them.
 // Newer processes and threads end. The outside restores the shared memory and the files.
 //
-// A thread that sleeps has its registers on its stack (scheduler.h), so it goes back with its memory.
-// A saved process that the first process waits for does not really end: it is parked. A run that does
-// what cannot be undone loses the snapshot, but its result is still right.
+// A thread that sleeps has its registers on its stack (scheduler.h), so it goes back with its
+// memory. A saved process that the first process waits for does not really end: it is parked. A run
+// that does what cannot be undone loses the snapshot, but its result is still right.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
-// What the harness does in the guest of a world (sim/kernel/shared/adopted_process.h), whose calls are counted
-// (world_program.h).
+// What the harness does in the guest of a world (sim/kernel/shared/adopted_process.h), whose calls
+// are counted (world_program.h).
 //
 //   SleepInWorld(kHour);
 //   NoteLeft(blocks);           // at the end

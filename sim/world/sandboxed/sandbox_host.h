@@ -1,5 +1,6 @@
 // Runs one world after the other in a sandbox. Their processes and files are gone when this object
-// or this process ends, in whatever way. Several hosts can work at once, each on a thread of its own.
+// or this process ends, in whatever way. Several hosts can work at once, each on a thread of its
+// own.
 //
 //   const auto result = RunWorld(spec, plan);
 #pragma once

@@ -1,0 +1,50 @@
+# The scripts of maintainers.
+
+load("@rules_shell//shell:sh_test.bzl", "sh_test")
+load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "cc_binary")
+
+exports_files([
+    "matrix",
+    "mutation",
+    "seeds",
+])
+
+[sh_test(
+    name = script + "_test",
+    size = "small",
+    srcs = [script + "_test.sh"],
+    data = [
+        script,
+        "floors.txt",
+        "//conformance/programs/runner:written_files.cc",
+        "//conformance/programs/runner:written_files.h",
+        "//tools/tests:run_testing.sh",
+    ],
+) for script in [
+    "compile_commands",
+    "floors",
+    "prose",
+    "tidy",
+]]
+
+cc_binary(
+    name = "baseline",
+    srcs = glob([
+        "baseline*.cc",
+        "baseline*.h",
+    ]),
+    data = ["//sim/host:worker"],
+    deps = ["//tools/commands"],
+)
+
+sh_test(
+    name = "baseline_test",
+    srcs = ["baseline_test.sh"],
+    data = LIVE + [
+        ":baseline",
+        "//fixtures/wrong:same_handle.so",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = NO_SANITIZER,
+)

@@ -1,0 +1,321 @@
+// The program behind tools/dev/baseline: writes the results of plans and checks, and compares them.
+//
+//   baseline plans --output=FILE [--library=PATH] PLAN...
+//   baseline check --output=FILE [--library=PATH] [--expectations=FILE] [--clause=GLOB] [--seeds=N]
+//                  [--cases=N] [--drawn-alone]
+//   baseline compare BEFORE AFTER
+//
+// All lines are sorted, so two runs give the same bytes. Tabs separate the fields.
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/fixed/fixed_cases.h"
+#include "conformance/generate/suite.h"
+#include "conformance/judge/judge.h"
+#include "conformance/judge/observation_text.h"
+#include "conformance/judge/verdict.h"
+#include "conformance/search/runner.h"
+#include "conformance/spec/expectations.h"
+#include "conformance/sweep/judge_plan.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/sha256.h"
+#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/trace/trace.h"
+#include "tools/commands/command_line.h"
+#include "tools/commands/output.h"
+#include "tools/commands/plan_options.h"
+#include "tools/commands/search/expectations_file.h"
+#include "tools/commands/target/target_options.h"
+#include "tools/dev/baseline_compare.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+using Written = ErrorOr<void>;
+
+constexpr Transport kTransports[] = {Transport::kShm, Transport::kSocket};
+
+struct Options {
+  TargetOptions target;
+  std::string output;
+  std::string expectations;
+  std::string clause = "*";
+  int64_t seeds = 5;
+  int64_t cases = 300;
+  bool drawn_alone = false;
+  std::vector<std::string> plans;
+  std::string before;
+  std::string after;
+};
+
+Written WriteSorted(const std::string& path, std::vector<std::string> lines) {
+  std::sort(lines.begin(), lines.end());
+  std::string text;
+  for (const std::string& line : lines) text += line + "\n";
+  return WriteOutput(path, text);
+}
+
+// --- Plans --------------------------------------------------------------------
+
+// Adds the results of one plan over the target's transport. Each line starts with `begin`.
+Written NotePlan(const Plan& plan, Target& target, const std::string& begin,
+                 std::vector<std::string>& lines) {
+  const auto api = target.Run(plan, TraceLevel::kApi);
+  if (!api) return Error(api.error());
+  lines.push_back(begin + "api\t" + Sha256Hex(*api));
+  const auto host = target.Run(plan, TraceLevel::kHost);
+  if (!host) return Error(host.error());
+  lines.push_back(begin + "host\t" + Sha256Hex(*host));
+  // A repeated step gives the same observation again, in a livelock a million times. So they are
+  // counted.
+  std::map<std::string, int64_t> counts;
+  for (const Observation& seen : Judge(plan, *host, {})) {
+    ++counts[ObservationText(
+        seen, Weigh(seen, CorosyncExpectations(), {target.info().version, target.info().libqb}))];
+  }
+  for (const auto& [text, count] : counts) {
+    lines.push_back(begin + "seen\t" + text + "\t" + std::to_string(count));
+  }
+  // Sweeps compare the run with faults to the run without them.
+  if (plan.faults.empty() || !plan.tasks.empty()) return {};
+  const auto signatures = SignaturesOf(plan, target);
+  if (!signatures) {
+    lines.push_back(begin + "sweep\t" + signatures.error());
+    return {};
+  }
+  for (const std::string& signature : *signatures) lines.push_back(begin + "sweep\t" + signature);
+  return {};
+}
+
+Written NotePlans(const Options& options) {
+  const auto bench = PrepareBench(options.target);
+  if (!bench) return Error(bench.error());
+  std::vector<std::string> lines;
+  for (const Transport transport : kTransports) {
+    const auto target = bench->OpenSimulated(transport);
+    if (!target) return Error(target.error());
+    for (const std::string& path : options.plans) {
+      const auto plan = ReadPlan(path);
+      if (!plan) return Error(plan.error());
+      const std::string begin = path + "\t" + std::string(TransportName(transport)) + "\t";
+      if (auto noted = NotePlan(*plan, **target, begin, lines); !noted) {
+        return Error(path + ": " + noted.error());
+      }
+    }
+  }
+  return WriteSorted(options.output, std::move(lines));
+}
+
+// --- Checks -------------------------------------------------------------------
+
+// A temporary folder for findings, which the baseline does not use.
+class ScratchFolder {
+ public:
+  ScratchFolder() {
+    std::string path = std::filesystem::temp_directory_path() / "cmapsim-baseline-XXXXXX";
+    if (mkdtemp(path.data()) != nullptr) path_ = path;
+  }
+  ~ScratchFolder() {
+    std::error_code ignored;
+    if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
+  }
+  ScratchFolder(const ScratchFolder&) = delete;
+  ScratchFolder& operator=(const ScratchFolder&) = delete;
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+ private:
+  std::string path_;
+};
+
+// The judge's observations in all runs of one check, with their counts, and a hash of all traces.
+class Seen {
+ public:
+  Seen(const Expectations& expectations, TestedVersions build)
+      : expectations_(expectations), build_(std::move(build)) {}
+
+  std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
+                                 const JudgeOptions& options) {
+    std::vector<Observation> observations = cmapsim::Judge(plan, trace, options);
+    ++runs_;
+    traces_ = Sha256Hex(traces_ + Sha256Hex(trace));
+    for (Observation seen : observations) {
+      // Drops the step, because in drawn plans it says nothing and would give each observation its
+      // own line.
+      seen.step = -1;
+      ++counts_[ObservationText(seen, Weigh(seen, expectations_, build_))];
+    }
+    return observations;
+  }
+
+  void Note(const std::string& begin, std::vector<std::string>& lines) const {
+    lines.push_back(begin + "runs\t" + std::to_string(runs_) + "\t" + traces_);
+    for (const auto& [text, count] : counts_) {
+      lines.push_back(begin + "seen\t" + text + "\t" + std::to_string(count));
+    }
+  }
+
+ private:
+  const Expectations& expectations_;
+  TestedVersions build_;
+  int64_t runs_ = 0;
+  std::string traces_;
+  std::map<std::string, int64_t> counts_;
+};
+
+// Results of clauses and properties. Thousands of them pass. Passing results get one line for each
+// clause, with their number and a hash.
+class Results {
+ public:
+  void Add(const std::string& seed, const std::string& transport, const Result& result,
+           std::vector<std::string>& lines) {
+    std::string line = result.clause + "\t" + result.property + "\t";
+    line += std::string(VerdictName(result.verdict)) + "\t";
+    line += std::string(VerdictName(result.compatible)) + "\t" + std::to_string(result.cases);
+    for (const int64_t part : result.parts) line += " " + std::to_string(part);
+    const auto quiet = [](Verdict v) { return v == Verdict::kPass || v == Verdict::kNotReached; };
+    if (!quiet(result.verdict) || !quiet(result.compatible)) {
+      lines.push_back(seed + transport + "result\t" + line);
+      return;
+    }
+    Passing& passing = passing_[transport + "pass\t" + result.clause];
+    ++passing.results;
+    passing.cases += result.cases;
+    passing.hash = Sha256Hex(passing.hash + seed + line);
+  }
+
+  void Note(std::vector<std::string>& lines) const {
+    for (const auto& [clause, passing] : passing_) {
+      lines.push_back(clause + "\t" + std::to_string(passing.results) + "\t" +
+                      std::to_string(passing.cases) + "\t" + passing.hash.substr(0, 16));
+    }
+  }
+
+ private:
+  struct Passing {
+    int64_t results = 0;
+    int64_t cases = 0;
+    std::string hash;
+  };
+  std::map<std::string, Passing> passing_;
+};
+
+class Checks {
+ public:
+  Checks(const Options& options, TestSetup bench, Expectations expectations)
+      : options_(options), bench_(std::move(bench)), expectations_(std::move(expectations)) {}
+
+  Written Note(uint64_t seed, Transport transport, std::vector<std::string>& lines) {
+    Seen seen(expectations_, {bench_.library.version, bench_.library.libqb});
+    RunnerOptions runner;
+    runner.seed = seed;
+    runner.cases = options_.cases;
+    runner.clause_glob = options_.clause;
+    // One thread keeps the order of the runs the same.
+    runner.threads = 1;
+    runner.shrink_limit = std::chrono::milliseconds(0);
+    runner.findings_folder = scratch_.path();
+    runner.judge = [&seen](const Plan& plan, std::string_view trace, const JudgeOptions& judging) {
+      return seen.Judge(plan, trace, judging);
+    };
+    // Fixed cases are the same for each seed, so they run only once.
+    if (seed == 1 && !options_.drawn_alone) runner.fixed_cases = &RunFixedCases;
+    runner.generate = {.transport = transport};
+    runner.expectations = &expectations_;
+    runner.open = [this, transport] { return bench_.OpenSimulated(transport); };
+    const auto report = CheckTarget(AllProperties(), runner);
+    if (!report) return Error(report.error());
+    if (!report->trouble.empty()) return Error(report->trouble);
+    const std::string seed_field = "seed " + std::to_string(seed) + "\t";
+    const std::string transport_field = std::string(TransportName(transport)) + "\t";
+    seen.Note(seed_field + transport_field, lines);
+    for (const Result& result : report->results) {
+      results_.Add(seed_field, transport_field, result, lines);
+    }
+    return {};
+  }
+
+  void NotePassing(std::vector<std::string>& lines) const { results_.Note(lines); }
+
+ private:
+  const Options& options_;
+  TestSetup bench_;
+  Expectations expectations_;
+  ScratchFolder scratch_;
+  Results results_;
+};
+
+Written NoteChecks(const Options& options) {
+  auto bench = PrepareBench(options.target);
+  if (!bench) return Error(bench.error());
+  auto expectations = ReadExpectations(options.expectations);
+  if (!expectations) return Error(expectations.error());
+  TakeVersions(*expectations, bench->library);
+  Checks checks(options, std::move(*bench), std::move(*expectations));
+  std::vector<std::string> lines;
+  for (int64_t seed = 1; seed <= options.seeds; ++seed) {
+    for (const Transport transport : kTransports) {
+      auto noted = checks.Note(static_cast<uint64_t>(seed), transport, lines);
+      if (!noted) return noted;
+    }
+  }
+  checks.NotePassing(lines);
+  return WriteSorted(options.output, std::move(lines));
+}
+
+// --- The command line ---------------------------------------------------------
+
+int Refuse(const std::string& problem) {
+  std::fprintf(stderr, "baseline: %s\n", problem.c_str());
+  return 2;
+}
+
+int Compare(const Options& options) {
+  const auto comparison = CompareBaselines(options.before, options.after);
+  if (!comparison) return Refuse(comparison.error());
+  std::fputs(comparison->text.c_str(), stdout);
+  return comparison->equal ? 0 : 1;
+}
+
+int Main(int argc, char** argv) {
+  RememberCommand(argc > 0 ? argv[0] : "");
+  Options options;
+  CommandLine line("writes what plans and checks come to, and compares", "baseline");
+  CommandLine& plans = line.AddSubcommand("plans", "note what each plan gives");
+  CommandLine& check = line.AddSubcommand("check", "note what checks at some seeds give");
+  CommandLine& compare = line.AddSubcommand("compare", "say what two baselines differ in");
+  for (CommandLine* writing : {&plans, &check}) {
+    AddTargetOptions(*writing, options.target);
+    writing->AddOption("--output", options.output, "the file to write").Required();
+  }
+  plans.AddOption("plan", options.plans, "plans' files").Required();
+  check.AddOption("--expectations", options.expectations, "what is known of the library");
+  check.AddOption("--clause", options.clause, "check only clauses that fit (*)");
+  check.AddOption("--seeds", options.seeds, "seeds 1 to this (5)")
+      .InRange(int64_t{1}, int64_t{1000});
+  check.AddOption("--cases", options.cases, "cases for each seed and transport (300)")
+      .InRange(int64_t{1}, int64_t{1'000'000});
+  check.AddFlag("--drawn-alone", options.drawn_alone,
+                "leave out the cases that are written down: error codes, errnos of cmap_dispatch");
+  compare.AddOption("before", options.before, "a baseline").Required();
+  compare.AddOption("after", options.after, "another").Required();
+  if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
+  if (compare.parsed()) return Compare(options);
+  const Written written = plans.parsed() ? NotePlans(options) : NoteChecks(options);
+  return written ? 0 : Refuse(written.error());
+}
+
+}  // namespace
+}  // namespace tools
+}  // namespace cmapsim
+
+int main(int argc, char** argv) { return cmapsim::Main(argc, argv); }

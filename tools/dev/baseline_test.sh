@@ -1,0 +1,67 @@
+#!/usr/bin/env bash
+# Tests the program behind tools/dev/baseline: two runs give the same files, and it shows
+# differences.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+program=$PWD/tools/dev/baseline
+library=../system/lib/x86_64-linux-gnu/libcmap.so.4
+wrong=fixtures/wrong/same_handle.so
+
+if [[ ! -e $library ]]; then
+  echo "skipped: no libcmap.so.4 is installed; install the package libcmap4"
+  exit 0
+fi
+
+# note FOLDER LIBRARY: writes the results of two plans and a small check.
+note() {
+  mkdir -p "$work/$1"
+  "$program" plans --library="$2" --output="$work/$1/plans.txt" fixtures/plans/scenarios/whole.yaml \
+    fixtures/plans/sweep/death-leaves-an-empty-folder.yaml || fail "plans of $2"
+  "$program" check --library="$2" --output="$work/$1/check.txt" --clause='cmap_initialize*' --seeds=2 \
+    --cases=60 || fail "check of $2"
+}
+# compare STATUS BEFORE AFTER
+compare() { expect "$1" '' "$program" compare "$work/$2" "$work/$3"; }
+
+note first "$library"
+note second "$library"
+cmp -s "$work/first/plans.txt" "$work/second/plans.txt" || fail "plans: two runs differ"
+cmp -s "$work/first/check.txt" "$work/second/check.txt" || fail "check: two runs differ"
+compare 0 first second
+prints 'equal: 2 files, '
+for kind in api host seen sweep; do
+  grep -q "	$kind	" "$work/first/plans.txt" || fail "plans: no line of kind $kind"
+done
+for kind in runs seen result; do
+  grep -q "	$kind	" "$work/first/check.txt" || fail "check: no line of kind $kind"
+done
+
+# One observation is changed into a departure.
+cp -r "$work/first" "$work/planted"
+sed -i '0,/	seen	.*	conforms	pass	pass/s/	conforms	pass	/	departs	fail	/' "$work/planted/plans.txt"
+compare 1 first planted
+prints 'plans.txt: 1 line gone, 1 line new'
+prints '	departs	fail	pass'
+prints 'differ: 1 of 2 files'
+
+# One is missing.
+cp -r "$work/first" "$work/less"
+sed -i '$d' "$work/less/check.txt"
+compare 1 first less
+prints 'check.txt: 1 line gone, 0 lines new'
+
+# Another library gives other results.
+note wrong "$wrong"
+compare 1 first wrong
+grep -q '	cmap_initialize.handle_identifies	.*	departs	fail	' "$work/wrong/check.txt" ||
+  fail "a library that is wrong departs from nothing"
+prints 'check.txt: '
+
+compare 2 first nothing
+mkdir "$work/empty"
+compare 2 first empty
+prints 'there is no baseline in it'
+
+finish

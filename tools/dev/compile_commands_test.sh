@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# Tests that tools/dev/compile_commands lists each source file, with a command that compiles it.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+script=$PWD/tools/dev/compile_commands
+work=${TEST_TMPDIR:?}/tree
+export HOME=$TEST_TMPDIR GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+
+# The test uses a small repository of its own, with one file of the tree and its header.
+mkdir -p "$work/tools/dev" "$work/conformance/programs/runner"
+cp -L "$script" "$work/tools/dev/"
+cp -L conformance/programs/runner/written_files.{cc,h} "$work/conformance/programs/runner/"
+cd "$work" || exit 2
+git init -q -b main .
+printf '/ignored.cc\n' >.gitignore
+printf 'int ignored;\n' >ignored.cc
+printf 'int with_space;\n' >'with space.cc'
+git add -A
+
+# The script works from another folder.
+said=$(cd tools/dev && ./compile_commands 2>&1) || fail "exit status $?: $said"
+[[ $said == 'compile_commands.json: 2 files' ]] || fail "got: $said"
+jq -e . compile_commands.json >/dev/null || fail "not JSON: $(cat compile_commands.json)"
+files=$(jq -r '[.[].file] | sort | join(", ")' compile_commands.json)
+[[ $files == 'conformance/programs/runner/written_files.cc, with space.cc' ]] || fail "has: $files"
+
+# The command of a known source compiles it, in the folder that it names.
+folder=$(jq -r '.[] | select(.file == "conformance/programs/runner/written_files.cc").directory' compile_commands.json)
+[[ $folder == "$work" ]] || fail "in $folder, expected $work"
+mapfile -t command < <(
+  jq -r '.[] | select(.file == "conformance/programs/runner/written_files.cc").arguments[]' compile_commands.json
+)
+(cd "$folder" && "${command[@]}" -fsyntax-only) || fail "does not compile: ${command[*]}"
+
+# A second run includes a new file that git does not track yet, and leaves no other file.
+printf 'int more;\n' >more.cc
+tools/dev/compile_commands >/dev/null || fail "the second time: exit status $?"
+[[ $(jq length compile_commands.json) == 3 ]] || fail "a new file has no entry"
+[[ ! -e compile_commands.json.new ]] || fail 'compile_commands.json.new is left'
+
+finish

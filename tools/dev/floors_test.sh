@@ -1,0 +1,25 @@
+#!/usr/bin/env bash
+# Tests that tools/dev/floors finds a dependency that points the wrong way, and accepts right ones.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+floors=$PWD/tools/dev/floors
+
+# check STATUS TEXT EDGE...: each edge is "FROM TO".
+check() {
+  printf '%s\n' "${@:3}" | grep . >"$work/edges"
+  expect "$1" "$2" "$floors" "$work/edges"
+}
+
+check 0 '' 'sim/host/tasks/tasks.cc sim/cmap/service.h' 'conformance/judge/judge.h sim/plan/plan.h'
+check 0 '' 'tools/cmapsim.cc conformance/search/runner.h' 'sim/cmap/store.cc sim/cmap/rules.h'
+check 0 '' 'conformance/report/table.cc conformance/report/page/page.h' 'sim/core/time.cc tools/bazel/drawn.h'
+check 1 'conformance/judge may not use sim/cmap' 'conformance/judge/judge.cc sim/cmap/store.h'
+check 1 'sim/plan/plan.h includes sim/host/clock.h' 'sim/plan/plan.h sim/host/clock.h'
+check 0 '' 'sim/world/world.cc sim/kernel/shared/memory.h'
+check 1 'tools may not use sim/kernel/shared' 'tools/commands/run.cc sim/kernel/shared/memory.h'
+check 1 'is on no floor' 'conformance/new/thing.cc sim/core/time.h'
+check 1 'no edges'
+
+finish

@@ -1,0 +1,218 @@
+# The tests of the command, in a directory for each of its subcommands.
+
+load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
+load("@rules_shell//shell:sh_test.bzl", "sh_test")
+load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "cc_test")
+
+exports_files(["run_testing.sh"])
+
+# What each test of the command gets. None runs with a sanitizer: it would have to come before a
+# program's own start, and the libraries are loaded without it.
+COMMAND = LIVE + [
+    "run_testing.sh",
+    "//tools:cmapsim",
+]
+
+# COMMAND/NAME.sh, and what it needs beside that.
+TESTS = {
+    "build_by_path_test": [],
+    "cluster_input_test": [
+        "cluster/cluster_testing.sh",
+        "//docs:cluster.md",
+        "//fixtures/clusters",
+    ],
+    "cluster_test": [
+        "cluster/cluster_testing.sh",
+        "//docs:findings.md",
+        "//fixtures/clusters",
+    ],
+    "cluster_verdicts_test": [
+        "cluster/cluster_testing.sh",
+        "//fixtures/clusters/daemon:defects.so",
+    ],
+    "cmapsim_test": [
+        "//:CHANGELOG.md",
+        "//fixtures/wrong:crashes.so",
+        "//fixtures/wrong:same_handle.so",
+    ],
+    "conformance_test_test": [
+        "//tools:conformance_test",
+        "//fixtures/wrong:same_handle.so",
+        "//fixtures/wrong/unsteady:late_once.so",
+    ],
+    "expectations_test": [
+        "//fixtures/wrong:dec_does_nothing.so",
+        "//fixtures/wrong:right.so",
+    ],
+    "long_input_test": ["//fixtures/wrong:callback_twice.so"],
+    "printed_commands_test": [
+        "//fixtures/clusters",
+        "//fixtures/drivers:sources",
+        "//fixtures/wrong:all_stops_after_one.so",
+    ],
+    "program_coverage_test": ["//fixtures/programs:others"],
+    "program_defects_test": ["//fixtures/programs/wrong"],
+    "program_expectations_test": ["//fixtures/programs/wrong"],
+    "program_files_test": [],
+    "program_findings_test": ["//fixtures/programs/wrong:watcher_right"],
+    "program_right_test": ["//fixtures/programs/right"],
+    "program_scripts_test": [
+        "//fixtures/programs/scripts",
+        "//fixtures/programs/wrong",
+    ],
+    "program_sweep_test": [
+        "//fixtures/programs/wrong",
+    ],
+    "program_verdicts_test": [
+        "//fixtures/programs/scripts",
+        "//fixtures/programs/wrong",
+    ],
+    "report_test": [
+        "//conformance/report/page:browser.mjs",
+        "//conformance/report/page:browser_test.mjs",
+        "//fixtures/stored",
+        "//fixtures/wrong:callback_twice.so",
+    ],
+    "run_corosync_test": [],
+    "run_killed_test": [],
+    "run_world_test": [
+        "//fixtures/programs:ends",
+        "//fixtures/programs:reconnecting",
+        "//fixtures/programs:signal_names",
+        "//sim/kernel/tests:calls_test_program",
+        "//sim/kernel/tests:network_test_program",
+        "//sim/kernel/tests:without_dispatch",
+    ],
+    "serve_hostile_test": ["//fixtures/programs:hostile"],
+    "serve_test": [
+        "//fixtures/isolation:static_setter",
+        "//fixtures/wrong/daemon:without_events",
+    ],
+    "service_command_test": ["//fixtures/services"],
+    "small_machine_test": ["//fixtures/clusters"],
+    "stored_files_test": ["//fixtures/stored"],
+    "terminal_test": ["//fixtures/wrong:callback_twice.so"],
+    "typed_files_test": ["//fixtures/stored"],
+    "run_children_test": [
+        "//fixtures/programs:ends",
+        "//fixtures/programs:family",
+        "//fixtures/programs:input",
+        "//fixtures/programs:many_connections",
+        "//fixtures/programs:sharing",
+    ],
+    "run_ends_test": [
+        "//fixtures/programs:clocks",
+        "//fixtures/programs:ends",
+        "//fixtures/programs:libqb_timer",
+        "//fixtures/programs:reconnecting",
+        "//fixtures/programs:uses_cmap_last",
+    ],
+    "run_folders_test": ["//fixtures/programs:folders"],
+    "run_programs_test": [
+        "//fixtures/programs:children",
+        "//fixtures/programs:file_times",
+        "//fixtures/programs:others",
+        "//fixtures/programs:signal_names",
+        "//fixtures/programs:sockets",
+        "//fixtures/programs:thread_kinds",
+        "//fixtures/programs:times",
+        "//fixtures/programs:working",
+    ],
+    "run_test": [
+        "//fixtures/programs:epoll",
+        "//fixtures/programs:spawning",
+        "//fixtures/programs:threads",
+        "//fixtures/programs:waiting",
+    ],
+    "wrong_daemons_test": ["//conformance/targets:wrong_daemon.so"],
+    "run_told_test": [
+        "//fixtures/programs:others",
+        "//fixtures/programs:sampler",
+    ],
+}
+
+[sh_test(
+    name = name,
+    srcs = glob(["*/{}.sh".format(name)]),
+    data = COMMAND + data,
+    tags = NO_SANITIZER,
+) for name, data in TESTS.items()]
+
+# These need a second user, and the sandbox has one.
+sh_test(
+    name = "program_daemons_test",
+    srcs = ["sweep/program_daemons_test.sh"],
+    data = COMMAND + [
+        "//fixtures/plans:run/quorum-device.conf",
+        "//fixtures/programs/wrong:member",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
+
+sh_test(
+    name = "program_findings_page_test",
+    srcs = ["sweep/program_findings_page_test.sh"],
+    data = COMMAND + [
+        "//docs:findings.md",
+        "//fixtures/programs/wrong:watcher_right",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
+
+sh_test(
+    name = "serve_users_test",
+    srcs = ["serve/serve_users_test.sh"],
+    data = COMMAND,
+    tags = NO_SANITIZER + ["local"],
+)
+
+# The same program and plan, the same trace: a few runs of each program here, and as many as one
+# likes with `bazel run //tools/tests:repeats -- 50`.
+REPEATED = COMMAND + [
+    "//fixtures/plans:run/quorum-device.conf",
+    "//fixtures/programs:folders",
+    "//fixtures/programs:libqb_timer",
+    "//fixtures/programs:others",
+    "//fixtures/programs:reconnecting",
+    "//fixtures/programs:sampler",
+    "//fixtures/programs:sockets",
+    "//fixtures/programs:thread_kinds",
+    "//fixtures/programs:threads",
+    "//fixtures/programs/scripts",
+]
+
+sh_binary(
+    name = "repeats",
+    testonly = 1,
+    srcs = ["run/repeats.sh"],
+    data = REPEATED,
+)
+
+sh_test(
+    name = "repeats_test",
+    srcs = ["run/repeats.sh"],
+    data = REPEATED,
+    tags = NO_SANITIZER,
+)
+
+cc_test(
+    name = "live_tests",
+    timeout = "long",
+    srcs = glob(["run/*_live_test.cc"]),
+    data = COMMAND + [
+        "//fixtures/cmapctl:lines.txt",
+        "//fixtures/cmapctl:run_lines.sh",
+        "//fixtures/isolation:children",
+        "//fixtures/isolation:static_setter",
+        "//fixtures/isolation:under_supervisor",
+        "//fixtures/programs:close_range",
+        "//fixtures/programs:cmap_descriptor",
+        "//fixtures/programs:epoll_watcher",
+        "//fixtures/programs:sharing",
+    ],
+    tags = NO_SANITIZER,
+    deps = [
+        "//conformance/targets",
+        "@system//:gtest_main",
+    ],
+)

@@ -1,0 +1,101 @@
+#!/usr/bin/env bash
+# Tests files as people write them: each gives the result of the clean file, or a message with its
+# place, its cause and the right form.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+stored=$PWD/fixtures/stored
+cd "$TEST_TMPDIR" || exit 1
+
+# matches STATUS GLOB ARG...
+matches() {
+  expect "$1" '' "$cmapsim" "${@:3}"
+  # shellcheck disable=SC2053 # it is a glob
+  [[ $out == *$2* ]] || fail "$last" "expected: $2" "got: $out"
+}
+
+# --- plans
+plan() { printf 'cmapsim: 1\n%b\n' "$1" >p; }
+clean='added_keys:\n  - {key: t.a, value: uint8:1, read_only: true}\nsteps:\n  - {op: initialize}\n  - {op: sleep, duration: 90m}\n  - {op: inc, key: t.a}'
+plan "$clean"
+digest=$("$cmapsim" replay p | tail -n 1)
+[[ $digest == 'digest '* ]] || fail 'the clean plan'
+same() { matches 0 "$digest" replay p; }
+for text in "${clean/true/Yes}" "${clean/90m/1.5h}" "${clean/90m/1h 30min}" "$clean\n---" \
+  "faults:\n#  - {fault: service.process.kill}\n$clean" "# K\xf6ln\n$clean"; do
+  plan "$text" && same
+done
+plan "$clean" && tr '\n' '\r' <p >q && mv q p && same
+# shellcheck disable=SC2016 # Markdown's, not the shell's
+printf '```yaml\r\ncmapsim: 1\r\n%b\r\n```\r\n' "$clean" >p && same
+
+refused() { plan "$1" && matches 2 "p:$2" replay p; }
+refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: the key "t.a" stands here and in line 3'
+refused 'steps:\n- {op: get, key: K\xf6ln}' '3:18: *xf6, which is not UTF-8; save the file as UTF-8'
+refused 'steps:\n- {op: get, key: “t.a”}' '3:18: a curly quote'
+refused 'steps:\n- {op: get, key: t.a\xc2\xa0}' '3:18: a no-break space*behind this text'
+refused 'seed:\xc2\xa07\nsteps: []' '2:6: a no-break space'
+refused 'steps:\n\t- {op: initialize}' '3:1: a tab before the text'
+refused 'steps:\n- op: get\n  key:\n  buffer: 4' '4:3: nothing stands behind the field "key"'
+refused 'steps:\n- {op:get, key: a}' '3:4: *expected "op: get"'
+refused 'steps:\n- {op: GET, key: a}' '3:8: *did you mean "get"?'
+refused 'steps:\n- {op: sleep, duration: 3000}' '3:25: "3000" has no unit*3000ms'
+refused 'steps:\n- {op: initialize\n- {op: finalize}' '*a { before this place is not closed'
+refused 'added_keys:\n  totem.token (u32) = 3000\n  a.b (str) = c' '3:3: a line of corosync-cmapctl*{key: totem.token, value: uint32:3000}'
+refused 'added_keys:\ntotem {\n\tversion: 2\n}' '3:1: a section of corosync.conf'
+refused 'steps:\n- {op: set, key: a, value: string:"a, b"}' '3:28: YAML ends this value within its text*string:"a?x2c?x20b"'
+value() { refused "steps:\n- op: set\n  key: a\n  value: $1" "5:10: *$2"; }
+value 'uint32: 3000' 'a blank after the colon*expected uint32:3000'
+value 'uint8:256' 'from 0 to 255'
+value 'int16:-32769' 'from -32768 to 32767'
+value 'uint32:0x10' 'expected uint32:16'
+value 'u32:7' 'expected uint32:7'
+value 'string:my node' 'lacks straight double quotes*string:"my?x20node"'
+value 'float:1.5' 'expected float:0x3fc00000'
+value 'bool:1' 'unknown type "bool"'
+value '3000' 'is no type with a payload'
+
+# --- expectations
+expectations() { # HEAD ENTRY
+  printf 'target: mine\n%b\nexpectations:\n- clause: cmap_dispatch.one\n  situation: deleted_tracker.only\n  %b\n  evidence: y\n' "$1" "$2" >e
+}
+entry='accept: ["CS_ERR_BAD_HANDLE, 0 callbacks"]\n  reason: x'
+shrink=(shrink --seconds=0 --expectations=e fixtures/plans/expectations/one-deleted-tracker.yaml)
+expectations 'compatible: true' "$entry" && matches 1 'known departure: x' "${shrink[@]}"
+expectations 'version: v1.6.0' "$entry\n  mended: 1.5.0"
+matches 1 'mended in 1.5.0' check --service=sim --transport=shm --cases=60 --shrink-seconds=0 --clause=cmap_dispatch.one --expectations=e
+for versions in 3.0.0-3.1.10 3.0.0–3.1.10 "'>=3.0.0'" '3.1.*' 3.1.x all '3.0.0 to 3.1.10' 3.1.7+ 3,1,7 3.0.0...3.1.10; do
+  expectations '' "versions: $versions\n  $entry"
+  matches 2 'e:6:13: *names no versions*3.0.0..3.1.10' "${shrink[@]}"
+done
+expectations 'version: latest' "$entry" && matches 2 'e:2:10: "latest" is not one version' "${shrink[@]}"
+expectations '' "${entry//\"/}" && matches 2 'e:6:11: a comma splits an outcome' "${shrink[@]}"
+expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "raeson"; did you mean "reason"?' "${shrink[@]}"
+printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
+printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
+
+# --- results
+iconv -t UTF-16 "$stored/result.json" >r && matches 2 'r:1: is no JSON: it is UTF-16' report r
+{ echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
+matches 2 'results of a program' compare "$stored/program-result.json" "$stored/result.json"
+
+# --- a corpus with Windows's line ends is read, and stays as it is
+mkdir corpus
+for file in "$stored"/corpus/*.yaml; do sed 's/$/\r/' "$file" >"corpus/${file##*/}"; done
+before=$(cat corpus/*)
+matches 0 '2 runs' fuzz --runs=2 --corpus=corpus -- true
+[[ $(cat corpus/*) == "$before" ]] || fail 'the corpus was written again'
+
+# --- lines to the control socket of serve
+cat >say.py <<'END'
+import socket
+user = socket.socket(socket.AF_UNIX)
+user.connect("control")
+user.sendall(b"dump\r\n- {op: set, key: t.a, value: uint8:7}\r\n# a remark\nop: get, key: t.a")
+user.shutdown(socket.SHUT_WR)
+print(user.makefile().read())
+END
+matches 0 $'totem.version*CS_OK\nCS_OK\nCS_OK uint8:7' serve --control=control -- /usr/bin/python3 say.py
+
+finish

@@ -1,0 +1,159 @@
+#!/usr/bin/env bash
+# Tests checks of a build of corosync that is not installed: libraries in a folder of their own,
+# with their own libqb, and a daemon. cmapsim must use the folder's files, and must interpose their
+# calls too.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+plans=$PWD/fixtures/plans
+cd "$work" || exit 2
+
+installed=$(compgen -G '/usr/lib/*/libcmap.so.4' | head -n 1)
+if [[ -z $installed ]]; then
+  echo 'SKIPPED: no libcmap.so.4 on this machine: install libcmap4'
+  exit 0
+fi
+libraries=$(dirname "$installed")
+
+# build FOLDER: copies the libraries that `make` would leave there, and libqb.
+build() {
+  mkdir -p "$work/$1"
+  cp -L "$libraries"/libcmap.so.4 "$libraries"/libcorosync_common.so.4 "$libraries"/libqb.so.100 "$work/$1/"
+}
+# Renames the folder's libqb. So no other library uses it, as if it were linked statically. Both
+# names have the same length, so that the files stay valid.
+with_own_libqb() {
+  build "$1"
+  LC_ALL=C sed -i 's/libqb\.so\.100/libqo.so.100/g' "$work/$1"/*
+  mv "$work/$1/libqb.so.100" "$work/$1/libqo.so.100"
+}
+trace() { # LIBRARY PLAN
+  "$cmapsim" replay --library="$1" "$2" 2>/dev/null | grep -v '^digest'
+}
+calls() { grep -c ' | ' <<<"$1"; }
+
+build shared
+with_own_libqb own
+for plan in "$plans/scenarios/whole.yaml" "$plans/scenarios/event-after-a-day.yaml" "$plans/scenarios/backlog.yaml"; do
+  expected=$(trace "$installed" "$plan")
+  (($(calls "$expected") > 20)) || fail "$plan" 'the trace shows no interposed calls'
+  for library in "$work/shared/libcmap.so.4" "$work/own/libcmap.so.4"; do
+    [[ $(trace "$library" "$plan") == "$expected" ]] ||
+      fail "$library" "another trace than the installed library's: $plan" "$(diff <(trace "$library" "$plan") - <<<"$expected" | head -n 20)"
+  done
+done
+
+small=(check --service=sim --cases=50 --shrink-seconds=0)
+for folder in shared own; do
+  call 0 "${small[@]}" --library="$work/$folder/libcmap.so.4"
+  ! grep -q 'not in the table' "$work/err" || fail "$last" "$(<"$work/err")"
+done
+# A file name without a folder means the current folder.
+(cd "$work/own" && "$cmapsim" "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library=libcmap.so.4 >/dev/null 2>&1) ||
+  fail 'a bare name' 'is not found'
+
+# cmapsim uses the folder's libqb: with a broken one, the check fails.
+for folder in shared own; do
+  cp -r "$work/$folder" "$work/$folder-broken"
+  echo 'no library' | tee "$work/$folder-broken/"libq?.so.100 >/dev/null
+  call 2 "${small[@]}" --transport=shm --library="$work/$folder-broken/libcmap.so.4"
+  says libq
+done
+
+# --- the daemon
+if ! [[ -x /usr/sbin/corosync ]]; then
+  echo 'SKIPPED: no corosync on this machine: install corosync'
+  finish
+fi
+build daemon
+mkdir -p "$work/daemon/sbin"
+cp /usr/sbin/corosync "$work/daemon/sbin/"
+live=(check --service=corosync --transport=shm --cases=20 --shrink-seconds=0 --clause='cmap_initialize.*')
+if ! "$cmapsim" "${live[@]}" >/dev/null 2>"$work/err" && grep -q '^cmapsim: --service=corosync:' "$work/err"; then
+  echo "SKIPPED: live: $(<"$work/err")"
+  finish
+fi
+for folder in shared own; do
+  call 0 "${live[@]}" --library="$work/$folder/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
+    --corosync-library-dir="$work/daemon" --format=json
+  grep -q '"version": "3\.' "$work/out" || fail "$last" 'the version is not that which the daemon says'
+done
+echo 'no library' >"$work/daemon/libqb.so.100"
+call 2 "${live[@]}" --corosync="$work/daemon/sbin/corosync" --corosync-library-dir="$work/daemon"
+says libqb
+
+# --- a daemon that refuses to run without encryption, as those after 3.1.10 do
+cat >"$work/encrypted" <<'SCRIPT'
+#!/bin/sh
+if grep -q 'crypto_cipher: none' "${3:-/dev/null}"; then
+  echo 'parse error in config: Invalid cipher type. Should be aes256, aes192 or aes128' >&2
+  exit 8
+fi
+exec /usr/sbin/corosync "$@"
+SCRIPT
+chmod +x "$work/encrypted"
+call 0 "${live[@]}" --corosync="$work/encrypted"
+# Worlds know such a build by a word in its file, and ask which crypto models its knet has.
+cat >"$work/demanding" <<'SCRIPT'
+#!/bin/sh
+if [ "$1" = -v ]; then
+  printf 'Built-in features: enforce_encryption\nAvailable crypto models: openssl\n'
+  exit
+fi
+grep -q 'crypto_cipher: none' /etc/corosync/corosync.conf && exit 8
+exec /usr/sbin/corosync "$@"
+SCRIPT
+chmod +x "$work/demanding"
+run 0 --corosync="$work/demanding" -- corosync-cmapctl -g totem.crypto_model
+prints openssl
+printf 'cmapsim: 1\nnodes: 2\n' >"$work/two.yaml"
+call 0 cluster --corosync="$work/demanding" "$work/two.yaml"
+# Without a crypto plugin, the message says what to install.
+sed 's/crypto_cipher: none/crypto_cipher:/; s/Invalid cipher type.*aes128/Invalid cipher type: crypto model not there/' \
+  "$work/encrypted" >"$work/no-crypto"
+chmod +x "$work/no-crypto"
+call 2 "${live[@]}" --corosync="$work/no-crypto"
+says 'Debian: libknet1'
+
+# --- another localstatedir, which need not exist or be writable; both names have the same length
+lock() { # NAME LOCALSTATEDIR
+  LC_ALL=C sed "s@/var/run/corosync[.]pid@$2/run/corosync.pid@" /usr/sbin/corosync >"$work/$1"
+  chmod +x "$work/$1"
+  ! cmp -s "$work/$1" /usr/sbin/corosync || fail "$1" 'the daemon has no lock file in /var/run'
+  [[ ! -e $2/run/corosync.pid ]] || fail "$1" "$2/run/corosync.pid is there before"
+}
+lock below-opt /opt
+lock below-root /c5y
+call 0 "${live[@]}" --corosync="$work/below-root"
+# Two checks at the same time do not disturb each other.
+"$cmapsim" "${live[@]}" --corosync="$work/below-opt" >"$work/other" 2>&1 </dev/null &
+call 0 "${live[@]}" --corosync="$work/below-opt"
+wait $! || fail 'two at a time' "$(tail -n 20 "$work/other")"
+[[ ! -e /opt/run && ! -e /c5y ]] || fail 'localstatedir' 'something was made on the machine'
+
+# --- the build tree of autotools
+tree=$work/tree
+mkdir -p "$tree"/{exec,lib,common_lib}/.libs
+cp /usr/sbin/corosync "$tree/exec/.libs/corosync"
+printf '#!/bin/sh\n# corosync - temporary wrapper script for .libs/corosync\nexit 1\n' >"$tree/exec/corosync"
+chmod +x "$tree/exec/corosync"
+cp -L "$libraries/libcmap.so.4" "$tree/lib/.libs/libcmap.so.4.1.0"
+ln -s libcmap.so.4.1.0 "$tree/lib/.libs/libcmap.so.4"
+cp -L "$libraries/libcorosync_common.so.4" "$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
+ln -s libcorosync_common.so.4.0.0 "$tree/common_lib/.libs/libcorosync_common.so.4"
+call 0 "${live[@]}" --corosync="$tree" --format=json
+says "daemon $tree/exec/.libs/corosync, library $tree/lib/.libs/libcmap.so.4"
+grep -qF "\"library\": \"$tree/lib/.libs/libcmap.so.4\"" "$work/out" || fail "$last" 'another library was tested'
+call 0 "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library="$tree"
+says "library $tree/lib/.libs/libcmap.so.4"
+# cmapsim uses the tree's libcorosync_common: with a broken one, the check fails.
+echo 'no library' >"$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
+call 2 "${small[@]}" --transport=shm --library="$tree"
+says libcorosync_common
+call 2 "${live[@]}" --corosync="$work/shared"
+says 'there is no daemon in this folder; looked for exec/.libs/corosync'
+call 2 "${small[@]}" --library="$work/tree/exec"
+says 'there is no libcmap in this folder; looked for lib/.libs/libcmap.so.4'
+
+finish

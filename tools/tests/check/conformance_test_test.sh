@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# Tests the program behind cmap_conformance_test with the environment that Bazel gives a test:
+# seeds, shards, the filter, the time limit, and the places for results.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+program=$PWD/tools/conformance_test
+wrong=$PWD/fixtures/wrong/same_handle.so
+corosync=$TEST_SRCDIR/system/sbin/corosync
+# The inner test must not see this test's own environment.
+mapfile -t own < <(env | sed -n 's/^\(TEST[A-Z_]*\|XML_OUTPUT_FILE\|GTEST[A-Z_]*\)=.*/\1/p')
+unset "${own[@]}"
+
+# in_bazel STATUS [NAME=VALUE...] [OPTION...]: in a folder of its own, $dir.
+in_bazel() {
+  local expected=$1
+  shift
+  dir=$(mktemp -d "$work/XXXXXX")
+  mkdir -p "$dir/outputs" "$dir/tmp"
+  local variables=(XML_OUTPUT_FILE="$dir/test.xml" TEST_UNDECLARED_OUTPUTS_DIR="$dir/outputs" TEST_TMPDIR="$dir/tmp"
+    TEST_INFRASTRUCTURE_FAILURE_FILE="$dir/machine")
+  while [[ ${1:-} == [A-Z]*=* ]]; do
+    variables+=("$1")
+    shift
+  done
+  ends "$expected" env "${variables[@]}" "$program" --service="${service:-sim}" --transport=shm "$@"
+}
+xml_has() { grep -q -- "$1" "$dir/test.xml" || fail "expected in the XML: $1"; }
+cases_run() { sed -n 's/.*"cases" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
+
+in_bazel 2 TEST_RANDOM_SEED=-1
+says 'TEST_RANDOM_SEED=-1'
+in_bazel 2 TEST_TOTAL_SHARDS=2 TEST_SHARD_INDEX=2
+says 'TEST_SHARD_INDEX=2'
+in_bazel 2 TESTBRIDGE_TEST_ONLY=cmap_dispatch.on
+says 'did you mean "cmap_dispatch.one"'
+in_bazel 2 --bogus
+in_bazel 2 --library="$work/none.so"
+says 'none.so: No such file'
+[[ ! -e $dir/test.xml ]] || fail 'there is XML although nothing was tested'
+
+if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null; then
+  echo 'SKIPPED: no libcmap.so.4 on this machine: install libcmap4'
+  finish
+fi
+
+# The filter chooses clauses, and the XML has one case for each.
+in_bazel 0 TESTBRIDGE_TEST_ONLY='cmap_initialize.*' --cases=60
+xml_has '<testcase classname="libcmap.simulated.shm" name="cmap_initialize.several"/>'
+! grep -q 'name="cmap_get' "$dir/test.xml" || fail 'clauses that the filter leaves out'
+[[ $(grep -c 'name="cmap_initialize.several"' "$dir/test.xml") == 1 ]] || fail 'a clause has several cases'
+[[ -s $dir/outputs/result.json ]] || fail 'no result.json'
+grep -q '"id":"cmap_initialize.several"' "$dir/outputs/report.html" || fail 'no report.html, or none of this check'
+grep -Eq 'libcmap, simulated, shm: (conforms|no difference) in ' "$work/out" || fail 'no table in the log'
+
+# 100 runs have 100 different seeds, which never change.
+seed_of() { sed -n 's/.*"seed" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
+for seed in 1 2 100; do
+  in_bazel 0 TEST_RANDOM_SEED=$seed --clause=cmap_initialize.several --cases=5
+  [[ $(seed_of) == "$seed" ]] || fail "seed $(seed_of)"
+done
+
+# Shards split the cases evenly. The status file tells Bazel that the test supports shards.
+sum=0
+for index in 0 1 2; do
+  in_bazel 0 TEST_TOTAL_SHARDS=3 TEST_SHARD_INDEX=$index TEST_SHARD_STATUS_FILE="$work/status.$index" --cases=1000
+  [[ -e $work/status.$index ]] || fail 'the status file was not touched'
+  (($(cases_run) == 333 + (index == 0))) || fail "$(cases_run) cases"
+  sum=$((sum + $(cases_run)))
+done
+((sum == 1000)) || fail "the shards ran $sum cases together"
+
+# For a failure, the XML has the evidence, and the outputs have plan and trace. bazel_variables_test
+# shows that shrinking keeps to Bazel's time limit; here a clock would decide.
+in_bazel 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
+says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
+xml_has '<failure message="[^"]*" type="documented: fail">property: '
+plan=$(find "$dir/outputs" -name '*.cmap_initialize.handle_identifies.yaml' | head -n 1)
+[[ -s $plan ]] || fail 'no plan in the outputs'
+[[ -s ${plan%.yaml}.trace ]] || fail 'no trace beside the plan'
+says "replay: cmapsim replay --library=$wrong "
+xml_has "plan: $dir/outputs/cmapsim-findings/"
+
+xml_has '<property name="cause" value="cmap_initialize.handle_identifies'
+[[ ! -e $dir/machine ]] || fail 'the machine is blamed for what the library does'
+
+# If the machine causes trouble, the library does not fail, and Bazel gets a message.
+blames_the_machine() { # TEXT
+  [[ $(<"$dir/machine") == machine*"$1"* ]] || fail "Bazel is not told of the machine: $1"
+}
+(ulimit -s 64 && in_bazel 2 --cases=60 && blames_the_machine 'limit on the stack'; finish) ||
+  failures=$((failures + 1))
+in_bazel 2 XML_OUTPUT_FILE=/dev/full TESTBRIDGE_TEST_ONLY='cmap_set.*' --cases=30
+blames_the_machine 'No space left on device'
+if [[ -x $corosync ]]; then
+  # This library leaves a file beside itself, so the test uses a copy.
+  cp -L fixtures/wrong/unsteady/late_once.so "$work/"
+  service=corosync in_bazel 2 --real-time --library="$work/late_once.so" --clause=cmap_dispatch.all --cases=60
+  blames_the_machine 'cmap_dispatch.all is flaky'
+fi
+
+finish

@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Tests --update-expectations, and the effect of versions on expectations. The versions are
+# invented, and one of the libraries is wrong on purpose.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+wrong=fixtures/wrong/dec_does_nothing.so
+right=fixtures/wrong/right.so
+old=$work/old.yaml
+new=$work/new.yaml
+
+# STATUS TEXT LIBRARY OPTION...
+check() {
+  expect "$1" "$2" "$cmapsim" check --service=sim --transport=shm --cases=100 --shrink-seconds=0 \
+    --clause='cmap_dec.*' --findings="$work/findings" --library="$3" "${@:4}"
+}
+
+cat >"$old" <<'FILE'
+# What is known of mine.
+target: mine
+expectations:
+  # It is not met here.
+  - {clause: cmap_get.value, accept: [wrong], reason: why, evidence: a.yaml}
+FILE
+check 1 'added: cmap_dec.decreases: ' "$wrong" --expectations="$old" --update-expectations="$new"
+# The new file differs only in the new entries, and with it the library passes.
+changes=$(diff "$old" "$new")
+if grep -qv -e '^>' -e '^[0-9]*a[0-9,]*$' <<<"$changes" || ! grep -q '^>   - clause: cmap_dec.decreases$' <<<"$changes"; then
+  fail 'the new file differs in more than what is new' "$changes"
+fi
+check 0 ', 0 changes' "$wrong" --expectations="$new" --update-expectations="$work/same.yaml"
+same_files 'it changes again' "$new" "$work/same.yaml"
+check 2 'is also what the command reads' "$wrong" --expectations="$new" --update-expectations="$new"
+
+# Versions 2.0.0 to 2.4.0 are known to show the departure, and 2.6.0 is the first without it.
+version() {
+  sed -e "s/^target: mine/&\nversion: $1/" -e 's/^    accept: .*/&\n    versions: 2.0.0..2.4.0\n    mended: 2.6.0/' \
+    "$new" >"$work/$1.yaml"
+  echo "--expectations=$work/$1.yaml"
+}
+check 0 '' "$wrong" "$(version 2.2.0)"
+check 0 '' "$wrong" "$(version 2.5.0)"
+check 1 'mended in 2.6.0' "$wrong" "$(version 2.6.0)"
+check 1 'the expectation no longer holds' "$right" "$(version 2.2.0)"
+check 0 'known departure no longer shows' "$right" "$(version 2.5.0)" -v
+check 0 '' "$right" "$(version 2.6.0)"
+# Departures that no longer show are dropped, and the rest stays.
+check 1 'dropped: cmap_dec.decreases: ' "$right" "$(version 2.2.0)" --update-expectations="$work/dropped.yaml"
+diff <(sed 's/^target: mine/&\nversion: 2.2.0/' "$old") "$work/dropped.yaml" || fail 'more was dropped'
+finish

@@ -1,0 +1,83 @@
+#!/usr/bin/env bash
+# Tests that `check` fails a corosync with the defects of wrong_daemon.cc (conformance/targets),
+# and that no daemon can make it wait.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+corosync=$TEST_SRCDIR/system/sbin/corosync
+if [[ ! -x $corosync ]]; then
+  echo 'SKIPPED: no corosync is installed; install the package corosync'
+  finish
+fi
+
+# daemon DEFECT: writes the program $work/corosync.
+daemon() {
+  cat >"$work/corosync" <<SCRIPT
+#!/bin/sh
+LD_PRELOAD="\$LD_PRELOAD:$PWD/conformance/targets/wrong_daemon.so" WRONG_DAEMON='$1' exec $corosync "\$@"
+SCRIPT
+  chmod +x "$work/corosync"
+}
+live=(--service=corosync --corosync="$work/corosync" --transport=shm)
+# check STATUS DEFECT CLAUSE CASES
+check() {
+  daemon "$2"
+  call "$1" check "${live[@]}" --clause="$3" --cases="$4" --shrink-seconds=0 --findings="$work/findings"
+}
+
+# --- A case that cannot be prepared is left out, and the check goes on.
+check 1 refuses_set cmap_set.returns 20
+prints '; not complete: not prepared: '
+check 2 refuses_set cmap_delete.read_only 1
+prints 'not prepared: '
+# The keys of a case are deleted by an iteration.
+check 1 endless_iteration cmap_iter_next.next 3
+
+# --- Events that do not come
+check 1 no_delete_of_statistic cmap_keys.stats.tracked_prefix 1
+prints 'not called'
+check 1 drops_queue cmap_dispatch.one 55
+says 'by full-ring/'
+
+# --- Slots that are used again
+check 1 any_handle_of_slot cmap_iter_finalize.frees 6
+says 'by reused-slot/iterator'
+check 1 event_for_slot cmap_track_add.notify_fn 150
+says 'by reused-slot/tracker'
+
+# --- The genuine daemon waits for the byte that announces a request, and never sends the reply.
+cat >"$work/blocked.yaml" <<'PLAN'
+cmapsim: 1
+faults:
+  - {fault: host.send.errno, errno: EINTR, nth: 2}
+  - {fault: service.reply.delay, delay: 3s, nth: 1}
+steps:
+  - {op: initialize}
+  - {op: set, key: test.a, value: uint8:1}
+  - {op: set, key: test.a, value: uint8:2}
+PLAN
+call 0 replay --service=corosync --expect=stall "$work/blocked.yaml"
+call 0 shrink --service=corosync "$work/blocked.yaml"
+
+# --- Ctrl-C ends the wait for a worker. This daemon never starts, which the worker would wait for.
+mkfifo "$work/started"
+cat >"$work/corosync" <<SCRIPT
+#!/bin/sh
+[ "\$1" != -v ] || exec $corosync -v
+echo >'$work/started'
+exec sleep 1000
+SCRIPT
+last='check with Ctrl-C'
+env --default-signal=INT "$cmapsim" check "${live[@]}" --real-time --findings="$work/findings" \
+  >"$work/out" 2>&1 &
+checking=$!
+read -r <"$work/started"
+kill -INT $checking
+wait $checking
+status=$?
+out=$(<"$work/out")
+((status == 130)) || fail "$last" "exit status $status, expected 130" "$out"
+prints interrupted
+
+finish

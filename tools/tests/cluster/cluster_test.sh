@@ -1,0 +1,152 @@
+#!/usr/bin/env bash
+# Tests `cmapsim cluster` and its searches: real daemons on several nodes, in trouble.
+# conformance/cluster tests the reader of plans and the judge without daemons.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+# --- trouble of nodes, over knet: each time the same
+
+plan='nodes: [alpha, beta, gamma]
+corosync: "totem {\ntoken: 1000\ntoken_coefficient: 0\n}"
+jitter: 1ms
+turns: 1%
+keys: [{key: app.size, value: "uint32:7"}]
+programs: echo up
+oracles: corosync-cmapctl -g totem.max_messages | grep "= 9"
+steps:
+  - {after: 1s, cut: gamma}
+  - {after: 5s, run: corosync-cmapctl -g app.size, on: gamma, prints: = 7}
+  - {heal: all}
+  - {when: cpg, at: alpha, freeze: alpha, for: 3s}
+  - {wait: 5s, kill: beta}
+  - {clock: gamma, by: -2d}
+  - {run: date -u +%F, on: gamma, prints: 2027-01-13}
+  - {reload: "totem {\nmax_messages: 9\n}"}
+  - {wait: 3s, start: beta}'
+cluster 0 "$plan" --world-log="$work/idle"
+in_order 'gamma not quorate: gamma' 'freeze: alpha' 'gamma quorate: beta gamma' \
+  'gamma quorate: alpha gamma' 'beta | up' 'beta quorate: alpha beta gamma' 'max_messages (u32) = 9'
+first=$out
+while :; do :; done &
+busy=$!
+cluster 0 "$plan" --world-log="$work/busy"
+kill "$busy"
+[[ $out == "$first" ]] || fail "$last" 'differs from the first run' "$(diff <(echo "$first") "$work/out")"
+cmp -s "$work/idle" "$work/busy" ||
+  fail "$last" 'its calls differ' "$(diff "$work/idle" "$work/busy" | head -n 6)"
+
+# --- trouble of links: each one parts the nodes
+
+for trouble in 'cut: a, from: b' 'loss: 100%' 'latency: 5s, on: a' 'mtu: 68' 'rate: 1kbit' 'down: b' \
+  'pause: b, for: 4s'; do
+  cluster 0 "nodes: [a, b]
+$quick
+talk: none
+steps: [{$trouble}, {after: 4s, heal: all}]"
+  in_order 'a not quorate: a' 'heal: all' 'a quorate: a b'
+done
+
+# TCP delivers when the link is back.
+cluster 0 "nodes: [a]
+hosts: [h]
+$quick
+steps:
+  - on: h
+    prints: late at 3
+    run: >-
+      perl -MIO::Socket::INET -e '\$b = time; \$c = IO::Socket::INET->new(Listen => 1,
+      LocalPort => 7)->accept; print <\$c>, \" at \", time - \$b'
+  - {after: 100ms, run: 'bash -c \"exec 3<>/dev/tcp/h/7; sleep 1; printf late >&3; sleep 2; :\"'}
+  - {after: 500ms, cut: h}
+  - {after: 2s, heal: all}"
+
+# --- what is found
+
+cluster 1 "nodes: 2
+$quick
+once: /run/r
+oracles: 'false'
+steps:
+  - {run: touch /run/r, on: all}
+  - {run: echo '<b>', prints: other}
+  - {after: 1s, run: pkill -SEGV -x corosync, on: node2}" --trace="$work/run.trace"
+in_order '! command.expected/step' '! resource.once' 'node2 ! daemon.crash/SIGSEGV' \
+  'node1 ! command.expected/oracle'
+call 0 report "$work/run.trace"
+in_order 'corosync crashes with SIGSEGV' 'class="quorate"' 'class="alone"' 'echo &#39;&#60;b&#62;'
+call 0 cluster "$work/plan.yaml" --clause='quorum.*'
+call 0 cluster "$work/plan.yaml" --bisect=mended
+call 125 cluster "$work/plan.yaml" --bisect --corosync="$work"
+call 0 shrink --cluster "$work/plan.yaml" --clause=resource.once --runs=3
+[[ $out == *'touch /run/r'* && $out != *pkill* ]] || fail "$last" 'expected fewer steps' "$out"
+
+# --- searches
+
+# Its own run passes. One in which b dies again and stays dead does not.
+printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'oracles: corosync-quorumtool -s' \
+  'steps: [{kill: b}, {start: b}]' >"$work/swept.yaml"
+call 1 sweep --cluster "$work/swept.yaml" --shard=2/12 --shrink-runs=2 --output="$work/it's found"
+replay=${out#*replay: cmapsim }
+eval "call 1 ${replay%%$'\n\n'*}"
+prints '! command.expected/oracle'
+call 2 sweep "$work/swept.yaml"
+says "is a cluster's plan; expected"
+
+sed "s/^steps: .*/steps: [{run: 'false', status: 0}]/" "$work/swept.yaml" >"$work/fuzzed.yaml"
+fuzz=(fuzz --cluster "$work/fuzzed.yaml" --runs=4 --shrink-runs=0 --output="$work/found" --format=json)
+call 1 "${fuzz[@]}" --jobs=1
+first=$out
+cp "$work/out" "$work/new.json"
+call 1 "${fuzz[@]}" --jobs=3
+[[ $out == "$first" ]] || fail "$last" 'differs from the search with one job'
+call 0 check --cluster --cases=1 --clause='command.*' --format=json --output="$work/old.json"
+call 1 compare "$work/old.json" "$work/new.json"
+in_order 'newly failing' 'command.expected'
+call 0 report "$work/new.json"
+in_order 'command.expected/step' '<svg'
+
+# --- the defects of docs/findings.md
+
+if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
+  # Each row of the page's table has a command and the id that it prints.
+  mapfile -t rows < <(grep -E '^\| .cmapsim cluster ' docs/findings.md)
+  for row in "${rows[@]}"; do
+    IFS='`' read -r _ command _ id _ <<<"$row"
+    eval "call 1 ${command#cmapsim }"
+    prints "! $id:"
+  done
+  for plan in fixtures/clusters/findings/*.yaml; do
+    [[ ${rows[*]} == *"$plan\` | \`$(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan")\`"* ]] ||
+      fail "docs/findings.md has no row with $plan and its id"
+  done
+else
+  echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
+fi
+
+# --- examples that need more than corosync
+
+for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_resource:pacemaker; do
+  programs=${example%:*}
+  if command -v "${programs%+*}" >/dev/null && command -v "${programs#*+}" >/dev/null; then
+    call 0 cluster "fixtures/clusters/${example#*:}.yaml"
+  else
+    echo "SKIPPED ${example#*:}.yaml: needs ${programs/+/ and }"
+  fi
+done
+
+# --- clusters that never form
+
+cluster 2 "nodes: [a, {name: b, later: true}]
+$quick"
+says 'waited for all nodes'
+says 'a is not quorate with a'
+cluster 2 'nodes: 2
+corosync: "totem {\ntransport: pigeon\n}"'
+says 'corosync on node1 ended before the cluster formed'
+cluster 2 'nodes: 3
+steps: [{kill: node4}]'
+says 'plan.yaml:3:16: unknown node "node4"'
+
+finish

@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# What the tests of clusters share, beside tools/tests/run_testing.sh.
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+# shellcheck disable=SC2034 # for who sources it
+quick='corosync: "totem {\ntransport: udpu\ntoken: 1000\ntoken_coefficient: 0\n}"'
+
+# cluster STATUS PLAN OPTION...: with the plan's text behind its first line.
+cluster() {
+  printf 'cmapsim: 1\n%s\n' "$2" >"$work/plan.yaml"
+  call "$1" cluster "$work/plan.yaml" "${@:3}"
+}
+# pair STATUS PLAN OPTION...: the same for two nodes a and b. The text begins in line 5.
+pair() { cluster "$1" "nodes: [a, b]"$'\n'"$quick"$'\ntalk: none\n'"$2" "${@:3}"; }
+
+in_order() {
+  local rest=$out line
+  for line in "$@"; do
+    [[ $rest == *"$line"* ]] || fail "$last" "expected next: $line" "$out"
+    rest=${rest#*"$line"}
+  done
+}
+says_last() {
+  [[ ${err##*$'\n'} == *"$1"* ]] || fail "$last" "expected in the last line: $1" "got: $err"
+}

@@ -1,0 +1,93 @@
+#!/usr/bin/env bash
+# Tests that a cluster ends with status 0 only if what its plan asks for ran and was judged.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+# --- programs
+
+pair 1 "programs: perl -e 'exit if fork; sleep 1; kill ABRT => \$\$' >/dev/null 2>&1"
+prints '! program.crash/perl: perl crashes with SIGABRT'
+pair 1 'programs: sleep 1d & exit 3'
+prints '! program.exit/sleep:'
+pair 0 $'programs: exit 3\nallow: program.exit'
+pair 0 $'programs: sleep 1d\nsteps: [{run: pkill -x sleep}]'
+prints 'a | exit status 143'
+pair 0 $'programs: sleep 1d\nsteps: [{run: pkill -ABRT -x sleep}]'
+pair 0 "programs: while corosync-cmapctl -g totem.version >/dev/null; do sleep 1; done; exit 1
+steps: [{stop: b}, {wait: 2s, start: b}]"
+prints 'b | exit status 1'
+for program in './absent -f' './absent | cat' './absent &'; do
+  pair 2 "programs: $program"
+  says_last 'not judged: "./absent" is not found on '
+done
+for program in './absent >/dev/null 2>&1 &' 'nohup ./absent &' 'setsid -f ./absent'; do
+  pair 2 "programs: $program"
+done
+for program in '/bin/false &' 'sleep 1d & /bin/false &' "perl -e 'exit if fork; sleep 1; exit 3' >/dev/null 2>&1"; do
+  pair 1 "programs: $program"
+  prints '! program.exit/'
+done
+# What a running program leaves behind is its own affair.
+pair 0 "programs: sh -c '(/bin/false &); sleep 1d' &"
+pair 2 'programs: /etc/passwd'
+says_last '"/etc/passwd" cannot start on '
+
+# --- commands
+
+pair 2 'steps: [{run: corosync-quorumtol -s, prints: quorum}]'
+says_last '"corosync-quorumtol" is not found on a'
+pair 0 'steps: [{run: corosync-quorumtol -s, status: 127}]'
+pair 2 'oracles: absent'
+pair 1 'oracles: sleep 1d'
+prints '! command.expected/ends'
+pair 1 'steps: [{reload: {totem.token: 5s}}]'
+in_order '! command.expected/reload:' 'plan.yaml:5:' CS_ERR_INVALID_PARAM
+pair 2 'keys: [{key: runtime.config.totem.token, value: "uint32:1"}]'
+says_last 'plan.yaml:5: corosync on '
+says_last CS_ERR_ACCESS
+
+# --- what is not judged
+
+pair 0 'steps: [{cut: a, from: b}]'
+says_last 'the end is not judged: a link works in one direction only'
+call 2 cluster "$work/plan.yaml" --clause='members.*'
+call 0 cluster "$work/plan.yaml" --runs=2
+says_last 'in 2 of them the end is not judged'
+pair 2 $'oracles: "true"\nsteps: [{cut: a, from: b}]'
+says_last 'what the oracles say is not judged'
+
+# --- daemons
+
+# with DEFECT: the option for a corosync that has it.
+with() {
+  printf '#!/bin/sh\nDEFECT=%s LD_PRELOAD=%q exec corosync "$@"\n' \
+    "$1" "$PWD/fixtures/clusters/daemon/defects.so" >"$work/$1"
+  chmod +x "$work/$1"
+  echo "--corosync=$work/$1"
+}
+pair 0 'until: 3s' "$(with nothing)"
+pair 1 'until: 3s' "$(with exit)"
+in_order '! daemon.exit/status-3' '> '
+pair 1 'until: 3s' "$(with overflow)"
+in_order '! daemon.sanitizer/undefined-in-defects.c' 'overflow'
+cluster 2 $'nodes: 2\nrings: 2\ntalk: none' "$(with link)"
+says_last 'could not create a link: knet_link_set_config failed'
+says 'Protocol not available'
+pair 0 'steps: [{kill: b}, {down: b}, {start: b}, {wait: 3s, heal: all}, {start: b}]'
+pair 0 'steps: [{run: corosync-cfgtool -k 2}]'
+prints 'b corosync ends with status'
+
+# --- searches
+
+printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'programs: ./absent' \
+  'steps: [{kill: b}]' >"$work/absent.yaml"
+for command in 'fuzz --runs=2' sweep shrink; do
+  # shellcheck disable=SC2086 # it has an option
+  expect 2 '"./absent" is not found' "$cmapsim" $command --cluster "$work/absent.yaml"
+done
+call 1 fuzz --cluster "$work/plan.yaml" --runs=1 --shrink-runs=0 --output="$work/found" "$(with overflow)"
+in_order 'daemon.sanitizer/undefined-in-defects.c, in 1 run' 'signed integer overflow'
+
+finish

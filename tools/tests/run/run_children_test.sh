@@ -1,0 +1,113 @@
+#!/usr/bin/env bash
+# Tests what a program under `cmapsim run` shares with the processes that it starts: the CMAP
+# service, sockets, memory and signals.
+# shellcheck disable=SC2016 # what the inner shells expand
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+programs=fixtures/programs
+plan() { printf 'cmapsim: 1\n%s\n' "$1" >"$work/plan.yaml"; }
+
+# --- one service
+
+shared='set: 0
+get: 1 value 1
+heard of test.a: event 4, value 1
+delete: 0
+heard of test.a: event 1, value -1
+heard of test.late: event 4, value 2
+heard of test.late: event 2, value 3
+own.b (u8) = 4
+child gets: 0
+child: ready
+child: heard of own.b: event 2, value 5
+child: 0
+bind: 0 listen: 0
+poll: 1
+asked: 8 question
+child: 0'
+twice 0 -- $programs/sharing @sharing
+prints_just "$shared"
+grep -q " request=set key=test.a value=uint8:1" "$work/first" || fail 'sharing' 'the trace lacks what a child set'
+
+# Steps of others happen only once, and children see them.
+plan 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3"}, {op: inc, by: peer, key: test.peer}]'
+run 0 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g test.peer'
+prints_just 'test.peer (u8) = 4'
+run 0 --plan="$work/plan.yaml" --dump-keys -- sh -c 'corosync-cmapctl -s test.child u8 5'
+prints 'test.child'
+# If the service is dead, it is dead for children too.
+plan 'steps: [{op: service, action: kill}]'
+run 1 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g totem.version'
+plan 'steps: [{op: service, action: kill}, {op: service, action: start}]'
+run 0 --plan="$work/plan.yaml" -- sh -c 'corosync-cmapctl -g totem.version'
+prints_just 'totem.version (u32) = 2'
+
+# The plan's faults strike the requests of children too.
+plan 'added_keys: [{key: test.a, value: "uint8:1"}]
+faults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, nth: 2}]'
+struck=" \\* 0 service.reply.error nth=2\$"
+for script in 'v=$(corosync-cmapctl -g test.a) || echo none' 'corosync-cmapctl -g test.a || echo none' \
+  'exec corosync-cmapctl -g test.a'; do
+  status=0
+  [[ $script == exec* ]] && status=1
+  run $status --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$script"
+  [[ $err != *'never struck'* ]] || fail "$last" "$err"
+  grep -q "$struck" "$work/trace" || fail "$last" 'the trace lacks the strike' "$(tail -5 "$work/trace")"
+done
+
+# --- everything else that processes share
+
+$programs/family >"$work/native"
+run 0 -- $programs/family
+cmp -s "$work/native" "$work/out" || fail "$last" "$(diff "$work/native" "$work/out")" "$err"
+
+# --- bad endings
+
+run 1 -- sh -c 'kill -STOP $$; echo on'
+says 'cmapsim: deadlock SIGSTOP after 0 of virtual time'
+says 'it was stopped, and nobody sends it SIGCONT'
+run 0 -- sh -c '(sleep 0.1; kill -CONT $$) & kill -STOP $$; echo on'
+prints_just on
+plan 'steps: [{op: signal, signal: SIGSTOP, after: 10ms}, {op: signal, signal: SIGCONT, after: 1h}]'
+run 0 --plan="$work/plan.yaml" -- $programs/ends sleep
+says 'cmapsim: exit 0 after 1h'
+# A child kills its parent, its parent's parent, and all processes.
+run 1 -- sh -c 'sh -c "kill -9 \$PPID"; echo on'
+says 'cmapsim: crash SIGKILL'
+says 'it was killed'
+run 0 -- sh -c 'sh -c "kill -9 \$(cut -d\" \" -f4 /proc/\$PPID/stat)"; echo on'
+prints_just on
+run 1 -- sh -c 'sh -c "kill -9 -1"; echo on'
+says 'cmapsim: crash SIGKILL'
+
+# These files are not programs.
+: >"$work/empty"
+chmod +x "$work/empty"
+run 2 -- "$work/empty"
+says 'it is no program: expected an ELF file, or a script that begins with #!'
+
+# --- standard input, and many connections
+
+plan 'steps:
+  - {op: input, value: "string:\"a line\\x0a\""}
+  - {op: input, value: "string:\"5 \"", after: 1m}
+  - {op: input, value: "string:\"word\\x0alast\\x0a\"", after: 2m}'
+run 0 --plan="$work/plan.yaml" -- $programs/input
+prints_just 'fgets: a line
+alarm
+scanf: 1 5
+cin: word
+getchar: 10, fileno 0
+getline: last
+end: 1'
+says 'cmapsim: exit 0 after 2m'
+# The service outlives an input that nobody can read.
+run 0 --plan="$work/plan.yaml" -- sh -c 'exec <&-; sleep 300; corosync-cmapctl -g totem.version'
+prints_just 'totem.version (u32) = 2'
+run 0 -- $programs/many_connections 700
+prints_just '700 of 700'
+
+finish

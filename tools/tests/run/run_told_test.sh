@@ -1,0 +1,142 @@
+#!/usr/bin/env bash
+# Tests what `cmapsim run` gives to a program, and its notes at the end. The notes name each part of
+# a plan that had no effect, and the trace has the requests to the service.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+sampler=fixtures/programs/sampler
+
+# --- what the program gets
+SAMPLER=here run 1 -- $sampler name
+prints_just "$sampler unset"
+says 'cmapsim: exit 3 after 0 of virtual time'
+run 3 --pass-status --env=SAMPLER='a b=c' --env OTHER=1 -- $sampler name
+prints_just "$sampler a b=c"
+SAMPLER=here run 1 --env=SAMPLER -- $sampler name
+prints_just "$sampler here"
+run 2 --env=SAMPLER -- $sampler name
+says '"SAMPLER" is not set here'
+run 2 --env==x -- $sampler name
+says 'has no name'
+run 0 -- corosync-cmapctl -h
+prints 'usage:  corosync-cmapctl '
+
+# --- parts of the plan that had no effect
+cat >"$work/undone.yaml" <<'END'
+cmapsim: 1
+faults: [{fault: service.process.kill, nth: 99}]
+steps:
+  - {op: set, by: peer, key: config.reload_in_progress, value: uint8:1}
+  - {op: set, by: peer, key: test.a, value: uint8:1}
+  - {op: delete, by: peer, after: 1h, key: test.a}
+END
+run 0 --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
+says 'undone.yaml: fault 0, service.process.kill, never struck'
+says 'undone.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS; clients cannot change config.reload_in_progress'
+says 'undone.yaml: step 2, delete by a peer, was never reached'
+[[ $err != *'step 1'* ]] || fail "$last" "$err"
+run 2 --strict --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
+says '--strict: '
+run 0 --strict --plan=$plans/tracking-over-days.yaml -- corosync-cmapctl -t test.a
+[[ $err != *note* ]] || fail "$last" "$err"
+
+# --- services that the simulated one lacks
+run 0 -- corosync-cmapctl -g totem.version
+[[ $err != *note* ]] || fail "$last" "$err"
+run 1 -- corosync-quorumtool -s
+says "note: the program was refused corosync's quorum: of corosync's services only cmap is simulated; --corosync"
+
+# --- statistics: clients cannot set them, and they count by themselves
+printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"
+run 0 --plan="$work/statistic.yaml" -- corosync-cmapctl -m stats -g stats.srp.mcast_tx
+prints_just 'stats.srp.mcast_tx (u64) = 4'
+says 'failed: CS_ERR_ACCESS; clients cannot change stats.srp.mcast_tx'
+if [[ -x /usr/bin/python3 ]]; then
+  client=(/usr/bin/python3 fixtures/programs/others/cmap_client.py)
+  run 0 --strict -- "${client[@]}" 6
+  says 'cmapsim: exit 0 after 9s of virtual time'
+  simulated=$(head -n 14 <<<"$out")
+  out=$("$cmapsim" serve -- "${client[@]}" 2 2>&1)
+  prints_just "$simulated"
+fi
+
+# --- connections: any number one after the other; a note names those that stay open
+run 0 --strict --until=10d -- $sampler often 1000
+prints_just '1000 samples'
+run 0 -- $sampler open 300
+prints_just '300 connections'
+says 'note: 300 connections were open when the program ended'
+
+# --- the trace: requests, and the program's calls
+run 0 --trace="$work/trace" -- corosync-cmapctl -s test.a u8 7
+for line in ' > [0-9]+ set_uint8 handle=h1 key=test.a value=uint8:7$' ' < [0-9]+ CS_OK$' \
+  ' \| service connection=0 request=set key=test.a value=uint8:7 nth=2$'; do
+  grep -Eq "$line" "$work/trace" || fail "$last" "the trace lacks $line" "$(grep -v ' | ' "$work/trace")"
+done
+run 0 --plan=$plans/tracking-over-days.yaml --trace="$work/trace" -- corosync-cmapctl -t test.a
+grep -Eq ' ! [0-9]+ handle=h1 track=k1 event=ADD key=test.a new=uint8:1 old=unset$' "$work/trace" ||
+  fail "$last" "the trace has no callback" "$(grep -v ' | ' "$work/trace")"
+run 2 --nth -- true
+says '--trace=PATH'
+run 0 --nth --trace="$work/trace" -- corosync-cmapctl -g totem.version
+# A fault can strike the call with such a number.
+nth=$(sed -n 's/.* | nth poll=//p' "$work/trace" | tail -n 1)
+printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR, nth: %s}]\n' "$nth" >"$work/poll.yaml"
+run 0 --strict --plan="$work/poll.yaml" -- corosync-cmapctl -g totem.version
+
+# --- the keys at the end are a plan
+run 0 --dump-keys -- corosync-cmapctl -s test.a str there
+prints '  - {key: test.a, value: string:"there"}'
+cp "$work/out" "$work/keys.yaml"
+run 0 --plan="$work/keys.yaml" -- corosync-cmapctl -g test.a
+prints_just 'test.a (str) = there'
+
+# --- a crash has a call stack
+run 1 --trace="$work/trace" -- $sampler crash
+says 'cmapsim: crash SIGSEGV after '
+says 'Read(int const volatile*)'
+says 'in main at sampler.cc:'
+[[ $err != *preload* ]] || fail "$last" "$err"
+grep -Eq ' \| frame 0x[0-9a-f]+ sampler$' "$work/trace" || fail "$last" "the trace has no frames" "$(tail -n 5 "$work/trace")"
+run 139 --pass-status -- $sampler crash
+
+# --- a program that starts processes without end reaches a bound
+run 1 -- $sampler forks
+says 'cmapsim: limit processes after '
+says "more than 512 processes at once"
+
+# --- if a program cannot run, the message has the reason
+printf '#!/no/such/interpreter\n' >"$work/script"
+cp /usr/bin/env "$work/foreign"
+printf '\xb7' | dd of="$work/foreign" bs=1 seek=18 conv=notrunc status=none
+chmod +x "$work/script" "$work/foreign"
+run 2 -- "$work/script"
+says 'is a script whose interpreter /no/such/interpreter is not there'
+run 2 -- "$work/foreign"
+says 'is for AArch64'
+
+# --- messages suggest the nearest word
+run 2 --servce -- true
+says 'unknown option "--servce"'
+run 2 corosync-cmapctl -g test.a
+says 'options of the program stand behind --, as in run -- corosync-cmapctl -g'
+run 2 --until=106751d -- true
+says 'is longer than a run can be'
+for wrong in 'fault: service.kill, nth: 1' 'fault: service.reply.error, nth: 1, error: TRY_AGAIN'; do
+  printf 'cmapsim: 1\nfaults: [{%s}]\n' "$wrong" >"$work/wrong.yaml"
+  run 2 --plan="$work/wrong.yaml" -- true
+  [[ $err == *'did you mean "service.process.kill"?'* || $err == *'did you mean "CS_ERR_TRY_AGAIN"?'* ]] ||
+    fail "$last" "no suggestion" "$err"
+done
+
+# --- the command never overwrites its input
+cp $plans/tracking-over-days.yaml "$work/kept.yaml"
+run 2 --plan="$work/kept.yaml" --trace="$work/../${work##*/}/kept.yaml" -- true
+says "--trace="
+says 'is also what the command reads'
+run 2 --trace=/none/x -- true
+says '--trace=/none/x: cannot be written'
+
+finish

@@ -1,0 +1,93 @@
+#!/usr/bin/env bash
+# Tests `cmapsim serve` as programs and scripts use it: real clients, a plan in real time, the
+# control socket, and files in /dev/shm.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+export cmapsim
+export PATH=$PATH:/usr/sbin
+
+# --- Clients, over both transports
+for transport in shm socket; do
+  call 0 serve --transport=$transport -- sh -c \
+    'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a; fixtures/isolation/static_setter test.b; corosync-cmapctl -g test.b'
+  prints_just $'test.a (u8) = 1\ntest.b (u8) = 1'
+  # A dead client or a dead service leaves no files for long.
+  # shellcheck disable=SC2016 # the inner shell expands it
+  call 0 serve --transport=$transport -- bash -c '
+    files() { ls /dev/shm | grep ^qb-; }
+    coproc corosync-cmapctl -t test.a
+    until [[ -n $(files) ]]; do sleep 0.01; done
+    kill -KILL "$COPROC_PID"
+    until [[ -z $(files) ]]; do sleep 0.01; done'
+done
+
+# --- Messages name services that are not served
+call 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
+prints 'totem.version (u32) = 2'
+[[ $err == *"cmapsim: a client was refused corosync's quorum: of corosync's services only cmap is served"* ]] ||
+  fail "$last" "$err"
+
+# --- The command's status
+call 7 serve -- sh -c 'exit 7'
+call 143 serve -- sh -c 'kill -TERM $$'
+says "sh was ended by SIGTERM"
+call 2 serve -- /no/such/program
+says "/no/such/program"
+
+# --- A plan
+call 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
+  'corosync-cmapctl -g test.first; corosync-cmapctl -g test.first; corosync-cmapctl -g test.peer'
+prints $'test.first (u8) = 1\n'
+prints "test.peer (str) = was here"
+says "step 1, set test.locked: CS_ERR_ACCESS"
+says "1 step of the plan never came due"
+says "fault 1, service.connection.close, never struck"
+call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
+says "strikes a client's host"
+
+# --- The control socket
+# shellcheck disable=SC2016 # the inner shell expands it
+call 0 serve -- sh -c '
+  "$cmapsim" serve --tell="{op: set, key: test.a, value: uint8:1}" --tell="{op: get, key: test.a}"
+  corosync-cmapctl -g test.a
+  "$cmapsim" serve --tell="{fault: service.reply.error, nth: 1, error: CS_ERR_BUSY}"
+  corosync-cmapctl -g test.a 2>&1
+  "$cmapsim" serve --tell="{op: service, action: kill}"
+  corosync-cmapctl -g test.a 2>&1
+  "$cmapsim" serve --tell="{op: service, action: start}" --tell="{op: get, key: test.a}"
+  "$cmapsim" serve --tell="{op: service, action: stop}"
+  "$cmapsim" serve --tell="{op: service, action: continue}" --tell=nonsense --tell="{op: poll}"
+  "$cmapsim" serve --tell=dump | grep -c "key: totem"'
+prints_just "CS_OK
+CS_OK uint8:1
+test.a (u8) = 1
+CS_OK
+Failed to initialize the cmap API. Error CS_ERR_BUSY
+CS_OK
+Failed to initialize the cmap API. Error CS_ERR_LIBRARY
+CS_OK
+CS_ERR_NOT_EXIST
+CS_OK
+CS_OK
+$(sed -n '/^error: /p' <<<"$out")
+$(tail -n 1 <<<"$out")"
+(($(grep -c '^error: ' <<<"$out") == 2)) || fail "$last" "expected two errors" "$out"
+(($(tail -n 1 <<<"$out") > 3)) || fail "$last" "expected the first keys" "$out"
+
+# --- Without a command, and while another service has the name
+# shellcheck disable=SC2016
+call 0 serve -- bash -c '
+  "$cmapsim" serve 2>&1 | cut -c1-49
+  "$cmapsim" serve --name=other 2>"$TEST_TMPDIR/other" & pid=$!
+  until grep -q "serving other over shm" "$TEST_TMPDIR/other"; do sleep 0.01; done
+  kill "$pid"; wait "$pid"; echo "status $?"'
+prints_just $'cmapsim: another service has the name cmap in thi\nstatus 0'
+
+# --- `check` fails a daemon that never notifies trackers
+call 1 check --corosync=fixtures/wrong/daemon/without_events --service=corosync --transport=shm --cases=20 \
+  --shrink-seconds=0 --findings="$work/findings"
+prints "does not conform"
+
+finish

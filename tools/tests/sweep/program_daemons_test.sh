@@ -1,0 +1,81 @@
+#!/usr/bin/env bash
+# Tests sweeps beside the real corosync: small daemons with one defect each, and the recipes of
+# docs/programs.md for the programs that this machine has.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+member=fixtures/programs/wrong/member
+PATH=$PATH:/usr/sbin
+
+# sweep STATUS TEXT FAULTS ARGUMENT...: expects this exit status, and TEXT in what it prints.
+sweep() { search "$1" "$2" sweep --corosync --jobs=1 --faults="$3" "${@:4}"; }
+
+# --- each defect has its kind; a short life keeps the runs quick
+
+printf 'cmapsim: 1\nsteps: [{op: signal, signal: SIGTERM, after: 4s}]\n' >"$work/short.yaml"
+short=--plan=$work/short.yaml
+while IFS='|' read -r defect faults kind; do
+  sweep 1 "finding: $kind" "$faults" "$short" -- $member "$defect"
+done <<'END'
+spins_later|service kill, start, kill*|livelock
+gives_up|service sync|gives up
+forgets_group|*start + service sync|cannot recover
+ends_well|service kill|cannot recover
+leaves_child|service kill|children left behind
+vouches|service stop*|misses a standstill
+trusts_peer|*SIGKILL*|crash
+connects_on|*start + service sync|left open
+multiplies|service kill, start, kill*|retries multiply
+END
+
+# The commands that a finding prints run beside the real corosync, too.
+finding=$(echo "$work"/findings/member/retries-multiply*/finding.txt)
+[[ $(grep -c -- ' --corosync ' "$finding") == 2 ]] || fail 'commands of a finding' "$(<"$finding")"
+again=$(grep -e --again= "$finding" | sed "s| -- | --output=$work/again -- |")
+again=$(PATH=$PWD/tools:$PATH sh -c "$again" 2>&1)
+[[ $again == *'finding: retries multiply'* ]] || fail '--again' "$again"
+
+sweep 0 'no finding' 'service *' "$short" -- $member waits
+sweep 0 'no finding' 'service kill' "$short" -- $member ends
+search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
+
+# --- real programs
+
+out=$("$cmapsim" sweep --output="$work/findings" -- corosync-quorumtool -s 2>&1)
+[[ $out == *'--corosync gives it all services'* ]] || fail 'no advice' "$out"
+sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-quorumtool -s
+sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-cfgtool -s
+run 1 --corosync --plan="$plans/quorumtool-without-memory.yaml" -- corosync-quorumtool -s
+says 'crash SIGSEGV'
+
+has() { # has PROGRAM [root]
+  command -v "$1" >/dev/null && [[ -z ${2-} || $EUID == 0 ]] && return
+  echo "left out: $1 is not installed, or needs root"
+  return 1
+}
+daemon='it is a daemon'
+if has corosync-notifyd; then
+  sweep 0 "$daemon" 'service kill' "$short" -- corosync-notifyd -f -o -n
+fi
+if has corosync-qdevice root && has corosync-qnetd; then
+  sweep 0 "$daemon" 'service sync' "$short" --config="$plans/quorum-device.conf" -- \
+    sh -c 'corosync-qnetd -f -s off & exec corosync-qdevice -f'
+fi
+if has sbd root; then
+  sbd=(env SBD_SYNC_RESOURCE_STARTUP=no sbd -W -W -P -P -c -ZZ watch)
+  sweep 0 "$daemon" 'service stop*' "$short" -- "${sbd[@]}"
+  run 0 --corosync --plan="$plans/sbd-spins.yaml" --trace="$work/trace" -- "${sbd[@]}"
+  grep -qE '\| processes .* worked=[0-9]{10}' "$work/trace" || fail "$last" 'it does not spin'
+  run 0 --corosync --plan="$plans/sbd-aborts.yaml" --trace="$work/trace" -- "${sbd[@]}"
+  [[ $(grep -c ' sbd fork result=' "$work/trace") == 2 ]] || fail "$last" 'it has only one watcher'
+fi
+# Its daemons have a user of their own, whom a namespace may lack.
+if has pacemakerd root && chown hacluster "$work/out"; then
+  sweep 0 "$daemon" 'service sync' "$short" -- pacemakerd -f
+  run 0 --corosync --plan="$plans/pacemaker-freed-name.yaml" --until=3s -- \
+    sh -c 'pacemakerd -f & sleep 2; grep crit: /var/log/pacemaker/pacemaker.log'
+  prints 'share the same cluster nodeid'
+fi
+
+finish

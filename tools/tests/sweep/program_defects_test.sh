@@ -1,0 +1,163 @@
+#!/usr/bin/env bash
+# Tests who is to blame for a crash or a deadlock in a client library: the program that misuses it,
+# or the library itself. The library's own defects do not change the exit status.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+clients=fixtures/programs/wrong
+
+sweep() { search "$1" '' sweep "${@:2}"; }
+
+while IFS='|' read -r client faults finding; do
+  sweep 1 --faults="$faults" -- "$clients/${client}_wrong"
+  prints "finding: $finding"
+  prints '1 finding'
+  sweep 0 --faults="$faults" -- "$clients/${client}_right"
+done <<'END'
+frees_twice|service.reply.*|crash: cmap_get_string
+takes_one_event|host.epoll_wait.delay|silently stopped
+works_in_handler|host.signal*|no end after signal
+END
+
+# --- the finding says what to correct
+while IFS='|' read -r client faults finding words; do
+  sweep 1 --faults="$faults" -- "$clients/${client}_wrong"
+  prints "finding: $finding"
+  prints "$words"
+  prints '1 finding'
+  prints ': complete'
+done <<'END'
+empties_file|service.reply.*|emptied file|leaves limit.txt empty
+ends_at_signal|host.signal*|silently stopped|when SIGHUP interrupts poll
+file_gets_old|service kill*|cannot recover|does not read app.limit again
+finalizes_twice|service.reply.*|handle used after finalize|it calls cmap_finalize with a handle
+forgets_to_read|service kill*|cannot recover|does not read app.limit again
+forgets_to_track|service kill*|cannot recover|does not call cmap_track_add again
+keeps_tail|peer set* between two calls|wrong answer|the end of the old value is still in its buffer
+leaves_connection|service.accept.delay|left open|1 fds
+list_ends_early|peer delete between two calls|wrong answer|is deleted after cmap_iter_next has named it
+lists_before_tracking|peer set* between two calls|wrong answer|before it calls cmap_track_add
+polls_other_descriptor|peer set*|silently stopped|but never reads an event
+reads_before_tracking|peer set* between two calls|wrong answer|before it calls cmap_track_add
+retries_without_pause|service kill*|livelock|makes calls without end
+set_unconfirmed|service.reply.*|lost change|still has its older value
+tracks_late|host.send.delay|silently stopped|before it calls cmap_track_add
+trusts_length|peer set* between two calls|wrong answer|neither for the old value nor for the new one
+END
+for client in empties_file file_gets_old finalizes_twice leaves_connection set_unconfirmed; do
+  sweep 0 --faults='service*' -- "$clients/${client}_right"
+done
+for client in keeps_tail list_ends_early lists_before_tracking polls_other_descriptor reads_before_tracking trusts_length; do
+  sweep 0 --faults='*peer*' -- "$clients/${client}_right"
+done
+sweep 0 --faults='host.signal*' -- "$clients/ends_at_signal_right"
+
+# --- changes that only some trackers notice
+cat >"$work/limit.yaml" <<'END'
+cmapsim: 1
+added_keys: [{key: app.limit, value: uint32:3}]
+END
+while IFS='|' read -r client finding words; do
+  sweep 1 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/${client}_wrong"
+  prints "finding: $finding"
+  prints "$words"
+  prints '1 finding'
+done <<'END'
+expects_bytes|crash|with peer set binary
+tracks_no_add|silently stopped|without CMAP_TRACK_ADD
+tracks_prefix|wrong answer|it takes app.limitcmapsim for app.limit
+END
+sweep 0 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/watcher_right"
+
+# --- situations that compare several runs
+cat >"$work/situations.yaml" <<'END'
+cmapsim: 1
+added_keys: [{key: app.text, value: 'string:"open"'}, {key: app.limit.a, value: uint8:1}]
+steps: [{op: set, by: peer, after: 5s, key: disk.released, value: uint8:1}]
+END
+while IFS='|' read -r client faults finding words; do
+  sweep 1 --faults="$faults" --plan="$work/situations.yaml" -- "$clients/${client}_wrong"
+  prints "finding: $finding"
+  prints "$words"
+  prints '1 finding'
+  sweep 0 --faults="$faults" --plan="$work/situations.yaml" -- "$clients/${client}_right"
+done <<'END'
+cuts_text|peer set string|wrong answer|it shows "text -" after changes of app.text
+keeps_count|peer delete*|wrong answer|it shows "2 limits" after changes of
+misses_signal|host.signal*waits|no end after signal|if SIGTERM comes before it waits
+takes_silence|peer delete*|wrong answer|for a change of disk.released that does not last
+wakes_early|host.signal*sleep|wrong answer|when SIGUSR1 ends sleep early
+END
+
+# --- a callback of Python that ends with an exception
+cat >"$work/size.yaml" <<'END'
+cmapsim: 1
+steps:
+  - {op: set, by: peer, after: 5s, key: app.size, value: 'string:"20"'}
+  - {op: signal, signal: SIGTERM, after: 1m}
+END
+size=(--faults='peer set string' --plan="$work/size.yaml" -- /usr/bin/python3 "$clients/throws_in_callback.py")
+sweep 1 "${size[@]}" wrong
+prints 'an exception leaves its callback, which loses the change: "ValueError'
+sweep 0 "${size[@]}" right
+
+# --- a key that others change, and that the program does not track
+cat >"$work/role.yaml" <<'END'
+cmapsim: 1
+added_keys: [{key: app.role, value: 'string:"active"'}]
+steps: [{op: set, by: peer, after: 2m, key: app.role, value: 'string:"passive"'}]
+END
+sweep 1 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_wrong"
+prints 'it connects again, but then does not read app.role again'
+sweep 0 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_right"
+
+# --- programs that go on after trouble, and have lost something by it
+cat >"$work/soon.yaml" <<'END'
+cmapsim: 1
+added_keys: [{key: app.limit, value: uint32:3}, {key: siren.east, value: uint8:1}]
+steps:
+  - {op: set, by: peer, after: 90s, key: app.limit, value: uint32:4}
+  - {op: set, by: peer, after: 150s, key: app.limit, value: uint32:5}
+  - {op: signal, signal: SIGTERM, after: 200s}
+END
+while IFS='|' read -r client faults finding words; do
+  sweep 1 --faults="$faults" --plan="$work/soon.yaml" -- "$clients/${client}_wrong"
+  prints "finding: $finding"
+  prints "$words"
+  prints '1 finding'
+  sweep 0 --faults="$faults" --plan="$work/soon.yaml" -- "$clients/${client}_right"
+done <<'END'
+drops_events|host.malloc*|wrong answer|it has no memory for something that it has heard
+keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
+listener_ends|service.reply.*|silently stopped|long after the trouble it does not print
+registers_once|service kill*|lost change|does not set app.node1 again
+END
+
+# --- `run` notes events that are never read
+cat >"$work/change.yaml" <<'END'
+cmapsim: 1
+steps: [{op: set, by: peer, after: 1h, key: app.limit, value: uint32:7}]
+END
+run 0 --until=2h --plan="$work/change.yaml" -- "$clients/polls_other_descriptor_wrong"
+says 'never read an event'
+run 0 --until=2h --plan="$work/change.yaml" -- "$clients/polls_other_descriptor_right"
+[[ $err != *note:* ]] || fail "$last" "$err"
+
+# --- a crash of libqb, which any client can cause
+sweep 0 --faults='host.malloc.*' -- "$clients/frees_twice_right"
+prints 'which does not decide the result'
+prints '  crash: cmap_initialize'
+
+# --- missing deletions
+cat >"$work/keys.yaml" <<'END'
+cmapsim: 1
+added_keys: [{key: app.limit, value: uint32:3}, {key: app.mode, value: uint32:4}]
+END
+sweep 1 --faults='service.reply.*' --plan="$work/keys.yaml" -- corosync-cmapctl -D app.
+prints 'finding: lost change: cmap_iter_next'
+prints 'the map still has app.mode'
+# A monitor that says why it ends is not a finding, whatever its status.
+sweep 0 --faults='service kill*' -- corosync-cmapctl -t totem.
+
+finish

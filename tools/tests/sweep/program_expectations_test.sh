@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# Tests what users add to a sweep of a program: expectations of every run, limits, and report
+# formats.
+# shellcheck disable=SC2016 # the checks are for another shell
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+wrong=fixtures/programs/wrong/set_unchecked_wrong
+version=(corosync-cmapctl -g totem.version)
+
+faults='service.*'
+
+# sweep STATUS TEXT ARGUMENT...: expects this exit status, and TEXT on standard output or error.
+sweep() { search "$1" "$2" sweep --faults="$faults" "${@:3}"; }
+
+# --- the baseline run must meet the expectations
+sweep 2 'not as expected: no line that it prints matches ^nothing' --expect-output='^nothing' -- "${version[@]}"
+sweep 2 'key totem.version is uint32:2 at its end, expected 3' --expect-key=totem.version=3 -- "${version[@]}"
+sweep 2 'key a.b is not in the map' --expect-key=a.b=3 -- "${version[@]}"
+sweep 2 'the check ended with status 3: so it is' --check='echo so it is; exit 3' -- "${version[@]}"
+sweep 2 'expected exit 3' --expect-exit=3 -- "${version[@]}"
+sweep 2 'expected KEY=VALUE' --expect-key=a.b -- "${version[@]}"
+faults='no*' sweep 2 'no fault that can strike it matches' -- "${version[@]}"
+
+# --- every other run must meet them too
+sweep 0 'no finding' --expect-output='^totem.version|CS_ERR' --expect-key=totem.version=2 \
+  --expect-exit=0 --expect-exit=1 --check='grep -q . "$CMAPSIM_OUTPUT" "$CMAPSIM_ERRORS" &&
+    grep -q "^totem.version uint32:2$" "$CMAPSIM_KEYS" && grep -q "= exit" "$CMAPSIM_TRACE"' -- "${version[@]}"
+sweep 1 'finding: not as expected: ' --expect-output='^totem.version' -- "${version[@]}"
+sweep 1 'it ends as exit 1, expected exit 0' --expect-exit=0 -- "${version[@]}"
+sweep 1 'the check ended with status 1' --check='[ "$CMAPSIM_ENDING" = "exit 0" ]' -- "${version[@]}"
+
+# --- a file can have the same expectations, and known findings
+cat >"$work/expected.yaml" <<'END'
+output: ['^totem.version|CS_ERR']
+exit: [0, 1]
+known:
+  - {finding: lost-change-cmap_set_uint32-service.reply.error-CS_ERR_NO_MEMORY, reason: it is so}
+END
+sweep 0 'no finding' --expectations="$work/expected.yaml" -- "${version[@]}"
+sed -i '/output/d' "$work/expected.yaml"
+sweep 0 'known: 1 finding' --expectations="$work/expected.yaml" -- $wrong
+echo 'knwon: []' >>"$work/expected.yaml"
+sweep 2 'unknown field "knwon"' --expectations="$work/expected.yaml" -- $wrong
+
+# --- a folder of findings can be its own baseline, again and again
+sweep 1 '1 finding' -- $wrong
+faults='host.clock*' sweep 0 'no finding' -- $wrong
+[[ -n $(compgen -G "$work/findings/set_unchecked_wrong/lost-change-*") ]] ||
+  fail 'a sweep of other faults' 'it took the findings away'
+for _ in 1 2; do
+  sweep 0 'known: 1 finding' --baseline="$work/findings/set_unchecked_wrong" -- $wrong
+done
+
+# --- --again strikes only the fault of a finding
+cp -r "$work/findings/set_unchecked_wrong" "$work/again"
+faults='*' sweep 1 '1 faults, 1 runs' --again="$work/again" -- $wrong
+faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}
+one=$(echo "$work"/again/lost-change-*)
+faults='*' sweep 1 'finding: lost change' --again="$one" -- $wrong
+faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
+
+# --- JSON and JUnit reports; two shards together have the faults of the whole sweep
+for part in 1 2; do
+  sweep 1 '"kind": "lost change"' --shard=$part/2 --format=json --junit="$work/$part.xml" -- $wrong
+  mv "$work/out" "$work/$part.json"
+done
+sweep 1 '<failure message=' --format=junit --json="$work/whole.json" -- $wrong
+python3 - "$work" <<'END' || fail 'the reports'
+import json, pathlib, sys, xml.etree.ElementTree
+work = pathlib.Path(sys.argv[1])
+parts = [json.loads((work / f"{name}.json").read_text())[0] for name in ("1", "2", "whole")]
+faults = [part["counts"]["faults"] for part in parts]
+assert faults[0] + faults[1] == faults[2], faults
+assert parts[2]["summary"] == {"outcome": "1 finding", "status": 1, "findings": 1, "known": 0}
+assert [file["role"] for file in parts[2]["identity"]["files"]][:2] == ["program", "libcmap"]
+suite = xml.etree.ElementTree.parse(work / "1.xml").getroot()[0]
+assert suite.get("failures") == "1" and suite.get("errors") == "0", suite.attrib
+END
+
+# --- with a full disk, the report has the finding with its plan
+mkdir -p "$work/small"
+if unshare -m true 2>/dev/null; then
+  unshare -m sh -c 'mount -t tmpfs -o size=4k none "$1" && shift && exec "$@"' - "$work/small" \
+    "$cmapsim" sweep --faults='service.*' --output="$work/small" -- $wrong >"$work/out" 2>"$work/err"
+  [[ $? == 2 ]] || fail 'a full disk' "$(cat "$work/out" "$work/err")"
+  grep -q 'No space left on device' "$work/err" || fail 'a full disk is not told' "$(<"$work/err")"
+  grep -q 'fault: service.reply.error' "$work/out" || fail 'the plan is lost' "$(<"$work/out")"
+fi
+
+# --- a program that starts processes without end is killed together with them
+sweep 2 'limit processes' -- bash -c 'while :; do (kill -STOP $BASHPID) & done'
+
+# --- the sweep ignores times of day, but compares the rest of the line
+faults='host.clock*' sweep 0 'numbers that the time' -- bash -c 'printf "%(%T)T limit 7\n"'
+
+finish

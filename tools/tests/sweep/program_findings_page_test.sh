@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# Tests that the commands of docs/findings.md find the defects of programs that the page lists.
+set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+PATH=$PATH:/usr/sbin
+tick='`'
+
+# rows CELL: the rows about programs whose second cell begins so, with tabs between the cells.
+rows() {
+  sed -n '/^## Defects of programs/,/^## Defects of whole/p' docs/findings.md |
+    awk -F ' [|] ' -v OFS='\t' -v cell="^$tick$1" '$2 ~ cell { print $1, $2, $3 }' |
+    sed -E "s/^\| //; s/ \|$//; s/$tick//g"
+}
+listed=$(rows "[a-z-]+$tick\$" | cut -f 2)
+[[ -n $listed && $listed == "$(rows 'cmapsim ' | cut -f 1)" ]] ||
+  fail 'each defect needs a command, in the same order' "$listed"
+
+# why_skipped PROGRAM
+why_skipped() {
+  if ! command -v "$1" >/dev/null; then
+    echo 'is not installed'
+  elif [[ ($1 == sbd || $1 == pacemakerd) && $EUID != 0 ]]; then
+    echo 'needs root'
+  elif [[ $1 == pacemakerd ]] && ! chown hacluster "$work/out"; then
+    echo 'needs the user hacluster'
+  elif [[ $1 == pacemakerd && -z $(echo "$1" | drawn 3) ]]; then
+    echo 'takes long, so that every third build tries it'
+  fi
+}
+
+before=
+while IFS=$'\t' read -r plan command text; do
+  eval "words=(${command/bazel-bin\//})"
+  read -r program _ <<<"${command#* -- }"
+  why=$(why_skipped "${program#bazel-bin/}")
+  if [[ -n $why ]]; then
+    echo "skipped: $plan: $program $why"
+  elif [[ $command == "$before" ]]; then
+    prints "$text"
+  else
+    # The watcher itself is right.
+    [[ $program == *_right ]] && status=0 || status=1
+    # shellcheck disable=SC2154 # eval sets it
+    search "$status" "$text" "${words[@]:1}"
+    before=$command
+  fi
+done < <(rows 'cmapsim ')
+
+finish

@@ -1,0 +1,49 @@
+#!/usr/bin/env bash
+# Tests that the statements in docs/findings.md are still true.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+run 0 -- corosync-cmapctl
+whole=$(wc -l <"$work/out")
+run 0 --plan="$plans/list-cut-short.yaml" -- corosync-cmapctl
+part=$(wc -l <"$work/out")
+((part > 0 && part < whole / 2)) || fail "$last" "$part of $whole keys"
+[[ $err != *CS_ERR* ]] || fail "$last" "it told of the error" "$err"
+
+run 0 --plan="$plans/get-refused.yaml" -- corosync-cmapctl -g totem.version
+prints_just ''
+says 'CS_ERR_NO_MEMORY'
+
+run 0 --dump-keys --plan="$plans/deletion-cut-short.yaml" -- corosync-cmapctl -D app.
+[[ $out != *app.limit* ]] || fail "$last" "it deleted nothing" "$out"
+prints 'key: app.mode'
+[[ $err != *CS_ERR* ]] || fail "$last" "it told of the error" "$err"
+
+watcher=fixtures/programs/wrong/watcher_right
+run 0 --plan="$plans/tracking-never-again.yaml" -- $watcher
+prints_just ''
+sed '/^faults/,/malloc/d' "$plans/tracking-never-again.yaml" >"$work/no-fault.yaml"
+run 0 --plan="$work/no-fault.yaml" -- $watcher
+prints_just $'limit 0\nlimit 7'
+
+run 0 --plan="$plans/busy-map-stays-connected.yaml" --trace="$work/trace" -- corosync-cmapctl -g totem.version
+prints_just 'totem.version (u32) = 2'
+grep -q '| left fds=1 ' "$work/trace" || fail "$last" "$(tail -n 3 "$work/trace")"
+
+if [[ -x /usr/sbin/corosync-notifyd ]]; then
+  plan=$plans/member-left-untold.yaml
+  run 0 --plan="$plan" -- corosync-notifyd -f -o -n
+  says '10.0.0.2[2] ip:10.0.0.2 joined'
+  [[ $err != *' left'* && $err != *CS_ERR* && $err != *emory* ]] || fail "$last" "it told of it" "$err"
+  run 0 --plan="$plans/members-never-told.yaml" -- corosync-notifyd -f -o -n
+  [[ $err != *joined* && $err != *' left'* ]] || fail "$last" "it told of members" "$err"
+  sed '/^faults/,/reply/d' "$plan" >"$work/no-fault.yaml"
+  run 0 --plan="$work/no-fault.yaml" -- corosync-notifyd -f -o -n
+  says '10.0.0.2[2] ip:10.0.0.2 left'
+else
+  echo 'skipped: corosync-notifyd (install the package corosync-notifyd)'
+fi
+
+finish

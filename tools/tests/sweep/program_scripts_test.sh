@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Tests sweeps and fuzzing of scripts and other programs with children, which run in worlds.
+# shellcheck disable=SC2016 # what the inner shells expand
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+scripts=fixtures/programs/scripts
+
+# --- each wrong script is found, and no right one is blamed
+part=--shard=$(seq 4 | drawn 4 | head -n 1)/4
+[[ -z ${CMAPSIM_WHOLE-} ]] || part=--shard=1/1
+while read -r script kind; do
+  search 1 "finding: $kind" sweep --plan=$scripts/cluster.yaml --faults='service.reply.error*AGAIN' \
+    -- "$scripts/$script" wrong
+  search 0 'no finding' sweep --plan=$scripts/cluster.yaml "$part" -- "$scripts/$script"
+  prints ': complete'
+done <<'END'
+fence_agent.sh wrong answer
+set_property.sh lost change
+exporter.py wrong answer
+token_timeout.py wrong answer
+END
+
+# --- faults of the host strike children, and the printed commands repeat the finding
+search 1 'with host.socket.errno EMFILE in corosync-cmapctl' sweep --plan=$scripts/cluster.yaml \
+  --faults='host.socket.errno EMFILE*' -- $scripts/fence_agent.sh wrong
+finding=$(echo "$work"/findings/fence_agent.sh/*EMFILE*)
+run 0 --strict --plan="$finding/plan.yaml" -- $scripts/fence_agent.sh wrong
+prints_just 'Status: OFF'
+search 1 '1 finding' sweep --again="$finding" -- $scripts/fence_agent.sh wrong
+search 0 'no finding' sweep --again="$finding" -- $scripts/fence_agent.sh
+
+search 1 'finding: lost change' fuzz --runs=20 -- $scripts/set_property.sh wrong
+
+# --- a child that crashes, although its parent ends well
+search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
+  -- sh -c 'fixtures/programs/wrong/memory_unchecked_wrong; true'
+
+# --- a daemon below a shell hears of changes; one that does not connect again is found
+clients=fixtures/programs/wrong
+search 1 'finding: cannot recover' sweep --faults='service kill*' -- $clients/forgets_to_read_wrong
+search 0 'no finding' sweep --faults='service kill*' -- sh -c "exec $clients/watcher_right"
+
+# --- files that children write are judged, and are afterwards as they were
+echo old >"$work/state"
+search 1 'finding: emptied file' sweep --faults='service kill' \
+  -- sh -c 'corosync-cmapctl -g totem.version >"$0"' "$work/state"
+[[ $(<"$work/state") == old ]] || fail "$last" "the file has: $(<"$work/state")"
+
+finish

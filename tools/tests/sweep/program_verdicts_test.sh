@@ -1,0 +1,92 @@
+#!/usr/bin/env bash
+# Tests that a sweep's status 0 means that the program was judged: values, times and reactions that
+# are easy to overlook, programs that cannot be judged, and trouble that is not the program's.
+# shellcheck disable=SC2016 # what the inner shells expand
+set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+clients=fixtures/programs/wrong
+scripts=fixtures/programs/scripts
+
+sweep() { search "$1" "$2" sweep "${@:3}"; }
+
+cat >"$work/limit.yaml" <<'END'
+cmapsim: 1
+added_keys: [{key: app.limit, value: uint32:10}, {key: app.mode, value: 'string:"careful"'}]
+steps:
+  - {op: set, by: peer, after: 20s, key: app.limit, value: uint32:20}
+  - {op: set, by: peer, after: 35s, key: app.limit, value: uint32:30}
+  - {op: signal, signal: SIGTERM, after: 12m}
+END
+limit=--plan=$work/limit.yaml
+
+# --- each wrong client has one finding, and its right twin has none
+while IFS='|' read -r client argument faults words; do
+  sweep 1 "$words" "$limit" --faults="$faults" -- "$clients/${client}_wrong" ${argument:+"$argument"}
+  prints '1 finding'
+  sweep 0 'no finding' "$limit" --faults="$faults" -- "$clients/${client}_right" ${argument:+"$argument"}
+done <<'END'
+shows_zero||service.reply.error*|says nothing, but shows "limit 0"
+exits_with_zero||service.*|but ends with status 0
+counts_twice||service.reply.error*|counts changes twice: it shows "2 changes", not "1 changes"
+trusts_listed_length||*between two calls|app.mode gets shorter after cmap_iter_next
+thread_tracks_late||*between two calls|It never learns that app.limit is uint32:20
+loses_wake_up||peer set uint32|changes twice within 2ms
+serves_stale||service kill|goes on to print "app_limit 10"
+serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if there were no key
+stays_leader||service kill|stays the leader: it goes on with "running the job"
+stays_leader|/run/leader|service kill|stays the leader: it keeps "/run/leader is empty"
+stays_leader|-|service kill|stays the leader: it never takes back "elected"
+reacts_elsewhere||service kill, start|does not log "syslog: limit 7"
+reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limit 7"
+END
+
+# A script may have one line for a missing key and for an error.
+sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+  'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
+
+# --- the defect of a program is not the libraries' too
+sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
+[[ $out != *'to any program'* ]] || fail "$last" "$out"
+
+# --- a runtime that has no memory is not the program
+if rustc --version >/dev/null 2>&1; then
+  cat >"$work/version.rs" <<'END'
+#[link(name = "cmap")]
+extern "C" { fn cmap_initialize(handle: *mut u64) -> i32; }
+fn main() { std::process::exit(unsafe { cmap_initialize(&mut 0) } - 1) }
+END
+  ends 0 rustc -o "$work/version" "$work/version.rs"
+  sweep 0 'no finding' --faults='host.mmap.errno*' -- "$work/version"
+else
+  echo 'skipped: Rust (rustc is not installed)'
+fi
+sweep 0 'no finding' --faults='host.[mc]alloc.errno*' --shard=1/4 -- perl -e 'print "ready\n"'
+
+# --- programs that cannot be judged
+sweep 2 'it never calls libcmap, ' -- perl -e 'print "ready\n"'
+search 2 'it never calls libcmap, ' fuzz --runs=1 -- true
+echo '{cmapsim: 1, faults: [{fault: service.reply.drop, nth: 2}]}' >"$work/drop.yaml"
+sweep 2 'it hangs without any fault: cmap_get does not return' --plan="$work/drop.yaml" \
+  -- corosync-cmapctl -g totem.version
+
+# --- a server, and the recipe for it
+sweep 2 'it waits for requests on a socket' -- $scripts/http_exporter.py
+if type -P curl >/dev/null; then
+  ask=(--faults='service kill' -- "$scripts/ask_server.sh" localhost:9664 "$scripts/http_exporter.py")
+  sweep 1 'corosync_totem_version 0' "${ask[@]}" wrong
+  sweep 0 'no finding' "${ask[@]}"
+else
+  echo 'skipped: the recipe for servers (curl is not installed)'
+fi
+
+# --- the program's surroundings
+of_key=(-- sh -c 'corosync-cmapctl -g "$KEY" 2>/dev/null; true')
+sweep 1 'does not print "totem.version' --env=KEY=totem.version --faults='service kill' "${of_key[@]}"
+grep -q 'run --env=KEY=totem.version ' "$work"/findings/sh/*/finding.txt || fail "$last" 'no --env'
+KEY=totem.version search 1 'wrong answer' fuzz --env=KEY --runs=20 "${of_key[@]}"
+sweep 2 'is not set here' --env=NO_SUCH_VARIABLE -- true
+sweep 0 'no finding' --faults='service.reply.*' -- $clients/exits_with_zero_right 3>"$work/log"
+[[ $out != *'no run began at'* ]] || fail "$last" 'it has lost a snapshot' "$out"
+
+finish
