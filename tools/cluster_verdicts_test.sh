@@ -39,6 +39,19 @@ says_last '"/etc/passwd" cannot start on '
 pair 2 'steps: [{run: corosync-quorumtol -s, prints: quorum}]'
 says_last '"corosync-quorumtol" is not found on a'
 pair 0 'steps: [{run: corosync-quorumtol -s, status: 127}]'
+pair 2 "programs: absent >$work/log 2>&1; sleep 1d"
+says_last '"absent" is not found on '
+for shell in sh bash; do
+  printf '#!/bin/%s\nif optional; then exit 1; fi\nmydaemon 2>&1 | cat >/dev/null\nsleep 1d\n' $shell >"$work/w.sh"
+  chmod +x "$work/w.sh"
+  pair 2 "programs: cd $work && ./w.sh"
+  says_last '"mydaemon" is not found on '
+  says_last ', in line 3 of ./w.sh'
+done
+pair 0 'steps: [{run: "if optional; then exit 1; fi", status: 0}]'
+pair 0 'steps: [{run: sleep 1d}, {run: optional && echo yes; true}]'
+says_last 'a part of "sleep 1d" is not judged: it has not ended'
+says_last '"optional" is not found'
 pair 2 'oracles: absent'
 pair 1 'oracles: sleep 1d'
 prints '! command.expected/ends'

@@ -92,7 +92,7 @@ std::string FormatClusterTrace(const ClusterTrace& trace) {
   }
   std::map<int, Nanos> next_message;
   for (const ClusterEvent& event : trace.events) {
-    if (event.kind == Happening::kLog) continue;
+    if (event.kind == Happening::kLog || event.kind == Happening::kComplaint) continue;
     if (event.kind == Happening::kGot) {
       if (event.at < next_message[event.node]) continue;
       next_message[event.node] = event.at + kSecond / 10;

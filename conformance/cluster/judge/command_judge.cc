@@ -28,15 +28,10 @@ std::string ProgramIn(std::string_view command) {
   return "sh";
 }
 
-// What the shell could not execute, if the line is "sh: 1: NAME: not found" or the like.
-std::string MissingProgramIn(std::string_view line) {
-  if (!line.starts_with("sh: ") || HasAnyOf(line, {": cannot ", ": can't "})) return {};
-  for (const std::string_view end : {": not found", ": command not found", ": Permission denied"}) {
-    if (!line.ends_with(end)) continue;
-    line.remove_suffix(end.size());
-    return std::string(line.substr(line.rfind(' ') + 1));
-  }
-  return {};
+// A command of several lines has only its first one in a remark, which the last line repeats.
+std::string PartOf(std::string_view command) {
+  const std::string_view first = TakeTo(command, "\n");
+  return std::string(kPartOfCommand) + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
 }
 
 // Debian's package of a program that clusters often run. Empty: it is none of these.
@@ -72,7 +67,7 @@ std::string_view PackageOf(std::string_view program) {
 class CommandJudge : public EventJudge {
  public:
   CommandJudge(const ClusterCase& judged, Verdicts& verdicts)
-      : plan_(judged.plan), verdicts_(verdicts) {}
+      : plan_(judged.plan), read_script_(judged.read_script), verdicts_(verdicts) {}
 
   void Take(const ClusterEvent& event) override {
     JudgeErrors(event.at - kLogDelay);
@@ -83,6 +78,8 @@ class CommandJudge : public EventJudge {
         return Begin(KeyOf(event));
       case Happening::kOutput:
         return OnOutput(event, commands_[KeyOf(event)]);
+      case Happening::kComplaint:
+        return OnMessage(event, commands_[KeyOf(event)]);
       case Happening::kStatus:
         return OnStatus(event, commands_[KeyOf(event)]);
       case Happening::kCrash:
@@ -107,9 +104,13 @@ class CommandJudge : public EventJudge {
     JudgeErrors(now);
     for (auto& [key, command] : commands_) {
       Report(key, command.sanitizer.Finish(), command);
-      if (!whole || command.running == 0 || !HasExpectation(key)) continue;
-      verdicts_.Find({now, key.node}, "command.expected/ends",
-                     Quoted(TextOf(key)) + " does not end");
+      if (!whole || command.running == 0 || key.source == Source::kProgram) continue;
+      if (HasExpectation(key)) {
+        verdicts_.Find({now, key.node}, "command.expected/ends",
+                       Quoted(TextOf(key)) + " does not end");
+      } else {
+        verdicts_.LeaveOut({now}, PartOf(TextOf(key)), "it has not ended");
+      }
     }
     if (whole && !plan_.oracles.empty() && !has_oracles_) {
       verdicts_.LeaveOut({now}, "what the oracles say",
@@ -131,7 +132,7 @@ class CommandJudge : public EventJudge {
     bool blamed = false;   // for a crash or a sanitizer's report
     std::set<int> signals = {};
     std::string output = {};
-    std::string missing = {};  // a program that the shell could not execute
+    std::optional<MissingProgram> missing = {};  // the last one
     SanitizerLines sanitizer = {};
   };
 
@@ -185,15 +186,25 @@ class CommandJudge : public EventJudge {
   void OnOutput(const ClusterEvent& event, Command& command) {
     const Key key = KeyOf(event);
     Report(key, command.sanitizer.Take(event), command);
-    const std::string missing = MissingProgramIn(event.text);
-    // In a pipe or in the background, the status does not show it. `||` is a plan for that case.
-    if (!missing.empty()) {
-      command.missing = missing;
-      if (!HasAnyOf(TextOf(key), {"||"}) && !ExpectsMissing(key)) {
-        GiveUp(key, missing, event.text.ends_with("found"));
-      }
-    }
+    OnMessage(event, command);
     if (!WantedOf(key).prints.empty()) command.output += event.text + "\n";
+  }
+
+  // In a pipe, a list or the background, the status does not show that a program is missing.
+  void OnMessage(const ClusterEvent& event, Command& command) {
+    const Key key = KeyOf(event);
+    const std::optional<MissingProgram> missing = MissingProgramIn(event.text);
+    if (!missing || ExpectsMissing(key)) return;
+    const Handling handling = HandlingOf(*missing, TextOf(key), read_script_);
+    // Programs such as resource agents try tools that they can do without, and hide the message.
+    if (handling == Handling::kUnrelated &&
+        (event.kind != Happening::kOutput || !missing->surely)) {
+      return;
+    }
+    command.missing = missing;
+    if (handling == Handling::kNone) return GiveUp(key, *missing);
+    if (handling == Handling::kTested) return;
+    verdicts_.LeaveOut({event.at}, PartOf(TextOf(key)), WhatIsWrong(*missing));
   }
 
   [[nodiscard]] bool ExpectsMissing(const Key& key) const {
@@ -201,12 +212,20 @@ class CommandJudge : public EventJudge {
     return status == kCannotStart || status == kNotFound;
   }
 
-  void GiveUp(const Key& key, const std::string& program, bool not_found) {
-    const std::string_view package = PackageOf(program);
-    verdicts_.GiveUp({fmt::format(
-        "{} {} on {}{}", Quoted(program), not_found ? "is not found" : "cannot start",
-        plan_.nodes.at(static_cast<size_t>(key.node)).name,
-        not_found && !package.empty() ? fmt::format("; install the package {}", package) : "")});
+  static std::string WhatIsWrong(const MissingProgram& missing) {
+    return Quoted(missing.name) + (missing.exists ? " cannot start" : " is not found");
+  }
+
+  void GiveUp(const Key& key, const MissingProgram& missing) {
+    std::string text =
+        WhatIsWrong(missing) + " on " + plan_.nodes.at(static_cast<size_t>(key.node)).name;
+    if (!missing.script.empty()) {
+      text += fmt::format(", in line {} of {}", missing.line, missing.script);
+    }
+    const std::string_view package = PackageOf(missing.name);
+    if (!missing.exists && !package.empty())
+      text += fmt::format("; install the package {}", package);
+    verdicts_.GiveUp({text});
   }
 
   void Report(const Key& key, const std::optional<SanitizerFinding>& report, Command& command) {
@@ -233,8 +252,7 @@ class CommandJudge : public EventJudge {
     if (command.running == 0) return;
     --command.running;
     if ((status == kCannotStart || status == kNotFound) && !ExpectsMissing(key)) {
-      return GiveUp(key, command.missing.empty() ? TextOf(key) : command.missing,
-                    status == kNotFound && !command.missing.empty());
+      return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
     if (key.source != Source::kProgram) return JudgeExpected(event, command);
     const bool told = std::ranges::any_of(command.signals, [&](int signal) {
@@ -269,6 +287,7 @@ class CommandJudge : public EventJudge {
   }
 
   const ClusterPlan& plan_;
+  const ScriptReader& read_script_;
   Verdicts& verdicts_;
   std::map<Key, Command> commands_;
   std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/missing_program.h"
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/settings.h"
 
@@ -68,6 +69,7 @@ struct ClusterCase {
   PlanSource source = {};
   std::vector<std::string> files = {};  // the corosync.conf with which each node begins
   int own_lines = 0;                    // of those, how many are from the plan's `configuration`
+  ScriptReader read_script = [](const std::string&) { return std::nullopt; };
 };
 
 class EventJudge {

@@ -28,6 +28,7 @@
 #include "sim/world/kernel.h"
 #include "sim/world/names.h"
 #include "sim/world/network.h"
+#include "sim/world/nodes/command_events.h"
 #include "sim/world/turn.h"
 
 namespace cmapsim::inline world {
@@ -205,6 +206,9 @@ long Write(Call& call) {
     if ((mode & S_IFMT) != 0) Me().work.idle = 0;
     NoteChange(status);
     CountOutput(static_cast<uint64_t>(result));
+  }
+  if (fd == 2 && result > 0 && call.number == SYS_write) {
+    RecordErrorOutput({call.Pointer<const char>(1), static_cast<size_t>(result)});
   }
   Notice(kData);
   if (fd <= 2) NoticeOn(kMostNodes, kData);  // who leads a cluster reads the daemons' logs

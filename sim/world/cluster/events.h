@@ -57,10 +57,11 @@ enum class Happening : uint8_t {
   kRemark,   // what is no finding, but worth a line
   kReport,   // a line of the daemon that belongs to the finding before it
   // Of the plan's commands and requests.
-  kRuns,     // Source, index: a program or an oracle begins
-  kCrash,    // Source, index, signal; the name of a process of the command
-  kSignal,   // the same: another command sends it a signal
-  kRefused,  // Source, index; the error of a reload or a first key
+  kRuns,       // Source, index: a program or an oracle begins
+  kCrash,      // Source, index, signal; the name of a process of the command
+  kSignal,     // the same: another command sends it a signal
+  kRefused,    // Source, index; the error of a reload or a first key
+  kComplaint,  // Source, index; an error message that may be about a missing program
 };
 
 // The list of the plan that an index is about. A node's own programs follow those of all nodes.

@@ -1,7 +1,9 @@
 #include "sim/world/nodes/command_events.h"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
+#include <utility>
 
 #include "sim/world/kernel.h"
 #include "sim/world/turn.h"
@@ -9,25 +11,30 @@
 namespace cmapsim::inline world {
 namespace {
 
+constexpr size_t kLongestMessage = 512;
+constexpr std::string_view kWhyNotStarted[] = {" not found", ": No such file", " directory",
+                                               ": Permission denied", ": Exec format error"};
+
 // As Note of cluster/recorder.h, which needs a C library.
-void RecordOfCommand(const Thread& thread, std::string_view word, int signal) {
+void RecordOfCommand(const Thread& thread, std::string_view word, int signal,
+                     std::string_view text) {
   char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
   auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
   if (size + kLongestEvent > kTraceTextCapacity) return;
-  Text<128> line;
+  Text<kLongestMessage + 128> line;
   line << static_cast<uint64_t>(TheWorld().now) << " " << static_cast<uint64_t>(thread.node) << " "
        << word;
   for (const int number : {thread.command.source, thread.command.index, signal}) {
     line << " " << static_cast<uint64_t>(number);
   }
-  line << " : " << thread.program.data() << "\n";
+  line << " : " << text << "\n";
   size += line.view().copy(trace + kTraceTextOffset + size, line.size());
 }
 
 }  // namespace
 
 void RecordCrash(int signal) {
-  if (Me().command.exists) RecordOfCommand(Me(), "crash", signal);
+  if (Me().command.exists) RecordOfCommand(Me(), "crash", signal, Me().program.data());
 }
 
 void RecordSignal(int pid, int signal) {
@@ -36,7 +43,24 @@ void RecordSignal(int pid, int signal) {
     return thread.state != State::kFree && thread.pid == pid;
   });
   if (receiver == UsedThreads().end() || !receiver->command.exists) return;
-  if (receiver->command != Me().command) RecordOfCommand(*receiver, "signal", signal);
+  if (receiver->command == Me().command) return;
+  RecordOfCommand(*receiver, "signal", signal, receiver->program.data());
+}
+
+void RecordErrorOutput(std::string_view bytes) {
+  // dash writes a message in several parts.
+  static std::array<char, kLongestMessage> line;
+  static size_t size;
+  if (!Me().command.exists) return;
+  for (const char c : bytes) {
+    if (c != '\n') {
+      if (size < line.size()) line[size++] = c;
+      continue;
+    }
+    const std::string_view text(line.data(), std::exchange(size, 0));
+    const auto ends = [text](std::string_view end) { return text.ends_with(end); };
+    if (std::ranges::any_of(kWhyNotStarted, ends)) RecordOfCommand(Me(), "complaint", 0, text);
+  }
 }
 
 }  // namespace cmapsim::world

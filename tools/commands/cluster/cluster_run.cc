@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -136,6 +137,11 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     judged.own_lines = static_cast<int>(std::ranges::count(*configuration, '\n') -
                                         std::ranges::count(plan.corosync, '\n'));
   }
+  judged.read_script = [](const std::string& path) -> std::optional<std::string> {
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
+    return ReadFile(path).value_or("");
+  };
   ClusterJudge judge(judged);
   size_t read = 0;
   const auto follow = [&](std::string_view events) {

@@ -292,6 +292,7 @@ bool MissesWhatWasAsked(const VerdictOptions& options, const ClusterTrace& trace
       std::ranges::count(asked, JudgedWhen::kAlways, &ClusterClause::when) == 0;
   return std::ranges::any_of(trace.unjudged(), [&](const std::string& unjudged) {
     if (unjudged.starts_with(kRestOfRun)) return true;
+    if (unjudged.starts_with(kPartOfCommand)) return false;
     return unjudged.starts_with(kEndOfRun) ? asks_only_end : asks_commands;
   });
 }

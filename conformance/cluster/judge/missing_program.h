@@ -1,0 +1,40 @@
+// Tells from a shell's error message that a program did not start, and from the shell's code
+// whether its author has provided for that.
+//
+//   const auto missing = MissingProgramIn("sh: 1: tool: not found");
+//   HandlingOf(*missing, "if tool; then echo yes; fi", read) == Handling::kTested
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace cmapsim::inline cluster {
+
+struct MissingProgram {
+  std::string name;
+  bool exists = false;      // but it cannot start
+  std::string script = {};  // whose shell says so; empty: a shell with -c, or a tool such as nohup
+  int line = 0;             // of that shell's code; 0: not known
+  bool surely = false;      // the message cannot be about a file to read or write
+};
+
+// Knows the messages of dash and bash, and of the tools that start another program.
+[[nodiscard]] std::optional<MissingProgram> MissingProgramIn(std::string_view message);
+
+enum class Handling {
+  kUnrelated,  // neither the command nor a script that it names starts this program
+  kTested,     // by `if`, `!`, `||` or `$?`
+  kUnclear,    // it stands before `&&`, or in code that cannot be read
+  kNone,
+};
+
+// Returns the text of a script. Nothing: it cannot be read.
+using ScriptReader = std::function<std::optional<std::string>(const std::string& path)>;
+
+// `command`: the plan's, from which the shell descends.
+[[nodiscard]] Handling HandlingOf(const MissingProgram& missing, std::string_view command,
+                                  const ScriptReader& read);
+
+}  // namespace cmapsim::inline cluster
