@@ -72,6 +72,22 @@ for _ in {1..600}; do
 done
 is_as_before
 
+# --- somebody else makes it impossible to undo a rename
+# hinder COMMAND: the program moves `kept/file` over `moved`, and waits until COMMAND has run.
+hinder() {
+  mkdir -p "$work/hindered/kept" && cd "$work/hindered" || exit 2
+  echo kept >kept/file && echo moved >moved && echo other >other
+  (while [[ -e kept/file ]]; do sleep 0.05; done && $1 && touch go) &
+  TMPDIR=$work search 2 'cannot restore' sweep --cpu-limit=600s -- \
+    sh -c "$read_key; echo new >other; mv kept/file moved; until [ -e go ]; do :; done"
+  kill $! 2>/dev/null
+  [[ $(cat moved other "$work"/cmapsim-saved-*) == $'kept\nother\nmoved' ]] ||
+    fail "$1 during a sweep" 'a file is lost' "$out" "$err"
+  cd "$work/own" && rm -rf "$work/hindered" "$work"/cmapsim-saved-*
+}
+hinder 'rmdir kept'
+hinder 'touch kept/file'
+
 # --- a file that cannot be saved is not changed
 search 2 'has hard links' sweep -- sh -c "$read_key; echo new >second; rm second"
 is_as_before

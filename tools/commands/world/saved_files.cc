@@ -12,8 +12,10 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/core/process/files.h"
@@ -122,15 +124,31 @@ void RestoreAttributes(const SavedEntry& entry) {
   }
 }
 
+bool IsSavedFile(const SavedEntry& entry, const std::string& path) {
+  struct stat now = {};
+  return lstat(path.c_str(), &now) == 0 && now.st_ino == entry.head.status.st_ino &&
+         now.st_dev == entry.head.status.st_dev;
+}
+
+bool RenameBack(const SavedEntry& entry) {
+  const std::string new_name(entry.content);
+  struct stat now = {};
+  if (lstat(entry.path.c_str(), &now) != 0) {
+    return std::rename(new_name.c_str(), entry.path.c_str()) == 0;
+  }
+  // The rename has not happened, unless somebody else has taken the old name since.
+  if (IsSavedFile(entry, entry.path) || !IsSavedFile(entry, new_name)) return true;
+  errno = EEXIST;
+  return false;
+}
+
 // The change that follows the record may have failed, or may not have come.
 bool Undo(const SavedEntry& entry) {
-  struct stat now = {};
   switch (entry.head.kind) {
     case SavedFile::kAbsent:
       return RemoveNewEntry(entry.path);
     case SavedFile::kRenamed:
-      return lstat(entry.path.c_str(), &now) == 0 ||
-             std::rename(std::string(entry.content).c_str(), entry.path.c_str()) == 0;
+      return RenameBack(entry);
     case SavedFile::kPresent:
       break;
   }
@@ -162,11 +180,35 @@ class WritableDirectory {
 // Returns the end of a message: where the user finds the file.
 std::string Rescue(const SavedEntry& entry) {
   if (entry.head.kind == SavedFile::kRenamed) return "; it is " + std::string(entry.content);
-  if (entry.head.kind == SavedFile::kAbsent || !S_ISREG(entry.head.status.st_mode)) return {};
+  if (entry.head.kind == SavedFile::kAbsent) return {};
+  if (S_ISLNK(entry.head.status.st_mode)) return "; it was a link to " + std::string(entry.content);
+  if (!S_ISREG(entry.head.status.st_mode)) return {};
   std::error_code error;
   std::string copy = std::filesystem::temp_directory_path(error) / "cmapsim-saved-XXXXXX";
   return WriteAndClose(mkstemp(copy.data()), entry.content) ? "; its content is in " + copy : "";
 }
+
+bool IsAtOrBelow(std::string_view path, std::string_view top) {
+  return path.starts_with(top) && (path.size() == top.size() || path[top.size()] == '/');
+}
+
+// The two names of each rename that was not undone. They do not name the files that earlier records
+// mean, so undoing those would destroy the renamed file.
+class StuckNames {
+ public:
+  void Add(const SavedEntry& rename) { names_.insert(names_.end(), {rename.path, rename.content}); }
+
+  [[nodiscard]] bool Hinder(const SavedEntry& entry) const {
+    return std::ranges::any_of(names_, [&](std::string_view name) {
+      if (IsAtOrBelow(entry.path, name)) return true;
+      return entry.head.kind == SavedFile::kRenamed &&
+             (IsAtOrBelow(entry.content, name) || IsAtOrBelow(name, entry.content));
+    });
+  }
+
+ private:
+  std::vector<std::string_view> names_;
+};
 
 }  // namespace
 
@@ -180,14 +222,21 @@ ErrorOr<void> RestoreSavedFiles(int saved) {
   std::vector<SavedEntry> entries = SavedEntriesIn({static_cast<const char*>(bytes), size});
   std::ranges::reverse(entries);
   std::string failures;
+  StuckNames stuck;
+  std::set<std::pair<std::string_view, std::string_view>> told;  // paths with their contents
   for (const SavedEntry& entry : entries) {
-    const WritableDirectory directory(entry.path);
-    if (Undo(entry)) continue;
-    failures +=
-        (failures.empty() ? "" : "\n") + SystemError("cannot restore " + entry.path).value();
-    failures += Rescue(entry);
-    // What comes before it would replace the file under its new name.
-    if (entry.head.kind == SavedFile::kRenamed) break;
+    std::string failure = "cannot restore " + entry.path;
+    if (stuck.Hinder(entry)) {
+      if (entry.head.kind == SavedFile::kAbsent) continue;
+      failure += ": a later rename was not undone";
+    } else {
+      const WritableDirectory directory(entry.path);
+      if (Undo(entry)) continue;
+      failure = SystemError(failure).value();
+    }
+    if (entry.head.kind == SavedFile::kRenamed) stuck.Add(entry);
+    if (!told.emplace(entry.path, entry.content).second) continue;
+    failures += (failures.empty() ? "" : "\n") + failure + Rescue(entry);
   }
   munmap(bytes, size);
   (void)!ftruncate(saved, 0);
