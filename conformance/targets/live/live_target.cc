@@ -18,7 +18,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec) {
   }
   const bool by_command = spec.service.starts_with(kByCommand);
   if (by_command) {
-    worker_options.path = CallersPath() + ":" + kSystemPath;
+    worker_options.path = CallersPath();
   } else if (is_driver) {
     worker_options.path += ":" + CallersPath();
   }
