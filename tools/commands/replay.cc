@@ -73,6 +73,13 @@ std::string Unexpected(const ReplayOptions& options, const Replayed& run) {
              : "expected the ending " + Quoted(options.expect) + ", got " + Quoted(words);
 }
 
+// `of_program`: to exit is its usual end.
+bool IsBreakdown(const TraceEnding& ending, bool of_program) {
+  using enum EndingKind;
+  return ending.kind == kCrash || ending.kind == kHang || ending.kind == kLivelock ||
+         (ending.kind == kExit && !of_program) || !ending.service_ended.empty();
+}
+
 std::string_view WhyLimit(std::string_view limit) {
   if (limit == "trace") return "the trace is full at 64 MiB; try --level=api, or a shorter plan";
   if (limit == "calls") return "it makes more than 100,000,000 calls; try a shorter plan";
@@ -149,6 +156,10 @@ int Run(const ReplayOptions& options) {
   if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
     return Trouble(options.run.plan + ": the run is not complete: it ended as " +
                    std::string(ending->words));
+  }
+  if (options.expect.empty() && ending && IsBreakdown(*ending, !options.program.empty())) {
+    Inform("cmapsim: note: " + options.run.plan + ": the run ended as " +
+           std::string(ending->words) + "; replay judges the ending only with --expect");
   }
   const std::string unexpected = Unexpected(options, *run);
   if (unexpected.empty()) return kConforms;
