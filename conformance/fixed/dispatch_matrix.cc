@@ -153,6 +153,8 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
       const Plan plan = BasePlan(mode, pending);
       const auto trace = target.Run(plan, TraceLevel::kHost);
       if (!trace) return Error(trace.error());
+      // The record is of runs in which each step was carried out.
+      if (trace->find(kNotOfferedResult) != trace->npos) continue;
       AddCells(*trace, JudgedStep(plan), pending, cells);
     }
   }

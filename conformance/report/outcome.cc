@@ -100,6 +100,17 @@ std::string CasesLeftOut(Reports reports) {
   return cases == 0 ? "" : fmt::format("; {} cases {}", cases, kLeftOut);
 }
 
+// The functions that a library or a driver lacks. What a service lacks has other words.
+std::vector<std::string> LackingFunctions(Reports reports) {
+  std::vector<std::string> functions;
+  for (const TargetReport& report : reports) {
+    for (const std::string& name : report.target.not_offered) {
+      if (name.starts_with("cmap_")) AddIfNew(name, functions);
+    }
+  }
+  return functions;
+}
+
 // Returns the first line of why the check is not complete. Empty: it is.
 std::string Undone(Reports reports, const Asking& asking) {
   std::string why;
@@ -135,6 +146,9 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
     return {
         2, fmt::format("flaky: {} did not fail again: {}", Count(flaky, "clause"), kNotTheTargets)};
   }
+  if (std::ranges::count(LackingFunctions(reports), "cmap_initialize") > 0) {
+    return {2, "not complete: nearly each case needs cmap_initialize"};
+  }
   const size_t judged = ClausesWith(reports, IsJudged).size();
   const std::string few = HowLittle(asking);
   if (judged == 0 && asking.shard.index == 0 && !few.empty()) {
@@ -166,6 +180,9 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
 Outcome OutcomeOf(Reports reports, const Asking& asking) {
   Outcome outcome = ResultOf(reports, asking);
   outcome.line += CasesLeftOut(reports);
+  if (const auto functions = LackingFunctions(reports); !functions.empty()) {
+    outcome.line += "; not offered: " + Few(functions, kClausesNamed);
+  }
   return outcome;
 }
 

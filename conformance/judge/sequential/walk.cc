@@ -214,7 +214,11 @@ void Walk::OnReturn() {
     if (call.perhaps_stopped && step.key && step.key == call.step->key) state_.map.Doubt(*step.key);
   }
   const Index<Tracker> next = state_.trackers.next();
-  if (call.result != kNotOfferedResult) JudgeReturn(call);
+  if (call.result != kNotOfferedResult) {
+    JudgeReturn(call);
+  } else if (call.step->op == Op::kInitialize || call.step->op == Op::kInitializeMap) {
+    state_.unknown_handles.insert(call.step->connection);
+  }
   // In a live run the order is unknown: a tracker that this call added may have been told of the
   // changes that others made meanwhile, or not.
   const bool unsure = state_.options.live && next < state_.trackers.next() &&
