@@ -7,6 +7,7 @@
 #include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
+#include "sim/trace/line.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim::inline sweep {
@@ -21,6 +22,19 @@ std::string BadEnding(std::string_view trace) {
                    kind == EndingKind::kHang || kind == EndingKind::kLivelock ||
                    !ending->service_ended.empty();
   return bad ? std::string(ending->words) : std::string();
+}
+
+// Whether the run reached a bound because the plan is long. The call that was running then is to
+// blame only if its calls of the C library are most of the trace.
+bool IsTooLong(std::string_view trace) {
+  const auto ending = EndingOf(trace);
+  if (!ending || ending->kind != EndingKind::kLimit) return false;
+  size_t of_last_call = 0;
+  for (std::string_view rest = trace; !rest.empty();) {
+    const char mark = TakeLine(rest).mark;
+    if (mark != '|' && mark != '=') of_last_call = rest.size();
+  }
+  return of_last_call < trace.size() / 2;
 }
 
 std::string NameOf(const Observation& seen) {
@@ -43,8 +57,10 @@ void PlanJudge::JudgeEnding(std::vector<PlanFinding>& findings) const {
 
 void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                              std::vector<PlanFinding>& known) const {
+  const bool too_long = IsTooLong(trace_);
   for (const Observation& seen :
        cmapsim::Judge(plan, trace_, {.live = live_, .in_world = target_.info().in_world()})) {
+    if (too_long && seen.outcome == EndingName(EndingKind::kLimit)) continue;
     PlanFinding finding = {{NameOf(seen), seen.detail}, std::string(seen.clause)};
     const bool fails = weighing_.Fails(weighing_.Of(seen));
     if (!fails && seen.conformity != Conformity::kDeparts) continue;
