@@ -210,7 +210,8 @@ class LibraryJudge {
   [[nodiscard]] std::string KnownAfter(const Fault& fault, size_t nth) const {
     const std::string& struck = run_.struck[nth];
     // Libqb 2.0.6 allocates its table of handles only once. It does not try again after an error.
-    if (struck.find(":qb_hdb_handle_create") != std::string::npos) {
+    if (fault.kind == FaultKind::kHostErrno &&
+        struck.find(":qb_hdb_handle_create") != std::string::npos) {
       return Suffers(Suffering::kCutOff)
                  ? "after one failed allocation libqb's table of handles is never made"
                  : "";

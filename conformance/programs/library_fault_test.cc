@@ -12,6 +12,8 @@ namespace {
 
 constexpr const char* kInitialize =
     "libqb.so.0:qb_ipcc_connect libcmap.so.4:cmap_initialize app+0x10";
+constexpr const char* kNewHandle =
+    "libqb.so.0:qb_hdb_handle_create libcmap.so.4:cmap_initialize app+0x10";
 constexpr const char* kOwn = "app+0x20";
 
 Fault NoMemory() {
@@ -19,6 +21,13 @@ Fault NoMemory() {
   fault.kind = FaultKind::kHostErrno;
   fault.call = LibcCall::malloc;
   fault.number = ENOMEM;
+  return fault;
+}
+
+Fault LateLock() {
+  Fault fault;
+  fault.kind = FaultKind::kHostDelay;
+  fault.call = LibcCall::pthread_spin_lock;
   return fault;
 }
 
@@ -73,6 +82,10 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
        "libqb.so.0:qb_loop_create app+0x50", "libc.so.6+0x3c050", "", true},
       {"the program calls a null pointer", FindingKind::kCrash, NoMemory(), kOwn,
        "libc.so.6+0x3c050", "", false},
+      {"libqb has no table of handles", FindingKind::kStopped, NoMemory(), kNewHandle, "", "",
+       true},
+      {"libqb is only late with a handle", FindingKind::kStopped, LateLock(), kNewHandle, "", "",
+       false},
       {"the program leaves a connection", FindingKind::kLeftOpen, NoMemory(), kOwn, "", "", false},
       {"a wrong answer is never the libraries' for want of memory", FindingKind::kWrongAnswer,
        NoMemory(), "libcmap.so.4:cmap_get app+0x30", "", "", false}};
