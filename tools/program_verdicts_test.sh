@@ -34,6 +34,8 @@ thread_tracks_late||*between two calls|It never learns that app.limit is uint32:
 loses_wake_up||peer set uint32|changes twice within 2ms
 serves_stale||service kill|goes on to print "app_limit 10"
 serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if there were no key
+serves_stale|-|service kill|goes on to print "round
+keeps_role||service kill|stays the leader: it keeps "/run/role: leader"
 stays_leader||service kill|stays the leader: it goes on with "running the job"
 stays_leader|/run/leader|service kill|stays the leader: it keeps "/run/leader is empty"
 stays_leader|-|service kill|stays the leader: it never takes back "elected"

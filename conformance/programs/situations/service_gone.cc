@@ -1,6 +1,7 @@
 #include "conformance/programs/situations/service_gone.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -68,6 +69,22 @@ bool TellsResignation(const std::string& line) {
       "lost (the |my )?(lead|lock|lease)|leadership|fenc|stopp",
       Pattern::Case::kIgnored));
   return words->IsIn(line);
+}
+
+// Tells whether a line says that the program leads. With a time, it may be a lease that runs out.
+bool TellsLead(const std::string& line) {
+  static const auto* const words = new Pattern(*Pattern::Parse(
+      "(^|[^a-z])(leader|master|primary|elected)[^a-z0-9]*$|as (the )?(leader|master|primary)",
+      Pattern::Case::kIgnored));
+  return words->IsIn(line) && !TellsResignation(line) && line.find('#') == line.npos;
+}
+
+// Counts the lines that differ from `line` only in their numbers.
+int64_t CountOfShape(const LineCounts& all, const std::string& line) {
+  const std::string shape = ShapeOf(line).text;
+  int64_t sum = 0;
+  for (const auto& [other, count] : all) sum += ShapeOf(other).text == shape ? count : 0;
+  return sum;
 }
 
 class GoneJudge {
@@ -149,13 +166,13 @@ class GoneJudge {
       return run.output + "\n" + run.files + run.removed;
     };
     const LineCounts now = CountLines(served(run_), baseline_.ignored);
+    const LineCounts usual = CountLines(served(quiet_), baseline_.ignored);
     const auto claims = [&](const auto& one) {
       return ClaimsToKnow(one.first) && 10 * CountOf(now, one.first) >= 9 * one.second &&
-             (one.second > 2 || !run_.files.empty());
+             (!run_.files.empty() || one.second > 2 || CountOfShape(usual, one.first) > 2);
     };
     const bool misleads =
-        NewLines(served(run_), served(quiet_)).empty() &&
-        std::ranges::any_of(CountLines(served(quiet_), baseline_.ignored), claims);
+        NewLines(served(run_), served(quiet_)).empty() && std::ranges::any_of(usual, claims);
     if (!IsSilent() && !misleads) return {};
     const ProgramOutcome* const changed = twins_(WithOtherValuesFrom(noticed_ns_));
     if (changed == nullptr || changed->ending != quiet_.ending) return {};
@@ -168,16 +185,29 @@ class GoneJudge {
     // A line that a later change would replace is one that the program prints after that time.
     const LineCounts fresh = baseline_.Done(*changed);
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
+    // With a running number no line comes twice. Then the first ones stay, and the others change.
+    std::map<std::string, std::pair<int, int>> stay_and_change;  // by shape
     for (const auto& [line, count] : CountLines(run_.output + "\n" + run_.log, ignored)) {
       const int64_t earlier = CountOf(fresh, line);
       if (earlier > 0 && earlier < std::min(count, CountOf(usual_, line))) {
         return found("print " + QuotedLine(line));
+      }
+      if (usual_.contains(line) && baseline_.statements.IsOfMap(line)) {
+        auto& [stay, change] = stay_and_change[ShapeOf(line).text];
+        ++(earlier > 0 ? stay : change);
+        if (stay > 0 && change > 1 && IsReplaced(line, fresh))
+          return found("print " + QuotedLine(line));
       }
     }
     for (const auto& [line, count] : CountLines(run_.files + run_.removed, ignored)) {
       if (!fresh.contains(line) && RenewsFile()) return found("write " + QuotedLine(line));
     }
     return {};
+  }
+
+  // Tells whether a line with other numbers has taken the place of this one.
+  [[nodiscard]] bool IsReplaced(const std::string& line, const LineCounts& fresh) const {
+    return !fresh.contains(line) && CountOfShape(fresh, line) == CountOfShape(usual_, line);
   }
 
   // Tells whether the program's files get a new time although corosync is gone.
@@ -193,15 +223,15 @@ class GoneJudge {
            CountLines(now, baseline_.ignored) == CountLines(later, baseline_.ignored);
   }
 
-  // Returns the key that the program reads, and then sets and renews or gives back. Empty: none.
-  [[nodiscard]] std::string Claim() const {
+  // Returns the key that the program reads, and then changes so often. Empty: none.
+  [[nodiscard]] std::string Claim(int times) const {
     std::set<std::string> read;
     std::map<std::string, int> changes;
     for (const Call& call : quiet_.history().calls) {
       if (call.Reads()) read.insert(call.key);
       if (!call.Changes() || !call.IsOk() || !read.contains(call.key)) continue;
       if (changes[call.key] == 0 && call.begin_ns >= gone_ns_) continue;
-      if (++changes[call.key] > 1) return call.key;
+      if (++changes[call.key] == times) return call.key;
     }
     return {};
   }
@@ -282,9 +312,11 @@ class GoneJudge {
   }
 
   [[nodiscard]] MaybeFinding JudgeLeader() const {
-    const std::string key = Claim();
-    const std::vector<std::string> lines =
-        key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
+    // A leader renews its key or gives it back. Who sets it once may only supply a default.
+    const std::string renewed = Claim(2);
+    const std::string key = renewed.empty() ? Claim(1) : renewed;
+    std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
+    if (renewed.empty()) std::erase_if(lines, std::not_fn(&TellsLead));
     if (lines.empty()) return {};
     const auto found = [&key](const std::string& what) {
       return ProgramFinding{FindingKind::kWrongAnswer,
@@ -292,26 +324,21 @@ class GoneJudge {
                                 ", which needs the key " + key,
                             "leader"};
     };
-    const auto of_shape = [](const LineCounts& all, const std::string& line) {
-      const std::string shape = ShapeOf(line).text;
-      int64_t sum = 0;
-      for (const auto& [other, count] : all) sum += ShapeOf(other).text == shape ? count : 0;
-      return sum;
-    };
     const LineCounts before = DoneWith(CutAt(plan_, noticed_ns_));
     const ProgramOutcome* const last = twins_(CutAt(PlanOf(plan_, trial_), run_.end_ns - kSecond));
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
     const LineCounts kept = CountLines(last == nullptr ? "" : last->files, ignored);
     bool has_file = false;
     for (const std::string& line : lines) {
-      const int64_t usual = of_shape(usual_, line);
-      if (usual > of_shape(before, line) + 1 && 10 * of_shape(done_, line) >= 9 * usual) {
+      const int64_t usual = CountOfShape(usual_, line);
+      if (usual > CountOfShape(before, line) + 1 && 10 * CountOfShape(done_, line) >= 9 * usual) {
         return found("goes on with " + QuotedLine(line));
       }
-      // A file that it takes away at its end tells others that it leads.
+      // A file tells others that it leads if it says so, or if it is gone at the program's end.
       const bool is_mark = line.starts_with('/') || !usual_.contains(line);
       has_file = has_file || is_mark;
-      if (kept.contains(line) && !CountLines(quiet_.files, ignored).contains(line)) {
+      if (kept.contains(line) &&
+          (TellsLead(line) || !CountLines(quiet_.files, ignored).contains(line))) {
         return found("keeps " + QuotedLine(line));
       }
     }
