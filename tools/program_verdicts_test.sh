@@ -47,6 +47,9 @@ END
 sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
   'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
 
+# A late cmap_set replaces the value of another client, which the program then never sees.
+sweep 0 'no finding' --faults='host.send.delay*' -- $clients/keeps_role_right
+
 # --- the defect of a program is not the libraries' too
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
 [[ $out != *'to any program'* ]] || fail "$last" "$out"

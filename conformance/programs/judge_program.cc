@@ -12,6 +12,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/library_fault.h"
 #include "conformance/programs/responses.h"
+#include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
@@ -326,12 +327,24 @@ class Judge {
           "it ends as " + run_.ending + " and says nothing, but the map still has " + key};
     }
     auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
-    std::erase_if(lacking,
-                  [this](const std::string& line) { return !IsOwn(line) || SetsLater(line); });
+    std::erase_if(lacking, [this](const std::string& line) {
+      return !IsOwn(line) || SetsLater(line) || IsContested(line);
+    });
     if (lacking.empty()) return {};
     return ProgramFinding{FindingKind::kLostChange,
                           "it ends as " + run_.ending +
                               " and says nothing, but the map has not: " + QuotedLines(lacking)};
+  }
+
+  // Tells whether another client changes the key of a line of the map while the program is late.
+  // Then either may be the last one.
+  [[nodiscard]] bool IsContested(const std::string& line) const {
+    if (!meaning_.takes_time) return false;
+    const auto key = ParseTraceKey(std::string_view(line).substr(0, line.find(' ')));
+    const Nanos over_ns = TroubleEnd(baseline_, trial_, run_);
+    return std::ranges::any_of(baseline_.plan.steps, [&](const Step& step) {
+      return IsChange(step) && step.key == key && TimeOf(step) <= over_ns;
+    });
   }
 
   // Tells whether the program itself changes the key of a line of the map.

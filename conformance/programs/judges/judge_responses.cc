@@ -66,7 +66,7 @@ class ResponseJudge {
       if (!other.empty() && Lacking(other, done_).empty()) return {};
     }
     if (std::ranges::count(run_.history().failed_steps, response.at_ns) > 0) return {};
-    if (CameAndWent(response)) return {};
+    if (CameAndWent(response) || Overwrote(response)) return {};
     if (!Owes(response)) return {};
     const Omission omission = ended ? Omission{} : OmissionFor(response);
     const bool away = meaning_.service_goes || omission.connected_again;
@@ -140,6 +140,16 @@ class ResponseJudge {
              (std::ranges::any_of(lacking, is_own) ||
               Lacking(before.lines, response.lines).empty() || meaning_.service_goes ||
               meaning_.takes_time);
+    });
+  }
+
+  // Tells whether a late change of the program has replaced that of the other client. CMAP cannot
+  // set a key only if it is as it was read, so no program can avoid that.
+  [[nodiscard]] bool Overwrote(const Response& response) const {
+    if (!meaning_.takes_time || over_ns_ < response.at_ns) return false;
+    return std::ranges::any_of(run_.history().calls, [&](const Call& call) {
+      return call.Changes() && call.IsOk() && call.key == response.key &&
+             call.end_ns >= response.at_ns && call.begin_ns - over_ns_ < kSecond;
     });
   }
 
