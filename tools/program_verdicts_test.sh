@@ -50,6 +50,14 @@ sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
 # A late cmap_set replaces the value of another client, which the program then never sees.
 sweep 0 'no finding' --faults='host.send.delay*' -- $clients/keeps_role_right
 
+# A change that comes after the program's end does not excuse half an answer.
+sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+  'corosync-cmapctl -g app.limit 2>&1 | grep = || exit 1; corosync-cmapctl -g app.mode; true'
+
+# An error message needs no colon, and may go to the standard output.
+sweep 1 'but ends with status 0' --faults='service kill' -- sh -c \
+  'corosync-cmapctl -g totem.version 2>/dev/null || echo "Could not read the version (error=2)"'
+
 # --- the defect of a program is not the libraries' too
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
 [[ $out != *'to any program'* ]] || fail "$last" "$out"

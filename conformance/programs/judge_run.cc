@@ -66,11 +66,13 @@ Busy BusyAt(std::string_view trace, Nanos at_ns) {
 
 // The plan of a program that is `late_ns` late from `from_ns` on. Its clock goes on, so the changes
 // come earlier for it. Those that come while it is busy move before or behind that time.
-Plan Late(const Plan& plan, Nanos from_ns, Nanos late_ns, const Busy& busy, bool before) {
+// Those after `end_ns` come too late in any order.
+Plan Late(const Plan& plan, Nanos from_ns, Nanos end_ns, Nanos late_ns, const Busy& busy,
+          bool before) {
   Plan order = plan;
   for (Step& step : order.steps) {
     const Nanos at_ns = TimeOf(step);
-    if (at_ns <= from_ns) continue;
+    if (at_ns <= from_ns || at_ns > end_ns) continue;
     step.after_ns = std::max<Nanos>(at_ns - late_ns, 0);
     if (*step.after_ns > busy.end_ns || *step.after_ns < busy.begin_ns) continue;
     if (before || busy.end_ns == INT64_MAX) {
@@ -203,9 +205,10 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
     if (fault.delay_ns > 0) delays.push_back(events ? -fault.delay_ns : fault.delay_ns);
   }
   const Busy busy = BusyAt(baseline.run.trace, struck_ns);
+  const Nanos end_ns = std::max(run.end_ns, baseline.run.end_ns);
   for (const Nanos late_ns : delays) {
     for (const bool before : {true, false}) {
-      orders.push_back(Late(baseline.plan, struck_ns, late_ns, busy, before));
+      orders.push_back(Late(baseline.plan, struck_ns, end_ns, late_ns, busy, before));
     }
   }
   return orders;

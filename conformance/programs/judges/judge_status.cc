@@ -6,6 +6,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/trouble.h"
+#include "sim/core/match/pattern.h"
 
 namespace cmapsim::inline programs {
 namespace {
@@ -26,8 +27,12 @@ int RoundsOf(const ProgramOutcome& run) {
 
 // Tells whether a line is an error message for people, and not an answer that a program reads.
 bool IsMessage(const std::string& line) {
-  return TellsError(line) && line.find_first_of("{}=\"#") == line.npos &&
-         line.find(": ") != line.npos;
+  static const auto* const sentence = new Pattern(*Pattern::Parse(
+      "^(error[:!]|error [a-z]+ |could ?n[o']t |can ?not |can't |unable to |failed to )",
+      Pattern::Case::kIgnored));
+  if (sentence->IsIn(line)) return true;
+  if (!TellsError(line) || line.find_first_of("{}=\"#") != line.npos) return false;
+  return line.find(": ") != line.npos || line.find(" failed") != line.npos;
 }
 
 bool ChangesMap(const ProgramOutcome& run) {
