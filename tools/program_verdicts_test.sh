@@ -58,6 +58,11 @@ sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' 
 sweep 1 'but ends with status 0' --faults='service kill' -- sh -c \
   'corosync-cmapctl -g totem.version 2>/dev/null || echo "Could not read the version (error=2)"'
 
+# --- a race is one finding, whatever shows it
+for client in thread_tracks_late loses_wake_up; do
+  sweep 1 '1 finding' "$limit" -- "$clients/${client}_wrong"
+done
+
 # --- the defect of a program is not the libraries' too
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
 [[ $out != *'to any program'* ]] || fail "$last" "$out"

@@ -34,7 +34,28 @@ bool MishandlesError(const ProgramCause& cause) {
          cause.finding.kind <= FindingKind::kNoRecovery && cause.finding.place.empty();
 }
 
+// Tells whether the program misses a change only because of the moment at which it comes. A call
+// that begins late, a change between two calls and two quick changes all find such a moment.
+bool IsRace(const ProgramCause& cause) {
+  const std::string& place = cause.finding.place;
+  const Trial& trial = cause.trial;
+  if (place == kOtherState) {
+    const auto& steps = trial.steps;
+    return steps.size() == 2 && steps[0].op == Op::kSet && steps[0].key == steps[1].key;
+  }
+  if (!place.empty()) return place == kReadsBeforeTracks || place == kLostWakeUp;
+  return cause.finding.kind == FindingKind::kStopped && TroubleKind(trial) == "late" &&
+         RowOf(trial.faults.front().kind).OfHost();
+}
+
+// Of a race: how well its text names the mistake. The best one stands for the others.
+int Clarity(const ProgramCause& cause) {
+  const std::string& place = cause.finding.place;
+  return place == kLostWakeUp ? 2 : place.empty() ? 0 : 1;
+}
+
 bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
+  if (IsRace(one) && IsRace(other)) return true;
   if (one.finding.kind == other.finding.kind) {
     if (one.detail == other.detail) return true;
     if (!one.finding.place.empty() && one.finding.place == other.finding.place) return true;
@@ -83,6 +104,7 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
       joined.push_back(std::move(cause));
       continue;
     }
+    if (IsRace(cause) && IsRace(*same) && Clarity(cause) > Clarity(*same)) std::swap(*same, cause);
     if (same->named_after.empty()) same->named_after = same->faults.begin()->first;
     for (const auto& [fault, runs] : cause.faults) same->faults[fault] += runs;
     same->runs += cause.runs;

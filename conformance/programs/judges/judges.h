@@ -13,6 +13,8 @@ namespace cmapsim::inline programs {
 // Places of findings (ProgramFinding) that two rules can show.
 inline constexpr const char* kNeverReads = "never reads";  // after it has connected again
 inline constexpr const char* kReadsBeforeTracks = "reads before it tracks";
+inline constexpr const char* kLostWakeUp = "lost wake-up";
+inline constexpr const char* kOtherState = "state";  // than after a new start
 inline constexpr const char* kValueNotRead = "value without a read";
 inline constexpr const char* kStatusZero = "status 0 after an error";
 

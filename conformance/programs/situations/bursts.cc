@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
@@ -134,7 +135,7 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial, const Twin
                             " if " + *first.key + " changes twice within " +
                             FormatDuration(gap_ns) +
                             ": it loses a change that comes while it works on the one before",
-                        "lost wake-up"};
+                        kLostWakeUp};
 }
 
 }  // namespace cmapsim::programs

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/responses.h"
 #include "conformance/programs/statements.h"
@@ -165,7 +166,7 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   if (TimeOf(change) < baseline.change_ns || !Follows(run, change)) return {};
   const std::string key = *change.key;
   const auto finding = [](std::string detail) {
-    return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail), "state"};
+    return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail), kOtherState};
   };
   const auto lines_of = [&baseline](const std::string& text) {
     return Masked(text, baseline.ignored);
