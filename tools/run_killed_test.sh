@@ -13,6 +13,12 @@ processes() { grep -lsaF -f "$mark" /proc/[0-9]*/cmdline; }
 sleepers() { grep -lszxF -f "$mark" /proc/[0-9]*/cmdline; }
 
 # shellcheck disable=SC2317 # called by its name
+without_namespaces() {
+  # shellcheck disable=SC2016 # the inner shell expands it
+  exec unshare --map-root-user sh -c \
+    'echo 0 >/proc/sys/user/max_user_namespaces && exec setpriv --bounding-set=-all --inh-caps=-all "$@"' sh "$@"
+}
+# shellcheck disable=SC2317 # called by its name
 with_namespaces() { exec "$@"; }
 
 # killed SURROUNDINGS SIGNAL SLEEPERS ARGUMENT...: sends the signal to a run when it has started

@@ -58,13 +58,6 @@ prints_just() { [[ $out == "$1" ]] || fail "$last" "expected just: $1" "got: ${o
 # same_files WHAT_ELSE FILE FILE
 same_files() { cmp -s "$2" "$3" || fail "$last" "$1" "$(diff "$2" "$3" | head -n 20)"; }
 
-# without_namespaces COMMAND...: becomes the command, in a namespace that refuses further ones.
-without_namespaces() {
-  # shellcheck disable=SC2016 # the inner shell expands it
-  exec unshare --map-root-user sh -c \
-    'echo 0 >/proc/sys/user/max_user_namespaces && exec setpriv --bounding-set=-all --inh-caps=-all "$@"' sh "$@"
-}
-
 drawn() {
   local each=$1 draw
   [[ -z ${CMAPSIM_WHOLE-} ]] || each=1

@@ -74,7 +74,10 @@ fi
 
 # --- namespaces: a check may skip the machine's daemon, but not one that the user has named
 # shellcheck disable=SC2317 # expect calls it
-confined() { (without_namespaces "$@"); }
+confined() {
+  unshare --map-root-user sh -c \
+    'echo 0 >/proc/sys/user/max_user_namespaces && exec setpriv --bounding-set=-all --inh-caps=-all "$@"' sh "$@"
+}
 if confined true 2>/dev/null; then
   few=("$cmapsim" check --transport=shm --cases=50 --clause='cmap_get.value')
   expect 0 'live: skipped: ' confined "${few[@]}"
