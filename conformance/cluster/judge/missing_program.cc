@@ -267,6 +267,20 @@ class Code {
     return directories;
   }
 
+  // The files that it may start as scripts.
+  [[nodiscard]] std::vector<std::string> Scripts() const {
+    std::vector<std::string> scripts;
+    for (const SimpleCommand& command : commands_) {
+      for (const std::string& word : command.words) {
+        const bool is_path = Contains(word, "/") || word.ends_with(".sh");
+        if (is_path && (IsFirstWord(command, word) || IsArgument(command, word))) {
+          scripts.push_back(word);
+        }
+      }
+    }
+    return scripts;
+  }
+
  private:
   static bool IsFirstWord(const SimpleCommand& command, std::string_view program) {
     return BaseNameOf(command.words.front()) == BaseNameOf(program);
@@ -300,6 +314,20 @@ class Code {
   std::vector<SimpleCommand> commands_;
   bool is_script_;
 };
+
+// How `code` handles the failure of a script that it starts, itself or through other scripts.
+Handling OfScript(const Code& code, std::string_view script, const ScriptReader& read, int depth) {
+  constexpr int kDeepest = 3;
+  const Handling direct = code.Of(script, 0);
+  if (direct != Handling::kUnrelated || depth == kDeepest) return direct;
+  for (const std::string& path : code.Scripts()) {
+    const std::optional<std::string> text = read(path);
+    if (!text || text->find('\0') != text->npos) continue;
+    const Handling inner = OfScript(Code(*text, /*is_script=*/true), script, read, depth + 1);
+    if (inner != Handling::kUnrelated) return std::min(inner, code.Of(path, 0));
+  }
+  return Handling::kUnrelated;
+}
 
 }  // namespace
 
@@ -336,12 +364,16 @@ Handling HandlingOf(const MissingProgram& missing, std::string_view command,
     return Contains(command, BaseNameOf(missing.name)) ? own.Of(missing.name, missing.line)
                                                        : Handling::kUnrelated;
   }
-  const Handling of_script = own.Of(missing.script, 0);
+  const ScriptReader find = [&](const std::string& path) {
+    std::optional<std::string> text = read(path);
+    for (const std::string& directory : own.Directories()) {
+      if (!text) text = read(std::string(directory).append("/").append(path));
+    }
+    return text;
+  };
+  const Handling of_script = OfScript(own, missing.script, find, 0);
   if (of_script == Handling::kUnrelated) return of_script;
-  std::optional<std::string> text = read(missing.script);
-  for (const std::string& directory : own.Directories()) {
-    if (!text) text = read(directory + "/" + missing.script);
-  }
+  const std::optional<std::string> text = find(missing.script);
   if (!text) return std::min(of_script, Handling::kUnclear);
   const Handling inner = Code(*text, /*is_script=*/true).Of(missing.name, missing.line);
   return of_script == Handling::kTested ? std::min(of_script, inner) : inner;

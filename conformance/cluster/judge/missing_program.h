@@ -24,7 +24,7 @@ struct MissingProgram {
 [[nodiscard]] std::optional<MissingProgram> MissingProgramIn(std::string_view message);
 
 enum class Handling {
-  kUnrelated,  // neither the command nor a script that it names starts this program
+  kUnrelated,  // neither the command nor one of its scripts starts this program
   kTested,     // by `if`, `!`, `||` or `$?`
   kUnclear,    // it stands before `&&`, or in code that cannot be read
   kNone,

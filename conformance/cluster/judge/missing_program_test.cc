@@ -11,10 +11,11 @@ std::string NameIn(std::string_view message) {
   return MissingProgramIn(message).value_or(MissingProgram{"nothing"}).name;
 }
 
-// `script`: the text of bin/w.sh.
+// `script`: the text of bin/w.sh, which ./outer.sh starts.
 Handling Of(std::string_view command, std::string_view message = "sh: 1: x: not found",
             const std::string& script = "") {
   return HandlingOf(MissingProgramIn(message).value(), command, [&](const std::string& path) {
+    if (path == "./outer.sh") return std::optional<std::string>("bin/w.sh; y");
     return path == "bin/w.sh" ? std::optional(script) : std::nullopt;
   });
 }
@@ -69,6 +70,8 @@ TEST(MissingProgram, IsLookedUpInTheScriptsOfTheCommand) {
   EXPECT_EQ(InLine2("\nx 2>/dev/null\n"), kTested);
   EXPECT_EQ(InLine2("\nx 2>/dev/null &\n"), kNone);
   EXPECT_EQ(InLine2("\nx\n", "sh bin/w.sh || y"), kTested);
+  EXPECT_EQ(InLine2("\nx\n", "./outer.sh"), kNone);
+  EXPECT_EQ(InLine2("\nx\n", "./outer.sh || y"), kTested);
   EXPECT_EQ(InLine2("\nx\n", "pacemakerd"), kUnrelated);
   EXPECT_EQ(Of("cd bin; sh w.sh", "w.sh: 1: x: not found", "x"), kNone);
   EXPECT_EQ(Of("/run/w.sh", "/run/w.sh: 1: x: not found"), kUnclear);
