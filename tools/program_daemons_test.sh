@@ -40,6 +40,13 @@ sweep 0 'no finding' 'service *' "$short" -- $member waits
 sweep 0 'no finding' 'service kill' "$short" -- $member ends
 search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
 
+# --- a sample is never complete
+echo '{cmapsim: 1, steps: [{op: signal, signal: SIGTERM, after: 1500ms}]}' >"$work/shorter.yaml"
+sweep 0 ': a sample' 'host.*' --plan="$work/shorter.yaml" -- $member waits
+sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults; --every-point takes all$'
+[[ $(grep -v '^cmapsim: \|^sweep' <<<"$out" | tail -n 1) =~ $sample && $out != *complete* &&
+  ${BASH_REMATCH[1]} -lt ${BASH_REMATCH[2]} ]] || fail "$last" 'no sample in the last line' "$out"
+
 # --- real programs
 
 out=$("$cmapsim" sweep --output="$work/findings" -- corosync-quorumtool -s 2>&1)
@@ -57,6 +64,9 @@ has() { # has PROGRAM [root]
 daemon='it is a daemon'
 if has corosync-notifyd; then
   sweep 0 "$daemon" 'service kill' "$short" -- corosync-notifyd -f -o -n
+  run 0 --corosync --plan="$plans/quorum-never-told.yaml" -- corosync-notifyd -f -o -n
+  says 'Could not connect to corosync(quorum)'
+  [[ $err != *quorate* ]] || fail "$last" 'it has told of quorum' "$err"
 fi
 if has corosync-qdevice root && has corosync-qnetd; then
   sweep 0 "$daemon" 'service sync' "$short" --config="$plans/quorum-device.conf" -- \
