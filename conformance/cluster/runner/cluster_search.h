@@ -1,6 +1,6 @@
 // Runs many plans of clusters, groups what they show by id, and shrinks a plan for each.
 //
-//   const auto results = RunClusterSearch({.folder = "found"}, builds, {.runs = 9, .plan_of = ...});
+//   RunClusterSearch({.folder = "found"}, builds, {.runs = 9, .plan_of = ...});
 #pragma once
 
 #include <cstdint>

@@ -5,8 +5,8 @@
 #include <set>
 #include <system_error>
 
-#include "sim/core/process/files.h"
 #include "conformance/programs/outcome.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace programs {

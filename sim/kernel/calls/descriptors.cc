@@ -27,6 +27,7 @@
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -205,6 +206,9 @@ long Write(Call& call) {
     if ((mode & S_IFMT) != 0) Me().work.idle = 0;
     NoteChange(status);
     CountOutput(static_cast<uint64_t>(result));
+  }
+  if (fd == 2 && result > 0 && call.number == SYS_write) {
+    RecordErrorOutput({call.Pointer<const char>(1), static_cast<size_t>(result)});
   }
   Wake(kData);
   if (fd <= 2) WakeOn(kInitNode, kData);  // the first process reads the daemons' logs

@@ -34,6 +34,8 @@ thread_tracks_late||*between two calls|It never learns that app.limit is uint32:
 loses_wake_up||peer set uint32|changes twice within 2ms
 serves_stale||service kill|goes on to print "app_limit 10"
 serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if there were no key
+serves_stale|-|service kill|goes on to print "round
+keeps_role||service kill|stays the leader: it keeps "/run/role: leader"
 stays_leader||service kill|stays the leader: it goes on with "running the job"
 stays_leader|/run/leader|service kill|stays the leader: it keeps "/run/leader is empty"
 stays_leader|-|service kill|stays the leader: it never takes back "elected"
@@ -44,6 +46,22 @@ END
 # A script may have one line for a missing key and for an error.
 sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
   'for i in 1 2 3; do sleep 15; corosync-cmapctl -g app.limit 2>/dev/null | grep . || echo -; done'
+
+# A late cmap_set replaces the value of another client, which the program then never sees.
+sweep 0 'no finding' --faults='host.send.delay*' -- $clients/keeps_role_right
+
+# A change that comes after the program's end does not excuse half an answer.
+sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+  'corosync-cmapctl -g app.limit 2>&1 | grep = || exit 1; corosync-cmapctl -g app.mode; true'
+
+# An error message needs no colon, and may go to the standard output.
+sweep 1 'but ends with status 0' --faults='service kill' -- sh -c \
+  'corosync-cmapctl -g totem.version 2>/dev/null || echo "Could not read the version (error=2)"'
+
+# --- a race is one finding, whatever shows it
+for client in thread_tracks_late loses_wake_up; do
+  sweep 1 '1 finding' "$limit" -- "$clients/${client}_wrong"
+done
 
 # --- the defect of a program is not the libraries' too
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
