@@ -1,8 +1,7 @@
 // A process beside each daemon. It records what the daemon says of quorum and members. It also
 // joins the process group `cmapsim`, talks there, and records what it hears.
 //
-//   RunProbe(node, Talk::kLittle, probe_state);      // in a process of its own, until the daemon
-//   is gone
+//   RunProbe(node, Talk::kLittle, state);      // in a process of its own, until the daemon is gone
 #pragma once
 
 #include <signal.h>
