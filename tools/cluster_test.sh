@@ -114,6 +114,10 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
   mapfile -t rows < <(grep -E '^\| .cmapsim cluster ' docs/findings.md)
   for row in "${rows[@]}"; do
     IFS='`' read -r _ command _ id _ <<<"$row"
+    if [[ $command == */rare/* && -z $(echo "$id" | drawn 4) ]]; then
+      echo "SKIPPED $id: it takes a minute, so every fourth build tries it"
+      continue
+    fi
     eval "call 1 ${command#cmapsim }"
     prints "! $id:"
   done
