@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <cstdlib>
+#include <map>
 
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
@@ -102,6 +103,21 @@ std::string MomentText(const ClusterPlan& plan, const ClusterStep& step) {
   return text;
 }
 
+// The entries of `files`, by path. Those of single nodes have `on`.
+std::map<std::string, std::vector<std::string>> FileEntries(const ClusterPlan& plan) {
+  std::map<std::string, std::vector<std::string>> entries;
+  const auto add = [&](const PlannedFile& file, const std::string& more) {
+    const std::string content =
+        file.from.empty() ? "text: " + Scalar(file.content) : "from: " + Scalar(file.from);
+    entries[file.path].push_back(fmt::format("{{{}, mode: {:o}{}}}", content, file.mode, more));
+  };
+  for (const PlannedFile& file : plan.files) add(file, "");
+  for (const PlannedNode& node : plan.nodes) {
+    for (const PlannedFile& file : node.files) add(file, ", on: " + Scalar(node.name));
+  }
+  return entries;
+}
+
 std::string NodesText(const ClusterPlan& plan, bool members) {
   std::vector<std::string> nodes;
   for (const PlannedNode& node : plan.nodes) {
@@ -144,6 +160,7 @@ std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step) {
   if (step.verb == Verb::kClock) {
     text += (step.value < 0 ? ", by: -" : ", by: ") + FormatDuration(std::abs(step.value));
   }
+  if (step.loses_unsynced) text += ", unsynced: lost";
   if (step.size != 0) text += fmt::format(", size: {}", step.size);
   if (step.verb == Verb::kStart && !step.text.empty()) text += ", corosync: " + Scalar(step.text);
   if (step.build >= 0) text += step.build == 0 ? ", build: first" : ", build: other";
@@ -174,6 +191,11 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
     AppendEscaped(key.key, escaped);
     text += fmt::format("  - {{key: {}, value: {}}}\n", Scalar(escaped), Scalar(key.value));
   }
+  const auto files = FileEntries(plan);
+  if (!files.empty()) text += "files:\n";
+  for (const auto& [path, entries] : files)
+    text += "  " + Scalar(path) + ": " + Flow(entries) + "\n";
+  add(!plan.shared.empty(), "shared", Scalars(plan.shared));
   add(!plan.programs.empty(), "programs", Scalars(plan.programs));
   add(!plan.oracles.empty(), "oracles", Scalars(plan.oracles));
   add(!plan.once.empty(), "once", Scalars(plan.once));

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 #include <span>
 #include <utility>
@@ -118,6 +119,27 @@ Nanos ReadJump(const YamlNode& node) {
   return back ? -ReadTime(plain) : ReadTime(plain);
 }
 
+// "640" or "0640", as chmod(1) takes it.
+uint32_t ReadMode(const YamlNode& node) {
+  constexpr std::string_view kForm = "an octal mode, such as 644";
+  const std::string_view text = ReadScalar(node, kForm);
+  uint32_t mode = 0;
+  const auto [end, error] = std::from_chars(text.begin(), text.end(), mode, 8);
+  if (error != std::errc() || end != text.end() || mode > 07777) FailExpected(node, kForm);
+  return mode;
+}
+
+// Of a file or a directory of the nodes.
+void CheckPath(const YamlNode& node, const std::string& path) {
+  const std::string normal = std::filesystem::path(path).lexically_normal();
+  if (!path.starts_with('/') || normal == "/")
+    Fail(node, Quoted(path) + " is no path of a node; expected one such as /etc/app.conf");
+  for (const std::string_view top : {"/proc/", "/sys/"}) {
+    if ((normal + "/").starts_with(top))
+      Fail(node, Quoted(path) + " belongs to the kernel; expected a path on a disk");
+  }
+}
+
 class ClusterReader {
  public:
   ClusterReader(std::string_view text, const NamesIn& names_in, PlanSource& source)
@@ -127,7 +149,7 @@ class ClusterReader {
     static constexpr std::string_view kNames[] = {
         "cmapsim", "nodes", "configuration", "hosts", "corosync", "rings", "latency",
         "jitter",  "loss",  "turns",         "seed",  "talk",     "keys",  "programs",
-        "oracles", "once",  "allow",         "steps", "until"};
+        "oracles", "once",  "allow",         "steps", "until",    "files", "shared"};
     const Map map(root, kNames, "a cluster's plan");
     static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
     if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
@@ -152,6 +174,9 @@ class ClusterReader {
       plan_.talk = static_cast<Talk>(ReadChoice(*node, "amount", kTalkNames));
     }
     if (const YamlNode* node = map["keys"]) ReadKeys(*node);
+    if (const YamlNode* node = map["files"]) ReadFiles(*node, plan_.files, /*may_choose=*/true);
+    plan_.shared = ReadTexts(map["shared"], "a directory");
+    for (const std::string& path : plan_.shared) CheckPath(*map["shared"], path);
     plan_.programs = ReadTexts(map["programs"], "a command");
     plan_.oracles = ReadTexts(map["oracles"], "a command");
     ReadOnce(map["once"]);
@@ -188,10 +213,13 @@ class ClusterReader {
     if (node.kind != YamlNode::Kind::kMap) {
       return Add(node, {.name = ReadText(node, "a name"), .member = member});
     }
-    static constexpr std::string_view kNames[] = {"name", "programs", "later", "corosync", "build"};
-    const Map map(node, std::span(kNames).first(member ? 5 : 3), member ? "a node" : "a host");
+    static constexpr std::string_view kNames[] = {"name",  "programs", "later",
+                                                  "files", "corosync", "build"};
+    const Map map(node, std::span(kNames).first(member ? 6 : 4), member ? "a node" : "a host");
     PlannedNode planned = {.name = ReadText(map.Needed("name"), "a name"), .member = member};
     planned.programs = ReadTexts(map["programs"], "a command");
+    if (const YamlNode* files = map["files"])
+      ReadFiles(*files, planned.files, /*may_choose=*/false);
     if (const YamlNode* later = map["later"]) planned.later = ReadBool(*later);
     if (member && map["corosync"] != nullptr) planned.corosync = Sections(*map["corosync"]);
     if (member && map["build"] != nullptr) planned.build = ReadBuild(*map["build"]);
@@ -218,7 +246,7 @@ class ClusterReader {
   void ReadConfiguration(const YamlNode& node) {
     const std::string name = ReadText(node, "the path of a corosync.conf");
     const auto path = std::filesystem::path(source_.file).parent_path() / name;
-    plan_.configuration = std::filesystem::absolute(path).lexically_normal();
+    plan_.configuration = BesidePlan(name);
     const auto names = names_in_(plan_.configuration);
     if (!names) Fail(node, path.string() + ": " + names.error());
     for (const std::string& one : *names) Add(node, {one});
@@ -236,6 +264,53 @@ class ClusterReader {
       plan_.keys.push_back({ReadFirstKeyName(map.Needed("key")), value});
       source_.keys.push_back(child.line);
     }
+  }
+
+  // A map from paths to a text, to a map of fields, or to a list of these. `may_choose`: `on` can say
+  // which nodes get one.
+  void ReadFiles(const YamlNode& node, std::vector<PlannedFile>& files, bool may_choose) {
+    if (node.kind != YamlNode::Kind::kMap)
+      FailExpected(node, "a map from paths to their content, such as {/etc/app.conf: \"size=7\"}");
+    for (size_t i = 0; i + 1 < node.children.size(); i += 2) {
+      const std::string path = ReadText(node.children[i], "a path");
+      CheckPath(node.children[i], path);
+      if (path == "/etc/corosync/corosync.conf")
+        Fail(node.children[i], "cmapsim writes this file; expected `configuration` or `corosync`");
+      const YamlNode& value = node.children[i + 1];
+      const bool is_list = value.kind == YamlNode::Kind::kList;
+      for (const YamlNode& one : is_list ? std::span(value.children) : std::span(&value, 1))
+        ReadPlannedFile(one, {path}, files, may_choose);
+    }
+  }
+
+  void ReadPlannedFile(const YamlNode& node, PlannedFile file, std::vector<PlannedFile>& files,
+                       bool may_choose) {
+    if (node.kind != YamlNode::Kind::kMap) {
+      if (!IsNull(node)) file.content = ReadScalar(node, "the text of the file");
+      return files.push_back(std::move(file));
+    }
+    static constexpr std::string_view kNames[] = {"text", "from", "mode", "on"};
+    const Map map(node, std::span(kNames).first(may_choose ? 4 : 3), "a file");
+    if ((map["text"] == nullptr) == (map["from"] == nullptr))
+      Fail(node, "expected either `text` or `from`");
+    if (const YamlNode* text = map["text"])
+      file.content = ReadScalar(*text, "the text of the file");
+    if (const YamlNode* from = map["from"]) {
+      file.from = BesidePlan(ReadText(*from, "the path of a file"));
+      if (std::error_code error; !std::filesystem::is_regular_file(file.from, error))
+        Fail(*from, file.from + ": is no file; expected its path from the plan's directory");
+    }
+    if (const YamlNode* mode = map["mode"]) file.mode = ReadMode(*mode);
+    if (!may_choose || map["on"] == nullptr) return files.push_back(std::move(file));
+    const NodeSet nodes = ReadSet(*map["on"], plan_.all());
+    for (int i = 0; i < plan_.size(); ++i) {
+      if (Has(nodes, i)) plan_.nodes[static_cast<size_t>(i)].files.push_back(file);
+    }
+  }
+
+  [[nodiscard]] std::string BesidePlan(const std::string& name) const {
+    return std::filesystem::absolute(std::filesystem::path(source_.file).parent_path() / name)
+        .lexically_normal();
   }
 
   void ReadOnce(const YamlNode* node) {
@@ -283,6 +358,7 @@ class ClusterReader {
   static std::string_view FieldsOf(Verb verb) {
     if (verb <= Verb::kHeal) return " from and ring ";
     if (verb <= Verb::kRate) return " on from and ring ";
+    if (verb == Verb::kKill) return " unsynced ";
     if (verb == Verb::kStart) return " corosync build ";
     if (verb == Verb::kFreeze || verb == Verb::kPause) return " for ";
     if (verb == Verb::kClock) return " by ";
@@ -345,6 +421,9 @@ class ClusterReader {
     if ((verb == Verb::kSay || verb == Verb::kRejoin) && plan_.talk == Talk::kNone) {
       Fail(value, "nobody is in the group; expected no `talk: none`");
     }
+    static constexpr std::string_view kFates[] = {"kept", "lost"};
+    if (const YamlNode* fate = map["unsynced"])
+      step.loses_unsynced = ReadChoice(*fate, "word", kFates) == 1;
     if (const YamlNode* size = map["size"]) step.size = ReadNumber<int>(*size, 12, 8 << 20);
     if (const YamlNode* sections = map["corosync"]) step.text = Sections(*sections);
     if (const YamlNode* build = map["build"]) step.build = ReadBuild(*build);
@@ -385,8 +464,9 @@ class ClusterReader {
 
   void ReadStep(const YamlNode& node) {
     static constexpr std::string_view kMoment[] = {"after", "when", "at", "nth", "wait"};
-    static constexpr std::string_view kDetails[] = {
-        "on", "from", "and", "ring", "for", "by", "size", "corosync", "build", "prints", "status"};
+    static constexpr std::string_view kDetails[] = {"on",    "from",   "and",    "ring",
+                                                    "for",   "by",     "size",   "corosync",
+                                                    "build", "prints", "status", "unsynced"};
     std::vector<std::string_view> names(kVerbNames.begin(), kVerbNames.end());
     names.insert(names.end(), std::begin(kMoment), std::end(kMoment));
     names.insert(names.end(), std::begin(kDetails), std::end(kDetails));

@@ -42,10 +42,6 @@ class ProgramSubject : public SweepSubject {
       : baseline_(std::move(baseline)), runners_(runners), options_(options), progress_(progress) {}
 
   ErrorOr<ProgramSweepReport> Run(const Plan& plan) {
-    if (!baseline_.run.wrote.empty() && runners_.size() > 1) {
-      runners_.resize(1);
-      baseline_.told.emplace_back("it writes files, so that its runs come one at a time");
-    }
     const auto chosen = ChooseTrials();
     if (!chosen) return Error(chosen.error());
     JudgeBaseline();

@@ -23,6 +23,7 @@
 #include "sim/core/process/process.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
+#include "sim/world/writable.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -110,6 +111,7 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   if (!options_.library_folder.empty()) {
     variables.push_back("LD_LIBRARY_PATH=" + options_.library_folder);
   }
+  if (!WritableDirectories().empty()) variables.push_back(WritableVariable());
   variables.insert(variables.end(), options_.variables.begin(), options_.variables.end());
 
   // After a broken reply a library may return addresses from its stack. Without randomization they

@@ -1,5 +1,11 @@
 load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 
+# For compile_commands_test.
+exports_files([
+    "text.cc",
+    "text.h",
+])
+
 cc_room(
     name = "core",
     # What is loaded into programs must not need these two libraries.

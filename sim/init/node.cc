@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -56,14 +57,15 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   _exit(127);
 }
 
-void RemoveFilesBelow(const char* directory) {
+// Mounts in it stay, and are emptied by themselves.
+void EmptyMount(const Mount& mount) {
   namespace fs = std::filesystem;
   std::error_code error;
-  std::vector<fs::path> files;
-  for (fs::recursive_directory_iterator at(directory, error), end; at != end; at.increment(error)) {
-    if (!at->is_directory(error)) files.push_back(at->path());
+  for (const fs::path& path :
+       std::vector<fs::path>(fs::directory_iterator(mount.path.view(), error), {})) {
+    const auto is_it = [&](const Mount& other) { return other.path.view() == path.native(); };
+    if (std::ranges::none_of(TheConfig().mounts, is_it)) fs::remove_all(path, error);
   }
-  for (const fs::path& file : files) fs::remove(file, error);
 }
 
 }  // namespace
@@ -85,15 +87,33 @@ void Node::StartCorosync(const CorosyncStart& start) {
   corosync_.Adopt(pid);
 }
 
-void Node::PowerOff() {
+void Node::PowerOff(bool loses_unsynced) {
   corosync_.Apply(ServiceAction::kKill);
   // A process may start another one between two signals.
   for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);
   machine().frozen_until = 0;
   const OnNode here(index_);
   for (const Mount& mount : TheConfig().mounts) {
-    if (mount.kind == Mount::kVolatile) RemoveFilesBelow(mount.path.c_str());
+    if (mount.kind == Mount::kVolatile) EmptyMount(mount);
   }
+  loses_unsynced ? CallKernel(kLoseUnsynced) : sync();
+}
+
+void Node::WriteBack() const {
+  const OnNode here(index_);
+  sync();
+}
+
+bool Node::Put(const PlannedFile& file) const {
+  const OnNode here(index_);
+  std::error_code error;
+  std::filesystem::create_directories(std::filesystem::path(file.path).parent_path(), error);
+  unlink(file.path.c_str());  // the machine's may be a link, or one that the caller cannot read
+  const int fd = open(file.path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, file.mode);
+  if (fd < 0) return false;
+  const bool written = WriteAll(fd, file.content) && fchmod(fd, file.mode) == 0;
+  close(fd);
+  return written;
 }
 
 void Node::FreezeUntil(Nanos instant) const {

@@ -15,6 +15,7 @@
 
 #include "sim/corosync/daemon_process.h"
 #include "sim/kernel/shared/memory.h"
+#include "sim/plan/cluster/cluster_plan.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -46,12 +47,16 @@ class Node {
   [[nodiscard]] pid_t Fork() const;
   void StartCorosync(const CorosyncStart& start);
   // Ends all its processes at once, and removes what a machine has in memory only.
-  void PowerOff();
+  void PowerOff(bool loses_unsynced = false);
+  // Its disk gets all that its files have.
+  void WriteBack() const;
   // None of its threads runs before this instant.
   void FreezeUntil(Nanos instant) const;
 
   [[nodiscard]] std::string Configuration() const;
   void Configure(const std::string& text) const;
+  // With the directories that lead to it. Returns false, and errno says why.
+  [[nodiscard]] bool Put(const PlannedFile& file) const;
   [[nodiscard]] bool HasFile(const std::string& path) const;
   // Those of other processes than the caller's.
   [[nodiscard]] std::vector<const Thread*> Threads() const;

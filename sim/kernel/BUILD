@@ -1,7 +1,7 @@
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:consumer.bzl", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
-load("//tools/bazel:room.bzl", "cc_library", "cc_room_tests")
+load("//tools/bazel:room.bzl", "cc_library", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -58,4 +58,11 @@ cc_binary(
     ],
 )
 
-cc_room_tests(deps = [":headers"])
+cc_test(
+    name = "unit_tests",
+    srcs = glob(["**/*_test.cc"]),
+    deps = [
+        ":headers",
+        "@system//:gtest_main",
+    ],
+)

@@ -25,6 +25,8 @@
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/calls/shortcuts.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/files/landlock.h"
+#include "sim/kernel/files/layer.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -190,7 +192,8 @@ void BeginWorld(int pid) {
   RememberOutside();
   RememberMachineLimits();
   MakeFirstNode();
-  for (int node = 0; node < TheNodes().count; ++node) MakeOwnFolders(node);
+  for (int node = 0; node < TheNodes().count; ++node) MakeDirectoriesOf(node);
+  ConfineChanges();
   Thread& thread = ThreadAt(NewThread());
   thread.pid = thread.tid = pid;
   thread.process = thread.number = TheProcesses().last_number = kFirstNumber;

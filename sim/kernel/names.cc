@@ -1,5 +1,6 @@
 #include "sim/kernel/names.h"
 
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <sys/un.h>
 
@@ -10,7 +11,8 @@
 #include <cstring>
 
 #include "sim/kernel/clock.h"
-#include "sim/kernel/mounts.h"
+#include "sim/kernel/files/changes.h"
+#include "sim/kernel/files/layer.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
@@ -20,9 +22,6 @@ inline namespace kernel {
 namespace {
 
 constexpr std::string_view kProc = "/proc/";
-constexpr std::string_view kShm = "/dev/shm";
-// A file that is there, by a name that no program uses: OpenMadeUp knows it.
-constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
 std::string_view OwnFolder() { return TheConfig().directory.c_str(); }
@@ -36,13 +35,6 @@ Text<kMarkSize + 1> Mark() {
   return mark << OwnFolder().substr(OwnFolder().size() - kMarkSize + 1);
 }
 
-// "/dev/shm/cmapsim-AbCdEf/0": it has the own folders of a node under their full names.
-Text<64> RootOf(int node) {
-  Text<64> root(kShm);
-  root << OwnFolder() << "/" << static_cast<uint64_t>(node);
-  return root;
-}
-
 bool IsRemembered(uint64_t file) {
   const auto& files = TheFiles().socket_files;
   return std::find(files.begin(), files.end(), file) != files.end();
@@ -54,6 +46,34 @@ uint64_t SocketFileOf(const SocketName& name) {
   return Syscall(SYS_stat, address.sun_path, &status) == 0
              ? IdentityOf(status.st_dev, status.st_ino)
              : 0;
+}
+
+// Of the call that is under way.
+FileEntry& SocketFile() {
+  alignas(FileEntry) static std::array<char, sizeof(FileEntry)> memory;  // no constructor runs
+  return *reinterpret_cast<FileEntry*>(memory.data());
+}
+
+// The name of a socket has 108 bytes, which a path in a layer may exceed. Then this hard link is used.
+Text<64> ShortName() { return RootOf({Mount::kLayer, {}, {}}, Me().node) << "/dev/shm/.socket"; }
+
+// Sets SocketFile(). Returns 0 or -errno.
+long NameOfSocketFile(const char* name) {
+  FileEntry& entry = SocketFile();
+  const bool binds = Me().call == SYS_bind;
+  long error = Resolve(AT_FDCWD, name, /*follows=*/!binds, entry);
+  if (error == 0 && binds) error = ChooseTarget(entry);
+  if (error == 0 && binds && entry.is_layered()) error = BeginCreation(entry);
+  if (error != 0) return error == -EEXIST ? -EADDRINUSE : error;
+  const bool is_too_long = std::string_view(entry.name).size() >= sizeof(sockaddr_un::sun_path);
+  if (!is_too_long || !IsOfWorld(entry.name)) {
+    if (entry.name == name) entry.name = (entry.room = Path(name)).c_str();
+    return 0;
+  }
+  Syscall(SYS_unlink, ShortName().c_str());
+  if (!binds) Syscall(SYS_link, entry.name, ShortName().c_str());
+  entry.name = (entry.room = Path(ShortName().view())).c_str();
+  return 0;
 }
 
 // The nodes of the world by their names.
@@ -81,27 +101,8 @@ Path& OwnProgram() {
   return program;
 }
 
-const char* FileName(const char* name, Path& room) {
-  if (name == nullptr || name[0] != '/') return name;
-  Path resolved;
-  Normalize(name, resolved);
-  const std::string_view path = resolved.view();
-  if (path == "/proc/self/exe") return FileName(OwnProgram().c_str(), room);
-  if (path == "/etc/ld.so.preload" && Preloaded().size() > 0) return kPreloadList.data();
-  if (const auto [mount, rest] = FindMount(TheConfig().mounts, path); mount != nullptr) {
-    if (mount->kind == Mount::kHidden) return "/proc/none";
-    if (mount->kind == Mount::kAlias) return mount->source.c_str();
-    TheSnapshot().used_folders |=
-        mount->source.view() == kShm ? kUsedSharedMemory : kUsedOtherFolders;
-    room = Path(RootOf(Me().node).view());
-    room << mount->source.view() << rest;
-    // Linux gives these ends of a name a meaning.
-    for (const std::string_view end : {"/", "/."}) {
-      if (std::string_view(name).ends_with(end)) room << end;
-    }
-    return room.c_str();
-  }
-  if (!path.starts_with(kProc)) return name;
+const char* ProcFileName(std::string_view path, Path& room) {
+  if (!path.starts_with(kProc)) return nullptr;
   // The numbers of /proc/PID and of its task/TID.
   room = Path(kProc);
   std::string_view rest = path.substr(kProc.size());
@@ -118,43 +119,7 @@ const char* FileName(const char* name, Path& room) {
     room << (more ? kTask : rest.substr(end));
     if (more) rest.remove_prefix(end + kTask.size());
   }
-  return has_number ? room.c_str() : name;
-}
-
-long ProgramsFileName(char* name, long size) {
-  const std::string_view given(name, static_cast<size_t>(std::max(size, 0L)));
-  const Text<64> root = RootOf(Me().node);
-  if (!IsBelow(given, root.view())) return size;
-  std::memmove(name, name + root.size(), given.size() - root.size());
-  return size - static_cast<long>(root.size());
-}
-
-bool IsOfWorld(std::string_view name) {
-  Text<64> folder(kShm);
-  return IsBelow(name, (folder << OwnFolder()).view()) || name.starts_with("/memfd:") ||
-         name.starts_with("/dev/zero");
-}
-
-void MakeOwnFolders(int node) {
-  // With the owner and the rights of the machine's folder, if it has one.
-  const auto make = [&](std::string_view name) {
-    constexpr int kUsual = 0755;
-    constexpr int kRights = 07777;
-    Path path(RootOf(node).view());
-    path << name;
-    if (Syscall(SYS_mkdir, path.c_str(), kUsual) != 0) return;
-    struct stat status = {};
-    if (name.empty() || Syscall(SYS_stat, Path(name).c_str(), &status) != 0) return;
-    Syscall(SYS_chown, path.c_str(), status.st_uid, status.st_gid);
-    Syscall(SYS_chmod, path.c_str(), status.st_mode & kRights);
-  };
-  make("");
-  for (const Mount& mount : TheConfig().mounts) {
-    if (mount.kind != Mount::kVolatile && mount.kind != Mount::kPersistent) continue;
-    const std::string_view name = mount.source.view();
-    if (mount.below_any_prefix && name != mount.path.view()) continue;  // its software makes it
-    for (size_t end = 0; end != name.npos;) make(name.substr(0, end = name.find('/', end + 1)));
-  }
+  return has_number ? room.c_str() : nullptr;
 }
 
 long OpenMadeUp(std::string_view name) {
@@ -183,8 +148,10 @@ long LinuxSocketName(const void* address, socklen_t size, SocketName& name) {
   constexpr size_t kBegin = offsetof(sockaddr_un, sun_path);
   if (local.sun_family != AF_UNIX || size <= kBegin) return 0;
   if (local.sun_path[0] != '\0') {
-    Path room;
-    const std::string_view path = FileName(local.sun_path, room);
+    const auto found =
+        NameOfSocketFile(Text<sizeof local.sun_path + 1>({local.sun_path, size - kBegin}).c_str());
+    if (found < 0) return found;
+    const std::string_view path = SocketFile().name;
     if (path.size() >= sizeof local.sun_path) return -ENAMETOOLONG;
     std::memmove(local.sun_path, path.data(), path.size());
     local.sun_path[path.size()] = '\0';
@@ -222,9 +189,14 @@ void ProgramsSocketName(void* address, socklen_t* size, socklen_t room) {
   if (length < sizeof local.sun_path) *size -= kMarkSize;
 }
 
-void RememberSocket(const SocketName& name) {
+void FinishBinding(const SocketName& name, long result) {
   const auto& local = reinterpret_cast<const sockaddr_un&>(name.address);
   if (local.sun_family != AF_UNIX || local.sun_path[0] == '\0') return;
+  FileEntry& entry = SocketFile();
+  if (entry.is_layered()) EndCreation(entry, result);
+  if (result != 0) return;
+  if (ShortName().view() == local.sun_path)
+    Syscall(SYS_link, local.sun_path, NameInLayer(entry).c_str());
   TheFiles().socket_files[TheFiles().sockets++ % TheFiles().socket_files.size()] =
       SocketFileOf(name);
 }

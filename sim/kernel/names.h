@@ -1,4 +1,4 @@
-// Names that mean something else in a world: files in /dev/shm, sockets, and numbers of processes.
+// Names that mean something else in a world: files of /proc, sockets, and numbers of processes.
 // So two worlds do not meet, and none meets the machine's own services.
 #pragma once
 
@@ -7,19 +7,17 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/kernel/files/resolve.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
 inline namespace kernel {
 
-// The name of the file as Linux has it. `room` may hold it.
-[[nodiscard]] const char* FileName(const char* name, Path& room);
-// Changes a name of Linux's into the program's, and returns its size. It is never longer.
-[[nodiscard]] long ProgramsFileName(char* name, long size);
-// Whether Linux's name is that of a file that only this world has.
-[[nodiscard]] bool IsOfWorld(std::string_view name);
-// Makes the folders that a node has for itself. They are empty.
-void MakeOwnFolders(int node);
+// A file that is there, by a name that no program uses: OpenMadeUp knows it.
+inline constexpr std::string_view kPreloadList = "/proc/self/./comm";
+
+// Linux's name for a path below /proc, or null if it is the same. `room` may hold it.
+[[nodiscard]] const char* ProcFileName(std::string_view path, Path& room);
 // The program of this process, as its name was given to exec.
 [[nodiscard]] Path& OwnProgram();
 
@@ -35,8 +33,8 @@ struct SocketName {
 [[nodiscard]] long LinuxSocketName(const void* address, socklen_t size, SocketName& name);
 // Changes an address from Linux. `room` is what the program offered.
 void ProgramsSocketName(void* address, socklen_t* size, socklen_t room);
-// This world has made the socket file that `address` names, so its programs may reach it.
-void RememberSocket(const SocketName& name);
+// After bind(2) with this name and result. Programs may reach a socket file that their world has made.
+void FinishBinding(const SocketName& name, long result);
 
 // Processes and threads have numbers of their own. 0: nobody has that number.
 void NameProcess(int pid, int number);

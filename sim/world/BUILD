@@ -9,7 +9,4 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [
-    ":world",
-    "//sim/kernel:headers",
-])
+cc_room_tests(deps = [":world"])

@@ -1,5 +1,7 @@
 #include "sim/world/configure.h"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -8,6 +10,8 @@
 #include "sim/core/real_machine.h"
 #include "sim/corosync/configuration.h"
 #include "sim/init/service/corosync_state.h"
+#include "sim/world/layer_files.h"
+#include "sim/world/mounts.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -60,6 +64,20 @@ ErrorOr<void> PutCorosync(const CorosyncSetup& setup, const std::string& directo
   return {};
 }
 
+ErrorOr<void> PutFiles(const WorldSpec& spec, const std::string& directory, WorldConfig& config) {
+  std::error_code error;
+  const auto mounts = MountsOf(spec, std::filesystem::current_path(error));
+  if (!mounts) return Error(mounts.error());
+  std::ranges::copy(*mounts, config.mounts.begin());
+  config.tracks_syncs = spec.files.tracks_syncs;
+  if (config.tracks_syncs) {
+    const std::string synced = directory + std::string(kSyncedName);
+    if (mkdir(synced.c_str(), 0) != 0) return SystemError("making " + synced);
+    chmod(synced.c_str(), S_ISVTX | S_IRWXU | S_IWGRP | S_IXGRP | S_IWOTH | S_IXOTH);
+  }
+  return spec.files.earlier.empty() ? ErrorOr<void>() : LinkFiles(spec.files.earlier, directory);
+}
+
 }  // namespace
 
 SchedulingPolicy PolicyOf(const WorldSpec& spec) {
@@ -77,36 +95,6 @@ SchedulingPolicy PolicyOf(const WorldSpec& spec) {
   return policy;
 }
 
-std::vector<Mount> MountsOf(const WorldSpec& spec) {
-  std::vector<Mount> mounts;
-  const auto add = [&](Mount::Kind kind, std::string_view path,
-                       std::string_view source = {}) -> Mount& {
-    Mount& mount = mounts.emplace_back();
-    mount.kind = kind;
-    mount.path = path;
-    mount.source = source.empty() ? path : source;
-    return mount;
-  };
-  // pacemaker looks for fence agents only there, and nothing of the machine's may change.
-  if (Enters<ClusterEntry>(spec)) add(Mount::kAlias, "/usr/sbin/fence_nothing", "/bin/true");
-  // The machine's hardware: it would restart the machine, or show its network.
-  for (const char* const path :
-       {"/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"})
-    add(Mount::kHidden, path);
-  // Those of cluster software, below whatever prefix it was built for.
-  add(Mount::kVolatile, "/var/run/corosync", "/run/corosync").below_any_prefix = true;
-  for (const char* const path : {"/var/lib/corosync", "/var/log/corosync", "/var/log/cluster",
-                                 "/var/lib/pacemaker", "/var/log/pacemaker"})
-    add(Mount::kPersistent, path).below_any_prefix = true;
-  // What Debian's packages make there.
-  for (const std::string name : {"blackbox", "cib", "cores", "pengine"})
-    add(Mount::kPersistent, "/var/lib/pacemaker/" + name);
-  if (HasDaemons(spec)) add(Mount::kPersistent, "/etc/corosync");
-  add(Mount::kVolatile, "/var/run", "/run");
-  for (const char* const path : {"/dev/shm", "/run", "/run/lock"}) add(Mount::kVolatile, path);
-  return mounts;
-}
-
 ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemory& memory) {
   const auto* const exec = std::get_if<ExecEntry>(&spec.entry);
   const auto* const adopt = std::get_if<AdoptEntry>(&spec.entry);
@@ -115,7 +103,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.directory = std::string_view(host.directory).substr(host.directory.rfind('/'));
   config.kernel = adopt != nullptr ? host.files.kernel : "/proc/self/exe";
   if (!Enters<OwnInitEntry>(spec)) config.init = host.files.init;
-  std::ranges::copy(MountsOf(spec), config.mounts.begin());
+  if (auto put = PutFiles(spec, host.directory, config); !put) return put;
   config.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as Linux stamps files
   config.has_namespaces = host.has_namespaces;
   config.needs_keeper = memory.adopted.expected = adopt != nullptr;

@@ -1,8 +1,6 @@
 // Turns a WorldSpec into the data that the kernel reads: a scheduling policy, mounts, nodes and
-// limits. This is the only place that knows how the kinds of worlds differ for the kernel.
+// limits. Only this and mounts.h know how the kinds of worlds differ for the kernel.
 #pragma once
-
-#include <vector>
 
 #include "sim/core/error_or.h"
 #include "sim/kernel/shared/memory.h"
@@ -13,7 +11,6 @@ namespace cmapsim {
 inline namespace world {
 
 [[nodiscard]] SchedulingPolicy PolicyOf(const WorldSpec& spec);
-[[nodiscard]] std::vector<Mount> MountsOf(const WorldSpec& spec);
 
 // Fills the memory of a new world, and writes the files of its nodes.
 [[nodiscard]] ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host,

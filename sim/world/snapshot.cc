@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "sim/core/process/files.h"
+#include "sim/world/world_host.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -30,6 +31,8 @@ std::vector<std::span<char>> PartsOf(WorldMemory& world) {
     return Gap(at(array.data() + used), at(array.data() + array.size()));
   };
   std::vector<Gap> gaps = {
+      {at(&world.config), at(&world.config + 1)},
+
       {at(&world.snapshot), at(&world.snapshot + 1)},
       behind(world.processes.names, 0),
       behind(world.network.held, world.network.holds == 0 ? 0 : world.network.held.size()),
@@ -90,7 +93,9 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
   std::error_code error;
   for (const auto& file : std::filesystem::recursive_directory_iterator(folder_, error)) {
     Entry& entry = entries_[file.path()];
-    entry.is_folder = is_directory(file.symlink_status(error));
+    struct stat status = {};
+    lstat(file.path().c_str(), &status);
+    entry.mode = status.st_mode;
     if (!is_regular_file(file.symlink_status(error))) continue;
     entry.size = static_cast<off_t>(file.file_size(error));
     if (entry.size <= kLargestCopied) entry.bytes = ReadWhole(file.path()).value_or("");
@@ -120,10 +125,11 @@ void WorldSnapshot::RemoveNew(const std::string& folder) const {
     if (name == "." || name == "..") continue;
     const std::string path = folder + "/" + entry->d_name;
     const auto known = entries_.find(path);
-    std::error_code error;
     if (known == entries_.end()) {
-      std::filesystem::remove_all(path, error);
-    } else if (known->second.is_folder) {
+      RemoveTree(path);
+    } else if (struct stat status = {};
+               lstat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) {
+      if (status.st_mode != known->second.mode) chmod(path.c_str(), known->second.mode);
       RemoveNew(path);
     }
   }
@@ -136,6 +142,7 @@ bool WorldSnapshot::PutFilesBack(bool all) const {
     if (!all && entry.size < 0) return true;
     struct stat status = {};
     if (lstat(path.c_str(), &status) != 0 || status.st_size < entry.size) return false;
+    if ((status.st_mode & S_IFMT) != (entry.mode & S_IFMT)) return false;
     if (entry.size < 0) return true;
     if (status.st_size > entry.size && truncate(path.c_str(), entry.size) != 0) return false;
     if (!all || entry.bytes.empty() || ReadWhole(path) == entry.bytes) return true;

@@ -31,7 +31,7 @@ class WorldSnapshot {
 
  private:
   struct Entry {
-    bool is_folder = false;
+    mode_t mode = 0;
     off_t size = -1;    // of a regular file
     std::string bytes;  // of a small one
   };

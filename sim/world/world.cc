@@ -114,7 +114,6 @@ ErrorOr<void> World::MakeMemory() {
 ErrorOr<void> World::Load(const Plan& plan) {
   WorldMemory& memory = *memory_;
   memory.scheduler.until = spec_.bounds.until_ns;
-  memory.program.runs_alone = spec_.runs_alone;
   memory.program.call_cost = plan.clock_reading_ns.value_or(kMicrosecond);
   if (const auto* const adopt = std::get_if<AdoptEntry>(&spec_.entry)) {
     const Nanos planned_ns = LastPlanned(plan);
@@ -141,11 +140,9 @@ ErrorOr<void> World::Load(const ClusterScenario& cluster) {
 
 // Another descriptor keeps the number of one that is missing.
 std::vector<std::pair<int, int>> World::Descriptors() const {
-  const int saved = host_->facts().saved_files;
   return {{memory_fd_, kMemoryFd},
           {log_ ? log_->fd() : preload_fd_, kLogFd},
-          {preload_fd_, kPreloadFd},
-          {saved < 0 ? preload_fd_ : saved, kSavedFd}};
+          {preload_fd_, kPreloadFd}};
 }
 
 // sim/init/main.cc has these words.
@@ -279,13 +276,12 @@ void World::StopForOutput() { memory_->end.how = WorldEnd::kOutput; }
 
 const SharedState& World::shared() const { return SharedOf(*memory_); }
 
-ErrorOr<bool> World::Restore(const Plan& plan, bool runs_alone) {
+ErrorOr<bool> World::Restore(const Plan& plan) {
   if (!snapshot_->PutBack()) {
     End();
     return false;
   }
   spec_.bounds.until_ns = plan.horizon_ns;
-  spec_.runs_alone = runs_alone;
   if (auto loaded = Load(plan); !loaded) return Error(loaded.error());
   SchedulerState& scheduler = memory_->scheduler;
   std::atomic<uint32_t>& go = scheduler.threads[static_cast<size_t>(scheduler.running)].go;

@@ -5,6 +5,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <filesystem>
+
 #include "sim/kernel/shared/capacity.h"
 
 namespace cmapsim {
@@ -13,8 +15,21 @@ inline namespace world {
 ErrorOr<std::string> MakeWorldDirectory() {
   std::string path = "/dev/shm/cmapsim-XXXXXX";
   if (mkdtemp(path.data()) == nullptr) return SystemError("making a folder in /dev/shm");
-  chmod(path.c_str(), 01777);  // as /dev/shm
+  // Only root's programs can become other users. The layers have copies of the caller's files.
+  if (geteuid() == 0) chmod(path.c_str(), 0755);
   return path;
+}
+
+bool RemoveTree(const std::string& path) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  fs::remove_all(path, error);
+  if (!error) return true;
+  if (!fs::is_directory(fs::symlink_status(path, error))) return false;
+  chmod(path.c_str(), S_IRWXU);
+  for (fs::directory_iterator at(path, error), end; at != end; at.increment(error))
+    RemoveTree(at->path());
+  return rmdir(path.c_str()) == 0;
 }
 
 int AboveWorld(int fd) {

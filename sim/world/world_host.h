@@ -26,8 +26,7 @@ struct HostFacts {
   WorldFiles files = {};
   std::string directory = {};  // in /dev/shm; empty until the first world begins
   bool has_namespaces = false;
-  int processor = -1;    // the one that its worlds keep to; -1: where each begins
-  int saved_files = -1;  // sim/kernel/shared/saved_file.h
+  int processor = -1;  // the one that its worlds keep to; -1: where each begins
   std::string (*name_of_call)(int number) = nullptr;  // null: the names that the kernel knows
 };
 
@@ -56,6 +55,8 @@ class WorldHost {
 
 // Makes a directory in /dev/shm for the files of a world, and returns its path.
 [[nodiscard]] ErrorOr<std::string> MakeWorldDirectory();
+// Also where a program has taken the rights away. Returns whether it is gone.
+bool RemoveTree(const std::string& path);
 // Moves a descriptor above those of a world, so that no dup2 overwrites it.
 [[nodiscard]] int AboveWorld(int fd);
 

@@ -38,6 +38,21 @@ struct OwnInitEntry {
   std::vector<std::string> words;
 };
 
+// Where the changes of files go. A world's own directories, such as /run, are never the machine's.
+struct FileSpec {
+  enum Changes : uint8_t {
+    kMachine,  // as without cmapsim
+    kNodes,    // into a layer of each node; /tmp and the working directory are the machine's
+    kPrivate,  // into layers only, for the runs of a search
+  };
+  Changes changes = kMachine;
+  std::vector<std::string> shared = {};   // directories that all nodes of a cluster share
+  std::vector<std::string> daemons = {};  // builds of corosync, whose state is the world's, too
+  bool tracks_syncs = false;              // a power failure can lose data
+  // The directory of a world whose run is over. This one sees its files over the machine's.
+  std::string earlier = {};
+};
+
 struct Recording {
   bool logs = false;         // each system call
   bool traces = false;       // the trace has the program's calls
@@ -56,11 +71,11 @@ struct WorldSpec {
   std::variant<ExecEntry, AdoptEntry, ClusterEntry, OwnInitEntry> entry;
   std::vector<std::string> variables = {};     // the whole environment of the first process
   std::optional<CorosyncSetup> corosync = {};  // with the nodes; none: the simulated service
+  FileSpec files = {};
   RunBounds bounds = {};
   Recording recording = {};
   SnapshotSpec snapshot = {};
   bool real_time = false;  // virtual time passes no faster than real time
-  bool runs_alone = true;  // false: the run fails before the program changes a file of the machine
   int output = -1;         // descriptors for standard output and error; -1: this process's
   int errors = -1;
   std::vector<std::pair<int, int>> descriptors = {};  // more, each with its number in the program

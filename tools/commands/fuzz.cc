@@ -26,6 +26,7 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_search.h"
 #include "tools/commands/search/status_screen.h"
+#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -224,6 +225,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   fuzz.AddOption("--output", options->output, "Folder for the findings (default: cmapsim-findings)")
       .TypeName("DIR");
   AddProgramOptions(fuzz, options->program);
+  AddWritableOption(fuzz);
   fuzz.AddOption("--expectations", options->program.expectations.file,
                  "What is expected of every run, and known findings")
       .TypeName("FILE");

@@ -28,6 +28,7 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/sweep_program.h"
 #include "tools/commands/target/target_options.h"
+#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -276,6 +277,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   sweep.AddOption("--jobs", options->jobs, "Worker processes at a time (default: 2)")
       .InRange(int64_t{1}, int64_t{256})
       .TypeName("N");
+  AddWritableOption(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.SetFooter(
       "Behind -- stands a program with its arguments: which fault breaks it?\n\n"

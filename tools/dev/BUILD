@@ -16,8 +16,8 @@ exports_files([
     data = [
         script,
         "floors.txt",
-        "//conformance/programs/runner:written_files.cc",
-        "//conformance/programs/runner:written_files.h",
+        "//sim/core:text.cc",
+        "//sim/core:text.h",
         "//tools/tests:run_testing.sh",
     ],
 ) for script in [

@@ -9,9 +9,9 @@ work=${TEST_TMPDIR:?}/tree
 export HOME=$TEST_TMPDIR GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 
 # The test uses a small repository of its own, with one file of the tree and its header.
-mkdir -p "$work/tools/dev" "$work/conformance/programs/runner"
+mkdir -p "$work/tools/dev" "$work/sim/core"
 cp -L "$script" "$work/tools/dev/"
-cp -L conformance/programs/runner/written_files.{cc,h} "$work/conformance/programs/runner/"
+cp -L sim/core/text.{cc,h} "$work/sim/core/"
 cd "$work" || exit 2
 git init -q -b main .
 printf '/ignored.cc\n' >.gitignore
@@ -24,13 +24,13 @@ said=$(cd tools/dev && ./compile_commands 2>&1) || fail "exit status $?: $said"
 [[ $said == 'compile_commands.json: 2 files' ]] || fail "got: $said"
 jq -e . compile_commands.json >/dev/null || fail "not JSON: $(cat compile_commands.json)"
 files=$(jq -r '[.[].file] | sort | join(", ")' compile_commands.json)
-[[ $files == 'conformance/programs/runner/written_files.cc, with space.cc' ]] || fail "has: $files"
+[[ $files == 'sim/core/text.cc, with space.cc' ]] || fail "has: $files"
 
 # The command of a known source compiles it, in the folder that it names.
-folder=$(jq -r '.[] | select(.file == "conformance/programs/runner/written_files.cc").directory' compile_commands.json)
+folder=$(jq -r '.[] | select(.file == "sim/core/text.cc").directory' compile_commands.json)
 [[ $folder == "$work" ]] || fail "in $folder, expected $work"
 mapfile -t command < <(
-  jq -r '.[] | select(.file == "conformance/programs/runner/written_files.cc").arguments[]' compile_commands.json
+  jq -r '.[] | select(.file == "sim/core/text.cc").arguments[]' compile_commands.json
 )
 (cd "$folder" && "${command[@]}" -fsyntax-only) || fail "does not compile: ${command[*]}"
 

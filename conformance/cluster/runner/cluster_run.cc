@@ -18,7 +18,9 @@
 #include "sim/corosync/configuration.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/world/environment.h"
+#include "sim/world/mounts.h"
 #include "sim/world/sandboxed/sandbox_host.h"
+#include "sim/world/writable.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -81,6 +83,22 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const CorosyncBuild& bu
   return setup;
 }
 
+// Gives the files their content. None may be one that the machine would get.
+ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) {
+  for (PlannedFile& file : files) {
+    if (IsMachinesToChange(spec, file.path)) {
+      return Error("files: " + file.path +
+                   " is in /tmp, the working directory or one of --writable, which are the "
+                   "machine's; expected another path");
+    }
+    if (file.from.empty()) continue;
+    auto content = ReadFile(file.from);
+    if (!content) return Error("files: " + file.from + ": " + content.error());
+    file.content = std::move(*content);
+  }
+  return {};
+}
+
 }  // namespace
 
 ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
@@ -103,7 +121,8 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   };
   if (options.corosync != kMachinesCorosync) builds.words = " --corosync=" + word(options.corosync);
   if (has_other) builds.words += " --other=" + word(options.other);
-  return builds;
+  builds.words += WritableWords();
+  return CheckWritable().map([&] { return builds; });
 }
 
 ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds) {
@@ -135,16 +154,25 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (options.follows) options.follows(judge.trace());
     return !judge.trouble() && !WasInterrupted();
   };
-  const ClusterScenario scenario = {.plan = plan,
-                                    .timing = judged.rules.timing,
-                                    .daemons = {builds.first.daemon, builds.other.daemon},
-                                    .libraries = {builds.first.libraries, builds.other.libraries}};
-  const auto world = RunWorld({.entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers()},
-                               .variables = VariablesOfNodes(builds.first),
-                               .corosync = *corosync,
-                               .bounds = kClusterBounds,
-                               .recording = {.logs = options.logs}},
-                              std::cref(scenario), follow);
+  const WorldSpec spec = {
+      .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers()},
+      .variables = VariablesOfNodes(builds.first),
+      .corosync = *corosync,
+      .files = {.changes = options.is_single ? FileSpec::kNodes : FileSpec::kPrivate,
+                .shared = plan.shared,
+                .daemons = {builds.other.daemon},
+                .tracks_syncs = plan.loses_unsynced()},
+      .bounds = kClusterBounds,
+      .recording = {.logs = options.logs}};
+  ClusterScenario scenario = {.plan = plan,
+                              .timing = judged.rules.timing,
+                              .daemons = {builds.first.daemon, builds.other.daemon},
+                              .libraries = {builds.first.libraries, builds.other.libraries}};
+  auto loaded = LoadFiles(scenario.plan.files, spec);
+  for (PlannedNode& node : scenario.plan.nodes)
+    loaded = loaded.and_then([&] { return LoadFiles(node.files, spec); });
+  if (!loaded) return Error(loaded.error());
+  const auto world = RunWorld(spec, std::cref(scenario), follow);
   if (WasInterrupted()) judge.GiveUp("interrupted");
   if (!world && !judge.trouble()) return Error(world.error());
   if (world) follow(world->trace);

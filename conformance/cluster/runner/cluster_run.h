@@ -37,7 +37,8 @@ struct Builds {
 
 struct ClusterRunOptions {
   PlanSource source = {};
-  bool logs = false;  // each system call
+  bool logs = false;       // each system call
+  bool is_single = false;  // and not of a search: /tmp and the working directory are the machine's
   // Gets the trace whenever it may have grown. Its verdicts are not yet in the order of time.
   std::function<void(const ClusterTrace&)> follows = {};
 };

@@ -112,7 +112,6 @@ class Fuzzer {
     plan.transport = transport;
     auto baseline = MakeBaseline(plan, *runners_.front(), options_.baseline);
     if (!baseline) return Error(baseline.error());
-    if (!baseline->run.wrote.empty()) runners_.resize(1);  // runs would share its files
     const auto counts = CountOccurrences(*baseline, *runners_.front());
     if (!counts) return Error(counts.error());
     const QuietRun quiet = {

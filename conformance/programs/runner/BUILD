@@ -1,11 +1,5 @@
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
-# For compile_commands_test.
-exports_files([
-    "written_files.cc",
-    "written_files.h",
-])
-
 cc_room(
     name = "runner",
     deps = [

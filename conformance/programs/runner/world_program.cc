@@ -11,14 +11,15 @@
 
 #include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/runner/inherited.h"
+#include "conformance/programs/runner/run_check.h"
 #include "conformance/programs/runner/run_files.h"
+#include "conformance/programs/runner/written_files.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"
-#include "sim/world/sandboxed/saved_files.h"
 #include "sim/world/snapshot.h"
 
 namespace cmapsim {
@@ -133,10 +134,10 @@ auto ErrorOf(const std::string& error, const MemoryFile& errors) {
 ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const PreparedWorld& prepared,
                                                                       int jobs,
                                                                       const ServedBounds& bounds,
-                                                                      const std::string& snapshot) {
+                                                                      const std::string& snapshot,
+                                                                      const std::string& check) {
   std::vector<std::unique_ptr<WorldProgram>> programs;
   const auto shared = std::make_shared<WorldProgram::Jobs>();
-  shared->change_files = jobs == 1;
   for (int job = 0; job < jobs; ++job) {
     WorldProgram& program = *programs.emplace_back(std::make_unique<WorldProgram>());
     program.prepared_ = prepared;
@@ -146,6 +147,13 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
     ExecEntry& exec = std::get<ExecEntry>(spec.entry);
     spec.recording = {.traces = true, .keys = true, .notes = true};
     exec.own_input = true;
+    spec.files.changes = FileSpec::kPrivate;
+    program.check_ = check;
+    if (!check.empty()) {
+      auto host = SandboxHost::Make(jobs > 1 ? job : -1);
+      if (!host) return Error(host.error());
+      program.check_host_ = std::move(*host);
+    }
     spec.descriptors = StandInsForInherited(exec.arguments);
     spec.bounds.until_by = UntilBy::kPlan;
     spec.bounds.call_limit = 4 * kMostIdleCalls;
@@ -217,9 +225,7 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   if (!ended) return Error(ended.error());
   if (ended->paused) return {};
   begin.obstacle = ended->obstacle;
-  static_cast<void>(
-      OutcomeOf(std::move(*ended), harmless, begin));  // notes the files that it wrote
-  return RestoreFiles();
+  return {};
 }
 
 ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin& begin) {
@@ -237,7 +243,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
     if (auto taken = TakeSnapshot(plan, begin); !taken) return Error(taken.error());
   }
   if (begin.snapshot() == nullptr || !begin.snapshot()->IsEarlyFor(plan)) return std::nullopt;
-  const auto restored = begin.world->Restore(plan, prepared_.spec.runs_alone);
+  const auto restored = begin.world->Restore(plan);
   if (!restored) return Error(restored.error());
   std::optional<RunResult> ended;
   if (*restored) {
@@ -254,42 +260,6 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
-  return KeepingFiles(&WorldProgram::RunFromLatest, plan);
-}
-
-ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
-  return KeepingFiles(&WorldProgram::RunInNewWorld, plan);
-}
-
-ErrorOr<ProgramOutcome> WorldProgram::KeepingFiles(Runner run, const Plan& plan) {
-  const auto has_saved = [](const Begin& begin) {
-    return begin.host && HasSavedFiles(begin.host->facts().saved_files);
-  };
-  if (!jobs_->change_files) {
-    const std::shared_lock lock(jobs_->files);
-    prepared_.spec.runs_alone = false;
-    auto outcome = (this->*run)(plan);
-    if (std::ranges::none_of(begins_, has_saved)) return outcome;
-    jobs_->change_files = true;
-    if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
-  }
-  const std::unique_lock lock(jobs_->files);
-  prepared_.spec.runs_alone = true;
-  auto outcome = (this->*run)(plan);
-  if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
-  return outcome;
-}
-
-ErrorOr<void> WorldProgram::RestoreFiles() {
-  for (const Begin& begin : begins_) {
-    if (!begin.host) continue;
-    if (auto restored = RestoreSavedFiles(begin.host->facts().saved_files); !restored)
-      return restored;
-  }
-  return {};
-}
-
-ErrorOr<ProgramOutcome> WorldProgram::RunFromLatest(const Plan& plan) {
   // The calls of corosync are counted from its spec.
   const bool afresh = jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
@@ -302,15 +272,14 @@ ErrorOr<ProgramOutcome> WorldProgram::RunFromLatest(const Plan& plan) {
         outcome.ending.starts_with("limit")) {
       return outcome;
     }
-    if (auto restored = RestoreFiles(); !restored) return Error(restored.error());
-    auto fresh = RunInNewWorld(plan);
+    auto fresh = RunAfresh(plan);
     if (fresh && fresh->trace != outcome.trace) jobs_->afresh = true;
     return fresh;
   }
-  return RunInNewWorld(plan);
+  return RunAfresh(plan);
 }
 
-ErrorOr<ProgramOutcome> WorldProgram::RunInNewWorld(const Plan& plan) {
+ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
   Begin& begin = begins_.front();
   ++begin.runs;
   auto ended = RunNew(plan, begin);
@@ -329,8 +298,14 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   if (ended.crash != 0) outcome.crashed = SignalName(ended.crash);
   outcome.tracked = TrackedIn(outcome.trace);
   if (ended.keys) outcome.keys = LinesOfKeys(*ended.keys);
-  files_.Add(outcome.wrote);
-  outcome.files = files_.Lines() + LinesBelowRun(begin.host->facts().directory);
+  // A file that the program usually writes counts also where it does not.
+  std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
+  std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });
+  paths.insert(jobs_->usual.begin(), jobs_->usual.end());
+  const std::string& directory = begin.host->facts().directory;
+  outcome.files = LinesOfFiles(directory, paths) + LinesBelowRun(directory);
+  if (check_host_ && ended.changed_files)
+    outcome.checked = CheckRunWithFiles(check_, outcome, directory, check_host_);
   return outcome;
 }
 

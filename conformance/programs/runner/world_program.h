@@ -11,8 +11,7 @@
 // Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
 // earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
 //
-// Files of the machine that a run changes are restored after it. From the first such run on, the
-// runs of all jobs come one at a time.
+// Each run changes the machine's files only in a layer of its own, so runs can go side by side.
 #pragma once
 
 #include <array>
@@ -20,14 +19,14 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
-#include <shared_mutex>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/runner/prepared_world.h"
-#include "conformance/programs/runner/written_files.h"
 #include "sim/core/error_or.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/world/sandboxed/sandbox_host.h"
@@ -61,7 +60,7 @@ class WorldProgram : public ProgramRunner {
  private:
   friend ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
       const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
-      const std::string& snapshot);
+      const std::string& snapshot, const std::string& check);
 
   struct Begin {
     SnapshotPlace place = {};
@@ -83,15 +82,10 @@ class WorldProgram : public ProgramRunner {
   // What the programs of all jobs share.
   struct Jobs {
     std::atomic<bool> afresh = false;
-    std::atomic<bool> change_files = false;
-    std::shared_mutex files;  // a run that may change them has it alone
+    std::once_flag has_usual;
+    std::set<std::string> usual;  // the files that the first run writes
   };
 
-  using Runner = ErrorOr<ProgramOutcome> (WorldProgram::*)(const Plan& plan);
-  [[nodiscard]] ErrorOr<ProgramOutcome> KeepingFiles(Runner run, const Plan& plan);
-  [[nodiscard]] ErrorOr<ProgramOutcome> RunFromLatest(const Plan& plan);
-  [[nodiscard]] ErrorOr<ProgramOutcome> RunInNewWorld(const Plan& plan);
-  [[nodiscard]] ErrorOr<void> RestoreFiles();
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
@@ -106,14 +100,15 @@ class WorldProgram : public ProgramRunner {
   std::shared_ptr<Jobs> jobs_;
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often such plans came
-  WrittenFiles files_;
+  std::string check_;
+  std::shared_ptr<SandboxHost> check_host_;
 };
 
 // One for each job. Call this while the command has one thread. `snapshot` is the latest place:
-// "main", kFirstCmapCall, or the name of a function.
+// "main", kFirstCmapCall, or the name of a function. `check`: the command of --check.
 [[nodiscard]] ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
     const PreparedWorld& prepared, int jobs, const ServedBounds& bounds,
-    const std::string& snapshot);
+    const std::string& snapshot, const std::string& check = {});
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -8,6 +8,8 @@
 #include <optional>
 #include <system_error>
 
+#include "sim/world/layer_files.h"
+
 namespace cmapsim {
 inline namespace programs {
 namespace {
@@ -31,10 +33,10 @@ std::string NameOf(const std::string& path) {
 
 }  // namespace
 
-std::string WrittenFiles::Lines() const {
+std::string LinesOfFiles(const std::string& directory, const std::set<std::string>& paths) {
   std::string lines;
-  for (const std::string& path : paths_) {
-    const auto content = ContentOf(path);
+  for (const std::string& path : paths) {
+    const auto content = ContentOf(PathAfterRun(directory, path));
     if (!content || content->find('\0') != content->npos) continue;
     const std::string name = NameOf(path);
     if (content->empty()) lines += name + " is empty\n";

@@ -45,7 +45,6 @@
 #include "sim/core/process/process.h"
 #include "sim/corosync/build.h"
 #include "sim/corosync/local/daemon.h"
-#include "sim/corosync/local/daemon_places.h"
 #include "sim/driver/remote_api.h"
 #include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/plan_codec.h"
@@ -267,24 +266,13 @@ std::string ShimPath() {
 #endif
 }
 
-// A world has the lock file of a daemon only if it is below /run or a folder var/run.
-ErrorOr<void> MakeLockFolder(const DaemonOptions& daemon) {
-  const std::string folder = daemon.command.empty() ? LockFolder(daemon.binary) : "";
-  if (folder.empty() || folder.ends_with("/var/run")) return {};
-  const auto made = MakeOwnFolder(folder, daemon.folder);
-  if (made) return {};
-  return Error(NoLockFolder(folder, made.error()));
-}
-
 // Stays outside of the world, and ends as the worker inside does.
 int GuardWorld(const Options& options, std::vector<std::string> words) {
   const MessageChannel control(options.control_fd);
   const std::filesystem::path self = OwnProgram();
   words.front() = self;
   setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
-  ErrorOr<void> entered = EnterSandbox(Tenant::kDaemonInWorld);
-  if (entered) entered = MakeLockFolder(options.daemon);
-  if (!entered) {
+  if (const auto entered = EnterSandbox(Tenant::kDaemonInWorld); !entered) {
     static_cast<void>(control.Send("E" + entered.error()));
     return 1;
   }
@@ -293,6 +281,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   const WorldSpec spec = {
       .entry = OwnInitEntry{std::move(words)},
       .variables = OwnVariables(),
+      .files = {.changes = FileSpec::kPrivate, .daemons = {options.daemon.binary}},
       .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond}};
   const Plan none;
   const auto world = World::Start(ChildHost::InSandbox(files, options.control_fd, options.job),

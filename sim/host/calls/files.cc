@@ -44,7 +44,19 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
   return 0;
 }
 
+// 0: the machine has no such file.
+mode_t TypeOfReal(int folder, const char* path) {
+  struct stat status = {};
+  return Real().fstatat(folder, path, &status, 0) == 0 ? status.st_mode & S_IFMT : 0;
+}
+
 }  // namespace
+
+bool IsVirtualToChange(int folder, const char* path, VirtualPath& at) {
+  if (IsVirtual(folder, path, at)) return true;
+  if (InClient() && TypeOfReal(folder, path) != 0) g_host->NeedWorld();
+  return false;
+}
 
 // Only a world has a path that leaves a virtual folder, or is about the process itself.
 bool IsVirtual(int folder, const char* path, VirtualPath& at) {
@@ -95,6 +107,11 @@ int openat(int folder, const char* path, int flags, ...) {
     return OnPath(LibcCall::open, at, [&](HostCall& call, const ShmEntry& entry) {
       return Open(call.host, at, entry, flags);
     });
+  }
+  if (InClient() && ((flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0)) {
+    if (const auto type = TypeOfReal(folder, path);
+        type == 0 ? (flags & O_CREAT) != 0 : type != S_IFCHR)
+      g_host->NeedWorld();
   }
   const int fd = Real().openat(folder, path, flags, mode);
   if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd)) g_host->NeedWorld();

@@ -76,6 +76,8 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
 
 // Whether client code runs and the path is virtual. `at` gets its plain form.
 [[nodiscard]] bool IsVirtual(int folder, const char* path, VirtualPath& at);
+// The same before a change. If the machine has that file, the run ends, and a world makes it again.
+[[nodiscard]] bool IsVirtualToChange(int folder, const char* path, VirtualPath& at);
 [[nodiscard]] inline bool IsVirtual(int folder, const char* path) {
   VirtualPath at;
   return IsVirtual(folder, path, at);

@@ -14,6 +14,7 @@
 //   OnFile                      `file` is behind the first parameter; a real one passes
 //   OnSocket                    likewise, and `file` is a socket
 //   OnPath       folder, path   `file` is what the virtual path names; a real one passes
+//   ChangesPath  folder, path   likewise, but a real file that exists needs a world
 //   OnThreads                   the expression and the result are an errno
 //   OwnLine                     the expression looks at faults, and writes the line
 //   AsClient                    not counted; the expression is client code, and gives the result
@@ -76,16 +77,19 @@ INTERPOSED(World, epoll_pwait2, (fd, events, most, timeout, mask))
 INTERPOSED(ByHand, openat)
 INTERPOSED(ByHand, fstatat)
 INTERPOSED(OnPath, faccessat, (folder, path, mode, flags), folder, path, file.Access(mode))
-INTERPOSED(OnPath, truncate, (path, size), AT_FDCWD, path, file.Truncate(size))
-INTERPOSED(OnPath, unlinkat, (folder, path, flags), folder, path, flags == AT_REMOVEDIR ? file.RemoveFolder() : file.Unlink())
+INTERPOSED(ChangesPath, truncate, (path, size), AT_FDCWD, path, file.Truncate(size))
+INTERPOSED(ChangesPath, unlinkat, (folder, path, flags), folder, path, flags == AT_REMOVEDIR ? file.RemoveFolder() : file.Unlink())
 INTERPOSED(OnPath, rmdir, (path), AT_FDCWD, path, file.RemoveFolder())
 INTERPOSED(WorldIf, statx, (folder, path, flags, mask, out), IsVirtual(folder, path))
 INTERPOSED(WorldIf, remove, (path), IsVirtual(AT_FDCWD, path))
 INTERPOSED(World, mkostemps, (path, suffix, flags))
 INTERPOSED(WorldIf, mkdtemp, (path), IsVirtual(AT_FDCWD, path))
-INTERPOSED(WorldIf, mkdirat, (folder, path, mode), IsVirtual(folder, path))
-INTERPOSED(WorldIf, renameat2, (from_at, from, at, to, flags), IsVirtual(from_at, from) || IsVirtual(at, to))
-INTERPOSED(WorldIf, fchmodat, (folder, path, mode, flags), IsVirtual(folder, path))
+// Only a world can keep a change from the machine's files.
+INTERPOSED(WorldIf, fopen, (path, mode), std::strpbrk(mode, "wa+") != nullptr)
+INTERPOSED(WorldIf, fopen64, (path, mode), std::strpbrk(mode, "wa+") != nullptr)
+INTERPOSED(World, mkdirat, (folder, path, mode))
+INTERPOSED(World, renameat2, (from_at, from, at, to, flags))
+INTERPOSED(World, fchmodat, (folder, path, mode, flags))
 INTERPOSED(WorldIf, fchownat, (folder, path, user, group, flags), IsVirtual(folder, path))
 INTERPOSED(ByHand, opendir)
 INTERPOSED(ByHand, readdir)
@@ -101,7 +105,7 @@ INTERPOSED(OnFile, fstat, (fd, out), Stat(host, file, out))
 INTERPOSED(OnFile, ftruncate, (fd, size), Resize(file, size, /*only_grows=*/false))
 INTERPOSED(ByHand, posix_fallocate)
 INTERPOSED(WorldIf, lseek, (fd, offset, whence), Descriptors::IsVirtual(fd))
-INTERPOSED(WorldIf, fchmod, (fd, mode), Descriptors::IsVirtual(fd))
+INTERPOSED(World, fchmod, (fd, mode))
 INTERPOSED(WorldIf, fchown, (fd, user, group), Descriptors::IsVirtual(fd))
 INTERPOSED(ByHand, mmap)
 INTERPOSED(OnHost, munmap, (address, size), size, Unmap(host, address, size))

@@ -1,4 +1,6 @@
 // Defines the calls that are one row of interposed.inc.
+#include <cstring>
+
 #include "sim/calls/definitions.h"
 #include "sim/host/calls/carry_out.h"
 
@@ -38,6 +40,9 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 #define CMAPSIM_OnSocket(...) CMAPSIM_ON(OnSocket, __VA_ARGS__)
 #define CMAPSIM_OnPath(name, parameters, folder, path, ...) \
   CMAPSIM_IF(IsVirtual(folder, path, at), name, parameters, \
+             OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
+#define CMAPSIM_ChangesPath(name, parameters, folder, path, ...)    \
+  CMAPSIM_IF(IsVirtualToChange(folder, path, at), name, parameters, \
              OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
 #define CMAPSIM_OnThreads(name, parameters, ...)                                        \
   CMAPSIM_AsClient(name, parameters,                                                    \

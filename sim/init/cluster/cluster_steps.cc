@@ -8,8 +8,11 @@
 
 #include <algorithm>
 #include <bit>
+#include <cerrno>
+#include <cstring>
 #include <deque>
 #include <functional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -27,6 +30,8 @@ namespace {
 
 // Between two looks at what wakes nobody: the probe_states of the probes, and the files of `once`.
 constexpr Nanos kTick = 50 * kMillisecond;
+// Linux writes data to the disk when it is so old (dirty_expire_centisecs).
+constexpr Nanos kWriteBack = 30 * kSecond;
 // Datagrams of a node in one second. A busy cluster has a tenth of it.
 constexpr uint64_t kStorm = 20'000;
 
@@ -38,6 +43,7 @@ class ClusterSteps {
   }
 
   void Run() {
+    PutFiles();
     if (!Form()) return Note(kNoNode, EventKind::kUnformed);
     formed_ = TheClock().now;
     Note(kNoNode, EventKind::kFormed);
@@ -50,6 +56,22 @@ class ClusterSteps {
 
  private:
   NodeSteps& At(int node) { return nodes_[static_cast<size_t>(node)]; }
+
+  void PutFiles() {
+    for (const Node& node : machines_) {
+      for (const auto* files :
+           {&plan_.files, &plan_.nodes[static_cast<size_t>(node.index())].files}) {
+        for (const PlannedFile& file : *files) {
+          if (node.Put(file)) continue;
+          const std::string why =
+              "files: " + file.path + " cannot be written: " + std::strerror(errno);
+          why.copy(TheEnd().reason.data(), TheEnd().reason.size() - 1);
+          _exit(0);
+        }
+      }
+      node.WriteBack();
+    }
+  }
 
   NodeSet Where(const std::function<bool(int)>& holds) const {
     NodeSet found = 0;
@@ -114,6 +136,10 @@ class ClusterSteps {
   }
 
   void Tick() {
+    if (TheConfig().tracks_syncs && TheClock().now >= next_write_back_) {
+      next_write_back_ += kWriteBack;
+      for (const Node& node : machines_) node.WriteBack();
+    }
     next_tick_ = (TheClock().now / kTick + 1) * kTick;
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       const NodeSet with = Where(
@@ -263,6 +289,7 @@ class ClusterSteps {
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
   Nanos formed_ = 0;
   Nanos next_tick_ = 0;
+  Nanos next_write_back_ = kWriteBack;
   Nanos last_phase_ = 0;
   const ClusterStep* awaited_ = nullptr;  // waits for its phase
   int seen_ = 0;

@@ -29,7 +29,7 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = TheClock().now + step.value;
   switch (step.verb) {
     case Verb::kKill:
-      return Kill();
+      return Kill(step.loses_unsynced);
     case Verb::kStart:
       return Start(step);
     case Verb::kStop:
@@ -116,10 +116,10 @@ void NodeSteps::StartPrograms() {
   }
 }
 
-void NodeSteps::Kill() {
+void NodeSteps::Kill(bool loses_unsynced) {
   Note(index_, EventKind::kKill);
   EndProbe();
-  node_.PowerOff();
+  node_.PowerOff(loses_unsynced);
   phase_ = Phase::kNone;
   served_ = stops_ = false;
   next_start_.reset();

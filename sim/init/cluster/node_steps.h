@@ -60,7 +60,7 @@ class NodeSteps {
   void StartProbe();
   void EndProbe();
   void StartPrograms();
-  void Kill();
+  void Kill(bool loses_unsynced);
   void Configure(const std::string& sections) const;
 
   const ClusterScenario& scenario_;

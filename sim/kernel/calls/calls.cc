@@ -1,6 +1,7 @@
 #include "sim/kernel/calls/calls.h"
 
 #include <fcntl.h>
+#include <sys/inotify.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -12,8 +13,9 @@
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
 #include "sim/kernel/clock.h"
-#include "sim/kernel/files/files.h"
 #include "sim/kernel/files/reactions.h"
+#include "sim/kernel/files/resolve.h"
+#include "sim/kernel/files/syncs.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -51,27 +53,44 @@ constexpr std::array<Row, kCalls> kTable = [] {
   return table;
 }();
 
-// /proc/self/exe stands for the program's file, but lstat(2) must find a link there.
-bool AsksForLinkToProgram(const Call& call, int argument) {
-  const int flags = call.number == SYS_newfstatat ? call.Int(3)
-                    : call.number == SYS_statx    ? call.Int(2)
-                                                  : 0;
-  if (call.number != SYS_lstat && (flags & AT_SYMLINK_NOFOLLOW) == 0) return false;
-  const char* const name = call.Pointer<const char>(argument);
-  return name != nullptr && std::string_view(name) == "/proc/self/exe";
+// Whether a symbolic link at the end of the name in this argument stands for its target.
+bool FollowsLink(const Call& call, int argument) {
+  switch (call.number) {
+    case SYS_open:
+    case SYS_openat: {
+      const int flags = call.Int(argument + 1);
+      return (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
+    }
+    case SYS_statx:
+      return (call.Int(2) & AT_SYMLINK_NOFOLLOW) == 0;
+    case SYS_newfstatat:
+    case SYS_utimensat:
+    case SYS_faccessat2:
+      return (call.Int(3) & AT_SYMLINK_NOFOLLOW) == 0;
+    case SYS_fchownat:
+      return (call.Int(4) & AT_SYMLINK_NOFOLLOW) == 0;
+    case SYS_linkat:
+      return argument == 1 && (call.Int(4) & AT_SYMLINK_FOLLOW) != 0;
+    case SYS_inotify_add_watch:
+      return (call.Int(2) & IN_DONT_FOLLOW) == 0;
+    default:
+      constexpr auto kOfLinks = std::to_array<long>(
+          {SYS_lstat, SYS_lchown, SYS_lgetxattr, SYS_lsetxattr, SYS_llistxattr, SYS_lremovexattr,
+           SYS_mkdir, SYS_mkdirat, SYS_rmdir, SYS_unlink, SYS_unlinkat, SYS_rename, SYS_renameat,
+           SYS_renameat2, SYS_link, SYS_symlink, SYS_symlinkat, SYS_mknod, SYS_mknodat});
+      return std::ranges::count(kOfLinks, call.number) == 0;
+  }
 }
 
 // Gives the names of files to Linux as it has them. Returns 0 or -errno.
-long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
-  size_t room = 0;
+long TranslateNames(Call& call, uint8_t paths) {
+  FileEntry* entry = call.files;
   for (int i = 0; paths >> i != 0; ++i) {
-    if ((paths >> i & 1) == 0 || AsksForLinkToProgram(call, i)) continue;
-    const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
-    call.arguments[i] = reinterpret_cast<uint64_t>(name);
-    if (!TheConfig().has_namespaces && Me().of_program &&
-        IsOfMachinesLibqb(call.FolderOf(i), name)) {
-      return -EACCES;
-    }
+    if ((paths >> i & 1) == 0) continue;
+    const long error =
+        Resolve(call.FolderOf(i), call.Pointer<const char>(i), FollowsLink(call, i), *entry);
+    if (error != 0) return error;
+    call.arguments[i] = reinterpret_cast<uint64_t>(entry++->name);
   }
   return 0;
 }
@@ -113,6 +132,10 @@ long OwnCall(Call& call) {
     for (;;) Wait(kNothing, kNever);
   }
   if (request == kTraceIsFull) EndWorld(WorldEnd::kTrace, Own().index);
+  if (request == kLoseUnsynced) {
+    LoseUnsynced();
+    return 0;
+  }
   if (request == kSwitch) {
     SwitchTo(call.Int(1));
     return 0;
@@ -159,9 +182,10 @@ long Execute(Call& call) {
   const Row row = number < kCalls ? kTable[number] : Row{&Missing, 0};
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
-  std::array<Path, 2> rooms;
+  std::array<FileEntry, 2> files;
+  call.files = files.data();
   if (TheNetwork().holds > 0) SendHeldBytes();
-  long result = TranslateNames(call, row.paths, rooms);
+  long result = TranslateNames(call, row.paths);
   if (result == 0) {
     NoteReaction(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
@@ -170,6 +194,7 @@ long Execute(Call& call) {
     if (result < 0) GiveUpIfShort(call, -result);
     result = AnswerForSystemLog(call, result);
   }
+  call.files = nullptr;
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
   if (is_work) CountSystemCall(result);

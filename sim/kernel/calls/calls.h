@@ -12,6 +12,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
+struct FileEntry;
+
 struct Call {
   long number;
   uint64_t arguments[6];
@@ -19,6 +21,7 @@ struct Call {
   bool has_own_mask = false;      // `blocked` holds only while the call waits
   bool restarts = false;          // it begins again after the handlers of signals
   ucontext_t* context = nullptr;  // null in a shortcut (shortcuts.h)
+  FileEntry* files = nullptr;     // for each argument that is a name; the argument is Linux's name
 
   [[nodiscard]] int Int(int i) const { return static_cast<int>(arguments[i]); }
   template <typename T>

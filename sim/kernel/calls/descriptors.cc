@@ -24,6 +24,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/files/changes.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -290,6 +291,7 @@ long Duplicate(Call& call) {
 // FIOCLEX closes a descriptor at exec.
 long Control(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
+  if (WouldChangeMachine(call.Int(0), call.arguments[1])) return -EROFS;
   return IsAboutInterfaces(call.arguments[1]) ? ControlInterface(call) : call.Pass();
 }
 

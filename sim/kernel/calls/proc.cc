@@ -13,6 +13,7 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/files/listing.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
@@ -219,9 +220,10 @@ long OpenProcFile(std::string_view name) {
 long ListFolder(Call& call) {
   const bool is_proc = IsProc(call.Int(0));
   const bool has_descriptors = !is_proc && IsFolderOfDescriptors(call.Int(0));
+  if (!is_proc && !has_descriptors) return ListWithLayer(call);
   for (;;) {
     const long size = call.Pass();
-    if (size <= 0 || !(is_proc || has_descriptors)) return size;
+    if (size <= 0) return size;
     auto* const begin = call.Pointer<char>(1);
     size_t kept = 0;
     for (size_t at = 0; at < static_cast<size_t>(size);) {

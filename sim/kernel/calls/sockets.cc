@@ -14,7 +14,6 @@
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
 #include "sim/kernel/clock.h"
-#include "sim/kernel/files/saving.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/users.h"
 #include "sim/kernel/scheduler.h"
@@ -124,12 +123,8 @@ long Bind(Call& call) {
   const long error =
       LinuxSocketName(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2]), name);
   if (error != 0) return error == -ECONNREFUSED ? -EADDRINUSE : error;
-  const auto& local = reinterpret_cast<const sockaddr_un&>(name.address);
-  if (local.sun_family == AF_UNIX && local.sun_path[0] != '\0') {
-    SaveBeforeCreation(AT_FDCWD, local.sun_path);
-  }
   const long result = Syscall(call.number, call.Int(0), &name.address, name.size);
-  if (result == 0) RememberSocket(name);
+  FinishBinding(name, result);
   return result;
 }
 

@@ -18,7 +18,8 @@
 #include "sim/kernel/calls/proc.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/files/files.h"
-#include "sim/kernel/files/saving.h"
+#include "sim/kernel/files/layer.h"
+#include "sim/kernel/files/opening.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/users.h"
 #include "sim/kernel/scheduler.h"
@@ -33,6 +34,14 @@ void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written
   const timespec seen = VirtualTime(device, status.stx_ino, {time.tv_sec, time.tv_nsec}, written);
   time.tv_sec = seen.tv_sec;
   time.tv_nsec = static_cast<uint32_t>(seen.tv_nsec);
+}
+
+// A directory of a layer keeps its identity, or tools such as rm would think that it was moved.
+void MergeDirectory(const Call& call, struct stat& status) {
+  if (!S_ISDIR(status.st_mode)) return;
+  FileEntry& entry = call.files[0];
+  if (entry.name == nullptr || entry.name[0] == '\0') ResolveOpened(call.Int(0), entry);
+  if (entry.is_layered() && entry.place == FileEntry::kWorld) MergeStatus(entry, status);
 }
 
 // Opening one end of a named pipe waits for the other. Here the opener of the end that reads waits
@@ -59,36 +68,21 @@ long OpenPipe(Call& call, int flags_at) {
 
 long Open(Call& call) {
   const int flags_at = call.number == SYS_openat ? 2 : 1;
-  const int folder = call.number == SYS_openat ? call.Int(0) : AT_FDCWD;
-  const auto* const name = call.Pointer<const char>(flags_at - 1);
+  FileEntry& entry = call.files[0];
   const int flags = call.Int(flags_at);
   struct stat status = {};
+  if ((flags & (O_PATH | O_DIRECTORY)) == 0) {
+    Syscall(SYS_newfstatat, call.FolderOf(flags_at - 1), entry.name, &status, 0);
+  }
+  if (const long error = PrepareOpening(entry, flags, status); error != 0) return error;
+  call.arguments[flags_at - 1] = reinterpret_cast<uint64_t>(entry.name);
   const bool may_wait = (flags & (O_NONBLOCK | O_PATH)) == 0 && (flags & O_ACCMODE) != O_RDWR;
-  if (may_wait && Syscall(SYS_newfstatat, folder, name, &status, 0) == 0 &&
-      S_ISFIFO(status.st_mode)) {
-    return OpenPipe(call, flags_at);
-  }
-  const std::string_view text = name == nullptr ? "" : name;
-  // The machine's settings are not the world's.
-  if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY &&
-      (text.starts_with("/sys/") || text.starts_with("/proc/sys/"))) {
-    return -EROFS;
-  }
+  if (may_wait && S_ISFIFO(status.st_mode)) return OpenPipe(call, flags_at);
+  const std::string_view text = entry.name == nullptr ? "" : entry.name;
   if (const long made_up = OpenMadeUp(text); made_up != 0) return made_up;
   if (const long translated = OpenProcFile(text); translated != 0) return translated;
-  if ((flags & O_TMPFILE) == O_TMPFILE) return call.Pass();
-  const bool writes = (flags & O_ACCMODE) != O_RDONLY;
-  // Others may write to a file to which the program only appends.
-  if ((flags & O_TRUNC) != 0 || (writes && (flags & O_APPEND) == 0)) {
-    SaveContent(folder, name);
-  } else if ((flags & O_CREAT) != 0) {
-    SaveBeforeCreation(folder, name);
-  }
-  if (!writes) return call.Pass();
-  NoteWriting(folder, name, (flags & O_TRUNC) != 0);
   const long fd = call.Pass();
-  const bool empties = fd >= 0 && (flags & (O_CREAT | O_TRUNC)) != 0;
-  if (empties && Syscall(SYS_fstat, fd, &status) == 0 && status.st_size == 0) NoteChange(status);
+  FinishOpening(entry, flags, fd);
   return fd;
 }
 
@@ -100,22 +94,11 @@ long Create(Call& call) {
   return fd;
 }
 
-long SetTimes(Call& call) {
-  const long result = call.Pass();
-  const auto* const name = call.Pointer<const char>(1);
-  const auto* const times = call.Pointer<timespec>(2);
-  struct stat status = {};
-  if (result != 0 || (times != nullptr && times[1].tv_nsec == UTIME_OMIT)) return result;
-  Syscall(SYS_newfstatat, call.Int(0), name == nullptr ? "" : name, &status,
-          call.Int(3) | AT_EMPTY_PATH);
-  NoteChange(status, times != nullptr && times[1].tv_nsec != UTIME_NOW);
-  return 0;
-}
-
 long Stat(Call& call) {
   const long result = call.Pass();
   if (result != 0) return result;
   auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
+  MergeDirectory(call, status);
   SimulateOwner(status.st_uid, status.st_gid);
   for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
     *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
@@ -127,6 +110,20 @@ long StatExtended(Call& call) {
   const long result = call.Pass();
   if (result != 0) return result;
   auto& status = *call.Pointer<struct statx>(4);
+  struct stat merged = {};
+  merged.st_mode = status.stx_mode;
+  merged.st_uid = status.stx_uid;
+  merged.st_gid = status.stx_gid;
+  MergeDirectory(call, merged);
+  if (merged.st_ino != 0) {
+    status.stx_dev_major = major(merged.st_dev);
+    status.stx_dev_minor = minor(merged.st_dev);
+    status.stx_ino = merged.st_ino;
+    status.stx_nlink = static_cast<uint32_t>(merged.st_nlink);
+    status.stx_mode = static_cast<uint16_t>(merged.st_mode);
+    status.stx_uid = merged.st_uid;
+    status.stx_gid = merged.st_gid;
+  }
   SimulateOwner(status.stx_uid, status.stx_gid);
   for (auto* const time :
        {&status.stx_atime, &status.stx_btime, &status.stx_mtime, &status.stx_ctime}) {
@@ -143,8 +140,10 @@ long ReadLink(Call& call) {
     return static_cast<long>(
         program.copy(call.Pointer<char>(first + 1), call.arguments[first + 2]));
   }
-  Path room;
-  call.arguments[first] = reinterpret_cast<uint64_t>(FileName(name, room));
+  FileEntry& entry = call.files[0];
+  if (const long error = Resolve(call.FolderOf(first), name, /*follows=*/false, entry))
+    return error;
+  call.arguments[first] = reinterpret_cast<uint64_t>(entry.name);
   const long result = call.Pass();
   return result <= 0 ? result : ProgramsFileName(call.Pointer<char>(first + 1), result);
 }

@@ -48,15 +48,6 @@ void NoteEscaped(std::string_view bytes) {
   }
 }
 
-void NameOfDescriptor(long fd, Path& name) {
-  Text<64> link("/proc/self/fd/");
-  link << static_cast<uint64_t>(fd);
-  constexpr size_t kRoom = 4095;
-  const long size = fd == AT_FDCWD ? Syscall(SYS_getcwd, name.data(), kRoom) - 1
-                                   : Syscall(SYS_readlink, link.c_str(), name.data(), kRoom);
-  name.Cut(static_cast<size_t>(std::max(size, 0L)));
-}
-
 void NoteChange(const struct stat& status, bool by_hand) {
   if (!S_ISREG(status.st_mode)) return;
   ProgramState& state = TheProgram();
@@ -73,35 +64,20 @@ timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool writte
   return change->at < 0 ? real : TimeOf(change->at);
 }
 
-void NoteWriting(int folder, const char* name, bool replaces) {
+void NoteWriting(const FileEntry& entry, bool replaces) {
   ProgramState& state = TheProgram();
-  if (!state.takes_notes || !Me().of_program || name == nullptr) return;
-  Path whole;
-  if (name[0] != '/') {
-    NameOfDescriptor(folder, whole);
-    whole << "/";
-  }
-  whole << name;
-  const std::string_view path = whole.view();
-  const bool of_machine = path.starts_with("/dev/") || path.starts_with("/proc/") ||
-                          path.find("/__pycache__/") != path.npos;
-  if (of_machine || !IsNew(path)) return;
+  if (!state.takes_notes || !Me().of_program || entry.mount == nullptr) return;
+  const std::string_view path = entry.path.view();
+  const bool is_compared = entry.is_layered() || entry.mount->kind == Mount::kMachine;
+  if (!is_compared || path.starts_with("/dev/") || !IsNew(path)) return;
   struct stat status = {};
-  const bool there = Syscall(SYS_stat, whole.c_str(), &status) == 0;
+  const Text<64> root = RootOf(*entry.mount, Me().node);
+  Path name(entry.place == FileEntry::kWorld ? root.view() : "");
+  const bool there = entry.exists() && Syscall(SYS_stat, (name << path).c_str(), &status) == 0;
   if (there && (!replaces || !S_ISREG(status.st_mode) || status.st_size > kLargestCompared)) return;
   state.Note("wrote ");
   NoteEscaped(path);
   state.Note("\n");
-}
-
-bool IsOfMachinesLibqb(int folder, const char* name) {
-  if (name == nullptr || name[0] == '\0') return false;
-  const long fd = Syscall(SYS_openat, folder, name, O_PATH | O_CLOEXEC);
-  if (fd < 0) return false;
-  Path whole;
-  NameOfDescriptor(fd, whole);
-  Syscall(SYS_close, fd);
-  return whole.view().starts_with("/dev/shm/qb-");
 }
 
 }  // namespace kernel

@@ -6,13 +6,10 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/kernel/syscall.h"
+#include "sim/kernel/files/resolve.h"
 
 namespace cmapsim {
 inline namespace kernel {
-
-// What Linux calls the file behind a descriptor, or the working directory for AT_FDCWD.
-void NameOfDescriptor(long fd, Path& name);
 
 // Adds bytes to the notes as traces write keys, so that a blank does not end them.
 void NoteEscaped(std::string_view bytes);
@@ -24,12 +21,8 @@ void NoteChange(const struct stat& status, bool by_hand = false);
 [[nodiscard]] timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written);
 
 // Before the program opens a file to write, or renames another to it. `replaces`: its content will
-// be lost. `name` is Linux's.
-void NoteWriting(int folder, const char* name, bool replaces);
-
-// Whether a name leads to a file of a libqb outside the world. That can be so only where the world
-// has no /dev/shm of its own, by a link or a relative name.
-[[nodiscard]] bool IsOfMachinesLibqb(int folder, const char* name);
+// be lost.
+void NoteWriting(const FileEntry& entry, bool replaces);
 
 }  // namespace kernel
 }  // namespace cmapsim

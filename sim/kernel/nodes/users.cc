@@ -5,6 +5,7 @@
 #include <array>
 
 #include "sim/kernel/calls/calls.h"
+#include "sim/kernel/files/layer.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -59,7 +60,10 @@ long GetIds(Call& call) {
 }
 
 long SetIds(Call& call) {
-  if (!TheConfig().simulates_users) return call.Pass();
+  if (!TheConfig().simulates_users) {
+    PrepareForOtherUsers();
+    return call.Pass();
+  }
   const bool has_one = call.number == SYS_setuid || call.number == SYS_setgid;
   const auto real = static_cast<uint32_t>(call.arguments[0]);
   const auto effective = static_cast<uint32_t>(call.arguments[has_one ? 0 : 1]);
@@ -76,7 +80,7 @@ long ChangeOwner(Call& call) {
     const int first = call.number == SYS_fchownat ? 2 : 1;
     call.arguments[first] = call.arguments[first + 1] = kUnchangedId;
   }
-  return call.Pass();
+  return ChangeFile(call);
 }
 
 }  // namespace kernel

@@ -8,6 +8,8 @@ inline namespace kernel {
 
 inline constexpr int kMostThreads = 512;
 inline constexpr int kMostNodes = 16;
+// The number of the first process, as programs see it. Others follow it.
+inline constexpr int kFirstNumber = 100;
 // After so many calls without data a thread is taken to wait busily. Traces leave out the rest.
 inline constexpr uint64_t kMostIdleCalls = 250'000;
 
@@ -15,8 +17,7 @@ inline constexpr uint64_t kMostIdleCalls = 250'000;
 inline constexpr int kMemoryFd = 199;   // of the WorldMemory
 inline constexpr int kLogFd = 198;      // of LogRecords
 inline constexpr int kPreloadFd = 197;  // the library that counts calls
-inline constexpr int kSavedFd = 196;    // of SavedFiles
-inline constexpr int kFirstOwnFd = kSavedFd;
+inline constexpr int kFirstOwnFd = kPreloadFd;
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -27,21 +27,38 @@ struct FixedText {
 };
 using FixedPath = FixedText<4096>;
 
-// A path that means something else in a world than on the machine. The first row that fits counts.
+// What a path and all below it mean in a world. The first row that fits counts. A path without one
+// is the machine's.
 struct Mount {
   enum Kind : uint8_t {
-    kNone,        // the end of the table
-    kVolatile,    // a directory that each node has for itself, until its power fails
-    kPersistent,  // the same, but it survives that
-    kHidden,      // no path that begins so exists
-    kAlias,       // this file is the machine's `source`
+    kNone,     // the end of the table
+    kMachine,  // it is the machine's, also to change it
+    kReadOnly,
+    kProc,
+    kHidden,  // no path that begins so exists
+    kAlias,   // it is as a symbolic link to `source`
+    // A directory that each node has for itself, and that begins empty.
+    kVolatile,  // and is empty again after a power failure
+    kPersistent,
+    // The machine's files, with the changes of a layer (sim/kernel/files/layer.h).
+    kLayer,         // each node has its own
+    kSharedLayer,   // all nodes have the same
+    kEarlierLayer,  // as kLayer, but a change of what the layer does not have is the machine's
   };
   Kind kind;
-  bool below_any_prefix;  // it also fits the end of a longer path
-  FixedText<128> path;
-  FixedText<128> source;  // of a directory: which one of the node it is
+  FixedText<512> path;  // without symbolic links; the root directory is the empty text
+  FixedText<32> source;
+
+  [[nodiscard]] bool is_own() const { return kind == kVolatile || kind == kPersistent; }
+  [[nodiscard]] bool is_layer() const { return kind >= kLayer; }
 };
 inline constexpr size_t kMostMounts = 64;
+
+// Names in the directory of a world. Those of the nodes are their indices.
+inline constexpr std::string_view kSharedLayerName = "/shared";
+inline constexpr std::string_view kSyncedName = "/synced";
+// In a layer, a symbolic link with this target hides the machine's file.
+inline constexpr char kWhiteout[] = "/proc/removed by the world";
 
 struct WorldConfig {
   FixedText<16> directory;  // "/cmapsim-AbCdEf": in /dev/shm, with the directories of all nodes
@@ -50,8 +67,10 @@ struct WorldConfig {
   std::array<Mount, kMostMounts> mounts;
   Nanos real_start;  // files that change after this have virtual times
 
+  bool tracks_syncs;  // a power failure can lose data (sim/kernel/files/syncs.h)
+
   // What the world runs in.
-  bool has_namespaces;   // false: the machine's /dev/shm can be reached
+  bool has_namespaces;   // of System V's objects and message queues
   bool needs_keeper;     // nobody outside ends its processes (sim/kernel/adoption.h)
   bool simulates_users;  // sim/kernel/nodes/users.h
   bool real_time;        // virtual time passes no faster than real time

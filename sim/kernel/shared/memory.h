@@ -38,9 +38,6 @@ inline constexpr Nanos kNever = INT64_MAX;
 // 2027-01-15 08:00:00 UTC: the date at which each world begins.
 inline constexpr Nanos kEpoch = 1'800'000'000 * kSecond;
 
-// The number of the first process, as programs see it. Others follow it.
-inline constexpr int kFirstNumber = 100;
-
 inline constexpr int kMostTimers = 256;
 inline constexpr int kRememberedProcesses = 1 << 16;
 inline constexpr int kRememberedSockets = 256;
@@ -105,6 +102,7 @@ struct ProcessTable {
 struct FileState {
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
   uint64_t written;                 // bytes, other than to sockets
+  bool changed_layer;               // a layer has more than directories
   uint32_t sockets;
   std::array<uint64_t, kRememberedSockets> socket_files;  // inodes of sockets that were bound here
 };

@@ -47,6 +47,7 @@ enum OwnRequest : uint64_t {
   kAwaitGate,               // these three: snapshot/gate.h
   kPassGate,
   kOpenGate,
+  kLoseUnsynced,  // of the calling thread's node (files/syncs.h)
 };
 inline void CallKernel(OwnRequest request, long argument = 0) {
   long result = kOwnCall;
@@ -78,7 +79,6 @@ struct ProgramState {
   // Set by the command.
   Nanos call_cost;
   bool takes_notes;  // for a search
-  bool runs_alone;   // no other run of the search goes on, so this one may change files
 
   Nanos worked;  // all time that work has taken: what clocks of processor time show
 
@@ -115,9 +115,6 @@ struct ProgramState {
   std::array<FileChange, 1024> changed;  // the last ones
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
-  bool has_saved;                      // a file, for the command to restore (files/saving.h)
-  size_t saved_paths;
-  std::array<uint64_t, 4096> saved;  // hashes of paths that need not be saved again
 
   // What the trace leaves out, mostly because addresses differ from build to build. Its lines:
   //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault struck here

@@ -139,7 +139,7 @@ Obstacle ObstacleOfWorld() {
   if (Snapshot().place == SnapshotPlace::kMain && TheScheduler().gate != Gate::kShut) {
     return Obstacle::kBegun;
   }
-  if (TheProgram().written_files > 0 || TheProgram().has_saved) return Obstacle::kFiles;
+  if (TheProgram().written_files > 0 || TheFiles().changed_layer) return Obstacle::kFiles;
   siginfo_t child = {};
   const auto is_another = [](const Thread& thread) {
     return thread.state != State::kFree &&

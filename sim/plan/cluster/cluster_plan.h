@@ -96,6 +96,8 @@ struct ClusterStep {
   std::string prints = {};
   int status = -1;  // -1: any
 
+  bool loses_unsynced = false;  // of kKill
+
   // For a step that changes links: whether it is about this one.
   [[nodiscard]] bool Concerns(int from, int to) const {
     if (!parts.empty()) {
@@ -112,6 +114,16 @@ struct ClusterStep {
   bool operator==(const ClusterStep&) const = default;
 };
 
+// A file that a node has from the beginning.
+struct PlannedFile {
+  std::string path;
+  std::string content = {};
+  std::string from = {};  // the machine's file that has the content; empty: the plan has it
+  uint32_t mode = 0644;
+
+  bool operator==(const PlannedFile&) const = default;
+};
+
 struct PlannedNode {
   std::string name;
   std::string corosync = {};
@@ -119,6 +131,7 @@ struct PlannedNode {
   bool later = false;
   int build = 0;
   bool member = true;  // false: a machine without corosync. These come last.
+  std::vector<PlannedFile> files = {};
 
   bool operator==(const PlannedNode&) const = default;
 };
@@ -144,6 +157,8 @@ struct ClusterPlan {
   uint64_t seed = 1;
   Talk talk = Talk::kLittle;
   std::vector<PlannedKey> keys;
+  std::vector<PlannedFile> files;
+  std::vector<std::string> shared;
   std::vector<std::string> programs;
   std::vector<std::string> oracles;
   std::vector<std::string> once;
@@ -158,6 +173,9 @@ struct ClusterPlan {
     NodeSet found = 0;
     for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].member ? Only(i) : 0;
     return found;
+  }
+  [[nodiscard]] bool loses_unsynced() const {
+    return std::ranges::any_of(steps, &ClusterStep::loses_unsynced);
   }
   // The commands that start on a node.
   [[nodiscard]] std::vector<std::string> ProgramsOf(int node) const {

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-// Writes fields, each with a zero byte at its end, or reads them. One list serves both.
+// Writes fields, each after its size, or reads them. One list serves both.
 class Words {
  public:
   Words() = default;
@@ -25,9 +25,11 @@ class Words {
  private:
   void Visit(std::string& text) {
     if (reads_) {
-      text = TakeTo(left_, {"", 1});
+      const size_t size = ParseNumber<size_t>(TakeTo(left_, " ")).value_or(0);
+      text = left_.substr(0, size);
+      left_.remove_prefix(text.size());
     } else {
-      written_.append(text, 0, text.find('\0')).push_back('\0');
+      written_.append(std::to_string(text.size())).append(" ").append(text);
     }
   }
   template <typename Number>
@@ -45,16 +47,19 @@ class Words {
     for (Element& element : list) Visit(element);
   }
   void Visit(PlannedKey& key) { (*this)(key.key, key.value); }
-  void Visit(PlannedNode& node) { (*this)(node.programs, node.later, node.build, node.member); }
+  void Visit(PlannedFile& file) { (*this)(file.path, file.content, file.mode); }
+  void Visit(PlannedNode& node) {
+    (*this)(node.programs, node.later, node.build, node.member, node.files);
+  }
   void Visit(ClusterStep& step) {
     (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,
             step.parts, step.one_way, step.ring, step.value, step.size, step.build, step.text,
-            step.prints, step.status);
+            step.prints, step.status, step.loses_unsynced);
   }
   void Visit(ClusterScenario& scenario) {
     ClusterPlan& plan = scenario.plan;
     (*this)(plan.nodes, plan.rings, plan.latency, plan.jitter, plan.loss, plan.turns, plan.talk,
-            plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until);
+            plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until, plan.files);
     (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience);
     (*this)(scenario.daemons[0], scenario.daemons[1], scenario.libraries[0], scenario.libraries[1]);
   }

@@ -49,6 +49,7 @@ ErrorOr<std::unique_ptr<World>> BeginWorld(const CaseWorker& worker, const Plan&
   const WorldSpec spec = {
       .entry = AdoptEntry{.is_plan_client = true, .call_ns = plan.clock_reading_ns.value_or(0)},
       .variables = {"LC_ALL=C", "TZ=UTC"},
+      .files = {.changes = FileSpec::kPrivate},
       .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultHorizon,
                  .call_limit = plan.steps.size() < kStepsOfLongPlan ? kStillCalls : 0,
                  .cpu_limit_ns = 2 * kSecond,

@@ -116,7 +116,7 @@ ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
                              static_cast<uint32_t>(start.descriptors.size()),
                              {}};
   if (start.descriptors.size() >= LauncherRequest::kMaxDescriptors) {
-    return Error("too many descriptors for a program; expected at most 7");
+    return Error("too many descriptors for a program; expected at most 15");
   }
   const int words_fd = WordsInMemory(words);
   if (words_fd < 0) return Error("no memory for the program's arguments");

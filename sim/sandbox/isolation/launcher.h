@@ -35,7 +35,7 @@ struct LauncherOptions {
 // A request from the command. kStart brings descriptors: first a file with the words, each with a
 // NUL at its end, then `count` descriptors for the program.
 struct LauncherRequest {
-  static constexpr size_t kMaxDescriptors = 8;
+  static constexpr size_t kMaxDescriptors = 16;
   enum Kind : uint32_t { kStart, kKill };
   Kind kind;
   uint32_t arguments;  // words: the path, arguments (the first is argv[0]), and the environment

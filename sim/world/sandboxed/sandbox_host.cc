@@ -18,8 +18,7 @@ ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job) {
     if (!found) return Error(found.error());
     *file = std::move(*found);
   }
-  facts.saved_files = host->saved_.fd();
-  auto directory = WorldDirectory::Make(facts.saved_files);
+  auto directory = WorldDirectory::Make();
   if (!directory) return Error(directory.error());
   host->directory_ = std::move(*directory);
   auto isolation = Isolation::Enter({.filters_calls = false});
@@ -35,7 +34,7 @@ ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job) {
 ErrorOr<void> SandboxHost::Prepare() {
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(facts_.directory, error)) {
-    std::filesystem::remove_all(entry.path(), error);
+    RemoveTree(entry.path());
   }
   return {};
 }

@@ -7,7 +7,6 @@
 
 #include <memory>
 
-#include "sim/core/machine/memory_file.h"
 #include "sim/sandbox/isolation/isolation.h"
 #include "sim/world/sandboxed/world_directory.h"
 #include "sim/world/world.h"
@@ -31,7 +30,6 @@ class SandboxHost final : public WorldHost {
   void Kill() override { isolation_->Kill(); }
 
  private:
-  MemoryFile saved_{"cmapsim-saved"};
   std::unique_ptr<WorldDirectory> directory_;
   std::unique_ptr<Isolation> isolation_;  // ends before the directory is removed
 };

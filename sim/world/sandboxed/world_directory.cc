@@ -8,9 +8,7 @@
 
 #include <array>
 #include <cerrno>
-#include <filesystem>
 
-#include "sim/world/sandboxed/saved_files.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {
@@ -18,35 +16,24 @@ inline namespace world {
 namespace {
 
 // Processes of the world may still run and make files.
-[[noreturn]] void RemoveAtEnd(const std::string& path, int link, int saved) {
+[[noreturn]] void RemoveAtEnd(const std::string& path, int link) {
   setsid();
   prctl(PR_SET_NAME, "world-remover");
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) ::signal(signal, SIG_IGN);
   dup2(link, 0);
-  saved = dup2(saved, 1);
-  close_range(2, ~0U, 0);
+  close_range(1, ~0U, 0);
   char byte = 0;
   while (read(0, &byte, 1) < 0 && errno == EINTR) {
   }
   constexpr int kTries = 1000;
   constexpr useconds_t kPauseUs = 10'000;
-  if (HasSavedFiles(saved)) {
-    // The command was killed in the middle of a run. The sandbox is killing the program.
-    usleep(20 * kPauseUs);
-    static_cast<void>(RestoreSavedFiles(saved));
-  }
-  std::error_code error;
-  for (int i = 0; i < kTries; ++i) {
-    std::filesystem::remove_all(path, error);
-    if (!std::filesystem::exists(path, error)) break;
-    usleep(kPauseUs);
-  }
+  for (int i = 0; i < kTries && !RemoveTree(path); ++i) usleep(kPauseUs);
   _exit(0);
 }
 
 }  // namespace
 
-ErrorOr<std::unique_ptr<WorldDirectory>> WorldDirectory::Make(int saved) {
+ErrorOr<std::unique_ptr<WorldDirectory>> WorldDirectory::Make() {
   std::unique_ptr<WorldDirectory> folder(new WorldDirectory);
   const auto made = MakeWorldDirectory();
   if (!made) return Error(made.error());
@@ -56,7 +43,7 @@ ErrorOr<std::unique_ptr<WorldDirectory>> WorldDirectory::Make(int saved) {
   if (pipe2(pipe.data(), O_CLOEXEC) == 0) folder->remover_ = fork();
   if (folder->remover_ == 0) {
     close(pipe[1]);
-    RemoveAtEnd(path, pipe[0], saved);
+    RemoveAtEnd(path, pipe[0]);
   }
   const int error = errno;
   close(pipe[0]);

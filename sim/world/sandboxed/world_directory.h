@@ -1,6 +1,5 @@
-// The folder in the machine's /dev/shm that is the /dev/shm of a world. It is removed when this
-// object or this process ends, in whatever way. Files of the machine that a run has left changed
-// are restored then, too.
+// The directory in the machine's /dev/shm that has the files of a world. It is removed when this
+// object or this process ends, in whatever way.
 #pragma once
 
 #include <sys/types.h>
@@ -15,8 +14,7 @@ inline namespace world {
 
 class WorldDirectory {
  public:
-  // `saved`: as in saved_files.h; -1: no run saves files.
-  [[nodiscard]] static ErrorOr<std::unique_ptr<WorldDirectory>> Make(int saved = -1);
+  [[nodiscard]] static ErrorOr<std::unique_ptr<WorldDirectory>> Make();
   ~WorldDirectory();
   WorldDirectory(const WorldDirectory&) = delete;
   WorldDirectory& operator=(const WorldDirectory&) = delete;

@@ -79,7 +79,8 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
     if (written && !lines.empty()) written = WriteOutput({}, lines);
   };
   const auto follow = [&](const ClusterTrace& trace) { print(story.Continue(trace)); };
-  const auto run = RunCluster(file.plan, builds, {file.source, !options.log.empty(), follow});
+  const auto run = RunCluster(file.plan, builds,
+                              {file.source, !options.log.empty(), /*is_single=*/true, follow});
   if (!run) return Error(run.error());
   if (run->trace.First(EventKind::kFormed) == nullptr) print(story.Finish(run->trace));
   if (!written) return Error(written.error());

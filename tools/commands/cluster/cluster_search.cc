@@ -16,6 +16,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/output.h"
 #include "tools/commands/version.h"
+#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -96,6 +97,7 @@ void AddBuildOptions(CommandLine& line, BuildOptions& options) {
       .TypeName("BUILD");
   line.AddOption("--other", options.other, "A second build, for nodes with `build: other`")
       .TypeName("BUILD");
+  AddWritableOption(line);
 }
 
 void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {

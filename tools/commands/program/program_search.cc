@@ -13,6 +13,7 @@
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
 #include "sim/world/environment.h"
+#include "sim/world/writable.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
@@ -79,7 +80,7 @@ std::string CommandOf(const ProgramSearch& search) {
   add_all("--ignore", options.expectations.ignored);
   add("--check", options.expectations.check);
   if (options.unfair) command += " --unfair";
-  command += search.command.run_words;
+  command += WritableWords() + search.command.run_words;
   const ProgramLine usual;
   add("--for", options.duration);
   if (options.snapshot != usual.snapshot) add("--snapshot", options.snapshot);
@@ -231,7 +232,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   const auto prepared =
       PrepareWorld({options.plan, variables, options.program, *corosync}, search.plan);
   if (!prepared) return Error(prepared.error());
-  auto worlds = MakeWorldPrograms(*prepared, jobs, *bounds, options.snapshot);
+  auto worlds = MakeWorldPrograms(*prepared, jobs, *bounds, options.snapshot, expectations->check);
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) Say(search, sentence);

@@ -3,11 +3,11 @@
 #include <utility>
 
 #include "conformance/fixed/read_file.h"
+#include "conformance/programs/runner/run_check.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
-#include "tools/commands/search/run_check.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -127,7 +127,12 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
   for (const std::string& text : options.exits) {
     given.every_run.exits.push_back(ParseNumber<int>(text).value_or(0));
   }
-  if (!options.check.empty()) given.every_run.check = RunCheck(options.check);
+  if (!options.check.empty()) {
+    given.check = options.check;
+    given.every_run.check = [command = options.check](const ProgramOutcome& run) {
+      return run.checked ? *run.checked : CheckRun(command, run);
+    };
+  }
   return given;
 }
 

@@ -40,6 +40,7 @@ struct ExpectationOptions {
 void AddExpectationOptions(CommandLine& line, ExpectationOptions& options);
 
 struct GivenExpectations {
+  std::string check;  // the command
   ProgramExpectations every_run;
   std::vector<Pattern> ignored;
   KnownFindings known;

@@ -24,6 +24,7 @@
 #include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 #include "tools/commands/program/machine_limits.h"
+#include "tools/commands/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -88,6 +89,7 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
       .TypeName("COMMAND");
   command.AddFlag("--real-time", options.real_time,
                   "Run beside the service on the machine's clock, if a world cannot run it");
+  AddWritableOption(command);
 }
 
 namespace {
@@ -191,6 +193,7 @@ TargetSpec SpecOf(const TestSetup& bench, std::string worker, Transport transpor
 }  // namespace
 
 ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
+  if (auto checked = CheckWritable(); !checked) return Error(checked.error());
   if (auto enough = CheckLimits(); !enough) return Error(enough.error());
   TargetOptions options = given;
   if (options.served) {

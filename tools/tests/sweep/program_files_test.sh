@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# A search leaves the user's files as they were, whatever the program does to them.
+# A search changes none of the user's files, whatever the program does, and the program sees its own
+# changes as on Linux.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
+operations=$PWD/tools/tests/sweep/file_operations.py
 mkdir -p "$work/own/tree/below" && cd "$work/own" || exit 2
 seq 5 >small
 seq 40000 >large
@@ -54,6 +56,10 @@ exec 2>>small; echo new >/dev/stderr
 echo new >first; mv first first.old
 python3 -Ic 'import os, socket; os.chmod(os.open("large", 0), 0); socket.socket(1).bind("socket")'
 for i in 1 2 3; do mv small small.bak; echo $i >small; done
+echo more >>small; [ "$(tail -n 1 small)" = more ]; [ "$(wc -l <small)" = 6 ]
+echo new >second; rm second; touch -d 2001-01-01 small tree
+cd tree/below; echo new >../../small; echo new >/proc/self/cwd/file; cd /; echo new >".$OLDPWD/file"
+echo through >fifo & grep -q through fifo
 END
 
 # --- several jobs, of a program that changes files only after a fault
@@ -62,40 +68,38 @@ expect 0 'no finding' "$cmapsim" sweep --output="$work/findings" --jobs=4 --faul
 is_as_before
 
 # --- the command is killed while the program has removed a file
-"$cmapsim" sweep --cpu-limit=600s -- sh -c "$read_key; rm -r tree; while :; do :; done" >/dev/null 2>&1 &
-while [[ -e tree ]] && kill -0 $!; do sleep 0.05; done
+mkdir "$work/marks"
+"$cmapsim" sweep --cpu-limit=600s --writable="$work/marks" -- \
+  sh -c "$read_key; rm -r tree; touch '$work/marks/removed'; while :; do :; done" >/dev/null 2>&1 &
+while [[ ! -e $work/marks/removed ]] && kill -0 $!; do sleep 0.05; done
 kill -KILL $! || fail 'a sweep that is killed' 'it ended before it had removed anything'
-wait
-for _ in {1..600}; do
-  [[ $(state 2>&1) != "$(<"$work/before")" ]] || break
-  sleep 0.1
-done
+wait 2>/dev/null
+is_as_before
+search 2 'is no directory' sweep --writable="$work/missing" -- sh -c "$read_key"
+
+# --- a file of any size
+truncate -s 20G "$work/huge"
+search 0 'no finding' sweep --faults=service.process.kill -- \
+  sh -ec "$read_key; echo end >>'$work/huge'; mv '$work/huge' huge; [ \$(tail -c 4 huge) = end ]"
+[[ $(stat -c %s "$work/huge") == 21474836480 ]] || fail "$last" 'the file has changed'
+
+# --- a check sees the files of its run, and the files that it makes are the machine's
+search 0 'no finding' sweep --faults='service.reply.delay' \
+  --check="[ ! -e small ] && grep -qx new tree/made && echo checked >>'$work/marks/checks'" -- \
+  sh -ec "$read_key; rm small; echo new >tree/made"
+[[ -s $work/marks/checks ]] || fail "$last" 'the check has left no mark'
+search 1 'the check ended with status 1' sweep --faults='service.connection.*' --check='grep -q 2 answer' -- \
+  sh -c 'corosync-cmapctl -g totem.version >answer'
 is_as_before
 
-# --- somebody else makes it impossible to undo a rename
-# hinder COMMAND: the program moves `kept/file` over `moved`, and waits until COMMAND has run.
-hinder() {
-  mkdir -p "$work/hindered/kept" && cd "$work/hindered" || exit 2
-  echo kept >kept/file && echo moved >moved && echo other >other
-  (while [[ -e kept/file ]]; do sleep 0.05; done && $1 && touch go) &
-  TMPDIR=$work search 2 'cannot restore' sweep --cpu-limit=600s -- \
-    sh -c "$read_key; echo new >other; mv kept/file moved; until [ -e go ]; do :; done"
-  kill $! 2>/dev/null
-  [[ $(cat moved other "$work"/cmapsim-saved-*) == $'kept\nother\nmoved' ]] ||
-    fail "$1 during a sweep" 'a file is lost' "$out" "$err"
-  cd "$work/own" && rm -rf "$work/hindered" "$work"/cmapsim-saved-*
-}
-hinder 'rmdir kept'
-hinder 'touch kept/file'
-
-# --- a file that cannot be saved is not changed
-search 2 'has hard links' sweep -- sh -c "$read_key; echo new >second; rm second"
-is_as_before
-search 2 'no descriptor' sweep -- sh -c "$read_key; python3 -Ic \"\$0\"" \
-  'import os, resource; resource.setrlimit(resource.RLIMIT_NOFILE, (3, 3)); os.unlink("large")'
-is_as_before
-truncate -s 2G "$work/huge"
-search 2 "about to change $(realpath "$work")/huge" sweep -- sh -c "$read_key; rm '$work/huge'"
-[[ -e $work/huge ]] || fail "$last" 'the file is gone'
+# --- generated changes have the results that they have on Linux
+for tree in linux layer; do python3 "$operations" "$work/$tree" 12 make; done
+python3 "$operations" "$work/linux" 12 >"$work/on_linux"
+find "$work/layer" -printf '%p %y %m %s %T@\n' | sort >"$work/before"
+search 0 'no finding' sweep --faults=service.process.kill --cpu-limit=600s --writable="$work/marks" -- \
+  sh -ec "$read_key; [ -e '$work/marks/in_layer' ] || python3 '$operations' '$work/layer' 12 >'$work/marks/in_layer'"
+same_files 'a layer differs from Linux' "$work/on_linux" "$work/marks/in_layer"
+find "$work/layer" -printf '%p %y %m %s %T@\n' | sort >"$work/after"
+same_files 'the tree has changed' "$work/before" "$work/after"
 
 finish

@@ -1,0 +1,17 @@
+// Changes of files that calls on other things than files make.
+#pragma once
+
+#include "sim/kernel/files/resolve.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Before a call that is about to change, create or remove this entry. Returns 0 or -EROFS. Afterwards
+// `entry.is_layered()` says whether the change goes into a layer.
+[[nodiscard]] long ChooseTarget(FileEntry& entry);
+
+// Whether the request of ioctl(2) would change a file of the machine that a layer covers.
+[[nodiscard]] bool WouldChangeMachine(int fd, uint64_t request);
+
+}  // namespace kernel
+}  // namespace cmapsim

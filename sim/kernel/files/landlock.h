@@ -1,0 +1,12 @@
+// Lets Linux itself refuse each change of a file of the machine that a layer should have got. So a
+// mistake in the resolving of names, or a way around it, harms nothing.
+#pragma once
+
+namespace cmapsim {
+inline namespace kernel {
+
+// For this process and its descendants. Does nothing in a world without a layer, or before Linux 5.19.
+void ConfineChanges();
+
+}  // namespace kernel
+}  // namespace cmapsim

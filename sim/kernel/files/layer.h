@@ -1,0 +1,76 @@
+// A layer: the changes that a world has made to the machine's files. The machine's own stay as they
+// are. It works as overlayfs does, but needs no namespace, so it is the same for each user.
+//
+// A layer is a tree in the world's directory. A file is copied up into it before its first change,
+// with the directories that lead to it. A whiteout (shared/config.h) hides a file that is removed. A
+// directory has the entries of both trees, and keeps the machine's device and inode.
+//
+// The functions take entries whose mount is a layer, and return 0 or -errno. If a change is allowed
+// but cannot be redirected, a note names the file.
+#pragma once
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <array>
+#include <string_view>
+
+#include "sim/kernel/files/resolve.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Makes the root of a node, and its own directories. They are empty.
+void MakeDirectoriesOf(int node);
+// Before this process gives up root's rights, without which it cannot copy root's directories up.
+void PrepareForOtherUsers();
+
+// The name of the entry in its layer.
+[[nodiscard]] Path NameInLayer(const FileEntry& entry);
+
+// Whether the caller may use the file in this `mode` of access(2).
+[[nodiscard]] long CheckAccess(const FileEntry& entry, int mode);
+
+enum class Copy : uint8_t { kWithoutData, kWithData, kWithTree };
+// Afterwards the entry is in the world. A device cannot be copied.
+[[nodiscard]] long CopyUp(FileEntry& entry, Copy copy);
+
+// Before the caller creates, removes or renames the entry in the layer: checks its right to that, and
+// copies the directory up. Afterwards `entry.name` is the one in the layer.
+[[nodiscard]] long BeginChange(FileEntry& entry);
+// Before it creates a file there, and after that with the call's result.
+[[nodiscard]] long BeginCreation(FileEntry& entry);
+void EndCreation(FileEntry& entry, long result);
+// The layer has lost the entry, so the machine's must not appear.
+void HideMachines(const FileEntry& entry);
+// The layer has got a directory, so what the machine has below its name must not appear.
+void HideMachinesBelow(const FileEntry& entry);
+// Removes the whiteouts of a directory. -ENOTEMPTY: it has other entries.
+[[nodiscard]] long EmptyDirectory(const FileEntry& entry);
+
+// For a status from a directory of the layer: gives it what it keeps of the machine's.
+void MergeStatus(const FileEntry& entry, struct stat& status);
+
+// Calls `visit(entry)` for each entry of a directory but "." and "..". It may change the directory.
+template <typename Visit>
+void ForEachEntry(const char* directory, Visit visit) {
+  const long fd = Syscall(SYS_open, directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (fd < 0) return;
+  alignas(dirent64) std::array<char, 2048> entries;
+  for (long size = 0; (size = Syscall(SYS_getdents64, fd, entries.data(), entries.size())) > 0;) {
+    for (long at = 0; at < size;) {
+      const auto& entry = *reinterpret_cast<const dirent64*>(entries.data() + at);
+      at += entry.d_reclen;
+      if (const std::string_view name = entry.d_name; name != "." && name != "..") visit(entry);
+    }
+  }
+  Syscall(SYS_close, fd);
+}
+
+[[nodiscard]] bool IsWhiteout(const char* name);
+// Copies the data of one regular file over that of another. Holes stay holes.
+[[nodiscard]] long CopyData(long from, long to);
+
+}  // namespace kernel
+}  // namespace cmapsim

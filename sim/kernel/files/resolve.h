@@ -1,0 +1,57 @@
+// Finds what the name of a file means in a world. It takes one component after the other, as Linux
+// does, so that no relative name, ".." or symbolic link leads past a mount (shared/config.h).
+//
+//   FileEntry entry;
+//   Resolve(AT_FDCWD, "../lock/x", /*follows=*/true, entry);     // in /var/lib
+//   entry.path == "/run/lock/x";  entry.name == "/dev/shm/cmapsim-AbCdEf/0/run/lock/x";
+#pragma once
+
+#include <string_view>
+
+#include "sim/kernel/shared/config.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+struct FileEntry {
+  enum Place : uint8_t {
+    kAbsent,
+    kMachine,
+    kWorld,    // in an own directory or a layer
+    kRemoved,  // a whiteout hides what the machine has
+  };
+
+  Path path;                     // as programs see it, without symbolic links; the root is empty
+  const Mount* mount = nullptr;  // null: the name is no path, and Linux says why
+  Place place = kAbsent;
+  const char* name = nullptr;  // for Linux: the given one if that means the same, or else `room`
+  Path room;
+  bool ends_with_dot = false;
+
+  [[nodiscard]] bool exists() const { return place == kMachine || place == kWorld; }
+  [[nodiscard]] bool is_layered() const { return mount != nullptr && mount->is_layer(); }
+};
+
+// `directory`: as for openat(2). `follows`: a link at the end stands for its target. Returns 0, also
+// if only the last component is missing, or -errno.
+[[nodiscard]] long Resolve(int directory, const char* name, bool follows, FileEntry& entry);
+// The same for the file behind a descriptor. One without a name has no mount.
+void ResolveOpened(int fd, FileEntry& entry);
+
+// The name of a file for Linux, to read it. `room` may hold it.
+[[nodiscard]] const char* FileName(const char* name, Path& room);
+
+// "/dev/shm/cmapsim-AbCdEf"
+[[nodiscard]] Text<64> DirectoryOfWorld();
+// Where the world has the files of this mount, under their full names.
+[[nodiscard]] Text<64> RootOf(const Mount& mount, int node);
+// Whether Linux's name is that of a file that only this world has.
+[[nodiscard]] bool IsOfWorld(std::string_view name);
+// Changes a name of Linux's into the program's, and returns its size. It is never longer.
+[[nodiscard]] long ProgramsFileName(char* name, long size);
+// What Linux calls the file behind a descriptor, or the working directory for AT_FDCWD.
+void NameOfDescriptor(long fd, Path& name);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,134 @@
+#include "sim/world/mounts.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <map>
+#include <string_view>
+
+#include "sim/corosync/local/daemon_places.h"
+#include "sim/kernel/shared/mounts.h"
+#include "sim/world/writable.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+// Of two rows for one path, the first counts.
+class Table {
+ public:
+  void Add(Mount::Kind kind, const std::string& path, const std::string& source = {}) {
+    rows_.try_emplace(path == "/" ? "" : path, kind, source);
+  }
+  // As the kernel finds it: without symbolic links, and only if no row has a claim on it.
+  void AddOfUser(Mount::Kind kind, const std::string& path) {
+    std::error_code error;
+    std::string whole =
+        std::filesystem::weakly_canonical(std::filesystem::absolute(path, error), error);
+    if (whole.size() > 1 && whole.ends_with('/')) whole.pop_back();
+    const auto claims = [&](const auto& row) {
+      const Mount::Kind own = row.second.first;
+      return (whole + "/").starts_with(row.first + "/") &&
+             (own == Mount::kPersistent || own == Mount::kProc || own == Mount::kReadOnly);
+    };
+    if (!error && std::ranges::none_of(rows_, claims)) Add(kind, whole);
+  }
+
+  [[nodiscard]] ErrorOr<std::vector<Mount>> Rows() const {
+    if (rows_.size() >= kMostMounts)
+      return Error("too many directories are shared or writable; expected at most 16");
+    std::vector<Mount> mounts;
+    // A path comes before those that it begins with.
+    for (auto row = rows_.rbegin(); row != rows_.rend(); ++row) {
+      Mount& mount = mounts.emplace_back();
+      if (row->first.size() >= mount.path.bytes.size())
+        return Error(row->first + ": is too long for a world; expected at most 511 bytes");
+      mount.kind = row->second.first;
+      mount.path = row->first;
+      mount.source = row->second.second;
+    }
+    return mounts;
+  }
+
+ private:
+  std::map<std::string, std::pair<Mount::Kind, std::string>> rows_;
+};
+
+// `var` is the --localstatedir of corosync or pacemaker.
+void AddStateOfClusters(const std::string& var, Table& table) {
+  table.Add(Mount::kAlias, var + "/run", "/run");
+  for (const char* const name :
+       {"/lib/corosync", "/log/corosync", "/log/cluster", "/lib/pacemaker", "/log/pacemaker"})
+    table.Add(Mount::kPersistent, var + name);
+}
+
+void AddOwn(const WorldSpec& spec, Table& table) {
+  // The machine's hardware: it would restart the machine, or show its network.
+  for (const char* const path :
+       {"/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"})
+    table.Add(Mount::kHidden, path);
+  table.Add(Mount::kProc, "/proc");
+  table.Add(Mount::kReadOnly, "/sys");
+  for (const char* const path : {"/dev/shm", "/run", "/run/lock"})
+    table.Add(Mount::kVolatile, path);
+  AddStateOfClusters("/var", table);
+  // What Debian's packages make there.
+  for (const std::string name : {"blackbox", "cib", "cores", "pengine"})
+    table.Add(Mount::kPersistent, "/var/lib/pacemaker/" + name);
+  std::vector<std::string> daemons = spec.files.daemons;
+  if (spec.corosync) daemons.push_back(spec.corosync->build.daemon);
+  for (const std::string& daemon : daemons) {
+    for (const char* const path : {"/etc/corosync", "/etc/corosync/uidgid.d"})
+      table.Add(Mount::kPersistent, path);
+    const std::filesystem::path run = LockFolder(daemon);
+    std::error_code error;
+    if (run.parent_path().has_relative_path())
+      AddStateOfClusters(std::filesystem::weakly_canonical(run.parent_path(), error), table);
+  }
+  // pacemaker looks for fence agents only there.
+  if (std::holds_alternative<ClusterEntry>(spec.entry))
+    table.Add(Mount::kAlias, "/usr/sbin/fence_nothing", "/bin/true");
+}
+
+// Sharing one of these would give the nodes the machine's settings to change.
+bool IsOfSystem(const std::string& directory) {
+  constexpr std::array<std::string_view, 4> kTops = {"/", "/usr", "/var", "/var/lib"};
+  return std::ranges::count(kTops, directory) != 0 || (directory + "/").starts_with("/etc/");
+}
+
+}  // namespace
+
+ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& directory) {
+  const FileSpec& files = spec.files;
+  const Mount::Kind usual = !files.earlier.empty()                ? Mount::kEarlierLayer
+                            : files.changes == FileSpec::kMachine ? Mount::kMachine
+                                                                  : Mount::kLayer;
+  Table table;
+  AddOwn(spec, table);
+  if (usual == Mount::kLayer) {
+    if (auto checked = CheckWritable(); !checked) return Error(checked.error());
+    for (const std::string& path : WritableDirectories()) table.AddOfUser(Mount::kMachine, path);
+  }
+  if (std::holds_alternative<ClusterEntry>(spec.entry)) {
+    const Mount::Kind of_user =
+        files.changes == FileSpec::kNodes ? Mount::kMachine : Mount::kSharedLayer;
+    table.AddOfUser(of_user, "/tmp");
+    if (!IsOfSystem(directory)) table.AddOfUser(of_user, directory);
+    for (const std::string& path : files.shared) table.AddOfUser(Mount::kSharedLayer, path);
+  } else if (directory.starts_with("/run/") || directory.starts_with("/dev/shm/")) {
+    table.AddOfUser(usual, directory);  // it has the user's files
+  }
+  table.Add(usual, "/");
+  return table.Rows();
+}
+
+bool IsMachinesToChange(const WorldSpec& spec, const std::string& path) {
+  std::error_code error;
+  const auto mounts = MountsOf(spec, std::filesystem::current_path(error));
+  const std::filesystem::path whole =
+      std::filesystem::weakly_canonical(std::filesystem::path(path).parent_path(), error);
+  return mounts && MountOf(*mounts, whole.native()).kind == Mount::kMachine;
+}
+
+}  // namespace world
+}  // namespace cmapsim

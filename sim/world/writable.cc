@@ -1,0 +1,57 @@
+#include "sim/world/writable.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <string_view>
+
+#include "sim/core/shell.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace world {
+namespace {
+
+constexpr char kWritableVariable[] = "CMAPSIM_WORLD_WRITABLE";
+
+std::string AbsolutePath(const std::string& path) {
+  std::error_code error;
+  return std::filesystem::absolute(path, error).lexically_normal();
+}
+
+}  // namespace
+
+std::vector<std::string>& WritableDirectories() {
+  static std::vector<std::string> directories = [] {
+    const char* const given = std::getenv(kWritableVariable);
+    std::vector<std::string> all;
+    for (std::string_view rest = given == nullptr ? "" : given; !rest.empty();)
+      all.emplace_back(TakeTo(rest, "\n"));
+    return all;
+  }();
+  return directories;
+}
+
+ErrorOr<void> CheckWritable() {
+  for (const std::string& path : WritableDirectories()) {
+    std::error_code error;
+    if (!std::filesystem::is_directory(path, error) || path.find('\n') != path.npos)
+      return Error("--writable=" + path + ": is no directory; expected one that exists");
+  }
+  return {};
+}
+
+std::string WritableVariable() {
+  std::string variable = std::string(kWritableVariable) + "=";
+  for (const std::string& path : WritableDirectories()) variable += AbsolutePath(path) + "\n";
+  return variable;
+}
+
+std::string WritableWords() {
+  std::string words;
+  for (const std::string& path : WritableDirectories())
+    words += " --writable=" + ShellWord(AbsolutePath(path));
+  return words;
+}
+
+}  // namespace world
+}  // namespace cmapsim
