@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <span>
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
@@ -54,13 +55,18 @@ void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
   }
 }
 
+// Whether a call that has exchanged only some of its bytes waits for the rest.
+bool GoesOn(int fd, int flags, bool sends) {
+  return (sends || (flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL) &&
+         (flags & MSG_DONTWAIT) == 0 && OptionOf(fd, SO_TYPE) == SOCK_STREAM && !IsNonblocking(fd);
+}
+
 // The parts of a stream, until all is sent, or received with MSG_WAITALL.
 long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t* size) {
   const int fd = call.Int(0);
   const int flags = call.Int(3);
   auto* const bytes = call.Pointer<char>(1);
   const uint64_t wanted = call.arguments[2];
-  const bool whole = sends || (flags & MSG_WAITALL) != 0;
   uint64_t done = 0;
   for (;;) {
     const long result = Exchange(call, flags, sends, [&] {
@@ -72,11 +78,32 @@ long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t*
     if (result <= 0) return done > 0 ? static_cast<long>(done) : result;
     done += static_cast<uint64_t>(result);
     Wake(sends ? kData : kRoom);
-    const bool more = whole && done < wanted && (flags & MSG_DONTWAIT) == 0;
-    if (!more || OptionOf(fd, SO_TYPE) != SOCK_STREAM || IsNonblocking(fd)) {
-      return static_cast<long>(done);
-    }
+    if (done >= wanted || !GoesOn(fd, flags, sends)) return static_cast<long>(done);
   }
+}
+
+// The same for a message of which `done` bytes have been exchanged. Returns the new number.
+long ExchangeRest(const Call& call, bool sends, const msghdr& message, int flags, long done) {
+  if (done <= 0) return done;
+  auto skipped = static_cast<uint64_t>(done);
+  if (skipped >= SizeOfParts(message.msg_iov, message.msg_iovlen) ||
+      !GoesOn(call.Int(0), flags, sends)) {
+    return done;
+  }
+  for (const iovec& part : std::span(message.msg_iov, message.msg_iovlen)) {
+    const uint64_t begin = std::min(skipped, part.iov_len);
+    skipped -= begin;
+    if (begin == part.iov_len) continue;
+    Call rest = call;
+    rest.number = sends ? SYS_sendto : SYS_recvfrom;
+    rest.arguments[1] = reinterpret_cast<uint64_t>(part.iov_base) + begin;
+    rest.arguments[2] = part.iov_len - begin;
+    rest.arguments[3] = static_cast<uint64_t>(sends ? flags | MSG_NOSIGNAL : flags);
+    const long result = ExchangeBytes(rest, sends, nullptr, nullptr);
+    done += std::max(result, 0L);
+    if (result != static_cast<long>(rest.arguments[2])) break;
+  }
+  return done;
 }
 
 long SendHeader(const Call& call, const msghdr& given) {
@@ -97,7 +124,7 @@ long SendHeader(const Call& call, const msghdr& given) {
   TranslateCredentials(message, &ForProgram);
   if (result == -EPIPE) ++TheScheduler().signals;
   Wake(kData);
-  return result;
+  return ExchangeRest(call, true, message, flags, result);
 }
 
 long ReceiveHeader(const Call& call, msghdr& message, int flags) {
@@ -112,7 +139,7 @@ long ReceiveHeader(const Call& call, msghdr& message, int flags) {
   TranslateCredentials(message, &ForProgram);
   ProgramsSocketName(message.msg_name, &message.msg_namelen, room);
   Wake(kRoom);
-  return result;
+  return ExchangeRest(call, false, message, flags, result);
 }
 
 }  // namespace
@@ -142,22 +169,24 @@ long Connect(Call& call) {
   }
   const int fd = call.Int(0);
   const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
-  for (;;) {
+  // EAGAIN: the listener's queue is full.
+  return Exchange(call, 0, true, [&] {
     Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
     const long result = Syscall(call.number, fd, &name.address, name.size);
     Syscall(SYS_fcntl, fd, F_SETFL, flags);
-    Wake(kData);
-    // The listener's queue is full.
-    if (result != -EAGAIN || (flags & O_NONBLOCK) != 0) return result;
-    if (WaitInterrupted(call, kRoom, kNever, true)) return -EINTR;
-  }
+    if (result != -EAGAIN) Wake(kData);
+    return result;
+  });
 }
 
 long Accept(Call& call) {
   const int fd = call.Int(0);
-  while (!IsReady(fd, POLLIN) && !IsNonblocking(fd)) {
-    if (WaitInterrupted(call, kData, kNever, true)) return -EINTR;
-  }
+  const int flags = call.number == SYS_accept4 ? call.Int(3) : 0;
+  if ((flags & ~(SOCK_CLOEXEC | SOCK_NONBLOCK)) != 0) return -EINVAL;
+  const long waited = Exchange(call, 0, false, [&] {
+    return IsReady(fd, POLLIN) || OptionOf(fd, SO_ACCEPTCONN) == 0 ? 0 : -EAGAIN;
+  });
+  if (waited != 0) return waited;
   auto* const size = call.Pointer<socklen_t>(2);
   const socklen_t room = size == nullptr ? 0 : *size;
   const long result = call.Pass();
