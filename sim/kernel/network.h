@@ -1,17 +1,12 @@
 // The network of a world. No packet reaches the machine's network, and programs do not see the
 // machine's interfaces: an address outside of the world is unreachable.
 //
-// A socket of the network is a Unix socket of Linux, with a name that the world gives it. So
-// Linux itself answers for streams, queues and waits. This needs no namespaces and no free ports,
-// and has no timers of TCP, which would run on the real clock. The world keeps the rest: addresses,
-// ports, and options. Datagrams have a head with both addresses.
+// The world has its own UDP and TCP (network/udp.h, network/tcp.h), with all data and timers in its
+// memory. This needs no namespaces and no free ports, and nothing runs on the real clock. Linux
+// only has a descriptor for each socket (network/socket_table.h, network/readiness.h).
 //
-//   NetworkSocket* const socket = FindSocket(fd);       // nullptr: another descriptor
-//   Transmit(*socket, head, bytes, size);               // to whoever listens there
+// This file has the addresses and interfaces, and what the rest of the kernel needs to know.
 #pragma once
-
-#include <sys/socket.h>
-#include <sys/uio.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -41,7 +36,6 @@ inline constexpr Ip kAnyIpv4 = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
 inline constexpr int kLoopback = 1;      // lo
 inline constexpr int kOwnInterface = 2;  // eth0
 inline constexpr int kLoopbackMtu = 65536;
-inline constexpr int kMtu = 1500;
 inline constexpr uint32_t kQueueLength = 1000;
 struct InterfaceAddress {
   int interface;
@@ -70,42 +64,17 @@ void CopyHardwareAddress(int node, int interface, char* to);
 // The world's first node, unless the command has described it.
 void MakeFirstNode();
 
-// A new socket of the network, which has this id (LinuxNameOf), or none: 0. nullptr: too many.
-NetworkSocket* RememberNetworkSocket(int fd, uint32_t id);
-[[nodiscard]] uint32_t NewSocketId();
+// nullptr: another kind of descriptor.
 [[nodiscard]] NetworkSocket* FindSocket(int fd);
-[[nodiscard]] NetworkSocket* FindSocketById(uint32_t id);
-// Linux's name of a socket with this id, and back. 0: it is no such name.
-[[nodiscard]] SocketName LinuxNameOf(uint32_t id);
-[[nodiscard]] uint32_t IdOf(const SocketName& name);
-// Forgets a socket whose last descriptor is closed. Returns whether it did.
-bool ForgetIfClosed(NetworkSocket& socket);
+// Descriptors of this node are going without close(2), for example with their process.
+void NoteClosedDescriptors(int node);
+// Acts on that, and on what the first process has done to links and power. For whoever has got the
+// turn, or begins a call.
+void AttendToNetwork();
 
-// Gives the socket this address. Port 0: any free one. Returns 0 or -errno.
-[[nodiscard]] long BindTo(NetworkSocket& socket, const Place& place);
-// Who takes connections to this address of the node. nullptr: nobody.
-[[nodiscard]] NetworkSocket* FindListener(const Place& to, int node);
-
-// Sends a datagram. It arrives at once within a node, if there is room, and later otherwise.
-// Returns 0, or -ECONNREFUSED if the node has no such socket.
-long Transmit(int node, const DatagramHead& head, const iovec* parts, size_t count);
-// Puts a datagram into the socket's own queue.
-void Answer(const NetworkSocket& socket, const DatagramHead& head, const void* bytes, size_t size);
-
-// Whether nothing that `node` sends gets to this address.
-[[nodiscard]] bool IsCut(int node, const Ip& to);
-// Keeps what is sent on a connection while its link is cut. Returns whether it did, or would have
-// to: `result` is then that of the call.
-[[nodiscard]] bool HoldBytes(int fd, const NetworkSocket& socket, const iovec* parts, size_t count,
-                             long& result);
-// Sends what was kept for this process, where the link works again.
-void SendHeldBytes();
-
-// Brings datagrams that are due, and those for which there is room again.
+// Brings the IP datagrams that are due: those of UDP and ICMP, and what the timers of TCP send.
 void BringDatagrams();
 [[nodiscard]] Nanos NextDatagram();
-// Somebody has read from a socket of this node.
-void UnblockDatagrams(int node);
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -295,7 +295,7 @@ void WakeOn(int node, uint32_t awaited) {
 }
 
 void Wake(uint32_t awaited) {
-  if ((awaited & ~(kData | kRoom)) == 0 && !Own().reaches_far) return WakeOn(Me().node, awaited);
+  if ((awaited & ~(kData | kRoom)) == 0) return WakeOn(Me().node, awaited);
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
     if (thread.state == State::kWaits && (thread.awaits & awaited) != 0) thread.needs_poll = true;
@@ -313,6 +313,7 @@ void AwaitTurn(void (*before)()) {
   me.go = 0;
   me.state = State::kRuns;
   AwaitWhoLeft();
+  AttendToNetwork();
 }
 
 void Wait(uint32_t awaits, Nanos deadline) {
@@ -365,6 +366,7 @@ void Forget(int pid) {
     if (thread.state == State::kFree || thread.pid != pid) continue;
     thread.state = State::kFree;
     ReturnMemory(thread);
+    NoteClosedDescriptors(thread.node);
   }
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == pid) timer.pid = 0;
@@ -386,6 +388,7 @@ void Leave(bool process, int status) {
   TheScheduler().leaving_tid = me.tid;
   if (process) {
     Forget(me.pid);
+    NoteClosedDescriptors(me.node);
     Wake(kAnything);
   } else {
     for (Thread& thread : UsedThreads()) {

@@ -60,7 +60,6 @@ struct OwnThread {
   int empty_looks;          // polls without a timeout that found nothing, in a row
   bool restarts;            // the call that a signal has ended begins again after the handler
   bool blocks_calls;        // the program believes that it has blocked kCallSignal
-  bool reaches_far;         // its call is one on a connection, whose other end may be on any node
   bool shares_memory;       // with its parent, which is another process
   bool was_attached;        // by ptrace(2), and no wait has told that yet
   uint64_t signals_seen;    // SchedulerState::signals when no signal was pending

@@ -29,13 +29,14 @@ std::vector<std::span<char>> PartsOf(WorldMemory& world) {
   const auto behind = [&](auto& array, auto used) {
     return Gap(at(array.data() + used), at(array.data() + array.size()));
   };
-  std::vector<Gap> gaps = {
-      {at(&world.snapshot), at(&world.snapshot + 1)},
-      behind(world.processes.names, 0),
-      behind(world.network.held, world.network.holds == 0 ? 0 : world.network.held.size()),
-      behind(world.network.datagram_bytes, world.network.datagram_top),
-      behind(world.log.records, 0),
-      behind(world.program.notes, 0)};
+  std::vector<Gap> gaps = {{at(&world.snapshot), at(&world.snapshot + 1)},
+                           behind(world.processes.names, 0),
+                           behind(world.network.sockets, world.network.socket_top),
+                           behind(world.network.watches, world.network.watch_top),
+                           behind(world.network.datagrams, world.network.under_way),
+                           behind(world.network.blocks, world.network.block_top),
+                           behind(world.log.records, 0),
+                           behind(world.program.notes, 0)};
   std::ranges::sort(gaps);
   std::vector<std::span<char>> parts;
   parts.reserve(gaps.size() + 1);

@@ -29,7 +29,9 @@ void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Li
   if (step.verb == Verb::kMtu) link.mtu = static_cast<uint32_t>(step.value);
   if (step.verb == Verb::kRate) link.rate = step.value;
   if (step.verb != Verb::kHeal) return;
+  const Nanos last_due = link.last_due;  // what is under way stays so
   link = {};
+  link.last_due = last_due;
   link.latency = plan.latency;
   link.jitter = plan.jitter;
   link.loss = static_cast<uint32_t>(plan.loss);
@@ -56,7 +58,16 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
       }
     }
   }
+  TheNetwork().changed = true;
   for (int node = 0; node < plan.size(); ++node) Note(node, EventKind::kReach, {ReachOf(node)});
+}
+
+void SetPower(int node, bool on) {
+  NodeOnNetwork& state = TheNetwork().nodes[static_cast<size_t>(node)];
+  if (state.off != on) return;
+  state.off = !on;
+  if (!on) state.lost_power = true;
+  TheNetwork().changed = true;
 }
 
 NodeSet ReachOf(int node) {
@@ -80,7 +91,7 @@ const char* TroubleOfLinks(NodeSet nodes) {
         if (!IsOpen(from, to, ring)) continue;
         if (!IsOpen(to, from, ring)) return "a link works in one direction only";
         const Link& link = LinkAt(from, to, ring);
-        if (link.loss != 0 || link.mtu != 0 || link.rate != 0 ||
+        if (link.loss != 0 || (link.mtu != 0 && link.mtu < kMtu) || link.rate != 0 ||
             link.latency + link.jitter > kLongestDelay) {
           return "a link is still slow, lossy or of a smaller MTU";
         }
@@ -88,6 +99,19 @@ const char* TroubleOfLinks(NodeSet nodes) {
     }
   }
   return nullptr;
+}
+
+bool Reorders(NodeSet nodes) {
+  for (int from = 0; from < TheNodes().count; ++from) {
+    for (int to = 0; to < TheNodes().count; ++to) {
+      if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
+      for (int ring = 0; ring < RingsOf(from, to); ++ring) {
+        const Link& link = LinkAt(from, to, ring);
+        if (IsOpen(from, to, ring) && link.jitter != 0 && !link.ordered) return true;
+      }
+    }
+  }
+  return false;
 }
 
 }  // namespace init

@@ -11,6 +11,7 @@
 
 #include "sim/core/value.h"
 #include "sim/init/cluster/command.h"
+#include "sim/init/cluster/links.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 #include "sim/init/virtual_time.h"
@@ -27,6 +28,7 @@ NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& pr
 
 void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = TheClock().now + step.value;
+  if (step.verb == Verb::kStart || step.verb == Verb::kRun) SetPower(index_, true);
   switch (step.verb) {
     case Verb::kKill:
       return Kill();
@@ -118,6 +120,7 @@ void NodeSteps::StartPrograms() {
 
 void NodeSteps::Kill() {
   Note(index_, EventKind::kKill);
+  SetPower(index_, false);
   EndProbe();
   node_.PowerOff();
   phase_ = Phase::kNone;

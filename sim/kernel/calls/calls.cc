@@ -160,7 +160,7 @@ long Execute(Call& call) {
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<Path, 2> rooms;
-  if (TheNetwork().holds > 0) SendHeldBytes();
+  AttendToNetwork();
   long result = TranslateNames(call, row.paths, rooms);
   if (result == 0) {
     NoteReaction(call);

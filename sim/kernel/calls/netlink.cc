@@ -12,6 +12,7 @@
 
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/network/udp.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -20,8 +21,7 @@ namespace {
 // Messages in the order in which they are read.
 class Reply {
  public:
-  Reply(const NetworkSocket& socket, const nlmsghdr& request)
-      : socket_(socket), request_(request) {}
+  Reply(NetworkSocket& socket, const nlmsghdr& request) : socket_(socket), request_(request) {}
 
   template <typename Body>
   void Begin(int type, int flags, const Body& body) {
@@ -52,7 +52,7 @@ class Reply {
   }
   // All messages since the last time are one datagram.
   void Send() {
-    if (size_ > 0) Answer(socket_, {}, bytes_.data(), size_);
+    if (size_ > 0) Answer(socket_, bytes_.data(), size_);
     size_ = 0;
   }
 
@@ -70,7 +70,7 @@ class Reply {
     size_ += whole;
   }
 
-  const NetworkSocket& socket_;
+  NetworkSocket& socket_;
   const nlmsghdr& request_;
   size_t begin_ = 0;
   size_t size_ = 0;
@@ -144,7 +144,7 @@ int WantedLink(const nlmsghdr& request) {
   return 0;
 }
 
-void AnswerOne(const NetworkSocket& socket, const nlmsghdr& request) {
+void AnswerOne(NetworkSocket& socket, const nlmsghdr& request) {
   Reply reply(socket, request);
   const bool all = (request.nlmsg_flags & NLM_F_DUMP) == NLM_F_DUMP;
   const int wanted = request.nlmsg_type == RTM_GETLINK && !all ? WantedLink(request) : 0;
@@ -172,7 +172,7 @@ void AnswerOne(const NetworkSocket& socket, const nlmsghdr& request) {
 
 }  // namespace
 
-long AskNetlink(const NetworkSocket& socket, const char* request, size_t size) {
+long AskNetlink(NetworkSocket& socket, const char* request, size_t size) {
   while (size >= sizeof(nlmsghdr)) {
     const auto& header = *reinterpret_cast<const nlmsghdr*>(request);
     const size_t length = NLMSG_ALIGN(header.nlmsg_len);

@@ -15,7 +15,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
-#include "sim/kernel/network.h"
+#include "sim/kernel/network/readiness.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -67,19 +67,6 @@ Call WithMask(const Call& call, const SignalMask* mask) {
   return masked;
 }
 
-// A Unix socket hangs up when its peer has closed; TCP still takes bytes then. Returns how many
-// descriptors have events.
-long WithoutHangups(pollfd* polled, uint64_t count, long found) {
-  for (uint64_t i = 0; i < count && found > 0; ++i) {
-    if ((polled[i].revents & POLLHUP) == 0) continue;
-    const NetworkSocket* const socket = FindSocket(polled[i].fd);
-    if (socket == nullptr || !socket->connected || socket->ended) continue;
-    polled[i].revents = static_cast<short>(polled[i].revents & ~POLLHUP);
-    if (polled[i].revents == 0) --found;
-  }
-  return found;
-}
-
 long PollUntil(const Call& call, Nanos deadline) {
   auto* const polled = call.Pointer<pollfd>(0);
   const uint64_t count = call.arguments[1];
@@ -89,7 +76,7 @@ long PollUntil(const Call& call, Nanos deadline) {
     if (polled[i].fd >= 0 && polled[i].fd < 3 && IsOutside(polled[i].fd)) awaits |= kOutside;
   }
   return LookUntil(call, awaits, deadline, [&](int really_ms) {
-    return WithoutHangups(polled, count, Syscall(SYS_poll, polled, count, really_ms));
+    return CorrectPoll({polled, count}, Syscall(SYS_poll, polled, count, really_ms));
   });
 }
 
@@ -112,7 +99,9 @@ long SelectUntil(const Call& call, Nanos deadline) {
     found = wanted;
     timeval at_once = {};
     const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
-    return Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once);
+    return CorrectSelect(
+        count, wanted, found,
+        Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once));
   });
   // After an error the sets are as before: Python uses them again after EINTR.
   for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
@@ -172,7 +161,7 @@ long EpollControl(Call& call) {
     if ((event->events & EPOLLOUT) != 0) epoll_awaits |= kRoom;
     if (fd < 3 && IsOutside(fd)) epoll_awaits |= kOutside;
   }
-  const long result = call.Pass();
+  const long result = ChangeWatch(call);
   Wake(kData);
   return result;
 }
@@ -185,7 +174,7 @@ long EpollWait(Call& call) {
   const auto look = [&](int really_ms) {
     Me().epoll = call.Int(0) + 1;
     Me().signals = TheScheduler().signals;
-    return Syscall(SYS_epoll_wait, call.Int(0), call.arguments[1], call.Int(2), really_ms);
+    return TakeEvents(call.Int(0), call.Pointer<epoll_event>(1), call.Int(2), really_ms);
   };
   const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look);
   Me().epoll = 0;

@@ -1,4 +1,4 @@
-// The buffers of all sockets are those of a stock Linux, whatever net.core.rmem_max and wmem_max
+// The buffers of Unix sockets are those of a stock Linux, whatever net.core.rmem_max and wmem_max
 // say on the machine. SO_RCVBUFFORCE and SO_SNDBUFFORCE work for everybody: knet demands 8 MiB.
 //
 // Linux gives such a buffer only to the machine's root. So a sender whose real buffer is full

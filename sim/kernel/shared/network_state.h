@@ -15,8 +15,9 @@ inline namespace kernel {
 inline constexpr int kInitNode = kMostNodes;
 inline constexpr int kMostAddresses = 8;
 inline constexpr int kMostNetworkSockets = 4096;
-inline constexpr int kMostDatagrams = 8192;
-inline constexpr size_t kMostBytes = 65536;  // in a datagram
+inline constexpr int kMostDatagrams = 1 << 16;  // under way
+inline constexpr int kMostBlocks = 1 << 18;
+inline constexpr uint32_t kMtu = 1500;  // of eth0
 
 // An address of the network (network.h). IPv4 is mapped into IPv6: ::ffff:127.0.0.1.
 using Ip = std::array<uint8_t, 16>;
@@ -40,73 +41,135 @@ struct Machine {
 // The way from a node to one address of another node.
 struct Link {
   bool cut;
+  bool ordered;  // no datagram overtakes another
   Nanos latency;
   Nanos jitter;   // is drawn for each datagram, and added
-  uint32_t loss;  // datagrams of a million
+  uint32_t loss;  // packets of a million
   uint32_t mtu;   // larger packets are lost; 0: none is
   int64_t rate;   // bits a second; 0: no bound
   Nanos busy_until;
+  Nanos last_due;      // when the last datagram arrives
+  Nanos errors_until;  // the rate limit of ICMP is used up until then
 };
 
-// What a process has sent on a TCP connection whose link is cut.
-struct HeldBytes {
-  int pid;  // 0: free
-  int fd;
-  uint64_t file;
-  uint32_t size;
-  std::array<char, kMostBytes> bytes;
-};
-
-struct SocketOption {
-  int level;
-  int name;
-  int value;
-};
-
-// A buffer of a socket that is larger than Linux's (calls/socket_buffers.h).
+// A buffer of a Unix socket that is larger than Linux's (calls/socket_buffers.h).
 struct ForcedBuffer {
   uint64_t file;  // the socket's inode
   int option;     // SO_RCVBUF or SO_SNDBUF
   int size;
 };
 
-// A socket of the network, and what the Unix socket behind it does not know.
+// network/bytes.h
+struct ByteBlock {
+  uint32_t next;
+  std::array<char, 2044> bytes;
+};
+struct ByteQueue {
+  uint32_t first;  // blocks, unless it is empty
+  uint32_t last;
+  uint32_t begin;  // in the first one
+  uint32_t size;
+};
+
+enum class TcpState : uint8_t { kNew, kListens, kConnects, kOpen, kEnded };
+
+// network/tcp.h
+struct TcpEnd {
+  TcpState state;
+  bool unreported;   // connect(2) has not yet told how it went
+  bool sent_end;     // its FIN has arrived
+  bool got_end;      // the other end's has
+  bool ended_first;  // so TIME_WAIT is on this side
+  bool stalled;      // something that it sent was not acknowledged
+  int other;         // the other end: an index, and the id that it had
+  uint32_t other_id;
+  uint32_t listener;  // the id of the socket in whose queue it waits for accept(2)
+  int backlog;
+  int waiting;  // in its own queue
+  int tries;    // retransmissions or keepalive probes without an answer
+  Nanos stalled_since;
+  Nanos heard;  // of the other end
+  Nanos due;    // its timer; 0: none
+
+  uint64_t written;  // bytes, by the program
+  uint64_t taken;
+  uint64_t urgent_end;  // what `taken` is behind the byte of MSG_OOB; 0: there is none
+  bool has_urgent;      // the program has not read that byte
+  char urgent;
+};
+
+// A socket of the network. That of a connection can be older and last longer than its descriptors.
 struct NetworkSocket {
-  uint32_t id;  // its name in Linux; 0: it has none, because it was accepted
+  uint32_t id;  // 0: free
   int node;
   int family;
   int type;
   int protocol;
   int error;  // for SO_ERROR
   bool bound;
-  bool listens;
-  bool connected;
-  bool connecting;  // the program was told EINPROGRESS, and not yet that it is connected
-  bool ended;       // the peer has closed, and the program was not told when it wrote
-  bool shares_address;
-  bool shares_port;
-  bool only_ipv6;
+  bool chose_address;  // by bind(2), so that it stays when the socket is disconnected
+  bool chose_port;
+  bool connected;  // a socket for datagrams
+  bool read_shut;
+  bool write_shut;
+  bool has_edges;  // an epoll instance watches it with EPOLLET
+  int tokens;      // network/readiness.h
   Place local;
   Place peer;
-  std::array<SocketOption, 16> options;
+  Place corked_to;  // where `unsent` goes, if it is a datagram
+  bool corked;
+  uint32_t charged;  // what its datagrams and errors count towards SO_RCVBUF
+  ByteQueue unread;  // each datagram begins with its head
+  ByteQueue errors;
+  ByteQueue unsent;
+  TcpEnd tcp;
+  std::array<int, 64> options;  // network/options.h
 };
 
-// What each datagram begins with in Linux's queue.
 struct DatagramHead {
   Place from;
   Place to;
-  int error;  // no datagram: an earlier one did not arrive
+  uint32_t size;
+  uint8_t service;  // the type of service, or the traffic class
+  uint8_t hops;
+  int error;  // it has come back to its sender: ECONNREFUSED or EMSGSIZE
+  Nanos arrived;
 };
 
-// A datagram that is under way, or that waits for room.
+// A datagram that is under way.
 struct Datagram {
-  bool used;
-  bool blocked;  // its receiver's queue is full
-  int node;      // the receiver's
-  uint32_t size;
   Nanos due;
   uint64_t order;
+  int node;  // where it arrives
   DatagramHead head;
+  ByteQueue bytes;
+};
+
+// The address of a connection in TIME_WAIT.
+struct ClosedPort {
+  Nanos until;
+  int node;
+  Place place;
+  bool shares_address;
+  bool shares_port;
+};
+
+// What a program has asked of an epoll instance about a socket of the network.
+struct SocketWatch {
+  uint32_t socket_id;  // 0: free
+  int socket;          // its index
+  int process;
+  int epoll;
+  int fd;
+  uint32_t events;
+  uint64_t data;
+};
+
+// The first process sets these, and NetworkState::changed.
+struct NodeOnNetwork {
+  bool off;         // it has no power, and answers nothing
+  bool lost_power;  // and the kernel has not yet dropped what it had
+  bool has_closed;  // descriptors may have gone without close(2); the kernel sets this one
 };
 
 struct NodeTable {
@@ -119,19 +182,27 @@ struct NetworkState {
   std::array<std::array<std::array<Link, kMostAddresses>, kMostNodes>, kMostNodes> links;
   uint64_t random;   // decides losses and delays, and nothing else
   uint64_t carried;  // datagrams between nodes
+  bool changed;      // a link, or one of `nodes`
+  std::array<NodeOnNetwork, kInitNode + 1> nodes;
   uint32_t forcings;
-  std::array<ForcedBuffer, 2 * kMostNetworkSockets> forced;  // the last ones
-  int holds;                                                 // how many of `held` are used
-  std::array<HeldBytes, 64> held;
-  int socket_top;  // sockets from here on were never used
+  int socket_top;  // sockets from here on are free
+  int watch_top;
   uint32_t last_id;
   uint16_t last_port;
-  std::array<uint64_t, kMostNetworkSockets> socket_files;  // their inodes; 0: free
+  Nanos next_timer;  // of TCP; 0: none
+  int under_way;     // datagrams
+  uint64_t order;    // numbers them
+  uint32_t block_top;
+  uint32_t free_blocks;  // below the top
+  uint32_t first_free_block;
+  uint32_t closings;
+  std::array<ClosedPort, 1024> closed;                       // the last ones
+  std::array<ForcedBuffer, 2 * kMostNetworkSockets> forced;  // the last ones
+  std::array<uint64_t, kMostNetworkSockets> socket_files;    // their inodes; 0: no descriptor
   std::array<NetworkSocket, kMostNetworkSockets> sockets;
-  int datagram_top;
-  uint64_t order;  // numbers the datagrams
-  std::array<Datagram, kMostDatagrams> datagrams;
-  std::array<std::array<char, kMostBytes>, kMostDatagrams> datagram_bytes;
+  std::array<SocketWatch, 2 * kMostNetworkSockets> watches;
+  std::array<Datagram, kMostDatagrams> datagrams;  // a heap: the first one is due first
+  std::array<ByteBlock, kMostBlocks> blocks;
 };
 
 }  // namespace kernel

@@ -2,6 +2,8 @@
 
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 
+exports_files(["sockets_test_program.py"])
+
 [cc_binary(
     name = source[:-3],
     testonly = 1,

@@ -72,7 +72,7 @@ says 'limit output'
 
 # --- Linux answers as it does without a world
 
-for program in sim/kernel/tests/{calls,network}_test_program; do
+for program in sim/kernel/tests/{{calls,network}_test_program,sockets_test_program.py}; do
   "$program" >"$work/linux" || fail "$program" 'fails without a world'
   run 0 -- "$program"
   [[ $out == "$(<"$work/linux")" ]] ||

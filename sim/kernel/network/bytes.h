@@ -1,0 +1,44 @@
+// Queues of bytes in the world's memory, where the sockets of the network keep their data.
+//
+//   Parts from(message);                                  // the program's buffers
+//   if (size <= RoomForBytes()) Append(socket.unsent, from, size);
+#pragma once
+
+#include <sys/socket.h>
+#include <sys/uio.h>
+
+#include <cstddef>
+#include <span>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Buffers that are read or filled from their beginning to their end.
+class Parts {
+ public:
+  explicit Parts(const msghdr& message);
+  Parts(const void* bytes, size_t size);
+
+  [[nodiscard]] size_t left() const { return left_; }
+  // The next bytes that are in one piece. `most` must not be more than are left.
+  std::span<char> Take(size_t most);
+
+ private:
+  std::span<char> piece_;
+  const iovec* next_ = nullptr;
+  size_t left_ = 0;
+};
+
+// How many bytes the world has room for, in all queues together.
+[[nodiscard]] size_t RoomForBytes();
+void Append(ByteQueue& queue, Parts& from, size_t size);
+// From another queue, which keeps them.
+void Append(ByteQueue& queue, const ByteQueue& from, size_t size);
+void Peek(const ByteQueue& queue, size_t skipped, Parts& to, size_t size);
+void Drop(ByteQueue& queue, size_t size);
+inline void Clear(ByteQueue& queue) { Drop(queue, queue.size); }
+
+}  // namespace kernel
+}  // namespace cmapsim

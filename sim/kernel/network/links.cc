@@ -1,0 +1,160 @@
+#include "sim/kernel/network/links.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <span>
+#include <utility>
+
+#include "sim/kernel/clock.h"
+#include "sim/kernel/network.h"
+#include "sim/kernel/network/bytes.h"
+#include "sim/kernel/network/options.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint32_t kMillion = 1'000'000;
+
+// Another node has this address.
+Link& LinkTo(int node, const Ip& ip) {
+  const int to = NodeOf(ip, node);
+  const auto& ips = MachineAt(to).ips;
+  const auto address = static_cast<size_t>(std::find(ips.begin(), ips.end(), ip) - ips.begin());
+  return TheNetwork().links[static_cast<size_t>(node)][static_cast<size_t>(to)][address];
+}
+
+bool IsOff(int node) { return TheNetwork().nodes[static_cast<size_t>(node)].off; }
+
+bool IsCut(int node, const Ip& to) {
+  return MachineAt(node).down || MachineAt(NodeOf(to, node)).down || LinkTo(node, to).cut;
+}
+
+// A datagram is lost with any of its fragments.
+bool IsLost(const Link& link, size_t fragments, uint64_t& random) {
+  if (link.loss == 0) return false;
+  uint64_t arrives = kMillion;
+  while (fragments-- > 0) arrives = arrives * (kMillion - link.loss) / kMillion;
+  return DrawFrom(random) % kMillion < kMillion - arrives;
+}
+
+std::span<Datagram> UnderWay() {
+  return std::span(TheNetwork().datagrams).first(static_cast<size_t>(TheNetwork().under_way));
+}
+
+bool ArrivesLater(const Datagram& one, const Datagram& other) {
+  return one.due != other.due ? one.due > other.due : one.order > other.order;
+}
+
+void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
+  datagram.due = sent + link.latency;
+  if (link.jitter > 0) {
+    datagram.due += static_cast<Nanos>(DrawFrom(random) % (static_cast<uint64_t>(link.jitter) + 1));
+  }
+  if (link.ordered) link.last_due = datagram.due = std::max(datagram.due, link.last_due);
+  if (TheNetwork().under_way == kMostDatagrams) return;  // lost, as on a network that is full
+  datagram.order = ++TheNetwork().order;
+  datagram.bytes = std::exchange(bytes, {});
+  ++TheNetwork().under_way;
+  UnderWay().back() = datagram;
+  std::ranges::push_heap(UnderWay(), &ArrivesLater);
+}
+
+}  // namespace
+
+bool HasAddress(int node, const Ip& ip) {
+  return IsLoopback(ip) || (!MachineAt(node).down && NodeOf(ip, node) == node);
+}
+
+long Route(const NetworkSocket& socket, Place& to) {
+  const Ip& own = socket.local.ip;
+  if (to.ip == kAnyIpv6 && socket.chose_address && IsIpv4(own)) to.ip = kAnyIpv4;
+  if (to.ip == kAnyIpv4) to.ip = IsIpv4(own) && !IsAny(own) ? own : Ipv4(127, 0, 0, 1);
+  if (to.ip == kAnyIpv6) to.ip = kLoopbackIpv6;
+  if (IsIpv4(to.ip) && IsOn<IPPROTO_IPV6, IPV6_V6ONLY>(socket)) return -ENETUNREACH;
+  if (!IsAny(own) && !HasAddress(socket.node, own)) return -ENETUNREACH;
+  if (IsLoopback(to.ip)) return 0;
+  const int node = NodeOf(to.ip, socket.node);
+  if (MachineAt(socket.node).down || node < 0) return -ENETUNREACH;
+  const Ip from = IsAny(own) ? SourceFor(to.ip, socket.node) : own;
+  if (IsAny(from)) return -ENETUNREACH;
+  return IsLoopback(from) && node != socket.node ? -EINVAL : 0;
+}
+
+bool Reaches(int node, const Ip& to) {
+  const int other = NodeOf(to, node);
+  if (other == node) return HasAddress(node, to);
+  return other >= 0 && !IsOff(node) && !IsOff(other) && !IsCut(node, to) &&
+         LinkTo(node, to).loss < kMillion;
+}
+
+size_t MtuTo(int node, const Ip& to) {
+  constexpr size_t kLargestIpv4 = 65535;
+  if (NodeOf(to, node) != node) return kMtu;
+  return IsIpv4(to) ? kLargestIpv4 : kLoopbackMtu;
+}
+
+size_t HeadersTo(const Ip& to) { return IsIpv4(to) ? 28 : 48; }
+
+size_t FragmentsOf(const DatagramHead& head) {
+  constexpr size_t kOfUdp = 8;
+  if (head.size + HeadersTo(head.to.ip) <= kMtu) return 1;
+  const size_t in_one = IsIpv4(head.to.ip) ? 1480 : 1448;
+  return (head.size + kOfUdp + in_one - 1) / in_one;
+}
+
+void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
+  constexpr Nanos kLongestQueue = 200 * kMillisecond;  // of a link with a rate
+  Link& link = LinkTo(node, head.to.ip);
+  const size_t fragments = FragmentsOf(head);
+  const size_t size = head.size + fragments * HeadersTo(head.to.ip);
+  if (IsCut(node, head.to.ip)) return;
+  if (link.mtu != 0 && std::min<size_t>(size, kMtu) > link.mtu) return;
+  if (IsLost(link, fragments, TheNetwork().random)) return;
+  Nanos sent = TheClock().now;
+  if (link.rate != 0) {
+    if (link.busy_until > sent + kLongestQueue) return;
+    sent = std::max(sent, link.busy_until) + static_cast<Nanos>(size) * 8 * kSecond / link.rate;
+    link.busy_until = sent;
+  }
+  ++TheNetwork().carried;
+  Carry(link, sent, TheNetwork().random, {0, 0, NodeOf(head.to.ip, node), head, {}}, bytes);
+}
+
+void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
+  // net.ipv4.icmp_ratelimit, and that of IPv6 for a prefix of 64 bits.
+  const Nanos interval = IsIpv4(head.from.ip) ? kSecond : kSecond / 4;
+  constexpr int kBurst = 6;
+  const Nanos now = TheClock().now;
+  if (!Reaches(node, head.from.ip)) return;
+  Link& link = LinkTo(node, head.from.ip);
+  if (link.errors_until > now + (kBurst - 1) * interval) return;
+  link.errors_until = std::max(link.errors_until, now) + interval;
+  // Errors leave the draws for datagrams as they are.
+  uint64_t random = ~TheNetwork().random + TheNetwork().order;
+  if (IsLost(link, 1, random)) return;
+  Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
+}
+
+Nanos NextArrival() { return UnderWay().empty() ? kNever : UnderWay().front().due; }
+
+Datagram TakeArrival() {
+  std::ranges::pop_heap(UnderWay(), &ArrivesLater);
+  return TheNetwork().datagrams[static_cast<size_t>(--TheNetwork().under_way)];
+}
+
+void LoseDatagramsTo(int node) {
+  size_t kept = 0;
+  for (Datagram& datagram : UnderWay()) {
+    if (datagram.node == node) {
+      Clear(datagram.bytes);
+    } else {
+      TheNetwork().datagrams[kept++] = datagram;
+    }
+  }
+  TheNetwork().under_way = static_cast<int>(kept);
+  std::ranges::make_heap(UnderWay(), &ArrivesLater);
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,35 @@
+// What happens to packets between nodes.
+#pragma once
+
+#include <cstddef>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Whether `node` has this address now.
+[[nodiscard]] bool HasAddress(int node, const Ip& ip);
+// The address to which a program sends: to any address means to itself. Returns 0 or -errno.
+[[nodiscard]] long Route(const NetworkSocket& socket, Place& to);
+// Whether any packet that `node` sends to this address arrives.
+[[nodiscard]] bool Reaches(int node, const Ip& to);
+// The largest packet that `node` can send there in one piece.
+[[nodiscard]] size_t MtuTo(int node, const Ip& to);
+// The bytes of IP and UDP before a datagram.
+[[nodiscard]] size_t HeadersTo(const Ip& to);
+// The packets into which eth0 divides a datagram.
+[[nodiscard]] size_t FragmentsOf(const DatagramHead& head);
+
+// Puts a datagram for another node on its way, unless the link loses it. It takes the bytes.
+void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
+// The same for one that goes back to its sender with an error, as far as ICMP's rate limit allows.
+void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
+
+[[nodiscard]] Nanos NextArrival();
+// Takes the first one that is under way. The caller owns its bytes.
+[[nodiscard]] Datagram TakeArrival();
+void LoseDatagramsTo(int node);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,190 @@
+#include "sim/kernel/network/readiness.h"
+
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include "sim/kernel/network.h"
+#include "sim/kernel/network/socket_table.h"
+#include "sim/kernel/network/tcp.h"
+#include "sim/kernel/network/udp.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint32_t kAlwaysTold = POLLERR | POLLHUP;
+constexpr uint32_t kEpollFlags = EPOLLET | EPOLLONESHOT | EPOLLEXCLUSIVE | EPOLLWAKEUP;
+// In place of the program's data, Linux has this and the index of a SocketWatch. It is no address.
+constexpr uint64_t kWatchMark = 0xc3a9'51d7'0e6b'0000;
+
+// Those of poll, which epoll has too.
+uint32_t EventsOf(const NetworkSocket& socket) {
+  const uint32_t events =
+      socket.type == SOCK_STREAM ? EventsOfStream(socket) : EventsOfDatagrams(socket);
+  return events | ((events & POLLIN) != 0 ? POLLRDNORM : 0) |
+         ((events & POLLOUT) != 0 ? POLLWRNORM : 0);
+}
+
+bool NeedsToken(const NetworkSocket& socket) {
+  return (EventsOf(socket) & (POLLIN | POLLPRI | kAlwaysTold)) != 0;
+}
+
+void SendToken(long from, NetworkSocket& socket) {
+  const SocketName name = LinuxNameOf(socket);
+  if (Syscall(SYS_sendto, from, "", 0, MSG_DONTWAIT, &name.address, name.size) == 0) {
+    ++socket.tokens;
+  }
+}
+
+// Tokens count against their sender's buffer, so each one gets a sender of its own.
+void SendToken(NetworkSocket& socket) {
+  const long fd = Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  if (fd >= 0) {
+    SendToken(fd, socket);
+    Syscall(SYS_close, fd);
+    return;
+  }
+  // The program has used up its descriptors.
+  constexpr int kMostLookedAt = 1024;
+  for (int own = 0; own < kMostLookedAt; ++own) {
+    if (FindSocket(own) != nullptr) return SendToken(own, socket);
+  }
+}
+
+std::span<SocketWatch> UsedWatches() {
+  return std::span(TheNetwork().watches).first(static_cast<size_t>(TheNetwork().watch_top));
+}
+
+// nullptr: the watch is free.
+NetworkSocket* SocketOf(const SocketWatch& watch) {
+  NetworkSocket& socket = TheNetwork().sockets[static_cast<size_t>(watch.socket)];
+  return watch.socket_id != 0 && socket.id == watch.socket_id ? &socket : nullptr;
+}
+
+long TellLinux(int operation, const SocketWatch& watch, size_t index) {
+  const bool writes = (watch.events & (EPOLLOUT | EPOLLWRNORM)) != 0;
+  epoll_event event = {(watch.events & kEpollFlags) | EPOLLIN | (writes ? EPOLLOUT : 0U),
+                       {.u64 = kWatchMark + index}};
+  return Syscall(SYS_epoll_ctl, watch.epoll, operation, watch.fd, &event);
+}
+
+// Returns whether the program gets the event.
+bool CorrectEvent(int epoll, epoll_event& event) {
+  const uint64_t index = event.data.u64 - kWatchMark;
+  if (index >= UsedWatches().size()) return true;
+  SocketWatch watch = UsedWatches()[index];
+  NetworkSocket* const socket = SocketOf(watch);
+  if (socket == nullptr) return false;
+  event = {EventsOf(*socket) & (watch.events | kAlwaysTold), {.u64 = watch.data}};
+  if (socket->tokens > (NeedsToken(*socket) ? 1 : 0) && FindSocket(watch.fd) == socket) {
+    SettleTokens(watch.fd, *socket);
+  }
+  if (event.events == 0 && (watch.events & EPOLLONESHOT) != 0) {
+    watch.epoll = epoll;
+    TellLinux(EPOLL_CTL_MOD, watch, index);
+  }
+  return event.events != 0;
+}
+
+}  // namespace
+
+void Notify(NetworkSocket& socket) {
+  if (!HasDescriptor(socket)) return;
+  if (socket.has_edges || (socket.tokens == 0 && NeedsToken(socket))) SendToken(socket);
+  if (socket.type != SOCK_STREAM) return WakeOn(socket.node, kData);
+  for (Thread& thread : UsedThreads()) {
+    if (thread.state == State::kWaits && thread.node == socket.node &&
+        (thread.awaits & (kData | kRoom)) != 0) {
+      thread.needs_poll = true;
+    }
+  }
+}
+
+void SettleTokens(int fd, NetworkSocket& socket) {
+  const int needed = NeedsToken(socket) ? 1 : 0;
+  if (socket.tokens < needed) SendToken(fd, socket);
+  for (; socket.tokens > needed; --socket.tokens) {
+    Syscall(SYS_recvfrom, fd, nullptr, 0, MSG_DONTWAIT, nullptr, nullptr);
+  }
+}
+
+long CorrectPoll(std::span<pollfd> polled, long result) {
+  if (result < 0 || TheNetwork().socket_top == 0) return result;
+  for (pollfd& one : polled) {
+    if (one.fd < 0 || (one.revents == 0 && (one.events & POLLIN) != 0)) continue;
+    const NetworkSocket* const socket = FindSocket(one.fd);
+    if (socket == nullptr) continue;
+    if (one.revents != 0) --result;
+    one.revents =
+        static_cast<short>(EventsOf(*socket) & (static_cast<uint16_t>(one.events) | kAlwaysTold));
+    if (one.revents != 0) ++result;
+  }
+  return result;
+}
+
+long CorrectSelect(int count, const std::array<fd_set, 3>& wanted, std::array<fd_set, 3>& found,
+                   long result) {
+  constexpr std::array<uint32_t, 3> kOfSet = {POLLIN | kAlwaysTold, POLLOUT | POLLERR, POLLPRI};
+  if (result < 0 || TheNetwork().socket_top == 0) return result;
+  for (int fd = 0; fd < count; ++fd) {
+    if (!FD_ISSET(fd, &found[0]) && !FD_ISSET(fd, &found[1]) && !FD_ISSET(fd, &wanted[2])) continue;
+    const NetworkSocket* const socket = FindSocket(fd);
+    for (size_t i = 0; socket != nullptr && i < found.size(); ++i) {
+      if (FD_ISSET(fd, &found[i])) --result;
+      FD_CLR(fd, &found[i]);
+      if (!FD_ISSET(fd, &wanted[i]) || (EventsOf(*socket) & kOfSet[i]) == 0) continue;
+      FD_SET(fd, &found[i]);
+      ++result;
+    }
+  }
+  return result;
+}
+
+long ChangeWatch(const Call& call) {
+  const int operation = call.Int(1);
+  const auto* const event = call.Pointer<epoll_event>(3);
+  NetworkSocket* const socket = FindSocket(call.Int(2));
+  if (socket == nullptr || (operation != EPOLL_CTL_DEL && event == nullptr)) return call.Pass();
+  SocketWatch watch = {socket->id, IndexOf(*socket), Me().process, call.Int(0), call.Int(2), 0, 0};
+  const auto used = UsedWatches();
+  auto found = std::ranges::find_if(used, [&](const SocketWatch& one) {
+    return one.socket_id == watch.socket_id && one.process == watch.process &&
+           one.epoll == watch.epoll && one.fd == watch.fd;
+  });
+  if (operation == EPOLL_CTL_DEL) {
+    const long result = call.Pass();
+    if (result == 0 && found != used.end()) found->socket_id = 0;
+    return result;
+  }
+  if (found == used.end()) found = std::ranges::find(used, nullptr, &SocketOf);
+  const auto index = static_cast<size_t>(found - used.begin());
+  if (index == TheNetwork().watches.size()) return -ENOSPC;
+  watch.events = event->events;
+  watch.data = event->data.u64;
+  if (const long error = TellLinux(operation, watch, index); error != 0) return error;
+  TheNetwork().watches[index] = watch;
+  TheNetwork().watch_top = std::max(TheNetwork().watch_top, static_cast<int>(index) + 1);
+  if ((watch.events & EPOLLET) != 0) socket->has_edges = true;
+  return 0;
+}
+
+long TakeEvents(int epoll, epoll_event* events, int room, int really_ms) {
+  // Linux takes turns among what is ready, so others may stand behind events that do not count.
+  for (long dropped = 0;;) {
+    const long found = Syscall(SYS_epoll_wait, epoll, events, room, really_ms);
+    if (found <= 0) return found;
+    long kept = 0;
+    for (long i = 0; i < found; ++i) {
+      if (CorrectEvent(epoll, events[i])) events[kept++] = events[i];
+    }
+    dropped += found - kept;
+    if (kept > 0 || found < room || dropped > TheNetwork().watch_top) return kept;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

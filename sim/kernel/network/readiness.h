@@ -1,0 +1,37 @@
+// What poll, select and epoll say about sockets of the network.
+//
+// Linux finds the descriptors that may be ready, and the world corrects its answer. For Linux such
+// a descriptor can always be written. It can be read while it holds a token: an empty datagram,
+// which is there while the socket has something to read, an error or a hangup. Anybody can send a
+// token, but only a process with the descriptor can take it away.
+#pragma once
+
+#include <poll.h>
+#include <sys/epoll.h>
+#include <sys/select.h>
+
+#include <array>
+#include <span>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Something has happened to the socket: who waits for it looks again.
+void Notify(NetworkSocket& socket);
+// After a call on the socket: it has a token if it needs one, and else none.
+void SettleTokens(int fd, NetworkSocket& socket);
+
+// These get Linux's answer, and return the program's.
+[[nodiscard]] long CorrectPoll(std::span<pollfd> polled, long result);
+[[nodiscard]] long CorrectSelect(int count, const std::array<fd_set, 3>& wanted,
+                                 std::array<fd_set, 3>& found, long result);
+
+// epoll_ctl(2) and epoll_wait(2), for all descriptors.
+[[nodiscard]] long ChangeWatch(const Call& call);
+[[nodiscard]] long TakeEvents(int epoll, epoll_event* events, int room, int really_ms);
+
+}  // namespace kernel
+}  // namespace cmapsim

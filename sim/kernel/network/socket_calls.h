@@ -1,0 +1,59 @@
+// The calls on one socket of the network. calls/network_calls.cc chooses among them. All return
+// what the program gets.
+#pragma once
+
+#include <sys/socket.h>
+
+#include <cerrno>
+#include <cstdint>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/exchange.h"
+#include "sim/kernel/network/socket_table.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// --- socket_addresses.cc
+
+// Reads an address of the program's. Returns 0 or -errno.
+[[nodiscard]] long ReadPlace(const NetworkSocket& socket, const void* address, uint64_t size,
+                             Place& place);
+// Gives the program an address. `size` has the room, and gets the whole size.
+void WritePlace(int family, const Place& place, void* address, socklen_t* size);
+// Gives the socket its peer, and an address from which it reaches that. Returns 0 or -errno.
+[[nodiscard]] long ChoosePeer(const Call& call, NetworkSocket& socket);
+
+// --- stream_calls.cc
+
+[[nodiscard]] long ConnectStream(const Call& call, NetworkSocket& socket);
+[[nodiscard]] long ListenOnStream(const Call& call, NetworkSocket& socket);
+[[nodiscard]] long AcceptStream(const Call& call, NetworkSocket& listener);
+[[nodiscard]] long SendOnStream(const Call& call, NetworkSocket& socket, const msghdr& message,
+                                int flags);
+[[nodiscard]] long ReceiveOnStream(const Call& call, NetworkSocket& socket, msghdr& message,
+                                   int flags);
+
+// --- datagram_calls.cc
+
+[[nodiscard]] long SendAsDatagram(NetworkSocket& socket, const msghdr& message, int flags);
+[[nodiscard]] long ReceiveDatagram(const Call& call, NetworkSocket& socket, msghdr& message,
+                                   int flags);
+
+// --- option_calls.cc
+
+[[nodiscard]] long SetNetworkOption(Call& call, NetworkSocket& socket);
+[[nodiscard]] long GetNetworkOption(Call& call, NetworkSocket& socket);
+
+// As Exchange. Another thread may close the socket meanwhile.
+template <typename Try>
+long ExchangeOn(const Call& call, const NetworkSocket& socket, int flags, bool sends, Try attempt) {
+  const uint32_t id = socket.id;
+  return Exchange(call, flags, sends, [&]() -> long {
+    return socket.id == id && HasDescriptor(socket) ? attempt() : -EBADF;
+  });
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,220 @@
+#include "sim/kernel/network/socket_table.h"
+
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <string_view>
+
+#include "sim/kernel/network.h"
+#include "sim/kernel/network/bytes.h"
+#include "sim/kernel/network/options.h"
+#include "sim/kernel/network/tcp.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint16_t kFirstPort = 32768;
+constexpr uint16_t kLastPort = 60999;
+
+uint64_t& InodeOf(const NetworkSocket& socket) {
+  return TheNetwork().socket_files[static_cast<size_t>(IndexOf(socket))];
+}
+
+uint64_t InodeOfSocket(long fd) {
+  struct stat status = {};
+  return Syscall(SYS_fstat, fd, &status) == 0 && S_ISSOCK(status.st_mode) ? status.st_ino : 0;
+}
+
+long NewLinuxSocket(int flags) { return Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM | flags, 0); }
+
+long TakeName(long fd, const NetworkSocket& socket) {
+  const SocketName name = LinuxNameOf(socket);
+  return Syscall(SYS_bind, fd, &name.address, name.size);
+}
+
+void CloseSocket(NetworkSocket& socket) {
+  InodeOf(socket) = 0;
+  socket.type == SOCK_STREAM ? CloseStream(socket) : FreeSocket(socket);
+}
+
+std::span<ClosedPort> ClosedPorts() {
+  auto& closed = TheNetwork().closed;
+  return std::span(closed).first(std::min<size_t>(TheNetwork().closings, closed.size()));
+}
+
+bool MayShare(const NetworkSocket& socket, bool shares_address, bool shares_port, bool listens) {
+  return (shares_port && IsOn<SOL_SOCKET, SO_REUSEPORT>(socket)) ||
+         (shares_address && IsOn<SOL_SOCKET, SO_REUSEADDR>(socket) && !listens);
+}
+
+bool IsPortFree(const NetworkSocket& socket) {
+  for (NetworkSocket& other : UsedSockets()) {
+    const bool meets = other.id != 0 && other.local.port == socket.local.port &&
+                       &other != &socket && other.bound && other.node == socket.node &&
+                       other.type == socket.type && other.family != AF_NETLINK &&
+                       (Accepts(socket, other.local.ip) || Accepts(other, socket.local.ip));
+    if (meets &&
+        !MayShare(socket, IsOn<SOL_SOCKET, SO_REUSEADDR>(other),
+                  IsOn<SOL_SOCKET, SO_REUSEPORT>(other), other.tcp.state == TcpState::kListens) &&
+        !(CloseIfUnused(other) && other.id == 0)) {
+      return false;
+    }
+  }
+  return socket.type != SOCK_STREAM ||
+         std::ranges::none_of(ClosedPorts(), [&](const ClosedPort& closed) {
+           return closed.place.port == socket.local.port && closed.until > TheClock().now &&
+                  closed.node == socket.node && Accepts(socket, closed.place.ip) &&
+                  !MayShare(socket, closed.shares_address, closed.shares_port, false);
+         });
+}
+
+}  // namespace
+
+std::span<NetworkSocket> UsedSockets() {
+  return std::span(TheNetwork().sockets).first(static_cast<size_t>(TheNetwork().socket_top));
+}
+
+int IndexOf(const NetworkSocket& socket) {
+  return static_cast<int>(&socket - TheNetwork().sockets.data());
+}
+
+NetworkSocket* NewSocket(int node) {
+  const auto used = UsedSockets();
+  const auto index = std::ranges::find(used, 0U, &NetworkSocket::id) - used.begin();
+  if (index == kMostNetworkSockets) return nullptr;
+  TheNetwork().socket_top = std::max(TheNetwork().socket_top, static_cast<int>(index) + 1);
+  NetworkSocket& socket = TheNetwork().sockets[static_cast<size_t>(index)];
+  socket = {};
+  socket.id = ++TheNetwork().last_id;
+  socket.node = node;
+  std::ranges::transform(kKeptOptions, socket.options.begin(), &KeptOption::usual);
+  return &socket;
+}
+
+void FreeSocket(NetworkSocket& socket) {
+  for (ByteQueue* const queue : {&socket.unread, &socket.errors, &socket.unsent}) Clear(*queue);
+  InodeOf(socket) = 0;
+  socket.id = 0;
+  socket.tcp = {};
+}
+
+long OpenDescriptor(NetworkSocket& socket, int flags) {
+  const long fd = NewLinuxSocket(flags);
+  if (fd < 0) return fd;
+  if (const long error = TakeName(fd, socket); error != 0) {
+    Syscall(SYS_close, fd);
+    return error;
+  }
+  InodeOf(socket) = InodeOfSocket(fd);
+  return fd;
+}
+
+bool HasDescriptor(const NetworkSocket& socket) { return InodeOf(socket) != 0; }
+
+NetworkSocket* FindSocket(int fd) {
+  const uint64_t inode = TheNetwork().socket_top == 0 ? 0 : InodeOfSocket(fd);
+  if (inode == 0) return nullptr;
+  const auto inodes = std::span(TheNetwork().socket_files).first(UsedSockets().size());
+  const auto index = static_cast<size_t>(std::ranges::find(inodes, inode) - inodes.begin());
+  return index == inodes.size() ? nullptr : &UsedSockets()[index];
+}
+
+// "cmapsim-AbCdEf", and the id: no program of a world can have such a name.
+SocketName LinuxNameOf(const NetworkSocket& socket) {
+  SocketName name = {};
+  auto& address = reinterpret_cast<sockaddr_un&>(name.address);
+  address.sun_family = AF_UNIX;
+  const std::string_view world = std::string_view(TheConfig().directory.c_str()).substr(1);
+  world.copy(address.sun_path + 1, world.size());
+  std::memcpy(address.sun_path + 1 + world.size(), &socket.id, sizeof socket.id);
+  name.size =
+      static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + 1 + world.size() + sizeof socket.id);
+  return name;
+}
+
+bool CloseIfUnused(NetworkSocket& socket) {
+  if (!HasDescriptor(socket)) return false;
+  const long fd = NewLinuxSocket(SOCK_CLOEXEC);
+  if (fd < 0) return false;
+  const bool unused = TakeName(fd, socket) == 0;
+  Syscall(SYS_close, fd);
+  if (unused) CloseSocket(socket);
+  return unused;
+}
+
+bool CloseUnusedOf(int node) {
+  long fd = -1;  // it serves until it has got a name
+  for (NetworkSocket& socket : UsedSockets()) {
+    if (!HasDescriptor(socket) || socket.node != node) continue;
+    if (fd < 0) fd = NewLinuxSocket(SOCK_CLOEXEC);
+    if (fd < 0) return false;
+    if (TakeName(fd, socket) != 0) continue;
+    Syscall(SYS_close, fd);
+    fd = -1;
+    CloseSocket(socket);
+  }
+  if (fd >= 0) Syscall(SYS_close, fd);
+  return true;
+}
+
+void ForgetSocketsOf(int node) {
+  for (NetworkSocket& socket : UsedSockets()) {
+    if (socket.id != 0 && socket.node == node) FreeSocket(socket);
+  }
+  for (ClosedPort& closed : ClosedPorts()) {
+    if (closed.node == node) closed.until = 0;
+  }
+}
+
+bool Accepts(const NetworkSocket& socket, const Ip& ip) {
+  if (socket.local.ip == ip) return true;
+  if (socket.local.ip == kAnyIpv4) return IsIpv4(ip);
+  return socket.local.ip == kAnyIpv6 && !(IsIpv4(ip) && IsOn<IPPROTO_IPV6, IPV6_V6ONLY>(socket));
+}
+
+Ip AnyAddressOf(const NetworkSocket& socket) {
+  return socket.family == AF_INET ? kAnyIpv4 : kAnyIpv6;
+}
+
+long BindTo(NetworkSocket& socket, const Place& place) {
+  const Place before = socket.local;
+  socket.local = place;
+  socket.bound = true;
+  if (place.port != 0 && IsPortFree(socket)) return 0;
+  for (int i = kFirstPort; place.port == 0 && i <= kLastPort; ++i) {
+    const bool more = TheNetwork().last_port >= kFirstPort && TheNetwork().last_port < kLastPort;
+    TheNetwork().last_port = more ? static_cast<uint16_t>(TheNetwork().last_port + 1) : kFirstPort;
+    socket.local.port = TheNetwork().last_port;
+    if (IsPortFree(socket)) return 0;
+  }
+  socket.local = before;
+  socket.bound = false;
+  return -EADDRINUSE;
+}
+
+long BindIfUnbound(NetworkSocket& socket) {
+  return socket.bound ? 0 : BindTo(socket, {socket.local.ip, 0});
+}
+
+void Unbind(NetworkSocket& socket) {
+  if (!socket.chose_address) socket.local.ip = AnyAddressOf(socket);
+  if (socket.chose_port) return;
+  socket.local.port = 0;
+  socket.bound = false;
+}
+
+void KeepPortClosed(const NetworkSocket& socket) {
+  constexpr Nanos kTimeWait = 60 * kSecond;
+  TheNetwork().closed[TheNetwork().closings++ % TheNetwork().closed.size()] = {
+      TheClock().now + kTimeWait, socket.node, socket.local, IsOn<SOL_SOCKET, SO_REUSEADDR>(socket),
+      IsOn<SOL_SOCKET, SO_REUSEPORT>(socket)};
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

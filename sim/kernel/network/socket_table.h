@@ -1,0 +1,47 @@
+// The sockets of the network, their ports, and the descriptors that stand for them.
+//
+// A descriptor is a Unix socket of Linux with a name that has the socket's id. So Linux counts
+// who has it, over fork, exec and SCM_RIGHTS, and the name is free again when nobody does.
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "sim/kernel/names.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Those that were ever used. A free one has the id 0.
+[[nodiscard]] std::span<NetworkSocket> UsedSockets();
+[[nodiscard]] int IndexOf(const NetworkSocket& socket);
+
+// One without a descriptor. nullptr: there are too many.
+[[nodiscard]] NetworkSocket* NewSocket(int node);
+void FreeSocket(NetworkSocket& socket);
+
+// Gives the socket its first descriptor. Returns that, or -errno.
+[[nodiscard]] long OpenDescriptor(NetworkSocket& socket, int flags);
+[[nodiscard]] bool HasDescriptor(const NetworkSocket& socket);
+[[nodiscard]] SocketName LinuxNameOf(const NetworkSocket& socket);
+// Closes the socket if its last descriptor has gone. Returns whether it did.
+bool CloseIfUnused(NetworkSocket& socket);
+// The same for all of a node. Returns false if this process has no descriptor free to find out.
+[[nodiscard]] bool CloseUnusedOf(int node);
+// Frees all that the node had, and tells nobody.
+void ForgetSocketsOf(int node);
+
+// Whether what is sent to this address is for the socket.
+[[nodiscard]] bool Accepts(const NetworkSocket& socket, const Ip& ip);
+[[nodiscard]] Ip AnyAddressOf(const NetworkSocket& socket);
+// Gives the socket this address. Port 0: any free one. Returns 0 or -errno.
+[[nodiscard]] long BindTo(NetworkSocket& socket, const Place& place);
+[[nodiscard]] long BindIfUnbound(NetworkSocket& socket);
+// The socket keeps only that part of its address which the program chose.
+void Unbind(NetworkSocket& socket);
+// The address of this connection is in TIME_WAIT from now on.
+void KeepPortClosed(const NetworkSocket& socket);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,29 @@
+// UDP: the queues of datagrams and of errors, as udp(7) and ip(7) describe them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "sim/kernel/network/bytes.h"
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+[[nodiscard]] uint32_t EventsOfDatagrams(const NetworkSocket& socket);
+
+// Adds these bytes to the socket's next datagram, and sends that unless `more` follow. Within a
+// node it arrives at once. Returns 0 or -errno.
+[[nodiscard]] long SendDatagram(NetworkSocket& socket, const Place& from, const Place& to,
+                                Parts& bytes, bool more);
+// At the end of its way. The caller keeps the bytes.
+void Arrive(int node, DatagramHead head, ByteQueue& bytes);
+// Puts a datagram into the socket's own queue.
+void Answer(NetworkSocket& socket, const void* bytes, size_t size);
+
+// Of the first datagram in `unread` or `errors`.
+[[nodiscard]] DatagramHead FirstHeadOf(const ByteQueue& queue);
+void DropFirst(NetworkSocket& socket, ByteQueue& queue);
+
+}  // namespace kernel
+}  // namespace cmapsim
