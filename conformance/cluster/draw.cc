@@ -48,11 +48,14 @@ class Drawer {
     }
     plan_.seed = 1 + random_.Below(1'000'000);
     all_ = plan_.members();
+    const bool has_own_jitter = plan_.jitter != 0;
     // Without any, daemons can get into cycles that no real network would keep up.
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) Play(DrawEpisode());
     if (Chance(85)) Add({.verb = Verb::kHeal});
     if (dead_ != 0 && Chance(50)) Start(dead_);
+    // Few real links reorder, and on those a cluster need not come back.
+    if (!has_own_jitter && Chance(85)) plan_.ordered = true;
     return std::move(plan_);
   }
 

@@ -164,6 +164,7 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
   add(plan.rings != 1, "rings", std::to_string(plan.rings));
   add(plan.latency != kUsualLatency, "latency", FormatDuration(plan.latency));
   add(plan.jitter != 0, "jitter", FormatDuration(plan.jitter));
+  add(plan.ordered, "ordered", "true");
   add(plan.loss != 0, "loss", ShareText(plan.loss));
   add(plan.turns != 0, "turns", ShareText(plan.turns));
   add(plan.seed != 1, "seed", std::to_string(plan.seed));

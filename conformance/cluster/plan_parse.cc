@@ -125,9 +125,9 @@ class ClusterReader {
 
   ClusterPlan Read(const YamlNode& root) {
     static constexpr std::string_view kNames[] = {
-        "cmapsim", "nodes", "configuration", "hosts", "corosync", "rings", "latency",
-        "jitter",  "loss",  "turns",         "seed",  "talk",     "keys",  "programs",
-        "oracles", "once",  "allow",         "steps", "until"};
+        "cmapsim",  "nodes",   "configuration", "hosts", "corosync", "rings", "latency",
+        "jitter",   "ordered", "loss",          "turns", "seed",     "talk",  "keys",
+        "programs", "oracles", "once",          "allow", "steps",    "until"};
     const Map map(root, kNames, "a cluster's plan");
     static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
     if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
@@ -145,6 +145,7 @@ class ClusterReader {
     }
     if (const YamlNode* node = map["latency"]) plan_.latency = ReadTime(*node);
     if (const YamlNode* node = map["jitter"]) plan_.jitter = ReadTime(*node);
+    if (const YamlNode* node = map["ordered"]) plan_.ordered = ReadBool(*node);
     if (const YamlNode* node = map["loss"]) plan_.loss = ReadShare(*node);
     if (const YamlNode* node = map["turns"]) plan_.turns = ReadShare(*node);
     if (const YamlNode* node = map["seed"]) plan_.seed = ReadNumber<uint64_t>(*node);

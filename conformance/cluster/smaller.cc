@@ -116,7 +116,12 @@ ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
     shrinker.Try([](ClusterPlan& plan) { plan.turns = 0; });
     shrinker.Try([](ClusterPlan& plan) { plan.talk = std::min(plan.talk, Talk::kLittle); });
     DropSettings(shrinker);
-    shrinker.Try([](ClusterPlan& plan) { plan.jitter = 0; });
+    shrinker.Try([](ClusterPlan& plan) {
+      plan.jitter = 0;
+      if (std::ranges::count(plan.steps, Verb::kJitter, &ClusterStep::verb) == 0) {
+        plan.ordered = false;
+      }
+    });
     SimplifySteps(shrinker);
   });
   return shrinker.best();

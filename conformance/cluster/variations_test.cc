@@ -25,6 +25,7 @@ cmapsim: 1
 nodes: [Alpha, {name: "null", later: true, build: other, programs: "a: 'b', #c"}]
 hosts: [{name: h, programs: [x, "y\n\"z\"\\ \t ä"]}]
 corosync: "  totem {\n\ttoken: 9\n}"
+ordered: true
 loss: 0.25%
 keys: [{key: "a:b", value: "uint8:7"}]
 oracles: "true"
@@ -74,6 +75,7 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
 // A finding is repeated from its text: that must be the plan that ran.
 TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
   std::set<Verb> verbs;
+  int ordered = 0;
   for (uint64_t seed = 0; seed < 400; ++seed) {
     const ClusterPlan plan = DrawClusterPlan(seed, {.has_other = seed % 2 == 0});
     ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
@@ -81,7 +83,10 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
     EXPECT_TRUE(rules.must_merge);
     EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2) << plan.corosync;
     for (const ClusterStep& step : plan.steps) verbs.insert(step.verb);
+    ordered += plan.ordered ? 1 : 0;
   }
+  EXPECT_GT(ordered, 300);
+  EXPECT_LT(ordered, 400);
   EXPECT_EQ(verbs.size(), kVerbNames.size() - 1);  // all but `run`
 }
 
@@ -115,6 +120,7 @@ cmapsim: 1
 nodes: 5
 corosync: "totem {\ntoken: 9\n}\nquorum {\nwait_for_all: 1\n}"
 jitter: 1ms
+ordered: true
 talk: much
 steps: [{wait: 1s, cut: node1}, {wait: 2100ms, kill: [node1, node2]}, {heal: all}, {stop: node5}])");
   const ClusterPlan small = ShrinkClusterPlan(plan, 100, [](const ClusterPlan& one) {

@@ -21,6 +21,10 @@ TESTS = {
         "//docs:cluster.md",
         "//fixtures/clusters",
     ],
+    "cluster_network_test": [
+        "cluster/cluster_testing.sh",
+        "cluster/network_peer.py",
+    ],
     "cluster_test": [
         "cluster/cluster_testing.sh",
         "//docs:findings.md",
@@ -81,6 +85,7 @@ TESTS = {
         "//fixtures/programs:signal_names",
         "//sim/kernel/tests:calls_test_program",
         "//sim/kernel/tests:network_test_program",
+        "//sim/kernel/tests:sockets_test_program.py",
         "//sim/kernel/tests:without_dispatch",
     ],
     "serve_hostile_test": ["//fixtures/programs:hostile"],

@@ -241,7 +241,11 @@ class ClusterSteps {
       Pass(TheClock().now + 2 * timing_.detect);
       return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
     }
-    if (!ComesBack()) return Note(kNoNode, EventKind::kRestless);
+    if (!ComesBack()) {
+      if (!Reorders(Running())) return Note(kNoNode, EventKind::kRestless);
+      return Note(kNoNode, EventKind::kUnjudged, {},
+                  "the cluster has not come back, but jitter without `ordered: true` reorders");
+    }
     for (int i = 0; i < plan_.size(); ++i) {
       const Nanos spinning = At(i).Spinning();
       if (spinning >= timing_.token) Note(i, EventKind::kSpins, {spinning});

@@ -32,6 +32,7 @@ void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Li
   const Nanos last_due = link.last_due;  // what is under way stays so
   link = {};
   link.last_due = last_due;
+  link.ordered = plan.ordered;
   link.latency = plan.latency;
   link.jitter = plan.jitter;
   link.loss = static_cast<uint32_t>(plan.loss);

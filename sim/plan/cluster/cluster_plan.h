@@ -139,6 +139,7 @@ struct ClusterPlan {
   int rings = 1;
   Nanos latency = kUsualLatency;
   Nanos jitter = 0;
+  bool ordered = false;
   int64_t loss = 0;   // of a million
   int64_t turns = 0;  // of a million
   uint64_t seed = 1;
