@@ -210,7 +210,7 @@ long SendAsDatagram(NetworkSocket& socket, const msghdr& message, int flags) {
 
 long ReceiveDatagram(const Call& call, NetworkSocket& socket, msghdr& message, int flags) {
   if ((flags & MSG_ERRQUEUE) != 0) return ReceiveError(socket, message, flags);
-  return ExchangeOn(call, socket, flags, false, [&]() -> long {
+  const long result = ExchangeOn(call, socket, flags, false, [&]() -> long {
     if (socket.error != 0) return -std::exchange(socket.error, 0);
     if (socket.unread.size != 0) return Deliver(socket, socket.unread, message, flags);
     if (!socket.read_shut || (flags & MSG_DONTWAIT) != 0 || IsNonblocking(call.Int(0))) {
@@ -220,6 +220,9 @@ long ReceiveDatagram(const Call& call, NetworkSocket& socket, msghdr& message, i
     message.msg_controllen = 0;
     return 0;
   });
+  // Work moves the clock too, so a reader that never waits would not hear of other nodes.
+  if (result >= 0 && (flags & MSG_PEEK) == 0) BringDatagrams();
+  return result;
 }
 
 }  // namespace kernel

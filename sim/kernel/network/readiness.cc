@@ -95,13 +95,7 @@ bool CorrectEvent(int epoll, epoll_event& event) {
 void Notify(NetworkSocket& socket) {
   if (!HasDescriptor(socket)) return;
   if (socket.has_edges || (socket.tokens == 0 && NeedsToken(socket))) SendToken(socket);
-  if (socket.type != SOCK_STREAM) return WakeOn(socket.node, kData);
-  for (Thread& thread : UsedThreads()) {
-    if (thread.state == State::kWaits && thread.node == socket.node &&
-        (thread.awaits & (kData | kRoom)) != 0) {
-      thread.needs_poll = true;
-    }
-  }
+  WakeOn(socket.node, socket.type == SOCK_STREAM ? kData | kRoom : kData);
 }
 
 void SettleTokens(int fd, NetworkSocket& socket) {

@@ -216,5 +216,15 @@ void KeepPortClosed(const NetworkSocket& socket) {
       IsOn<SOL_SOCKET, SO_REUSEPORT>(socket)};
 }
 
+void ReopenPort(int node, const Place& place) {
+  ClosedPort* last = nullptr;
+  for (ClosedPort& closed : ClosedPorts()) {
+    if (closed.node != node || closed.place.port != place.port || closed.place.ip != place.ip)
+      continue;
+    if (last == nullptr || closed.until > last->until) last = &closed;
+  }
+  if (last != nullptr) last->until = 0;
+}
+
 }  // namespace kernel
 }  // namespace cmapsim

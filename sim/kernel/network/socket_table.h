@@ -42,6 +42,8 @@ void ForgetSocketsOf(int node);
 void Unbind(NetworkSocket& socket);
 // The address of this connection is in TIME_WAIT from now on.
 void KeepPortClosed(const NetworkSocket& socket);
+// The last connection that had this address has been reset, which ends its TIME_WAIT.
+void ReopenPort(int node, const Place& place);
 
 }  // namespace kernel
 }  // namespace cmapsim

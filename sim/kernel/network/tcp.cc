@@ -107,6 +107,9 @@ void TakeReset(NetworkSocket& socket) {
 void Abort(NetworkSocket& socket) {
   NetworkSocket* const other = socket.tcp.state == kOpen ? OtherEnd(socket) : nullptr;
   const bool heard = other != nullptr && GetsThrough(socket);
+  if (other == nullptr && socket.tcp.state == kOpen && socket.tcp.got_end && GetsThrough(socket)) {
+    ReopenPort(NodeOf(socket.peer.ip, socket.node), socket.peer);
+  }
   EndConnection(socket, ECONNRESET);
   if (heard) TakeReset(*other);
 }
@@ -169,6 +172,8 @@ bool SendSegment(NetworkSocket& socket) {
   const bool answered = GetsAnswers(socket);
   if (answered && other == nullptr) {
     const bool only_ends = socket.tcp.got_end && socket.write_shut && socket.unsent.size == 0;
+    if (socket.tcp.got_end && !only_ends)
+      ReopenPort(NodeOf(socket.peer.ip, socket.node), socket.peer);
     only_ends ? EndConnection(socket, 0) : TakeReset(socket);
   } else if (answered) {
     socket.tcp.stalled = false;
