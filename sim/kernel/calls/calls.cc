@@ -184,7 +184,7 @@ long Execute(Call& call) {
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<FileEntry, 2> files;
   call.files = files.data();
-  if (TheNetwork().holds > 0) SendHeldBytes();
+  AttendToNetwork();
   long result = TranslateNames(call, row.paths);
   if (result == 0) {
     NoteReaction(call);
