@@ -72,7 +72,11 @@ OnNode::OnNode(int node) : before_(std::exchange(RunningThread().node, node)) {}
 
 OnNode::~OnNode() { RunningThread().node = before_; }
 
-pid_t Node::Fork() const {
+pid_t Node::Fork() {
+  if (!std::exchange(has_power_, true)) {
+    Boot& boot = TheClock().boots[static_cast<size_t>(index_)];
+    boot = {.restarts = boot.restarts + 1, .at = TheClock().now};
+  }
   const int before = std::exchange(RunningThread().node, index_);  // the child inherits it
   const pid_t pid = fork();
   if (pid != 0) RunningThread().node = before;
@@ -86,6 +90,7 @@ void Node::StartCorosync(const CorosyncStart& start) {
 }
 
 void Node::PowerOff() {
+  has_power_ = false;
   corosync_.Apply(ServiceAction::kKill);
   // A process may start another one between two signals.
   for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);

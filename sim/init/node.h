@@ -42,8 +42,8 @@ class Node {
  public:
   explicit Node(int index) : index_(index) {}
 
-  // Returns 0 in a new process on this node.
-  [[nodiscard]] pid_t Fork() const;
+  // Returns 0 in a new process on this node. A node that has lost its power boots first.
+  [[nodiscard]] pid_t Fork();
   void StartCorosync(const CorosyncStart& start);
   // Ends all its processes at once, and removes what a machine has in memory only.
   void PowerOff();
@@ -63,6 +63,7 @@ class Node {
 
  private:
   const int index_;
+  bool has_power_ = true;
   DaemonProcess corosync_;
 };
 

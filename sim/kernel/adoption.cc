@@ -196,7 +196,7 @@ long EnterAsAdopted(const char* vdso) {
   Syscall(SYS_sched_getaffinity, 0, sizeof own_processors, own_processors.data());
   Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   AwaitTurn();
-  NameProcess(pid, me.number);
+  NameProcess(me, 0);
   Renumber(pid, me.number);
   me.clear_tid = reinterpret_cast<uint64_t>(NumberInLibrary());
   Syscall(SYS_prctl, PR_GET_NAME, me.program.data());

@@ -23,14 +23,12 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// A program never finds a machine that has just started.
-constexpr Nanos kUptime = 1000 * kSecond;
-
 // Makes kOwnCall from outside the kernel, so that it is caught.
 void (*call_kernel)(uint64_t request) = nullptr;
 
 bool IsRealTime(int clock) {
-  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
+         clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
 
 Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
@@ -46,7 +44,8 @@ Nanos StartOf(int clock) {
   if (Me().process == TheClock().suspended && !IsRealTime(clock) && clock != CLOCK_BOOTTIME) {
     return -TheClock().suspended_for;
   }
-  if (!IsRealTime(clock)) return Me().of_program ? kUptime : 0;
+  // The world's own processes take this clock for TheClock().now.
+  if (!IsRealTime(clock)) return IsOwn(Me()) ? 0 : UptimeOf(Me().node) - TheClock().now;
   return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
 }
 
@@ -145,6 +144,11 @@ timespec ReadClock(int clock) {
 
 Nanos DateNow() { return TheClock().now + StartOf(CLOCK_REALTIME); }
 
+Nanos UptimeOf(int node) {
+  const Boot& boot = TheClock().boots[static_cast<size_t>(node)];
+  return TheClock().now - boot.at + (boot.restarts == 0 ? kFirstUptime : kUptimeAfterBoot);
+}
+
 Nanos& WorkedBefore() {
   static Nanos worked = 0;
   return worked;
@@ -155,16 +159,11 @@ bool IsClock(int clock) {
   constexpr int kKindBits = 3;  // the other bits have the process
   if (clock >= 0) return clock <= CLOCK_TAI && clock != kRemoved;
   const int process = ~(clock >> kKindBits);
-  return (clock & kKindBits) != kKindBits && (process <= 1 || PidOf(process) != 0);
+  return (clock & kKindBits) != kKindBits && (process <= 1 || PidFor(process) != 0);
 }
 
 bool IsTime(const timespec& time) {
   return time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < kSecond;
-}
-
-// Most worlds have few.
-std::span<Timer> UsedTimers() {
-  return std::span(TheClock().timers).first(static_cast<size_t>(TheClock().timer_top));
 }
 
 Nanos After(const timespec* duration) {

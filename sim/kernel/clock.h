@@ -7,18 +7,22 @@
 #include <time.h>
 
 #include <cstdint>
-#include <span>
 
 #include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace kernel {
 
+// The unit of times in /proc, and of times(2).
+inline constexpr Nanos kClockTick = 10 * kMillisecond;
+
 // What the program's clock shows.
 [[nodiscard]] timespec ReadClock(int clock);
 
 // What the clock of the date shows, at no cost.
 [[nodiscard]] Nanos DateNow();
+// What CLOCK_BOOTTIME shows to the programs of a node, at no cost.
+[[nodiscard]] Nanos UptimeOf(int node);
 // The work that was done before this process was forked. Its clocks of processor time leave it out.
 [[nodiscard]] Nanos& WorkedBefore();
 // Whether Linux has this clock, and takes this time.
@@ -32,7 +36,6 @@ inline namespace kernel {
 // The instant at which this clock shows that time.
 [[nodiscard]] Nanos AtTime(int clock, const timespec& time);
 
-[[nodiscard]] std::span<Timer> UsedTimers();
 // The first instant at which a timer is due.
 [[nodiscard]] Nanos NextTimer();
 // Sends the signals of all timers that are due. Descriptors are made ready by their own process.

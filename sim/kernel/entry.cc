@@ -195,7 +195,8 @@ void BeginWorld(int pid) {
   thread.pid = thread.tid = pid;
   thread.process = thread.number = TheProcesses().last_number = kFirstNumber;
   thread.state = State::kRuns;
-  NameProcess(pid, kFirstNumber);
+  thread.runs_init = true;
+  NameProcess(thread, 0);
 }
 
 // What /proc/self/exe names.
@@ -206,8 +207,10 @@ void RememberProgram(const char* file) {
   std::array<char, 4096> name;
   const long size = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
   Syscall(SYS_close, fd);
-  if (size <= 0) return;
-  OwnProgram() = Path({name.data(), static_cast<size_t>(ProgramsFileName(name.data(), size))});
+  if (size > 0) {
+    OwnProgram() = Path({name.data(), static_cast<size_t>(ProgramsFileName(name.data(), size))});
+  }
+  NoteProgram();
 }
 
 int IndexOf(int pid) {
@@ -265,7 +268,6 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   while (*end != nullptr) ++end;
   const std::string_view name = words[2];
   const std::string_view short_name = name.substr(name.rfind('/') + 1);
-  RememberProgram(words[1]);
   me.program = {};
   std::copy_n(short_name.data(), std::min(short_name.size(), me.program.size() - 1),
               me.program.data());
@@ -274,6 +276,9 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   me.libc_call = 0;
   me.of_init = !me.of_program &&
                (name == TheConfig().init.view() || (me.of_init && name == "/proc/self/exe"));
+  // A first process that is not cmapsim's init has no programs that it must be protected from.
+  me.runs_init = me.of_init || TheConfig().init.empty();
+  RememberProgram(words[1]);
   ProgramState& state = TheProgram();
   if (me.process == TheInit().program) state.handled = 0;
   const bool counted = me.of_program || name == TheConfig().counted_service.view();

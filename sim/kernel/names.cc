@@ -9,9 +9,9 @@
 #include <cstddef>
 #include <cstring>
 
-#include "sim/kernel/clock.h"
 #include "sim/kernel/mounts.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 
@@ -19,7 +19,6 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-constexpr std::string_view kProc = "/proc/";
 constexpr std::string_view kShm = "/dev/shm";
 // A file that is there, by a name that no program uses: OpenMadeUp knows it.
 constexpr std::string_view kPreloadList = "/proc/self/./comm";
@@ -56,6 +55,17 @@ uint64_t SocketFileOf(const SocketName& name) {
              : 0;
 }
 
+// pidof names the files of processes from the working directory /proc.
+const char* NameFromProc(const char* name, Path& room) {
+  std::array<char, sizeof "/proc"> folder;
+  if (name[0] < '1' || name[0] > '9' || Syscall(SYS_getcwd, folder.data(), folder.size()) < 0 ||
+      std::string_view(folder.data()) != "/proc") {
+    return name;
+  }
+  const char* const changed = ProcFileName((Path("/proc/") << name).view(), room);
+  return changed == nullptr ? name : changed;
+}
+
 // The nodes of the world by their names.
 long OpenHosts() {
   Path text("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n");
@@ -76,17 +86,12 @@ long OpenHosts() {
 
 }  // namespace
 
-Path& OwnProgram() {
-  static Path program;
-  return program;
-}
-
 const char* FileName(const char* name, Path& room) {
-  if (name == nullptr || name[0] != '/') return name;
+  if (name == nullptr) return name;
+  if (name[0] != '/') return NameFromProc(name, room);
   Path resolved;
   Normalize(name, resolved);
   const std::string_view path = resolved.view();
-  if (path == "/proc/self/exe") return FileName(OwnProgram().c_str(), room);
   if (path == "/etc/ld.so.preload" && Preloaded().size() > 0) return kPreloadList.data();
   if (const auto [mount, rest] = FindMount(TheConfig().mounts, path); mount != nullptr) {
     if (mount->kind == Mount::kHidden) return "/proc/none";
@@ -101,24 +106,8 @@ const char* FileName(const char* name, Path& room) {
     }
     return room.c_str();
   }
-  if (!path.starts_with(kProc)) return name;
-  // The numbers of /proc/PID and of its task/TID.
-  room = Path(kProc);
-  std::string_view rest = path.substr(kProc.size());
-  bool has_number = false;
-  for (bool more = true; more;) {
-    const size_t end = std::min(rest.find('/'), rest.size());
-    const bool is_number = end > 0 && rest[0] >= '0' && rest[0] <= '9';
-    int number = 0;
-    for (size_t i = 0; is_number && i < end; ++i) number = number * 10 + (rest[i] - '0');
-    is_number ? room << static_cast<uint64_t>(PidOf(number)) : room << rest.substr(0, end);
-    has_number = has_number || is_number;
-    constexpr std::string_view kTask = "/task/";
-    more = rest.substr(end).starts_with(kTask);
-    room << (more ? kTask : rest.substr(end));
-    if (more) rest.remove_prefix(end + kTask.size());
-  }
-  return has_number ? room.c_str() : name;
+  const char* const in_proc = ProcFileName(path, room);
+  return in_proc == nullptr ? name : in_proc;
 }
 
 long ProgramsFileName(char* name, long size) {
@@ -160,17 +149,6 @@ void MakeOwnFolders(int node) {
 long OpenMadeUp(std::string_view name) {
   if (name == kPreloadList) return FileOf(Preloaded().view());
   if (name == "/etc/hosts") return OpenHosts();
-  if (name == "/proc/loadavg") return FileOf("0.00 0.00 0.00 1/100 100\n");
-  if (name == "/proc/uptime") {
-    Text<64> text;
-    text << static_cast<uint64_t>(TheClock().now / kSecond) << ".00 0.00\n";
-    return FileOf(text.view());
-  }
-  if (name == "/proc/stat") {
-    return FileOf(
-        "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nctxt 0\nbtime 1799999000\n"
-        "processes 1\nprocs_running 1\nprocs_blocked 0\n");
-  }
   return 0;
 }
 
@@ -227,28 +205,6 @@ void RememberSocket(const SocketName& name) {
   if (local.sun_family != AF_UNIX || local.sun_path[0] == '\0') return;
   TheFiles().socket_files[TheFiles().sockets++ % TheFiles().socket_files.size()] =
       SocketFileOf(name);
-}
-
-void NameProcess(int pid, int number) {
-  TheProcesses().names[TheProcesses().named++ % TheProcesses().names.size()] = {pid, number};
-}
-
-int PidOf(int number) {
-  for (uint32_t i = TheProcesses().named;
-       i-- > 0 && i + TheProcesses().names.size() >= TheProcesses().named;) {
-    const ProcessName& name = TheProcesses().names[i % TheProcesses().names.size()];
-    if (name.number == number) return name.pid;
-  }
-  return 0;
-}
-
-int NumberOf(int pid) {
-  for (uint32_t i = TheProcesses().named;
-       i-- > 0 && i + TheProcesses().names.size() >= TheProcesses().named;) {
-    const ProcessName& name = TheProcesses().names[i % TheProcesses().names.size()];
-    if (name.pid == pid) return name.number;
-  }
-  return 0;
 }
 
 }  // namespace kernel

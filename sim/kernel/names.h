@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -20,10 +21,8 @@ inline namespace kernel {
 [[nodiscard]] bool IsOfWorld(std::string_view name);
 // Makes the folders that a node has for itself. They are empty.
 void MakeOwnFolders(int node);
-// The program of this process, as its name was given to exec.
-[[nodiscard]] Path& OwnProgram();
 
-// Opens files whose text is the machine's or chance: /proc/uptime and the like. 0: no such file.
+// Opens files whose text the world makes, such as /etc/hosts. 0: no such file.
 [[nodiscard]] long OpenMadeUp(std::string_view name);
 
 // An address of the program's, for Linux.
@@ -37,11 +36,6 @@ struct SocketName {
 void ProgramsSocketName(void* address, socklen_t* size, socklen_t room);
 // This world has made the socket file that `address` names, so its programs may reach it.
 void RememberSocket(const SocketName& name);
-
-// Processes and threads have numbers of their own. 0: nobody has that number.
-void NameProcess(int pid, int number);
-[[nodiscard]] int PidOf(int number);
-[[nodiscard]] int NumberOf(int pid);
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -3,6 +3,7 @@
 #include <elf.h>
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,6 +14,7 @@
 #include <string_view>
 
 #include "sim/kernel/calls/memory.h"
+#include "sim/kernel/calls/processes.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/syscall.h"
@@ -198,6 +200,27 @@ size_t Count(char** texts) {
   return count;
 }
 
+// /proc/PID/cmdline then has the program's words, also after it has changed its title. Linux may
+// lack this call, and it takes no single address without privileges.
+void ShowWords(uint64_t arguments, uint64_t variables, uint64_t end, uint64_t stack) {
+  const auto heap = static_cast<uint64_t>(Syscall(SYS_brk, 0));
+  const prctl_mm_map map = {.start_code = kKernelAddress,
+                            .end_code = kKernelAddress + kPage,
+                            .start_data = kKernelAddress,
+                            .end_data = kKernelAddress,
+                            .start_brk = heap,
+                            .brk = heap,
+                            .start_stack = stack,
+                            .arg_start = arguments,
+                            .arg_end = variables,
+                            .env_start = variables,
+                            .env_end = end,
+                            .auxv = nullptr,
+                            .auxv_size = 0,
+                            .exe_fd = ~0U};
+  Syscall(SYS_prctl, PR_SET_MM, PR_SET_MM_MAP, &map, sizeof map, 0);
+}
+
 bool IsSameForAll(uint64_t type) {
   constexpr uint64_t kMinimalSignalStack = 51;
   return type == AT_HWCAP || type == AT_HWCAP2 || type == AT_PAGESZ || type == AT_CLKTCK ||
@@ -231,6 +254,8 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   const uint64_t name = stack.Put(start.name);
   // Programs that change their title rely on this order: arguments, then variables, without a gap.
   uint64_t text = stack.Take(SizeOf(start.arguments) + SizeOf(start.variables));
+  ShowWords(text, text + SizeOf(start.arguments), name,
+            reinterpret_cast<uint64_t>(start.arguments));
   const uint64_t random = stack.Put(kRandomBytes.data(), sizeof kRandomBytes);
   const uint64_t platform = stack.Put("x86_64");
   constexpr size_t kMostOthers = 64;

@@ -215,8 +215,11 @@ uint64_t StackFor(const LinuxAction& action, uint64_t interrupted) {
 extern "C" [[gnu::used]] void* CmapsimHandlerOf(int signal, siginfo_t* information, void* given) {
   const LinuxAction action = handled_actions[static_cast<size_t>(signal)];
   const bool has_sender = information->si_code == SI_USER || information->si_code == SI_TKILL ||
-                          information->si_code == SI_QUEUE || signal == SIGCHLD;
+                          information->si_code == SI_QUEUE || information->si_code == SI_MESGQ ||
+                          signal == SIGCHLD;
   if (has_sender) information->si_pid = NumberOf(information->si_pid);
+  if (signal == SIGCHLD && information->si_code > 0)
+    information->si_utime = information->si_stime = 0;
   AddOverruns(*information);
   const greg_t* const registers = static_cast<ucontext_t*>(given)->uc_mcontext.gregs;
   const bool in_call = static_cast<uint64_t>(registers[REG_RIP]) - kKernelAddress < kKernelSize;
@@ -332,6 +335,12 @@ void CatchFaults() {
   Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
 }
 
+void ContinueThreadsOf(int pid) {
+  for (Thread& thread : UsedThreads()) {
+    if (thread.pid == pid) thread.stopped = false;
+  }
+}
+
 long SendSignal(int pid, int signal) {
   const bool own = pid == Me().pid;
   RecordSignal(pid, signal);
@@ -340,11 +349,7 @@ long SendSignal(int pid, int signal) {
     return 0;
   }
   if (signal == SIGKILL && own) Leave(true, signal);
-  if (signal == SIGCONT) {
-    for (Thread& thread : UsedThreads()) {
-      if (thread.pid == pid) thread.stopped = false;
-    }
-  }
+  if (signal == SIGCONT) ContinueThreadsOf(pid);
   const long sent = Syscall(SYS_kill, pid, signal);
   if (sent != 0 || signal == 0) return sent;
   if (signal == SIGKILL) {

@@ -61,6 +61,8 @@ void OnFault(int signal, siginfo_t* information, void* given);
 // Catches crashes, and reads of the processor's clock.
 void CatchFaults();
 
+// The scheduler gives them turns again, because their process gets SIGCONT.
+void ContinueThreadsOf(int pid);
 // Sends a signal to one process of the world.
 [[nodiscard]] long SendSignal(int pid, int signal);
 

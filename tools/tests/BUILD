@@ -21,6 +21,7 @@ TESTS = {
         "//docs:cluster.md",
         "//fixtures/clusters",
     ],
+    "cluster_processes_test": ["cluster/cluster_testing.sh"],
     "cluster_test": [
         "cluster/cluster_testing.sh",
         "//docs:findings.md",
@@ -108,6 +109,7 @@ TESTS = {
         "//fixtures/programs:uses_cmap_last",
     ],
     "run_folders_test": ["//fixtures/programs:folders"],
+    "run_processes_test": ["//sim/kernel/tests:processes_test_program"],
     "run_programs_test": [
         "//fixtures/programs:children",
         "//fixtures/programs:file_times",

@@ -109,7 +109,8 @@ TraceWriter* HostLine() {
 void PayCall() {
   Thread& me = RunningThread();
   if (!me.of_program) return;
-  if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs) me.work.idle = 0;
+  if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs)
+    me.work.NoteData();
   me.work.AddCall(TheProgram().call_cost);
   if (me.work.of_turn >= kCallsOfATurn) CallKernel(kEndTurn);
 }

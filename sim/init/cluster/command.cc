@@ -110,6 +110,7 @@ class ProgramProcesses {
 void BecomeCommand(int node, const std::string& command, Source source, int index) {
   RunningThread().command = {.exists = true, .source = static_cast<int>(source), .index = index};
   RunningCommand running(node, source, index);
+  setsid();  // `kill 0` reaches no other command
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   if (source == Source::kProgram) prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t before_shell = TheProcesses().last_number;

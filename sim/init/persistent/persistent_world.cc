@@ -113,7 +113,7 @@ GroupLook LookAtGroup(pid_t group) {
     const bool goes_on = thread.awaits == kNothing || (thread.awaits & kBusy) != 0;
     look.busy = look.busy || (thread.state == State::kWaits && goes_on);
     due = std::min(due, waits ? thread.deadline : TheClock().now);
-    for (const Timer& timer : TheClock().timers) {
+    for (const Timer& timer : UsedTimers()) {
       if (timer.pid == thread.pid) due = std::min(due, timer.due);
     }
   }
@@ -127,8 +127,9 @@ void HideTime(Nanos duration_ns, pid_t suspended) {
   TheClock().suspended_for += duration_ns;
   const auto threads = UsedThreads();
   const auto found = std::ranges::find(threads, suspended, &Thread::process);
-  for (Timer& timer : TheClock().timers) {
-    if (found != threads.end() && timer.pid == found->pid) timer.due += duration_ns;
+  for (Timer& timer : UsedTimers()) {
+    if (found != threads.end() && timer.pid == found->pid && timer.due != kNever)
+      timer.due += duration_ns;
   }
 }
 

@@ -17,6 +17,7 @@
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
@@ -51,21 +52,26 @@ constexpr std::array<Row, kCalls> kTable = [] {
   return table;
 }();
 
-// /proc/self/exe stands for the program's file, but lstat(2) must find a link there.
+// /proc/PID/exe stands for the program's file, but lstat(2) must find a link there.
 bool AsksForLinkToProgram(const Call& call, int argument) {
   const int flags = call.number == SYS_newfstatat ? call.Int(3)
                     : call.number == SYS_statx    ? call.Int(2)
                                                   : 0;
   if (call.number != SYS_lstat && (flags & AT_SYMLINK_NOFOLLOW) == 0) return false;
   const char* const name = call.Pointer<const char>(argument);
-  return name != nullptr && std::string_view(name) == "/proc/self/exe";
+  return name != nullptr && ProcessFileOf(name).file == "exe";
 }
 
 // Gives the names of files to Linux as it has them. Returns 0 or -errno.
 long TranslateNames(Call& call, uint8_t paths, std::array<Path, 2>& rooms) {
   size_t room = 0;
   for (int i = 0; paths >> i != 0; ++i) {
-    if ((paths >> i & 1) == 0 || AsksForLinkToProgram(call, i)) continue;
+    if ((paths >> i & 1) == 0) continue;
+    if (AsksForLinkToProgram(call, i)) {
+      const char* const link = ProcLinkName(call.Pointer<const char>(i), rooms[room++]);
+      if (link != nullptr) call.arguments[i] = reinterpret_cast<uint64_t>(link);
+      continue;
+    }
     const char* const name = FileName(call.Pointer<const char>(i), rooms[room++]);
     call.arguments[i] = reinterpret_cast<uint64_t>(name);
     if (!TheConfig().has_namespaces && Me().of_program &&

@@ -178,7 +178,7 @@ long Read(Call& call) {
   if (result > 0 && call.number == SYS_read) {
     const struct stat status = StatusOf(call.Int(0));
     const auto size = static_cast<uint64_t>(result);
-    if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.idle = 0;
+    if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
     if (IsRandomDevice(status)) FillWithDraws(call.Pointer<void>(1), size);
     // Only files without a name have no type.
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
@@ -203,7 +203,7 @@ long Write(Call& call) {
   }
   if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0 && !S_ISSOCK(mode)) {
-    if ((mode & S_IFMT) != 0) Me().work.idle = 0;
+    if ((mode & S_IFMT) != 0) Me().work.NoteData();
     NoteChange(status);
     CountOutput(static_cast<uint64_t>(result));
   }

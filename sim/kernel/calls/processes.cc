@@ -1,4 +1,4 @@
-// Calls that begin, end and name processes and threads.
+// Calls that begin and end processes and threads, and wait for them.
 #include "sim/kernel/calls/processes.h"
 
 #include <elf.h>
@@ -81,7 +81,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
   if ((beginning->flags & CLONE_VFORK) != 0) {
     Thread& me = Me();
     me.pid = me.tid = static_cast<int>(Syscall(SYS_getpid));
-    NameProcess(me.pid, me.number);
+    NameProcess(me, ThreadAt(me.lender).process);
   } else {
     AwaitTurn();
     Call none = {.number = 0, .arguments = {}, .context = &beginning->context};
@@ -146,6 +146,7 @@ long Begin(const Call& call, Wanted wanted) {
   child.program = me.program;
   child.node = me.node;
   child.of_init = me.of_init;
+  child.runs_init = me.runs_init;
   child.of_program = me.of_program;
   child.exit_handler = me.exit_handler;
   child.command = me.command;
@@ -182,7 +183,7 @@ long Begin(const Call& call, Wanted wanted) {
   }
   child.pid = is_thread ? me.pid : static_cast<int>(tid);
   child.tid = static_cast<int>(tid);
-  NameProcess(child.tid, number);
+  NameProcess(child, me.process);
   if ((flags & CLONE_PARENT_SETTID) != 0) *reinterpret_cast<int*>(wanted.parent_tid) = number;
   if ((flags & CLONE_CHILD_SETTID) != 0 && (flags & CLONE_VM) != 0) {
     *reinterpret_cast<int*>(wanted.child_tid) = number;
@@ -262,21 +263,10 @@ long FindInterpreter(const char* name, Interpreter& found) {
   return -ELOOP;
 }
 
-bool HasThreads(int pid) {
-  return std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
-    return thread.state != State::kFree && thread.pid == pid;
-  });
-}
-
 // A parent may hear of a process that was killed from outside before the scheduler does.
 void NoteIfLost(int pid) {
-  if (pid > 0 && HasThreads(pid) && IsOver(pid, pid)) TheScheduler().lost_process = true;
-}
-
-bool HasThread(int tid) {
-  return std::ranges::any_of(UsedThreads(), [&](const Thread& thread) {
-    return thread.state != State::kFree && thread.tid == tid;
-  });
+  if (pid > 0 && LivingThread(pid) != nullptr && IsOver(pid, pid))
+    TheScheduler().lost_process = true;
 }
 
 // The thread with this number, if it is one of the parent whose memory this process shares. Or -1.
@@ -289,32 +279,7 @@ int IndexToTrace(int number) {
   return -1;
 }
 
-int GroupOf(int pid) { return static_cast<int>(Syscall(SYS_getpgid, pid)); }
-
-// Sends a signal to all processes that `reaches` takes, to this one last.
-template <typename Reaches>
-long SendToAll(int signal, Reaches reaches) {
-  const int own = Me().pid;
-  bool to_own = false;
-  long result = -ESRCH;
-  for (int i = 0; i < TheScheduler().top; ++i) {
-    const Thread& thread = ThreadAt(i);
-    if (thread.state == State::kFree || thread.tid != thread.pid || !reaches(thread)) continue;
-    result = 0;
-    if (thread.pid == own) {
-      to_own = true;
-    } else {
-      static_cast<void>(SendSignal(thread.pid, signal));
-    }
-  }
-  return to_own ? SendSignal(own, signal) : result;
-}
-
 long TranslatedNumber(long pid) { return pid > 0 ? NumberOf(static_cast<int>(pid)) : pid; }
-
-void CountSign(int pid, int signal) {
-  if (Me().of_program && pid != Me().pid && signal != 0) ++TheProgram().signs;
-}
 
 }  // namespace
 
@@ -484,66 +449,6 @@ long WaitForId(Call& call) {
   }
 }
 
-long Kill(Call& call) {
-  const int number = call.Int(0);
-  const int signal = call.Int(1);
-  if (number == -1) {
-    // The world's own processes are no targets: the first one, and the program's service.
-    return SendToAll(signal, [](const Thread& thread) {
-      const bool own =
-          thread.of_init || thread.process == kFirstNumber || thread.of_program != Me().of_program;
-      return !own && thread.pid != Me().pid;
-    });
-  }
-  if (Me().of_program && (number == kFirstNumber || number == 1)) return -EPERM;  // as init
-  if (number <= 0) {
-    const int group = number == 0 ? GroupOf(0) : PidOf(-number);  // its leader may have ended
-    if (number != 0 && PidOf(-number) == 0) return -ESRCH;
-    return SendToAll(signal, [&](const Thread& thread) { return GroupOf(thread.pid) == group; });
-  }
-  const int pid = PidOf(number);
-  CountSign(pid, signal);
-  if (pid != 0 && HasThreads(pid)) return SendSignal(pid, signal);
-  // Ended: Linux may have given its number to another process, unless this one waits for it.
-  siginfo_t information = {};
-  Syscall(SYS_waitid, P_PID, pid, &information, WEXITED | WNOHANG | WNOWAIT, nullptr);
-  return pid != 0 && information.si_pid == pid ? 0 : -ESRCH;
-}
-
-long KillThread(Call& call) {
-  const bool has_process = call.number == SYS_tgkill;
-  const int tid = PidOf(call.Int(has_process ? 1 : 0));
-  const int signal = call.Int(has_process ? 2 : 1);
-  const auto is_it = [&](const Thread& thread) {
-    return thread.state != State::kFree && thread.tid == tid;
-  };
-  const auto found = std::ranges::find_if(UsedThreads(), is_it);
-  if (found == UsedThreads().end()) return -ESRCH;
-  if (has_process && found->process != call.Int(0)) return -ESRCH;
-  if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(found->pid, signal);
-  const long result = Syscall(SYS_tgkill, found->pid, tid, signal);
-  ++TheScheduler().signals;
-  Wake(kAnything);
-  return result;
-}
-
-long QueueSignal(Call& call) {
-  if (Me().of_program && (call.Int(0) == kFirstNumber || call.Int(0) == 1)) return -EPERM;
-  const int pid = PidOf(call.Int(0));
-  if (pid == 0 || !HasThreads(pid)) return -ESRCH;
-  const bool to_thread = call.number == SYS_rt_tgsigqueueinfo;
-  CountSign(pid, call.Int(to_thread ? 2 : 1));
-  call.arguments[0] = static_cast<uint64_t>(pid);
-  if (to_thread) call.arguments[1] = static_cast<uint64_t>(PidOf(call.Int(1)));
-  siginfo_t information = *call.Pointer<siginfo_t>(to_thread ? 3 : 2);
-  if (information.si_code == SI_QUEUE) information.si_pid = PidOf(information.si_pid);
-  call.arguments[to_thread ? 3 : 2] = reinterpret_cast<uint64_t>(&information);
-  const long result = call.Pass();
-  ++TheScheduler().signals;
-  Wake(kAnything);
-  return result;
-}
-
 long GetProcess(Call& /*call*/) { return Me().process; }
 long GetThread(Call& /*call*/) { return Me().number; }
 
@@ -551,67 +456,6 @@ long SetClearAddress(Call& call) {
   Me().clear_tid = call.arguments[0];
   call.Pass();
   return Me().number;
-}
-
-long GetRelated(Call& call) { return TranslatedNumber(call.Pass()); }
-
-// Daemons know by process 1 that their parent has ended.
-long GetParent(Call& call) {
-  const long parent = GetRelated(call);
-  const bool is_orphan =
-      parent == kFirstNumber && Me().of_program && Me().process != TheInit().program;
-  return is_orphan ? 1 : parent;
-}
-
-long GetRelatedOf(Call& call) {
-  if (call.Int(0) != 0 && (call.arguments[0] = static_cast<uint64_t>(PidOf(call.Int(0)))) == 0) {
-    return -ESRCH;
-  }
-  return TranslatedNumber(call.Pass());
-}
-
-long SetGroup(Call& call) {
-  for (const int i : {0, 1}) {
-    if (call.Int(i) == 0) continue;
-    if ((call.arguments[i] = static_cast<uint64_t>(PidOf(call.Int(i)))) == 0) return -ESRCH;
-  }
-  return call.Pass();
-}
-
-long Capabilities(Call& call) {
-  struct Header {
-    uint32_t version;
-    int pid;
-  };
-  auto& header = *call.Pointer<Header>(0);
-  const int number = header.pid;
-  if (number != 0 && (header.pid = PidOf(number)) == 0) {
-    header.pid = number;
-    return -ESRCH;
-  }
-  const long result = call.Pass();
-  header.pid = number;
-  return result;
-}
-
-// A world has no priorities, but it refuses what Linux refuses.
-long SetScheduling(Call& call) {
-  const bool has_policy = call.number == SYS_sched_setscheduler;
-  const auto* const priority = call.Pointer<int>(has_policy ? 2 : 1);
-  if (call.Int(0) < 0 || priority == nullptr) return -EINVAL;
-  if (call.Int(0) == 1) return -EPERM;
-  if (call.Int(0) != 0 && !HasThread(PidOf(call.Int(0)))) return -ESRCH;
-  const int policy = has_policy ? call.Int(1) & ~SCHED_RESET_ON_FORK : SCHED_RR;
-  const long least = has_policy ? Syscall(SYS_sched_get_priority_min, policy) : 0;
-  const bool fits = *priority >= least && *priority <= Syscall(SYS_sched_get_priority_max, policy);
-  return least >= 0 && fits ? 0 : -EINVAL;
-}
-
-long OfProcess(Call& call) {
-  if (call.Int(0) != 0 && (call.arguments[0] = static_cast<uint64_t>(PidOf(call.Int(0)))) == 0) {
-    return -ESRCH;
-  }
-  return call.Pass();
 }
 
 }  // namespace kernel

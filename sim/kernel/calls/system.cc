@@ -15,12 +15,14 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
-#include "sim/kernel/calls/proc.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/saving.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/users.h"
+#include "sim/kernel/proc/machine_files.h"
+#include "sim/kernel/proc/proc_names.h"
+#include "sim/kernel/proc/process_files.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -138,15 +140,22 @@ long StatExtended(Call& call) {
 long ReadLink(Call& call) {
   const int first = call.number == SYS_readlinkat ? 1 : 0;
   const auto* const name = call.Pointer<const char>(first);
-  if (name != nullptr && std::string_view(name) == "/proc/self/exe") {
-    const std::string_view program = OwnProgram().view();
-    return static_cast<long>(
-        program.copy(call.Pointer<char>(first + 1), call.arguments[first + 2]));
+  const int room = call.Int(first + 2);
+  if (name == nullptr || room <= 0) return call.Pass();
+  Path linux_name;
+  Path target;
+  const std::string_view given = name;
+  const char* file = given.starts_with("/proc/") ? ProcLinkName(given, linux_name) : nullptr;
+  long size = ReadProcLink(file == nullptr ? given : file, target);
+  if (size == 0) {
+    if (file == nullptr) file = FileName(name, linux_name);
+    constexpr size_t kLongest = 4095;
+    size = Syscall(SYS_readlinkat, call.FolderOf(first), file, target.data(), kLongest);
+    if (size > 0) target.Cut(static_cast<size_t>(ProgramsFileName(target.data(), size)));
   }
-  Path room;
-  call.arguments[first] = reinterpret_cast<uint64_t>(FileName(name, room));
-  const long result = call.Pass();
-  return result <= 0 ? result : ProgramsFileName(call.Pointer<char>(first + 1), result);
+  if (size < 0) return size;
+  return static_cast<long>(
+      target.view().copy(call.Pointer<char>(first + 1), static_cast<size_t>(room)));
 }
 
 long GetFolder(Call& call) {
@@ -209,11 +218,6 @@ long Yield(Call& /*call*/) {
   return 0;
 }
 
-long GetPriority(Call& /*call*/) {
-  constexpr long kNotNice = 20;  // of the system call; getpriority(2) returns 0
-  return kNotNice;
-}
-
 long Succeed(Call& /*call*/) { return 0; }
 long Reboot(Call& /*call*/) {
   TheProgram().reboots = true;
@@ -234,9 +238,9 @@ long GetNames(Call& call) {
 
 long GetMachine(Call& call) {
   struct sysinfo machine = {};
-  machine.uptime = TheClock().now / kSecond;
-  machine.totalram = uint64_t{1} << 32;
-  machine.freeram = uint64_t{1} << 31;
+  machine.uptime = (UptimeOf(Me().node) + kSecond - 1) / kSecond;  // Linux rounds up
+  machine.totalram = kMemoryOfNode;
+  machine.freeram = kFreeMemoryOfNode;
   machine.mem_unit = 1;
   machine.procs = 1;
   *call.Pointer<struct sysinfo>(0) = machine;
@@ -245,6 +249,7 @@ long GetMachine(Call& call) {
 
 long GetProcessors(Call& call) {
   if (call.arguments[1] < sizeof(uint64_t)) return -EINVAL;
+  if (call.Int(0) != 0 && !ProcessExists(PidFor(call.Int(0)))) return -ESRCH;
   *call.Pointer<uint64_t>(2) = 1;
   return sizeof(uint64_t);
 }

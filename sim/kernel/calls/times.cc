@@ -108,10 +108,9 @@ long GetUsage(Call& call) {
 }
 
 long GetTimes(Call& call) {
-  constexpr Nanos kTick = 10 * kMillisecond;
   if (auto* const times = call.Pointer<tms>(0))
-    *times = {NanosOf(ReadClock(CLOCK_PROCESS_CPUTIME_ID)) / kTick, 0, 0, 0};
-  return NanosOf(ReadClock(CLOCK_MONOTONIC)) / kTick;
+    *times = {NanosOf(ReadClock(CLOCK_PROCESS_CPUTIME_ID)) / kClockTick, 0, 0, 0};
+  return NanosOf(ReadClock(CLOCK_MONOTONIC)) / kClockTick;
 }
 
 long SetAlarm(Call& call) {

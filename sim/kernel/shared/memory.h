@@ -41,7 +41,12 @@ inline constexpr Nanos kEpoch = 1'800'000'000 * kSecond;
 // The number of the first process, as programs see it. Others follow it.
 inline constexpr int kFirstNumber = 100;
 
-inline constexpr int kMostTimers = 256;
+// What CLOCK_BOOTTIME of a node shows when the world begins, and when the node has lost its power
+// and starts again. Programs take 0 for "never", so no program finds a clock near it.
+inline constexpr Nanos kFirstUptime = 1000 * kSecond;
+inline constexpr Nanos kUptimeAfterBoot = 60 * kSecond;
+
+inline constexpr int kMostTimers = 4096;
 inline constexpr int kRememberedProcesses = 1 << 16;
 inline constexpr int kRememberedSockets = 256;
 inline constexpr int kBufferedRecords = 1 << 14;
@@ -65,18 +70,26 @@ struct InitState {
   Nanos program_start;
 };
 
-// A timer that sends a signal, or that makes a descriptor of timerfd_create ready.
+// A timer that sends a signal, or a descriptor of timerfd_create (descriptors/timer_descriptors.h).
 struct Timer {
   int pid;  // 0: free
   int id;
   int signal;  // 0: `id` is a descriptor; -1: it sends none
   int tid;     // the only thread that gets the signal, or 0
+  int clock;
   bool tells;  // the signal brings `value`
-  uint64_t value;
+  bool rang;
+  uint64_t value;  // of a descriptor: equal for all that lead to the same timer
   Nanos due;
   Nanos interval;
-  bool rang;
-  int overruns;  // times that it was due again before its signal was taken
+  Nanos expired;  // of a descriptor: since when it has something to read, or kNever
+  int overruns;   // times that it was due again before its signal was taken
+};
+
+// The last start of a node. The first process writes it.
+struct Boot {
+  uint64_t restarts;
+  Nanos at;
 };
 
 struct ClockState {
@@ -84,13 +97,23 @@ struct ClockState {
   Nanos jumped;   // how far faults have moved the clock of the date
   int suspended;  // a process whose CLOCK_MONOTONIC is behind
   Nanos suspended_for;
-  int timer_top;  // timers from here on were never used
+  std::array<Boot, kInitNode + 1> boots;
+  uint64_t timer_files;  // counts the calls of timerfd_create
+  int timer_top;         // timers from here on are free
   std::array<Timer, kMostTimers> timers;
 };
 
+// Of a process or a thread. It stays when that has ended.
 struct ProcessName {
   int pid;
   int number;
+  int process;
+  int parent;  // the number of the process that has started it
+  int node;
+  bool is_own;       // proc/process_table.h
+  bool is_gone;      // it has ended, and is no zombie
+  uint32_t program;  // where its file is named in ProcessTable::programs
+  Nanos uptime;      // of its node, when it began
 };
 
 struct ProcessTable {
@@ -99,6 +122,8 @@ struct ProcessTable {
   std::array<uint64_t, 16> limits;  // the machine's soft ones, by RLIMIT_*
   int last_number;
   uint32_t named;
+  uint32_t programs_size;
+  std::array<char, 256 << 10> programs;                 // names of files, each behind a zero
   std::array<ProcessName, kRememberedProcesses> names;  // the last ones
 };
 
@@ -130,7 +155,7 @@ struct WorldMemory {
   SchedulerState scheduler;               // scheduler.cc
   ClockState clock;                       // clock.cc
   EndState end;                           // closing.cc
-  ProcessTable processes;                 // calls/processes.cc
+  ProcessTable processes;                 // calls/processes.cc, proc/process_table.cc
   FileState files;                        // the calls on files
   NodeTable nodes;                        // the outside, and then the first process
   NetworkState network;                   // network.cc; the first process changes its links
@@ -172,6 +197,10 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 
 [[nodiscard]] inline std::span<Thread> UsedThreads() {
   return {TheScheduler().threads.data(), static_cast<size_t>(TheScheduler().top)};
+}
+// Most worlds have few.
+[[nodiscard]] inline std::span<Timer> UsedTimers() {
+  return {TheClock().timers.data(), static_cast<size_t>(TheClock().timer_top)};
 }
 [[nodiscard]] inline Thread& ThreadAt(int index) {
   return TheScheduler().threads[static_cast<size_t>(index)];

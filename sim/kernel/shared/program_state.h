@@ -22,14 +22,17 @@ struct Work {
   Nanos owed;        // time that its calls have cost, and that has not passed yet
   uint64_t of_turn;  // calls since others could run
   uint64_t idle;     // calls since it read or wrote data
+  uint64_t busy;     // the same, but since its last request too
   uint64_t still;    // calls since time passed while it waited
 
   void AddCall(Nanos cost) {
     owed += cost;
     ++of_turn;
     ++idle;
+    ++busy;
     ++still;
   }
+  void NoteData() { idle = busy = 0; }
 };
 inline constexpr uint64_t kCallsOfATurn = 1'000;
 

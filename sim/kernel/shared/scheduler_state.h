@@ -71,11 +71,16 @@ struct Thread {
   uint64_t signals;  // SchedulerState::signals when it began to wait there
   uint64_t futex;
   uint64_t futex_order;
+  uint64_t pipe;       // the named pipe that it opens, until somebody opens the other end
+  bool writes_pipe;    // its own end
+  int lock_holder;     // the pid for whose lock on a file it waits
   uint64_t clear_tid;  // Linux clears this word when the thread ends
   std::array<char, 16> program;
 
   // A new thread or process has these from the thread that begins it.
   bool of_init;           // it runs the program of the first process, whose calls are free
+  bool runs_init;         // the same, also where its calls are not free
+  bool gets_io_signals;   // its process is the owner of a descriptor (descriptors/owners.h)
   bool of_program;        // and not of the service
   uint64_t exit_handler;  // a handler for a crash and for kCloseSignal, or 0
   PlannedCommand command;

@@ -5,7 +5,10 @@ load("@rules_cc//cc:defs.bzl", "cc_binary")
 [cc_binary(
     name = source[:-3],
     testonly = 1,
-    srcs = [source],
+    srcs = [
+        source,
+        "printing.h",
+    ],
     copts = ["-fno-sanitize=all"],
     linkopts = [
         "-fno-sanitize=all",

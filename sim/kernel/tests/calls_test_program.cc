@@ -29,35 +29,19 @@
 #include <string>
 #include <thread>
 
+#include "sim/kernel/tests/printing.h"
+
 namespace {
 
 volatile sig_atomic_t caught = 0;
 
 void Catch(int signal) { caught = caught * 100 + signal; }
 
-void Print(const char* what, long result) {
-  std::printf("%s: %ld %s\n", what, result, result < 0 ? std::strerror(errno) : "");
-  std::fflush(stdout);
-}
-
 void Handle(int signal, int flags) {
   struct sigaction action = {};
   action.sa_handler = &Catch;
   action.sa_flags = flags;
   sigaction(signal, &action, nullptr);
-}
-
-template <typename Body>
-pid_t Child(Body body) {
-  std::fflush(stdout);
-  const pid_t child = fork();
-  if (child == 0) _exit(body());
-  return child;
-}
-
-int StatusOf(pid_t child) {
-  int status = 0;
-  return waitpid(child, &status, 0) == child ? status : -1;
 }
 
 void Pipes() {

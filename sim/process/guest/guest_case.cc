@@ -176,7 +176,7 @@ Nanos GuestCase::Now() {
 void GuestCase::EnterClient() {
   ExpectWait(0);
   Thread& me = RunningThread();
-  me.work.idle = 0;
+  me.work.NoteData();
   me.keeps_turn = false;
   SetClient(Caller::kClient);
 }
@@ -190,7 +190,7 @@ void GuestCase::LeaveClient() {
 
 void GuestCase::OtherStep(const Step& step) {
   const Waiting waiting(LibcCall::recv);
-  RunningThread().work.idle = 0;
+  RunningThread().work.NoteData();
   ExpectWait(step.after_ns.value_or(0) + (step.op == Op::kSync ? step.duration_ns : 0));
   static_cast<void>(RequestStep(step));  // the service writes the result into the trace
 }

@@ -6,7 +6,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Opens such a file with what the world's programs see. `name` is Linux's. 0: it is another.
+// Opens such a file with what the world's programs see, or one of machine_files.h. `name` is
+// Linux's. 0: it is another.
 [[nodiscard]] long OpenProcFile(std::string_view name);
 
 }  // namespace kernel

@@ -1,0 +1,89 @@
+#include "sim/kernel/proc/proc_names.h"
+
+#include <cerrno>
+
+#include "sim/kernel/names.h"
+#include "sim/kernel/proc/process_table.h"
+#include "sim/kernel/proc/text.h"
+#include "sim/kernel/scheduler.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr std::string_view kProc = "/proc/";
+constexpr std::string_view kTask = "task/";
+
+// Changes the numbers of /proc/PID and of its task/TID.
+const char* Renumbered(std::string_view path, Path& room, int (*change)(int)) {
+  if (!path.starts_with(kProc)) return nullptr;
+  std::string_view rest = path.substr(kProc.size());
+  room = Path(kProc);
+  bool has_number = false;
+  const auto copy_part = [&] {
+    const std::string_view part = rest.substr(0, rest.find('/'));
+    rest.remove_prefix(part.size());
+    has_number = has_number || IsNumber(part);
+    IsNumber(part) ? room << static_cast<uint64_t>(change(NumberIn(part))) : room << part;
+  };
+  copy_part();
+  if (!rest.empty() && rest.substr(1).starts_with(kTask)) {
+    room << "/" << kTask;
+    rest.remove_prefix(1 + kTask.size());
+    copy_part();
+  }
+  room << rest;
+  return has_number ? room.c_str() : nullptr;
+}
+
+}  // namespace
+
+const char* ProcLinkName(std::string_view path, Path& room) {
+  // Linux may have given the number of a process that has ended to one outside the world.
+  return Renumbered(path, room, [](int number) {
+    const int pid = PidFor(number);
+    return IsOwn(Me()) || ProcessExists(pid) ? pid : 0;
+  });
+}
+
+const char* ProcFileName(std::string_view path, Path& room) {
+  const char* const name = ProcLinkName(path, room);
+  const auto [pid, file] = ProcessFileOf(name == nullptr ? path : name);
+  if (pid == 0 || file != "exe") return name;
+  // Linux knows only that the process has executed the kernel.
+  const std::string_view program = ProgramOf(pid);
+  return program.empty() ? "/proc/0" : FileName(program.data(), room);
+}
+
+const char* ProgramsProcName(std::string_view path, Path& room) {
+  return Renumbered(path, room, [](int pid) { return IsProcessOne(pid) ? 1 : NumberOf(pid); });
+}
+
+long ReadProcLink(std::string_view path, Path& target) {
+  const auto [pid, file] = ProcessFileOf(path);
+  if (pid != 0 && file == "exe") {
+    target << ProgramOf(pid);
+    if (target.size() == 0) return -ENOENT;
+  } else if (path == "/proc/self") {
+    target << static_cast<uint64_t>(Me().process);
+  } else if (path == "/proc/thread-self") {
+    target << static_cast<uint64_t>(Me().process) << "/" << kTask;
+    target << static_cast<uint64_t>(Me().number);
+  }
+  return static_cast<long>(target.size());
+}
+
+ProcessFile ProcessFileOf(std::string_view path) {
+  if (!path.starts_with(kProc)) return {};
+  path.remove_prefix(kProc.size());
+  std::string_view owner = TakeUntil(path, '/');
+  if (owner != "self" && owner != "thread-self" && !IsNumber(owner)) return {};
+  if (path.starts_with(kTask)) {
+    path.remove_prefix(kTask.size());
+    owner = TakeUntil(path, '/');
+  }
+  return {owner == "self" ? Me().pid : owner == "thread-self" ? Me().tid : NumberIn(owner), path};
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

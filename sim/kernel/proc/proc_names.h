@@ -1,0 +1,35 @@
+// Names below /proc. Programs have the world's numbers of processes there, and Linux has its own.
+//
+//   ProcFileName("/proc/104/task/105/stat", room)   // "/proc/7/task/8/stat"
+//   ProcFileName("/proc/104/exe", room)             // "/usr/bin/sleep"
+//
+// Each `path` is absolute, and has no "." or "..". Null: it stays as it is.
+#pragma once
+
+#include <string_view>
+
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Linux's name of a program's path. `room` may hold it.
+[[nodiscard]] const char* ProcFileName(std::string_view path, Path& room);
+// The same for a call that does not follow a symbolic link at the end of the path.
+[[nodiscard]] const char* ProcLinkName(std::string_view path, Path& room);
+// The program's name of a path of Linux's. It can be longer.
+[[nodiscard]] const char* ProgramsProcName(std::string_view path, Path& room);
+
+// Reads a link to a process or its program, by Linux's name. Returns the size of `target`, -errno,
+// or 0 for any other name.
+[[nodiscard]] long ReadProcLink(std::string_view path, Path& target);
+
+// "/proc/7/task/8/stat" is {8, "stat"}. The pid is 0 if the path is not below a process.
+struct ProcessFile {
+  int pid = 0;
+  std::string_view file = {};
+};
+[[nodiscard]] ProcessFile ProcessFileOf(std::string_view path);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,206 @@
+#include "sim/kernel/proc/process_files.h"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <cstring>
+
+#include "sim/kernel/clock.h"
+#include "sim/kernel/log.h"
+#include "sim/kernel/proc/machine_files.h"
+#include "sim/kernel/proc/proc_names.h"
+#include "sim/kernel/proc/process_table.h"
+#include "sim/kernel/proc/text.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+uint64_t ShownNumber(int pid) {
+  return static_cast<uint64_t>(IsProcessOne(pid) ? 1 : NumberOf(pid));
+}
+
+// For Linux, every thread that does not have the turn sleeps.
+std::string_view ShownState(int tid, std::string_view real) {
+  if (real.starts_with('Z')) return "Z (zombie)";
+  if (real.starts_with('T')) return "T (stopped)";
+  const Thread* const thread = LivingThread(tid);
+  const bool waits =
+      thread != nullptr && thread->state == State::kWaits && thread->awaits != kNothing;
+  return waits ? "S (sleeping)" : "R (running)";
+}
+
+// "103 (sh) S 100 103 100 0 -1 ..." (proc(5)). What counts work and memory is 0.
+long OpenStat(int pid, std::string_view text) {
+  enum Field : uint8_t {
+    kState = 3,
+    kParent,
+    kGroup,
+    kSession,
+    kForeground = 8,
+    kPriority = 18,
+    kThreads = 20,
+    kStart = 22,
+    kCodeBegin = 26,  // without code, pidof takes a process for a part of Linux
+    kCodeEnd,
+  };
+  const size_t name_end = text.rfind(')') + 1;
+  const ProcessName* const name = IsProcessOne(pid) ? nullptr : NameOfPid(pid);
+  Contents changed;
+  changed << ShownNumber(pid);
+  changed << (IsProcessOne(pid) ? " (init)" : text.substr(0, name_end).substr(text.find(' ')));
+  text.remove_prefix(std::min(name_end + 1, text.size()));
+  for (int field = kState; !text.empty(); ++field) {
+    const std::string_view word = TakeUntil(text, ' ');
+    changed << " ";
+    if (field == kState) {
+      changed << ShownState(pid, word).substr(0, 1);
+    } else if (field == kParent) {
+      changed << static_cast<uint64_t>(ParentOf(pid, NumberIn(word)));
+    } else if (field == kGroup || field == kSession) {
+      changed << static_cast<uint64_t>(IsProcessOne(pid) ? 1 : NumberOf(NumberIn(word)));
+    } else if (field == kStart) {
+      changed << static_cast<uint64_t>(name == nullptr ? 0 : name->uptime / kClockTick);
+    } else if (field == kCodeBegin || field == kCodeEnd) {
+      changed << "1";  // as for a reader who must not know the addresses
+    } else {
+      changed << (field == kThreads      ? word
+                  : field == kForeground ? "-1"
+                  : field == kPriority   ? "20"
+                                         : "0");
+    }
+  }
+  changed << "\n";
+  return FileOf(changed.view());
+}
+
+long OpenStatus(int pid, std::string_view text) {
+  const Thread* const simulated = TheConfig().simulates_users ? LivingThread(pid) : nullptr;
+  Contents changed;
+  while (!text.empty()) {
+    std::string_view value = TakeUntil(text, '\n');
+    const std::string_view name = TakeUntil(value, '\t');
+    const size_t before = changed.size();
+    changed << name << "\t";
+    if (name == "Pid:" || name == "Tgid:" || name == "Ngid:") {
+      changed << ShownNumber(NumberIn(value));
+    } else if (name == "PPid:") {
+      changed << static_cast<uint64_t>(ParentOf(pid, NumberIn(value)));
+    } else if (name == "State:") {
+      changed << ShownState(pid, value);
+    } else if (name == "Name:" && IsProcessOne(pid)) {
+      changed << "init";
+    } else if ((name == "Uid:" || name == "Gid:") && simulated != nullptr) {
+      const CredentialIds& ids = name == "Uid:" ? simulated->user : simulated->group;
+      changed << uint64_t{ids.real};
+      for (int i = 0; i < 3; ++i) changed << "\t" << uint64_t{ids.effective};
+    } else if (name == "Name:" || name == "Uid:" || name == "Gid:" || name == "Groups:" ||
+               name == "Threads:" || name == "Umask:") {
+      changed << value;
+    } else {
+      changed.Cut(before);
+      continue;
+    }
+    changed << "\n";
+  }
+  return FileOf(changed.view());
+}
+
+// Unless Linux knows where the program's own words are (program.cc), it shows three words of the
+// kernel before them (entry.cc).
+long OpenWords(std::string_view text) {
+  if (TakeUntil(text, '\0') != "cmapsim-world") return 0;
+  for (int i = 0; i < 2; ++i) TakeUntil(text, '\0');
+  return FileOf(text);
+}
+
+long OpenChildren(std::string_view text) {
+  Contents changed;
+  while (!text.empty()) {
+    const int pid = NumberIn(TakeUntil(text, ' '));
+    if (pid != 0 && PidFor(NumberOf(pid)) == pid && !IsProtected(pid))
+      changed << ShownNumber(pid) << " ";
+  }
+  return FileOf(changed.view());
+}
+
+// "7f00-7f01 rw-s 00000000 00:18 1234    /dev/shm/x": without the world's own memory, and without
+// the inodes of files that are in memory.
+void CopyMapping(std::string_view line, Contents& to) {
+  if (line.starts_with("7e8")) return;  // from kKernelAddress to kFirstMapping
+  constexpr int kInode = 4;
+  size_t at = 0;
+  for (int i = 0; i < kInode; ++i) at = std::min(line.find(' ', at), line.size() - 1) + 1;
+  const std::string_view begin = line.substr(0, at);
+  const bool in_memory = begin.find(" 00:") != begin.npos && !begin.ends_with(" 00:00 ");
+  to << (in_memory ? begin : line) << (in_memory ? "0\n" : "\n");
+}
+
+// "157 153 0:51 / /dev/shm rw ..." of mountinfo, or "tmpfs /dev/shm tmpfs rw ..." of mounts:
+// without the folders of worlds, and without the numbers that Linux takes from the free ones.
+void CopyMount(std::string_view line, Contents& to) {
+  if (line.find(" /dev/shm/") != line.npos) return;
+  if (line.find_first_of(kDecimalDigits) == 0 &&
+      line[line.find_first_not_of(kDecimalDigits)] == ' ') {
+    for (int i = 0; i < 2; ++i) TakeUntil(line, ' ');
+    const std::string_view device = TakeUntil(line, ' ');
+    constexpr uint64_t kIds = 1'000'000'007;
+    to << Hash(0, line.data(), line.size()) % kIds << " 1 ";
+    to << (device.starts_with("0:") ? "0:0" : device) << " ";
+  }
+  to << line << "\n";
+}
+
+// A file with what `copy` makes of each line of another one.
+long OpenLines(std::string_view name, void (*copy)(std::string_view, Contents&)) {
+  const Path path(name);
+  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return fd;
+  const long file = FileOf({});
+  Contents lines;
+  Contents changed;
+  constexpr size_t kPart = 4096;
+  for (long size = 1; size > 0;) {
+    const size_t before = lines.size();
+    size = Syscall(SYS_read, fd, lines.data() + before, kPart);
+    lines.Cut(before + static_cast<size_t>(std::max(size, 0L)));
+    std::string_view left = lines.view();
+    changed.Cut(0);
+    while (left.find('\n') != left.npos) copy(TakeUntil(left, '\n'), changed);
+    Syscall(SYS_write, file, changed.c_str(), changed.size());
+    std::memmove(lines.data(), left.data(), left.size());
+    lines.Cut(left.size());
+  }
+  Syscall(SYS_close, fd);
+  Syscall(SYS_lseek, file, 0, SEEK_SET);
+  return file;
+}
+
+}  // namespace
+
+long OpenProcFile(std::string_view name) {
+  if (name == "/proc/mounts") return OpenLines(name, CopyMount);
+  const auto [pid, file] = ProcessFileOf(name);
+  if (pid == 0) return OpenMachineFile(name);
+  if (file == "maps") return OpenLines(name, CopyMapping);
+  if (file == "mounts" || file == "mountinfo") return OpenLines(name, CopyMount);
+  if (file == "statm") return FileOf("0 0 0 0 0 0 0\n");
+  if (file == "cgroup") return FileOf("0::/\n");
+  if (file == "comm" && IsProcessOne(pid)) return FileOf("init\n");
+  if (file == "cmdline" && IsProcessOne(pid)) {
+    return FileOf({ProgramOf(pid).data(), ProgramOf(pid).size() + 1});
+  }
+  if (file != "stat" && file != "status" && file != "cmdline" && file != "children") return 0;
+  const Contents contents = ContentsOf(Path(name).c_str());
+  const std::string_view text = contents.view();
+  if (text.empty()) return 0;
+  if (file == "stat") return OpenStat(pid, text);
+  if (file == "status") return OpenStatus(pid, text);
+  return file == "cmdline" ? OpenWords(text) : OpenChildren(text);
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

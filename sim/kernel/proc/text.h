@@ -1,0 +1,54 @@
+// Reads the small texts of /proc, and the numbers in its names.
+#pragma once
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+inline constexpr std::string_view kDecimalDigits = "0123456789";
+
+using Contents = Text<16384>;
+
+// As much of the file as fits, or nothing.
+[[nodiscard]] inline Contents ContentsOf(const char* name) {
+  Contents contents;
+  const long fd = Syscall(SYS_open, name, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return contents;
+  constexpr size_t kRoom = 16383;
+  const long size = Syscall(SYS_read, fd, contents.data(), kRoom);
+  Syscall(SYS_close, fd);
+  contents.Cut(static_cast<size_t>(std::max(size, 0L)));
+  return contents;
+}
+
+[[nodiscard]] inline bool IsNumber(std::string_view text) {
+  return !text.empty() && text.find_first_not_of(kDecimalDigits) == text.npos;
+}
+
+// With which the text begins. 0 if it is too large.
+[[nodiscard]] inline int NumberIn(std::string_view text) {
+  constexpr size_t kMostDigits = 9;
+  const std::string_view digits = text.substr(0, text.find_first_not_of(kDecimalDigits));
+  int number = 0;
+  for (size_t i = 0; i < digits.size() && digits.size() <= kMostDigits; ++i) {
+    number = number * 10 + (digits[i] - '0');
+  }
+  return number;
+}
+
+// Removes the text up to the first `end`, and that too.
+inline std::string_view TakeUntil(std::string_view& text, char end) {
+  const size_t size = std::min(text.find(end), text.size());
+  const std::string_view taken = text.substr(0, size);
+  text.remove_prefix(std::min(size + 1, text.size()));
+  return taken;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

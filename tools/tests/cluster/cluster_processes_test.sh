@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Tests that each node of a cluster has processes and an uptime of its own.
+# shellcheck disable=SC2016 # what the inner shells expand
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+# Process 1 adopts the orphans of commands and of programs, and takes no harm from their signals.
+cat >"$work/orphan" <<'END'
+import os, signal, time
+if os.fork() == 0:
+    time.sleep(1)
+    print("parent", os.getppid(), flush=True)
+    try: os.kill(os.getppid(), signal.SIGKILL)
+    except PermissionError: pass
+END
+pair 0 "hosts: [{name: c, programs: python3 $work/orphan}]
+steps: [{run: python3 $work/orphan, on: a}, {wait: 2s, run: echo on}]"
+in_order 'a | parent 1' 'a | on'
+prints 'c | parent 1'
+
+# Signals reach neither another node, nor another command's group, nor cmapsim's own processes.
+pair 0 'programs: sleep 1d
+steps:
+  - {run: "pgrep -x corosync >'"$work"'/pid", on: b}
+  - {wait: 1s, run: "kill -9 $(cat '"$work"'/pid) || test -e /proc/$(cat '"$work"'/pid) || echo not here", on: a}
+  - {wait: 1s, run: "kill -9 100 $PPID; trap : TERM; kill 0; echo $(ps -e -o comm=)", on: a}
+  - {wait: 1s, run: "readlink /proc/$(pidof sleep)/exe; kill -9 -1; echo alone", on: a}
+  - {wait: 1s, run: "echo $(pgrep -c -x corosync) $(pgrep -c -x sleep)", on: [a, b]}'
+in_order 'a | not here' 'a | init corosync' '/sleep' 'a | alone' 'a | 0 0'
+prints 'b | 1 1'
+[[ $out != *'| '*cmapsim* ]] || fail "$last" 'lists processes of cmapsim' "$out"
+
+# A node boots again after a power failure, but not after a restart of its corosync.
+look='run: "echo up $(cut -d. -f1 /proc/uptime) $(cat /proc/sys/kernel/random/boot_id)", on: [a, b]'
+pair 0 "steps:
+  - {$look}
+  - {wait: 1s, kill: a}
+  - {stop: b}
+  - {wait: 100s, start: all}
+  - {wait: 5500ms, $look}"
+in_order 'a | up 100' 'a | up 65 '
+prints 'b | up 110'
+[[ $(grep -o '| up .*' <<<"$out" | cut -d ' ' -f 4 | sort -u | wc -l) == 3 ]] ||
+  fail "$last" 'expected three boot ids' "$out"
+
+finish

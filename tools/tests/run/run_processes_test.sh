@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# Tests what a program in a world finds of processes, of descriptors, and of its machine.
+# shellcheck disable=SC2016 # what the inner shells expand
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+# --- Linux answers as it does without a world
+
+for program in sim/kernel/tests/processes_test_program; do
+  "$program" "$work" >"$work/linux" || fail "$program" 'fails without a world'
+  run 0 -- "$program" "$work"
+  same_files 'differs from Linux' "$work/linux" "$work/out"
+done
+
+# --- cmapsim's own processes are in no list, and signals do nothing to them
+
+run 0 -- sh -c 'sleep 1h & sleep 61; ps -e -o comm=; ps -p $! -o etime=,args=; pidof sleep'
+prints_just 'init
+sh
+sleep
+ps
+      01:01 sleep 1h
+104'
+run 0 -- bash -c 'for pid in 1 100 101 103; do kill -KILL $pid; done 2>/dev/null
+pkill -KILL "cmapsim|init"; corosync-cmapctl -g totem.version'
+prints_just 'totem.version (u32) = 2'
+
+# --- the machine
+
+machine='head -n 2 /proc/meminfo; getconf _NPROCESSORS_ONLN; grep -c ^processor /proc/cpuinfo
+cat /proc/sys/kernel/random/{uuid,uuid,boot_id}'
+run 0 -- bash -c "$machine"
+prints $'MemTotal:        4194304 kB\nMemFree:         2097152 kB\n1\n1\n'
+[[ $(sort -u <<<"$out" | grep -cE '^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$') == 3 ]] ||
+  fail "$last" 'expected three different UUIDs' "$out"
+first=$out
+run 0 -- bash -c "$machine"
+prints_just "$first"
+
+finish
