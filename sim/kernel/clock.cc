@@ -2,7 +2,6 @@
 
 #include <elf.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/time.h>
@@ -11,8 +10,8 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
-#include <span>
 #include <string_view>
+#include <utility>
 
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
@@ -31,7 +30,10 @@ bool IsRealTime(int clock) {
          clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
 
-Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
+// At most 146 years, so that it can be added to an instant.
+Nanos NanosOf(const timespec& time) {
+  return std::min(time.tv_sec, kNever / kSecond / 2) * kSecond + time.tv_nsec;
+}
 
 // Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
 bool IsOfProcessor(int clock) {
@@ -49,19 +51,15 @@ Nanos StartOf(int clock) {
   return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
 }
 
-Timer* Find(int id, bool descriptor) {
-  for (Timer& timer : UsedTimers()) {
-    if (timer.pid == Me().pid && timer.id == id && (timer.signal == 0) == descriptor) return &timer;
+// Returns how often it has been due again since.
+Nanos GoOn(Timer& timer) {
+  if (timer.interval == 0) {
+    FreeTimer(timer);
+    return 0;
   }
-  return nullptr;
-}
-
-void GoOn(Timer& timer) {
-  if (timer.interval > 0) {
-    timer.due += timer.interval;
-  } else {
-    timer.pid = 0;
-  }
+  const Nanos missed = (TheClock().now - timer.due) / timer.interval;
+  timer.due += (missed + 1) * timer.interval;
+  return missed;
 }
 
 // Whether a process has not yet taken a signal.
@@ -166,6 +164,8 @@ bool IsTime(const timespec& time) {
   return time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < kSecond;
 }
 
+bool IsTime(const itimerspec& spec) { return IsTime(spec.it_value) && IsTime(spec.it_interval); }
+
 Nanos After(const timespec* duration) {
   if (duration == nullptr || duration->tv_sec > kNever / kSecond / 2) return kNever;
   return TheClock().now + NanosOf(*duration);
@@ -191,45 +191,74 @@ Nanos NextTimer() {
 void FireTimers() {
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == 0 || timer.due > TheClock().now) continue;
-    bool runs = false;
     for (Thread& thread : UsedThreads()) {
-      if (thread.pid != timer.pid || thread.state != State::kWaits) continue;
-      thread.needs_poll = true;
-      runs = runs || !IsHeld(thread);
+      if (thread.pid == timer.pid && thread.state == State::kWaits) thread.needs_poll = true;
     }
-    if (timer.signal != 0) {
-      const bool pending = timer.tells && timer.rang && IsPending(timer.pid, timer.signal);
-      timer.overruns = pending ? timer.overruns + 1 : 0;
-      timer.rang = true;
-      if (!pending && timer.signal > 0) Send(timer);
-      ++TheScheduler().signals;
-      GoOn(timer);
-    } else if (!runs) {
-      timer.due = TheClock().now + kMillisecond;  // the process stands still
+    ++TheScheduler().signals;
+    if (timer.signal == 0) {
+      Expire(timer);
+      continue;
     }
+    const bool pending = timer.tells && timer.rang && IsPending(timer.pid, timer.signal);
+    timer.rang = true;
+    if (!pending && timer.signal > 0) Send(timer);
+    const Nanos overruns = (pending ? Nanos{timer.overruns} + 1 : 0) + GoOn(timer);
+    timer.overruns = static_cast<int>(std::min<Nanos>(overruns, INT32_MAX));
   }
 }
 
-void FireDescriptorTimers() {
+void Expire(Timer& timer) {
+  timer.expired = std::exchange(timer.due, kNever);
+  timer.rang = false;
+}
+
+Timer* FindTimer(int id, bool descriptor) {
   for (Timer& timer : UsedTimers()) {
-    if (timer.pid != Me().pid || timer.signal != 0 || timer.due > TheClock().now) continue;
-    const itimerspec at_once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 1}};
-    pollfd polled = {timer.id, POLLIN, 0};
-    Syscall(SYS_timerfd_settime, timer.id, 0, &at_once, 0);
-    Syscall(SYS_poll, &polled, 1, 1000);
-    Wake(kData);
-    GoOn(timer);
+    if (timer.pid == Me().pid && timer.id == id && (timer.signal == 0) == descriptor) return &timer;
   }
+  return nullptr;
 }
 
-TimerSetting TimerOf(int id, bool descriptor) {
-  const Timer* const timer = Find(id, descriptor);
+Timer& NewTimer() {
+  auto& timers = TheClock().timers;
+  Timer* const timer = std::ranges::find(timers, 0, &Timer::pid);
+  if (timer == timers.end()) {
+    GiveUp((Text<128>("the programs have more than ")
+            << timers.size() << " timers at once, and a world has room for no more")
+               .view());
+  }
+  int& top = TheClock().timer_top;
+  top = std::max(top, static_cast<int>(timer - timers.data()) + 1);
+  return *timer;
+}
+
+void FreeTimer(Timer& timer) {
+  timer.pid = 0;
+  while (!UsedTimers().empty() && UsedTimers().back().pid == 0) --TheClock().timer_top;
+}
+
+TimerSetting SettingOf(const itimerspec& spec, bool absolute, int clock) {
+  Nanos left = NanosOf(spec.it_value);
+  if (clock == kUnknownClock) clock = left >= kEpoch / 2 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  if (left > 0 && absolute) {
+    left -= StartOf(clock) + TheClock().now;
+    if (left == 0) left = -1;
+  }
+  return {left, NanosOf(spec.it_interval)};
+}
+
+itimerspec SpecOf(TimerSetting setting) {
+  return {.it_interval = TimeOf(setting.interval), .it_value = TimeOf(setting.left)};
+}
+
+TimerSetting TimerOf(int id) {
+  const Timer* const timer = FindTimer(id, false);
   if (timer == nullptr) return {};
   return {std::max<Nanos>(timer->due - TheClock().now, 1), timer->interval};
 }
 
 int OverrunsOf(int id) {
-  const Timer* const timer = Find(id, false);
+  const Timer* const timer = FindTimer(id, false);
   return timer == nullptr ? 0 : timer->overruns;
 }
 
@@ -238,20 +267,13 @@ void AddOverruns(siginfo_t& information) {
 }
 
 TimerSetting SetTimer(Timer wanted, TimerSetting setting) {
-  const bool descriptor = wanted.signal == 0;
-  const TimerSetting before = TimerOf(wanted.id, descriptor);
-  Timer* timer = Find(wanted.id, descriptor);
+  const TimerSetting before = TimerOf(wanted.id);
+  Timer* timer = FindTimer(wanted.id, false);
   if (setting.left == 0) {
-    if (timer != nullptr) timer->pid = 0;
+    if (timer != nullptr) FreeTimer(*timer);
     return before;
   }
-  if (timer == nullptr) {
-    auto& timers = TheClock().timers;
-    timer = std::find_if(timers.begin(), timers.end(), [](const Timer& t) { return t.pid == 0; });
-    if (timer == timers.end()) EndWorld(WorldEnd::kProcesses, Own().index);
-    int& top = TheClock().timer_top;
-    top = std::max(top, static_cast<int>(timer - timers.data()) + 1);
-  }
+  if (timer == nullptr) timer = &NewTimer();
   wanted.pid = Me().pid;
   wanted.due = TheClock().now + setting.left;
   wanted.interval = setting.interval;

@@ -28,6 +28,7 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 // Whether Linux has this clock, and takes this time.
 [[nodiscard]] bool IsClock(int clock);
 [[nodiscard]] bool IsTime(const timespec& time);
+[[nodiscard]] bool IsTime(const itimerspec& spec);
 
 [[nodiscard]] timespec TimeOf(Nanos duration);
 // The instant after this time. A null pointer: never.
@@ -40,16 +41,27 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 [[nodiscard]] Nanos NextTimer();
 // Sends the signals of all timers that are due. Descriptors are made ready by their own process.
 void FireTimers();
-void FireDescriptorTimers();
+// The timer of a descriptor is due. It is not due again before somebody has read it.
+void Expire(Timer& timer);
+
+// One of this process, or null.
+[[nodiscard]] Timer* FindTimer(int id, bool descriptor);
+// A free one. The world ends if it has none.
+[[nodiscard]] Timer& NewTimer();
+void FreeTimer(Timer& timer);
 
 struct TimerSetting {
-  Nanos left;  // 0: not set
+  Nanos left;  // 0: not set; below 0: it was due so long ago
   Nanos interval;
 };
-// Sets a timer of this process and returns how it was set. Of `timer`, the caller fills in what the
-// timer does.
+// Of a timer that is older than the world. Only the date has times as late as its absolute ones.
+inline constexpr int kUnknownClock = INT32_MAX;
+[[nodiscard]] TimerSetting SettingOf(const itimerspec& spec, bool absolute, int clock);
+[[nodiscard]] itimerspec SpecOf(TimerSetting setting);
+// Sets a timer of this process that sends a signal, and returns how it was set. Of `timer`, the
+// caller fills in what the timer does.
 TimerSetting SetTimer(Timer timer, TimerSetting setting);
-[[nodiscard]] TimerSetting TimerOf(int id, bool descriptor);
+[[nodiscard]] TimerSetting TimerOf(int id);
 [[nodiscard]] int OverrunsOf(int id);
 // Completes what a signal tells, if a timer has sent it.
 void AddOverruns(siginfo_t& information);

@@ -25,6 +25,7 @@
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/calls/shortcuts.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -256,8 +257,9 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   ReturnMemory(me);
   // Linux has deleted the last program's timers, and closed some descriptors.
   for (Timer& timer : UsedTimers()) {
-    if (timer.pid == pid && timer.tells) timer.pid = 0;
+    if (timer.pid == pid && timer.tells) FreeTimer(timer);
   }
+  CloseTimerDescriptorsAtExec();
   Wake(kData | kRoom);
   Record(SYS_execve, {}, 0);
 

@@ -17,6 +17,7 @@
 
 #include "sim/kernel/clock.h"
 #include "sim/kernel/closing.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/run_queue.h"
 #include "sim/kernel/snapshot/gate.h"
@@ -367,7 +368,7 @@ void Forget(int pid) {
     ReturnMemory(thread);
   }
   for (Timer& timer : UsedTimers()) {
-    if (timer.pid == pid) timer.pid = 0;
+    if (timer.pid == pid) FreeTimer(timer);
   }
 }
 

@@ -12,6 +12,8 @@
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/changes.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/reactions.h"
 #include "sim/kernel/log.h"
@@ -167,6 +169,7 @@ long Execute(Call& call) {
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<Path, 2> rooms;
   if (TheNetwork().holds > 0) SendHeldBytes();
+  FireDescriptorTimers();
   long result = TranslateNames(call, row.paths, rooms);
   if (result == 0) {
     NoteReaction(call);
@@ -176,6 +179,7 @@ long Execute(Call& call) {
     if (result < 0) GiveUpIfShort(call, -result);
     result = AnswerForSystemLog(call, result);
   }
+  NoteDescriptors(call.number, given, result);
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
   if (is_work) CountSystemCall(result);

@@ -24,6 +24,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -184,6 +185,12 @@ long Read(Call& call) {
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
       TranslateSignals(call.Int(0), call.Pointer<void>(1), size);
     }
+  }
+  if (result == sizeof(uint64_t)) {
+    const iovec first = call.number == SYS_read ? iovec{call.Pointer<void>(1), sizeof(uint64_t)}
+                                                : *call.Pointer<iovec>(1);
+    const bool fits = first.iov_len >= sizeof(uint64_t);
+    CountExpirations(call.Int(0), fits ? static_cast<uint64_t*>(first.iov_base) : nullptr);
   }
   Wake(kRoom);
   return result;

@@ -27,6 +27,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/shortage.h"
@@ -82,6 +83,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
     Thread& me = Me();
     me.pid = me.tid = static_cast<int>(Syscall(SYS_getpid));
     NameProcess(me, ThreadAt(me.lender).process);
+    InheritTimerDescriptors(ThreadAt(me.lender).pid, me.pid);
   } else {
     AwaitTurn();
     Call none = {.number = 0, .arguments = {}, .context = &beginning->context};
@@ -184,6 +186,7 @@ long Begin(const Call& call, Wanted wanted) {
   child.pid = is_thread ? me.pid : static_cast<int>(tid);
   child.tid = static_cast<int>(tid);
   NameProcess(child, me.process);
+  if (!is_thread) InheritTimerDescriptors(me.pid, child.pid);
   if ((flags & CLONE_PARENT_SETTID) != 0) *reinterpret_cast<int*>(wanted.parent_tid) = number;
   if ((flags & CLONE_CHILD_SETTID) != 0 && (flags & CLONE_VM) != 0) {
     *reinterpret_cast<int*>(wanted.child_tid) = number;

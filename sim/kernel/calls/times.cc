@@ -2,7 +2,6 @@
 #include <signal.h>
 #include <sys/resource.h>
 #include <sys/time.h>
-#include <sys/timerfd.h>
 #include <sys/times.h>
 
 #include <algorithm>
@@ -21,41 +20,22 @@ inline namespace kernel {
 namespace {
 
 constexpr int kAlarm = -1;  // the id of the timer of alarm and setitimer
-constexpr int kMostProgramTimers = 32;
 
-// The timers of timer_create: what each of them sends.
-std::array<Timer, kMostProgramTimers> program_timers;
+// The timers of timer_create: what each of them sends. Those of another pid are free, so a child
+// inherits none.
+std::array<Timer, kMostTimers> program_timers;
 
 Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
 Nanos NanosOf(const timeval& time) { return time.tv_sec * kSecond + time.tv_usec * kMicrosecond; }
 
-bool IsValid(const itimerspec& spec) { return IsTime(spec.it_value) && IsTime(spec.it_interval); }
 bool IsValid(const timeval& time) {
   return time.tv_sec >= 0 && time.tv_usec >= 0 && time.tv_usec < kSecond / kMicrosecond;
-}
-
-itimerspec SpecOf(TimerSetting setting) {
-  return {.it_interval = TimeOf(setting.interval), .it_value = TimeOf(setting.left)};
 }
 
 itimerval ValueOf(TimerSetting setting) {
   const itimerspec spec = SpecOf(setting);
   return {.it_interval = {spec.it_interval.tv_sec, spec.it_interval.tv_nsec / 1000},
           .it_value = {spec.it_value.tv_sec, spec.it_value.tv_nsec / 1000}};
-}
-
-// Only the clock of the date shows times as late as that.
-int ClockOf(const itimerspec& spec) {
-  return NanosOf(spec.it_value) >= kEpoch / 2 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
-}
-
-// `clock`: that of an absolute time, or -1.
-TimerSetting SettingOf(const itimerspec& spec, int clock) {
-  Nanos left = NanosOf(spec.it_value);
-  if (left > 0 && clock >= 0) {
-    left = std::max<Nanos>(AtTime(clock, spec.it_value) - TheClock().now, 1);
-  }
-  return {left, NanosOf(spec.it_interval)};
 }
 
 Timer AlarmTimer() {
@@ -66,9 +46,9 @@ Timer AlarmTimer() {
 }
 
 Timer* ProgramTimer(int id) {
-  if (id < 0 || id >= kMostProgramTimers) return nullptr;
+  if (id < 0 || id >= kMostTimers) return nullptr;
   Timer& timer = program_timers[static_cast<size_t>(id)];
-  return timer.signal == 0 ? nullptr : &timer;
+  return timer.pid == Me().pid ? &timer : nullptr;
 }
 
 }  // namespace
@@ -137,15 +117,15 @@ long SetIntervalTimer(Call& call) {
 long GetIntervalTimer(Call& call) {
   if (call.Int(0) < ITIMER_REAL || call.Int(0) > ITIMER_PROF) return -EINVAL;
   *call.Pointer<itimerval>(1) =
-      ValueOf(call.Int(0) == ITIMER_REAL ? TimerOf(kAlarm, false) : TimerSetting{});
+      ValueOf(call.Int(0) == ITIMER_REAL ? TimerOf(kAlarm) : TimerSetting{});
   return 0;
 }
 
 long CreateTimer(Call& call) {
   if (!IsClock(call.Int(0))) return -EINVAL;
-  for (int id = 0; id < kMostProgramTimers; ++id) {
+  for (int id = 0; id < kMostTimers; ++id) {
     Timer& timer = program_timers[static_cast<size_t>(id)];
-    if (timer.signal != 0) continue;
+    if (timer.pid == Me().pid) continue;
     const auto* const event = call.Pointer<sigevent>(1);
     const bool silent = event != nullptr && event->sigev_notify == SIGEV_NONE;
     if (event != nullptr && !silent && (event->sigev_signo < 1 || event->sigev_signo > 64)) {
@@ -153,13 +133,16 @@ long CreateTimer(Call& call) {
     }
     timer = {};
     timer.id = id;
+    timer.clock = call.Int(0);
     timer.signal = event == nullptr ? SIGALRM : silent ? -1 : event->sigev_signo;
     timer.tells = true;
     timer.value = event == nullptr ? static_cast<uint64_t>(id)
                                    : reinterpret_cast<uint64_t>(event->sigev_value.sival_ptr);
     if (event != nullptr && event->sigev_notify == SIGEV_THREAD_ID) {
-      timer.tid = PidOf(event->_sigev_un._tid);
+      const Thread* const thread = LivingThread(timer.tid = PidFor(event->_sigev_un._tid));
+      if (thread == nullptr || thread->pid != Me().pid) return -EINVAL;
     }
+    timer.pid = Me().pid;
     *call.Pointer<int>(2) = id;
     return 0;
   }
@@ -172,15 +155,15 @@ long SetProgramTimer(Call& call) {
   const bool absolute = (call.Int(1) & TIMER_ABSTIME) != 0;
   if (call.arguments[2] == 0) return -EINVAL;
   const itimerspec spec = *call.Pointer<itimerspec>(2);
-  if (!IsValid(spec)) return -EINVAL;
-  const TimerSetting before = SetTimer(*timer, SettingOf(spec, absolute ? ClockOf(spec) : -1));
+  if (!IsTime(spec)) return -EINVAL;
+  const TimerSetting before = SetTimer(*timer, SettingOf(spec, absolute, timer->clock));
   if (auto* const old = call.Pointer<itimerspec>(3)) *old = SpecOf(before);
   return 0;
 }
 
 long GetProgramTimer(Call& call) {
   if (ProgramTimer(call.Int(0)) == nullptr) return -EINVAL;
-  *call.Pointer<itimerspec>(1) = SpecOf(TimerOf(call.Int(0), false));
+  *call.Pointer<itimerspec>(1) = SpecOf(TimerOf(call.Int(0)));
   return 0;
 }
 
@@ -192,28 +175,7 @@ long DeleteTimer(Call& call) {
   Timer* const timer = ProgramTimer(call.Int(0));
   if (timer == nullptr) return -EINVAL;
   SetTimer(*timer, {});
-  timer->signal = 0;
-  return 0;
-}
-
-long SetDescriptorTimer(Call& call) {
-  const itimerspec spec = *call.Pointer<itimerspec>(2);
-  if (!IsValid(spec)) return -EINVAL;
-  const itimerspec none = {};
-  // Linux's own timer goes off when the world says so. Set anew, it forgets what was due.
-  if (const long result = Syscall(call.number, call.Int(0), 0, &none, nullptr); result != 0) {
-    return result;
-  }
-  const bool absolute = (call.Int(1) & TFD_TIMER_ABSTIME) != 0;
-  Timer timer = {};
-  timer.id = call.Int(0);
-  const TimerSetting before = SetTimer(timer, SettingOf(spec, absolute ? ClockOf(spec) : -1));
-  if (auto* const old = call.Pointer<itimerspec>(3)) *old = SpecOf(before);
-  return 0;
-}
-
-long GetDescriptorTimer(Call& call) {
-  *call.Pointer<itimerspec>(1) = SpecOf(TimerOf(call.Int(0), true));
+  timer->pid = 0;
   return 0;
 }
 

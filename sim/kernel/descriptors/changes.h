@@ -1,0 +1,14 @@
+// Follows the calls that open, copy and close descriptors, whichever function has carried them out.
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+// After each system call.
+void NoteDescriptors(long number, const std::array<uint64_t, 6>& arguments, long result);
+
+}  // namespace kernel
+}  // namespace cmapsim
