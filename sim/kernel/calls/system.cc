@@ -1,6 +1,5 @@
 // Calls on files by name, on signals' settings, and on what the machine is like.
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <sys/stat.h>
 #include <sys/sysinfo.h>
@@ -16,6 +15,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/named_pipes.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/saving.h"
 #include "sim/kernel/names.h"
@@ -35,26 +35,6 @@ void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written
   const timespec seen = VirtualTime(device, status.stx_ino, {time.tv_sec, time.tv_nsec}, written);
   time.tv_sec = seen.tv_sec;
   time.tv_nsec = static_cast<uint32_t>(seen.tv_nsec);
-}
-
-// Opening one end of a named pipe waits for the other. Here the opener of the end that reads waits
-// until there is something to read, or the writer has gone.
-long OpenPipe(Call& call, int flags_at) {
-  const int flags = call.Int(flags_at);
-  call.arguments[flags_at] |= O_NONBLOCK;
-  long fd = 0;
-  while ((fd = call.Pass()) == -ENXIO) {
-    if (WaitInterrupted(call, kData | kRoom, kNever, true)) return -EINTR;
-  }
-  if (fd < 0) return fd;
-  Wake(kRoom);
-  while ((flags & O_ACCMODE) == O_RDONLY && !IsReady(static_cast<int>(fd), POLLIN)) {
-    if (!WaitInterrupted(call, kData, kNever, true)) continue;
-    Syscall(SYS_close, fd);
-    return -EINTR;
-  }
-  Syscall(SYS_fcntl, fd, F_SETFL, flags);
-  return fd;
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <linux/close_range.h>
 #include <sys/socket.h>
 
+#include "sim/kernel/descriptors/named_pipes.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/syscall.h"
 
@@ -22,6 +23,10 @@ void NoteDescriptors(long number, const std::array<uint64_t, 6>& arguments, long
   const auto first = static_cast<int>(arguments[0]);
   const auto second = static_cast<int>(arguments[1]);
   switch (number) {
+    case SYS_open:
+    case SYS_openat:
+    case SYS_creat:
+      return NoteOpened(static_cast<int>(result));
     case SYS_close:
       return NoteClosed(arguments[0], arguments[0]);
     case SYS_close_range:

@@ -1,0 +1,99 @@
+#include "sim/kernel/descriptors/named_pipes.h"
+
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <poll.h>
+#include <sys/stat.h>
+#include <sys/vfs.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// 0: it is none.
+uint64_t PipeOf(int fd) {
+  struct stat status = {};
+  const bool is_pipe = Syscall(SYS_fstat, fd, &status) == 0 && S_ISFIFO(status.st_mode);
+  return is_pipe ? IdentityOf(status.st_dev, status.st_ino) : 0;
+}
+
+// As /dev/stdin, or a shell's <(...).
+bool HasNoName(int fd) {
+  struct statfs system = {};
+  return Syscall(SYS_fstatfs, fd, &system) == 0 && system.f_type == PIPEFS_MAGIC;
+}
+
+bool HasOtherEnd(int fd, bool writes) {
+  // Poll tells of an error without a reader. An empty pipe without a writer is at its end.
+  if (writes) return !IsReady(fd, 0);
+  char byte = 0;
+  return IsReady(fd, POLLIN) || Syscall(SYS_read, fd, &byte, 1) == -EAGAIN;
+}
+
+// A writer that waits counts as one, so a reader finds no end of the file. Linux gives that end
+// without a wait only beside a reader. Returns -ENXIO if this process may not be one.
+long OpenWithoutReader(Call& call, int flags_at) {
+  const uint64_t flags = call.arguments[flags_at];
+  call.arguments[flags_at] = O_RDONLY | O_NONBLOCK;
+  const long reader = call.Pass();
+  call.arguments[flags_at] = flags;
+  if (reader < 0) return -ENXIO;
+  const long writer = call.Pass();
+  if (writer >= 0) Syscall(SYS_dup3, writer, reader, flags & O_CLOEXEC);
+  Syscall(SYS_close, writer < 0 ? reader : writer);
+  return writer < 0 ? writer : reader;
+}
+
+}  // namespace
+
+long OpenPipe(Call& call, int flags_at) {
+  const int flags = call.Int(flags_at);
+  const bool writes = (flags & O_ACCMODE) == O_WRONLY;
+  call.arguments[flags_at] |= O_NONBLOCK;
+  long opened = 0;
+  while ((opened = call.Pass()) == -ENXIO &&
+         (opened = OpenWithoutReader(call, flags_at)) == -ENXIO) {
+    if (WaitInterrupted(call, kData | kRoom, kNever, true)) return -EINTR;
+  }
+  if (opened < 0) return opened;
+  const auto fd = static_cast<int>(opened);
+  Wake(kRoom);
+  Thread& me = Me();
+  me.pipe = HasNoName(fd) ? 0 : PipeOf(fd);
+  me.writes_pipe = writes;
+  bool interrupted = false;
+  while (!interrupted && me.pipe != 0 && !HasOtherEnd(fd, writes)) {
+    interrupted = WaitInterrupted(call, kData | kRoom, kNever, true);
+  }
+  me.pipe = 0;
+  Syscall(interrupted ? SYS_close : SYS_fcntl, fd, F_SETFL, flags);
+  return interrupted ? -EINTR : fd;
+}
+
+// The other end may be closed again before a waiting thread has the turn.
+void NoteOpened(int fd) {
+  const auto opens = [](const Thread& thread) {
+    return thread.state == State::kWaits && thread.pipe != 0;
+  };
+  const uint64_t pipe = std::ranges::any_of(UsedThreads(), opens) ? PipeOf(fd) : 0;
+  if (pipe == 0) return;
+  const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
+  if ((flags & O_PATH) != 0) return;
+  for (Thread& thread : UsedThreads()) {
+    if (!opens(thread) || thread.pipe != pipe) continue;
+    if ((flags & O_ACCMODE) == (thread.writes_pipe ? O_WRONLY : O_RDONLY)) continue;
+    thread.pipe = 0;
+    thread.needs_poll = true;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim
