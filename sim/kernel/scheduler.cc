@@ -73,6 +73,13 @@ bool WouldFindNothing(const Thread& thread, const Thread& me) {
   return Syscall(SYS_poll, &polled, 1, 0) == 0;
 }
 
+// With data or room, Linux may have sent SIGIO.
+void WakeForIoSignal(Thread& thread) {
+  if (thread.state == State::kFree) return;
+  ++TheScheduler().signals;
+  if (thread.state == State::kWaits && thread.awaits != kNothing) thread.needs_poll = true;
+}
+
 int Close(WorldEnd end, int from) {
   BeginClosing(end, from);
   return NextToClose();
@@ -290,6 +297,7 @@ void WakeOn(int node, uint32_t awaited) {
   const bool program_sends = Me().of_program && Me().call == SYS_sendto;
   for (Thread& thread : UsedThreads()) {
     if (program_sends && thread.unconnected) continue;
+    if (thread.gets_io_signals) WakeForIoSignal(thread);
     const bool waits = thread.state == State::kWaits && (thread.awaits & awaited) != 0;
     if (waits && thread.node == node && thread.aside == Me().aside) thread.needs_poll = true;
   }
@@ -299,6 +307,7 @@ void Wake(uint32_t awaited) {
   if ((awaited & ~(kData | kRoom)) == 0 && !Own().reaches_far) return WakeOn(Me().node, awaited);
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
+    if (thread.gets_io_signals) WakeForIoSignal(thread);
     if (thread.state == State::kWaits && (thread.awaits & awaited) != 0) thread.needs_poll = true;
   }
 }

@@ -128,6 +128,7 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   sigaddset(&child, SIGCHLD);
   sigprocmask(SIG_BLOCK, &child, &before);
   signal(SIGCHLD, [](int) {});
+  signal(SIGIO, SIG_IGN);  // the command may make its group the owner of a descriptor
   std::optional<ProgramProcesses> program;
   if (source == Source::kProgram) program.emplace(before_shell);
   for (;;) {

@@ -1,11 +1,10 @@
-// Calls that read, write and lock.
+// Calls that read, write and control descriptors.
 #include "sim/kernel/calls/descriptors.h"
 
 #include <fcntl.h>
 #include <linux/close_range.h>
 #include <linux/magic.h>
 #include <poll.h>
-#include <sys/file.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -24,6 +23,8 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/locks.h"
+#include "sim/kernel/descriptors/owners.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/names.h"
@@ -297,34 +298,14 @@ long Duplicate(Call& call) {
 // FIOCLEX closes a descriptor at exec.
 long Control(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
+  if (IsAboutOwner(call)) return OnOwner(call);
   return IsAboutInterfaces(call.arguments[1]) ? ControlInterface(call) : call.Pass();
 }
 
 long Fcntl(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
-  const int command = call.Int(1);
-  if (command == F_SETLKW || command == F_OFD_SETLKW) {
-    const int tries = command == F_SETLKW ? F_SETLK : F_OFD_SETLK;
-    for (;;) {
-      const long result = Syscall(call.number, call.Int(0), tries, call.arguments[2]);
-      if (result != -EAGAIN && result != -EACCES) return result;
-      if (WaitInterrupted(call, kData, kNever, true)) return -EINTR;
-    }
-  }
-  const long result = call.Pass();
-  if (command == F_SETLK || command == F_OFD_SETLK) Wake(kData);
-  return result;
-}
-
-long Flock(Call& call) {
-  for (;;) {
-    const long result = Syscall(call.number, call.Int(0), call.Int(1) | LOCK_NB);
-    if (result != -EAGAIN || (call.Int(1) & LOCK_NB) != 0) {
-      Wake(kData);
-      return result;
-    }
-    if (WaitInterrupted(call, kData, kNever, true)) return -EINTR;
-  }
+  if (IsAboutLock(call.Int(1))) return OnLock(call);
+  return IsAboutOwner(call) ? OnOwner(call) : call.Pass();
 }
 
 }  // namespace kernel

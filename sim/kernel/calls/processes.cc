@@ -149,6 +149,7 @@ long Begin(const Call& call, Wanted wanted) {
   child.node = me.node;
   child.of_init = me.of_init;
   child.runs_init = me.runs_init;
+  child.gets_io_signals = me.gets_io_signals;
   child.of_program = me.of_program;
   child.exit_handler = me.exit_handler;
   child.command = me.command;

@@ -2,6 +2,7 @@
 // and have names that all processes of a machine share. So a world has them only where it has a
 // namespace for them.
 #include <sys/ipc.h>
+#include <sys/msg.h>
 #include <sys/sem.h>
 #include <sys/shm.h>
 
@@ -11,6 +12,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -22,11 +24,27 @@ void NeedNamespace(const Call& call) {
   if (!TheConfig().has_namespaces) EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
 }
 
+// Linux tells which processes have used an object last.
+long WithWorldsNumbers(const Call& call, long result) {
+  if (result < 0) return result;
+  if (call.number == SYS_semctl && call.Int(2) == GETPID) return NumberOf(static_cast<int>(result));
+  const int command = call.Int(1);
+  if (call.number == SYS_shmctl && (command == IPC_STAT || command == SHM_STAT)) {
+    auto& status = *call.Pointer<shmid_ds>(2);
+    for (pid_t* const pid : {&status.shm_cpid, &status.shm_lpid}) *pid = NumberOf(*pid);
+  }
+  if (call.number == SYS_msgctl && (command == IPC_STAT || command == MSG_STAT)) {
+    auto& status = *call.Pointer<msqid_ds>(2);
+    for (pid_t* const pid : {&status.msg_lspid, &status.msg_lrpid}) *pid = NumberOf(*pid);
+  }
+  return result;
+}
+
 }  // namespace
 
 long OnSharedObject(Call& call) {
   NeedNamespace(call);
-  const long result = call.Pass();
+  const long result = WithWorldsNumbers(call, call.Pass());
   Wake(kData | kRoom);
   return result;
 }

@@ -4,6 +4,7 @@
 #include <linux/close_range.h>
 #include <sys/socket.h>
 
+#include "sim/kernel/descriptors/locks.h"
 #include "sim/kernel/descriptors/named_pipes.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/syscall.h"
@@ -13,6 +14,7 @@ inline namespace kernel {
 namespace {
 
 void NoteClosed(uint64_t first, uint64_t last) {
+  NoteUnlocked();
   CloseTimerDescriptors(static_cast<uint32_t>(first), static_cast<uint32_t>(last));
 }
 
