@@ -17,6 +17,8 @@
 #include <array>
 #include <cerrno>
 #include <cstddef>
+#include <optional>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -57,23 +59,6 @@ Nanos SocketDeadline(int fd, int option) {
   return TheClock().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
 }
 
-// 0 when the descriptor is ready, or an error.
-long AwaitReady(const Call& call, int fd, short events) {
-  if (IsReady(fd, events) || IsNonblocking(fd)) return 0;
-  if (IsOutside(fd)) {
-    pollfd polled = {fd, events, 0};
-    Syscall(SYS_poll, &polled, 1, -1);
-    return 0;
-  }
-  const bool reads = events == POLLIN;
-  const Nanos deadline = SocketDeadline(fd, reads ? SO_RCVTIMEO : SO_SNDTIMEO);
-  while (!IsReady(fd, events)) {
-    if (TheClock().now >= deadline) return -EAGAIN;
-    if (WaitInterrupted(call, reads ? kData : kRoom, deadline, true)) return -EINTR;
-  }
-  return 0;
-}
-
 // Makes a description not block, for one call. Nobody else runs meanwhile.
 class Nonblocking {
  public:
@@ -89,29 +74,77 @@ class Nonblocking {
   long flags_;
 };
 
-// A write of more than a pipe or socket may have room for.
-long WriteInParts(Call& call) {
+// 0 when a descriptor of the world is ready, or an error.
+long AwaitInWorld(const Call& call, int fd, short events, Nanos deadline) {
+  do {
+    if (TheClock().now >= deadline) return -EAGAIN;
+    if (WaitInterrupted(call, events == POLLIN ? kData : kRoom, deadline, true)) return -EINTR;
+  } while (!IsReady(fd, events));
+  return 0;
+}
+
+// 0 when the descriptor is ready, or an error.
+long AwaitReady(const Call& call, int fd, short events) {
+  if (IsReady(fd, events) || IsNonblocking(fd)) return 0;
+  return AwaitInWorld(call, fd, events,
+                      SocketDeadline(fd, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO));
+}
+
+// Waits until a read or write can be passed on. Returns its result instead if the wait fails, or if
+// Linux does not wait though poll(2) finds nothing: for no bytes, or at the wrong end of a pipe.
+std::optional<long> AwaitOrFinish(const Call& call, short events) {
   const int fd = call.Int(0);
-  const auto* const bytes = call.Pointer<const char>(1);
-  const uint64_t size = call.arguments[2];
-  uint64_t written = 0;
-  for (;;) {
-    long result = 0;
-    {
-      const Nonblocking nonblocking(fd);
-      result = Syscall(SYS_write, fd, bytes + written, size - written);
-    }
-    const long so_far = static_cast<long>(written);
+  if (IsReady(fd, events)) return std::nullopt;
+  const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
+  // Linux itself waits for the outside.
+  if ((flags & O_NONBLOCK) != 0 || IsOutside(fd)) return std::nullopt;
+  Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
+  const long result = call.Pass();
+  Syscall(SYS_fcntl, fd, F_SETFL, flags);
+  if (result != -EAGAIN) return result;
+  const Nanos deadline = SocketDeadline(fd, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO);
+  const long error = AwaitInWorld(call, fd, events, deadline);
+  return error == 0 ? std::nullopt : std::optional(error);
+}
+
+// Writes what follows the first `done` bytes, as far as that goes without a wait.
+long WriteFrom(int fd, std::span<const iovec> parts, uint64_t done) {
+  for (; done >= parts.front().iov_len; parts = parts.subspan(1)) done -= parts.front().iov_len;
+  const Nonblocking nonblocking(fd);
+  if (done == 0) return Syscall(SYS_writev, fd, parts.data(), parts.size());
+  return Syscall(SYS_write, fd, static_cast<const char*>(parts.front().iov_base) + done,
+                 parts.front().iov_len - done);
+}
+
+// A write of more than a pipe or socket may have room for.
+long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size) {
+  const int fd = call.Int(0);
+  std::optional<Nanos> deadline;
+  for (uint64_t written = 0;;) {
+    const long result = WriteFrom(fd, parts, written);
     if (result == -EPIPE) ++TheScheduler().signals;
     if (result > 0) {
       written += static_cast<uint64_t>(result);
       Wake(kData);
       if (written == size) return static_cast<long>(size);
-    } else if (result != -EAGAIN) {
-      return written > 0 ? so_far : result;
+      if (parts.size() > 1) continue;  // a part may have ended before the room
     }
-    if (WaitInterrupted(call, kRoom, kNever, true)) return written > 0 ? so_far : -EINTR;
+    const auto so_far_or = [&](long error) {
+      return written > 0 ? static_cast<long>(written) : error;
+    };
+    if (result <= 0 && result != -EAGAIN) return so_far_or(result);
+    if (!deadline) deadline = SocketDeadline(fd, SO_SNDTIMEO);
+    if (TheClock().now >= *deadline) return so_far_or(-EAGAIN);
+    if (WaitInterrupted(call, kRoom, *deadline, true)) return so_far_or(-EINTR);
   }
+}
+
+// Of write and writev. Empty if Linux refuses them.
+std::span<const iovec> PartsToWrite(const Call& call, iovec& single) {
+  single = {call.Pointer<void>(1), call.arguments[2]};
+  if (call.number == SYS_write) return {&single, 1};
+  if (call.arguments[1] == 0 || call.arguments[2] > UIO_MAXIOV) return {};
+  return {call.Pointer<iovec>(1), call.arguments[2]};
 }
 
 void CountOutput(uint64_t bytes) {
@@ -175,8 +208,9 @@ void RememberOutside() {
 bool IsOwnDescriptor(int fd) { return fd >= kFirstOwnFd && fd <= kMemoryFd; }
 
 long Read(Call& call) {
-  if (const long error = AwaitReady(call, call.Int(0), POLLIN); error != 0) return error;
-  const long result = call.Pass();
+  const std::optional<long> finished = AwaitOrFinish(call, POLLIN);
+  if (finished && *finished < 0) return *finished;
+  const long result = finished ? *finished : call.Pass();
   if (result > 0 && call.number == SYS_read) {
     const struct stat status = StatusOf(call.Int(0));
     const auto size = static_cast<uint64_t>(result);
@@ -202,12 +236,16 @@ long Write(Call& call) {
   long result = 0;
   const struct stat status = StatusOf(fd);
   const mode_t mode = status.st_mode;
-  if (call.number == SYS_write && call.arguments[2] > kAtomic &&
-      (S_ISFIFO(mode) || S_ISSOCK(mode)) && !IsNonblocking(fd) && !IsOutside(fd)) {
-    result = WriteInParts(call);
+  iovec single = {};
+  const auto parts = PartsToWrite(call, single);
+  uint64_t size = 0;
+  for (const iovec& part : parts) size += part.iov_len;
+  if (size > kAtomic && (S_ISFIFO(mode) || S_ISSOCK(mode)) && !IsNonblocking(fd) &&
+      !IsOutside(fd)) {
+    result = WriteInParts(call, parts, size);
   } else {
-    result = AwaitReady(call, fd, POLLOUT);
-    if (result == 0) result = call.Pass();
+    const std::optional<long> finished = AwaitOrFinish(call, POLLOUT);
+    result = finished ? *finished : call.Pass();
   }
   if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0 && !S_ISSOCK(mode)) {
@@ -223,6 +261,12 @@ long Write(Call& call) {
   return result;
 }
 
+// preadv2 and pwritev2. With the offset -1 they are readv and writev, and may wait.
+long TransferParts(Call& call) {
+  if (call.arguments[3] != ~uint64_t{0} || (call.Int(5) & RWF_NOWAIT) != 0) return call.Pass();
+  return call.number == SYS_preadv2 ? Read(call) : Write(call);
+}
+
 // sendfile, splice and tee
 long Transfer(Call& call) {
   const int from = call.Int(call.number == SYS_sendfile ? 1 : 0);
@@ -234,12 +278,18 @@ long Transfer(Call& call) {
   }
   const bool waits = call.number == SYS_sendfile ||
                      (call.Int(call.number == SYS_splice ? 5 : 3) & SPLICE_F_NONBLOCK) == 0;
-  for (const auto& [fd, events] : {std::pair<int, short>(from, POLLIN), {to, POLLOUT}}) {
-    if (const long error = waits ? AwaitReady(call, fd, events) : 0; error != 0) return error;
+  const auto attempt = [&] {
+    const Nonblocking reader(from);
+    const Nonblocking writer(to);
+    return call.Pass();
+  };
+  long result = attempt();
+  if (result == -EAGAIN && waits) {
+    for (const auto& [fd, events] : {std::pair<int, short>(from, POLLIN), {to, POLLOUT}}) {
+      if (const long error = AwaitReady(call, fd, events); error != 0) return error;
+    }
+    result = attempt();
   }
-  const Nonblocking reader(from);
-  const Nonblocking writer(to);
-  const long result = call.Pass();
   if (result == -EPIPE) ++TheScheduler().signals;
   if (result > 0) NoteChange(StatusOf(to));
   Wake(kData | kRoom);

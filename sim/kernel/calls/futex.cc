@@ -103,6 +103,9 @@ long Futex(Call& call) {
   const int clock = (call.Int(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
   const bool waits = operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET;
   if (waits && time != nullptr && !IsTime(*time)) return -EINVAL;
+  if (address % sizeof(uint32_t) != 0) return -EINVAL;
+  if (operation == FUTEX_WAIT_BITSET && call.Int(5) == 0) return -EINVAL;
+  if (waits && address == 0) return -EFAULT;
   const auto expected = static_cast<uint32_t>(call.arguments[2]);
   switch (operation) {
     case FUTEX_WAIT:

@@ -82,7 +82,11 @@ long WithoutHangups(pollfd* polled, uint64_t count, long found) {
 
 long PollUntil(const Call& call, Nanos deadline) {
   auto* const polled = call.Pointer<pollfd>(0);
-  const uint64_t count = call.arguments[1];
+  const uint64_t count = call.arguments[1] & 0xffffffff;
+  // Linux refuses more than a process may have open before it reads one.
+  if (count > 0 && (polled == nullptr || count > FD_SETSIZE)) {
+    if (const long error = Syscall(SYS_poll, polled, count, 0); error < 0) return error;
+  }
   uint32_t awaits = kData;
   for (uint64_t i = 0; i < count; ++i) {
     if ((polled[i].events & POLLOUT) != 0) awaits |= kRoom;
@@ -123,6 +127,8 @@ long SelectUntil(const Call& call, Nanos deadline) {
 
 bool IsTimeout(const timespec* timeout) { return timeout == nullptr || IsTime(*timeout); }
 
+bool IsMask(const SignalMask* mask, uint64_t size) { return mask == nullptr || size == kMaskSize; }
+
 long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
   while (TheClock().now < deadline) {
     if (!WaitInterrupted(call, kSignal, deadline, false)) continue;
@@ -138,6 +144,7 @@ long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
 long Poll(Call& call) { return PollUntil(call, AfterMs(call.Int(2))); }
 
 long PollMasked(Call& call) {
+  if (!IsMask(call.Pointer<SignalMask>(3), call.arguments[4])) return -EINVAL;
   if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   return PollUntil(WithMask(call, call.Pointer<SignalMask>(3)), After(call.Pointer<timespec>(2)));
 }
@@ -158,9 +165,14 @@ long Select(Call& call) {
 long SelectMasked(Call& call) {
   auto* const timeout = call.Pointer<timespec>(4);
   if (!IsTimeout(timeout)) return -EINVAL;
-  const auto* const mask = call.Pointer<SignalMask*>(5);
+  struct SizedMask {
+    const SignalMask* mask;
+    uint64_t size;
+  };
+  const SizedMask given = call.arguments[5] == 0 ? SizedMask() : *call.Pointer<SizedMask>(5);
+  if (!IsMask(given.mask, given.size)) return -EINVAL;
   const Nanos deadline = After(timeout);
-  const long result = SelectUntil(WithMask(call, mask == nullptr ? nullptr : *mask), deadline);
+  const long result = SelectUntil(WithMask(call, given.mask), deadline);
   if (deadline != kNever) *timeout = TimeOf(std::max<Nanos>(deadline - TheClock().now, 0));
   return result;
 }
@@ -179,6 +191,7 @@ long EpollControl(Call& call) {
 
 long EpollWait(Call& call) {
   const auto* const mask = call.number == SYS_epoll_wait ? nullptr : call.Pointer<SignalMask>(4);
+  if (!IsMask(mask, call.arguments[5])) return -EINVAL;
   const bool exact = call.number == SYS_epoll_pwait2;
   if (exact && !IsTimeout(call.Pointer<timespec>(3))) return -EINVAL;
   const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
@@ -218,6 +231,8 @@ long Pause(Call& call) {
 }
 
 long Suspend(Call& call) {
+  if (call.arguments[1] != kMaskSize) return -EINVAL;
+  if (call.arguments[0] == 0) return -EFAULT;
   const Call masked = WithMask(call, call.Pointer<SignalMask>(0));
   while (!WaitInterrupted(masked, kSignal, kNever, false)) {
   }
@@ -225,6 +240,7 @@ long Suspend(Call& call) {
 }
 
 long AwaitSignal(Call& call) {
+  if (call.arguments[0] == 0) return -EFAULT;
   if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   const Nanos deadline = After(call.Pointer<timespec>(2));
   // They are for this call, not for handlers.
@@ -236,8 +252,9 @@ long AwaitSignal(Call& call) {
         Syscall(call.number, call.arguments[0], call.arguments[1], &at_once, call.arguments[3]);
     if (result != -EAGAIN || TheClock().now >= deadline) {
       auto* const information = call.Pointer<siginfo_t>(1);
-      const bool has_sender =
-          result > 0 && information != nullptr && information->si_code != SI_TIMER;
+      const bool has_sender = result > 0 && information != nullptr &&
+                              information->si_code != SI_TIMER &&
+                              (information->si_code <= 0 || result == SIGCHLD);
       if (has_sender) information->si_pid = NumberOf(information->si_pid);
       if (result > 0 && information != nullptr) AddOverruns(*information);
       if (has_sender && result == SIGCHLD) information->si_utime = information->si_stime = 0;
