@@ -54,18 +54,19 @@ inline namespace kernel {
 // What the kernel knows of a thread of its own process. The register GS leads to it.
 struct OwnThread {
   OwnThread* self;
-  uint64_t shortcut_stack;  // its end (calls/shortcuts.h); 0: it is in use
-  const greg_t* registers;  // of the program, in its last call
-  int index;                // in SchedulerState::threads
-  int empty_looks;          // polls without a timeout that found nothing, in a row
-  bool restarts;            // the call that a signal has ended begins again after the handler
-  bool blocks_calls;        // the program believes that it has blocked kCallSignal
-  bool reaches_far;         // its call is one on a connection, whose other end may be on any node
-  bool shares_memory;       // with its parent, which is another process
-  bool was_attached;        // by ptrace(2), and no wait has told that yet
-  uint64_t signals_seen;    // SchedulerState::signals when no signal was pending
-  uint64_t program_stack;   // where it was at the last call
-  void* handler_stack;      // the program's own, as it set it
+  uint64_t shortcut_stack;   // its end (calls/shortcuts.h); 0: it is in use
+  const greg_t* registers;   // of the program, in its last call
+  int index;                 // in SchedulerState::threads
+  int empty_looks;           // polls without a timeout that found nothing, in a row
+  bool restarts;             // the call that a signal has ended begins again after the handler
+  bool blocks_calls;         // the program believes that it has blocked kCallSignal
+  bool reaches_far;          // its call is one on a connection, whose other end may be on any node
+  bool shares_memory;        // with its parent, which is another process
+  bool was_attached;         // by ptrace(2), and no wait has told that yet
+  uint64_t signals_seen;     // SchedulerState::signals when no signal was pending
+  uint64_t idle_at_reading;  // Work::idle when it last read a clock
+  uint64_t program_stack;    // where it was at the last call
+  void* handler_stack;       // the program's own, as it set it
   int handler_stack_flags;
   uint64_t handler_stack_size;
   uint64_t left_stack;  // where it is while the thread sleeps

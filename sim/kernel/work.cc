@@ -1,12 +1,14 @@
 #include "sim/kernel/work.h"
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <utility>
 
 #include "sim/kernel/clock.h"
 #include "sim/kernel/closing.h"
 #include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -14,6 +16,8 @@ namespace {
 
 constexpr uint64_t kEvenCalls = 50'000;
 constexpr uint64_t kCallsOfADoubling = 5'000;
+// A loop that waits for a clock makes fewer calls between two readings.
+constexpr uint64_t kCallsOfWork = 64;
 constexpr Nanos kLongestStep = 16 * kSecond;
 constexpr Nanos kMostOwed = 10 * kMillisecond;
 
@@ -23,8 +27,8 @@ constexpr Nanos kSpinning = 2 * kMillisecond;
 // What a reading costs in a busy wait. After two days of it the cost is 0 again, and the thread
 // reaches the bound of calls.
 Nanos SpinStep(const Work& work) {
-  if (work.idle <= kEvenCalls) return 0;
-  const uint64_t doublings = std::min<uint64_t>((work.idle - kEvenCalls) / kCallsOfADoubling, 62);
+  if (work.busy <= kEvenCalls) return 0;
+  const uint64_t doublings = std::min<uint64_t>((work.busy - kEvenCalls) / kCallsOfADoubling, 62);
   const Nanos cost = TheProgram().call_cost;
   return cost <= (kLongestStep >> doublings) ? cost << doublings : 0;
 }
@@ -56,11 +60,25 @@ void CountInSlice(long result) {
   Wait(kBusy | kData, now + std::min(busy / 8, policy.spin_backoff_max_ns));
 }
 
+// Read and Write know themselves what their descriptor is.
+bool CarriesBytes(int call) {
+  constexpr std::array kCalls = {SYS_sendto,  SYS_sendmsg,  SYS_sendmmsg, SYS_recvfrom,
+                                 SYS_recvmsg, SYS_recvmmsg, SYS_pread64,  SYS_pwrite64,
+                                 SYS_preadv,  SYS_pwritev,  SYS_readv,    SYS_writev};
+  return std::ranges::find(kCalls, call) != kCalls.end();
+}
+
 }  // namespace
+
+void NoteWork() {
+  Work& work = Me().work;
+  if (TheConfig().call_limit == 0 || work.idle <= TheConfig().call_limit / 2) work.busy = 0;
+}
 
 void CountSystemCall(long result) {
   Thread& me = Me();
   if (!me.of_program) return CountInSlice(result);
+  if (result > 0 && CarriesBytes(me.call)) NoteWork();
   // Another thread would take the signal that has ended the call.
   const bool in_turn = result == -EINTR;
   if (!in_turn) AwaitService();
@@ -72,6 +90,8 @@ void CountSystemCall(long result) {
 uint64_t CountReading() {
   Thread& me = Me();
   if (!me.of_program) return 0;
+  const uint64_t before = std::exchange(Own().idle_at_reading, me.work.idle);
+  if (me.work.idle > before + kCallsOfWork) NoteWork();
   if (me.work.owed == 0) me.work.AddCall(TheProgram().call_cost);
   if (SpinStep(me.work) > 0) return kSpins;
   return me.work.of_turn >= kCallsOfATurn ? uint64_t{kEndTurn} : 0;
@@ -96,13 +116,13 @@ void EndTurn(uint64_t request) {
   if (me.borrows || me.keeps_turn || TheEnd().closing != WorldEnd::kNone) return;
   work.of_turn = 0;
   if ((TheConfig().call_limit != 0 && work.still > TheConfig().call_limit) ||
-      (TheConfig().idle_limit != 0 && work.idle > TheConfig().idle_limit)) {
+      (TheConfig().idle_limit != 0 && work.busy > TheConfig().idle_limit)) {
     BeginClosing(WorldEnd::kCalls, Own().index);
     return Wait(kNothing, kNever);
   }
   if (request == kSpins) return Pass(std::exchange(work.owed, 0) + SpinStep(work));
   const Nanos due = NextDue();
-  if (work.idle > kMostIdleCalls && due != kNever)
+  if (work.busy > kMostIdleCalls && due != kNever)
     work.owed = std::max(work.owed, due - TheClock().now);
   if (work.owed >= kMostOwed || due <= TheClock().now + work.owed)
     Pass(std::exchange(work.owed, 0));

@@ -11,6 +11,10 @@
 //   busy wait of an hour takes 150,000 calls, and ends at most a thousandth late.
 // - After kMostIdleCalls, each turn ends at the next instant at which something is due.
 //
+// Requests, which are bytes on a socket, count as data. So do many calls between two readings of a
+// clock. But such a loop may also wait for what only time can bring. So both no longer count once a
+// thread has used half of its bound of calls without other data.
+//
 // Threads of the service have a simpler rule, which their SchedulingPolicy sets.
 #pragma once
 
@@ -19,6 +23,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// This thread has sent or received bytes on a socket, or done other work.
+void NoteWork();
 // After each system call, with its result.
 void CountSystemCall(long result);
 // Before a clock is read. Returns kEndTurn or kSpins if the thread must do that first, or 0.

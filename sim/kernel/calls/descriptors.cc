@@ -34,6 +34,7 @@
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
+#include "sim/kernel/work.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -215,6 +216,7 @@ long Read(Call& call) {
     const struct stat status = StatusOf(call.Int(0));
     const auto size = static_cast<uint64_t>(result);
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
+    if (S_ISSOCK(status.st_mode)) NoteWork();
     if (IsRandomDevice(status)) FillWithDraws(call.Pointer<void>(1), size);
     // Only files without a name have no type.
     if ((status.st_mode & S_IFMT) == 0 && size >= sizeof(signalfd_siginfo)) {
@@ -248,6 +250,7 @@ long Write(Call& call) {
     result = finished ? *finished : call.Pass();
   }
   if (result == -EPIPE) ++TheScheduler().signals;
+  if (result > 0 && S_ISSOCK(mode)) NoteWork();
   if (result > 0 && !S_ISSOCK(mode)) {
     if ((mode & S_IFMT) != 0) Me().work.NoteData();
     NoteChange(status);
