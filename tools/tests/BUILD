@@ -109,7 +109,10 @@ TESTS = {
         "//fixtures/programs:uses_cmap_last",
     ],
     "run_folders_test": ["//fixtures/programs:folders"],
-    "run_processes_test": ["//sim/kernel/tests:processes_test_program"],
+    "run_processes_test": [
+        "//sim/kernel/tests:descriptors_test_program",
+        "//sim/kernel/tests:processes_test_program",
+    ],
     "run_programs_test": [
         "//fixtures/programs:children",
         "//fixtures/programs:file_times",

@@ -8,7 +8,7 @@ source tools/tests/run_testing.sh
 
 # --- Linux answers as it does without a world
 
-for program in sim/kernel/tests/processes_test_program; do
+for program in sim/kernel/tests/{processes,descriptors}_test_program; do
   "$program" "$work" >"$work/linux" || fail "$program" 'fails without a world'
   run 0 -- "$program" "$work"
   same_files 'differs from Linux' "$work/linux" "$work/out"
@@ -38,5 +38,27 @@ prints $'MemTotal:        4194304 kB\nMemFree:         2097152 kB\n1\n1\n'
 first=$out
 run 0 -- bash -c "$machine"
 prints_just "$first"
+
+# --- requests are work, but a loop of them still reaches a deadline
+
+requests='import ctypes, sys, time
+cmap, handle, value = ctypes.CDLL("libcmap.so.4"), ctypes.c_uint64(), ctypes.c_uint32()
+cmap.cmap_initialize(ctypes.byref(handle))
+begin, count = time.monotonic(), 0
+while count < int(sys.argv[1]) and time.monotonic() < begin + 3600:
+    count += cmap.cmap_get_uint32(handle, b"totem.version", ctypes.byref(value))
+print(round((time.monotonic() - begin) / 60), "minutes")'
+run 0 -- python3 -c "$requests" 25000
+prints_just '0 minutes'
+run 0 --call-limit=400000 -- python3 -c "$requests" 1000000000
+prints_just '60 minutes'
+# So are many calls between two readings of the clock, as when libqb looks for a free timer.
+run 0 -- python3 -c 'import os, time
+begin = time.monotonic()
+for _ in range(1500):
+    for _ in range(100): os.getpid()
+    now = time.monotonic()
+print(round(now - begin))'
+prints_just 0
 
 finish
