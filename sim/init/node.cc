@@ -72,11 +72,14 @@ OnNode::OnNode(int node) : before_(std::exchange(RunningThread().node, node)) {}
 
 OnNode::~OnNode() { RunningThread().node = before_; }
 
+void Node::PowerOn() {
+  if (std::exchange(has_power_, true)) return;
+  Boot& boot = TheClock().boots[static_cast<size_t>(index_)];
+  boot = {.restarts = boot.restarts + 1, .at = TheClock().now};
+}
+
 pid_t Node::Fork() {
-  if (!std::exchange(has_power_, true)) {
-    Boot& boot = TheClock().boots[static_cast<size_t>(index_)];
-    boot = {.restarts = boot.restarts + 1, .at = TheClock().now};
-  }
+  PowerOn();
   const int before = std::exchange(RunningThread().node, index_);  // the child inherits it
   const pid_t pid = fork();
   if (pid != 0) RunningThread().node = before;

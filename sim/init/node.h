@@ -42,7 +42,9 @@ class Node {
  public:
   explicit Node(int index) : index_(index) {}
 
-  // Returns 0 in a new process on this node. A node that has lost its power boots first.
+  // Its uptime begins again, if it has lost its power.
+  void PowerOn();
+  // Returns 0 in a new process on this node, which is then powered on.
   [[nodiscard]] pid_t Fork();
   void StartCorosync(const CorosyncStart& start);
   // Ends all its processes at once, and removes what a machine has in memory only.

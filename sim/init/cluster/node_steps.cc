@@ -72,6 +72,7 @@ void NodeSteps::Configure(const std::string& sections) const {
 }
 
 void NodeSteps::Start(const ClusterStep& step) {
+  node_.PowerOn();
   if (!planned_.member) return StartPrograms();
   if (stops_) next_start_ = step;
   if (runs()) return;

@@ -44,5 +44,9 @@ in_order 'a | up 100' 'a | up 65 '
 prints 'b | up 110'
 [[ $(grep -o '| up .*' <<<"$out" | cut -d ' ' -f 4 | sort -u | wc -l) == 3 ]] ||
   fail "$last" 'expected three boot ids' "$out"
+# So does a host on which nothing starts.
+pair 0 'hosts: [c]
+steps: [{kill: c}, {wait: 1s, start: c}, {wait: 10s, run: cat /proc/uptime, on: c}]'
+prints 'c | 70.0'
 
 finish
