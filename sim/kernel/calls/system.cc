@@ -134,14 +134,20 @@ long ReadLink(Call& call) {
     if (size > 0) target.Cut(static_cast<size_t>(ProgramsFileName(target.data(), size)));
   }
   if (size < 0) return size;
-  return static_cast<long>(
-      target.view().copy(call.Pointer<char>(first + 1), static_cast<size_t>(room)));
+  const char* const in_proc = ProgramsProcName(target.view(), linux_name);
+  const std::string_view text = in_proc == nullptr ? target.view() : in_proc;
+  return static_cast<long>(text.copy(call.Pointer<char>(first + 1), static_cast<size_t>(room)));
 }
 
 long GetFolder(Call& call) {
   const long result = call.Pass();
   if (result <= 0) return result;
   auto* const name = call.Pointer<char>(0);
+  if (Path room; ProgramsProcName(name, room) != nullptr) {
+    if (room.size() >= call.arguments[1]) return -ERANGE;
+    std::memcpy(name, room.c_str(), room.size() + 1);
+    return static_cast<long>(room.size()) + 1;
+  }
   const long size = ProgramsFileName(name, result - 1);
   name[size] = '\0';
   return size + 1;

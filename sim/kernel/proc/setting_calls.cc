@@ -1,5 +1,6 @@
 // Calls that ask for or change a process's relations, limits and priorities, by its number.
 #include <sched.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 
 #include <cerrno>
@@ -86,6 +87,10 @@ long OnPriority(Call& call) {
   const bool of_disks = call.number == SYS_ioprio_get || call.number == SYS_ioprio_set;
   const long error = CheckTarget(call.Int(0) - (of_disks ? 1 : 0), call.Int(1));
   return error == 0 && call.number == SYS_getpriority ? kNotNice : error;
+}
+
+long ControlProcess(Call& call) {
+  return call.Int(0) != PR_SET_PTRACER || TranslateProcess(call, 1) ? call.Pass() : -EINVAL;
 }
 
 long OfProcess(Call& call) {

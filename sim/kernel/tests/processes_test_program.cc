@@ -61,6 +61,11 @@ void Links() {
     Print("listed thread", Lists("/proc/self/task", gettid()));
   }).join();
   Print("own program", Target(FileOf(getpid(), "exe")) == Target("/proc/self/exe"));
+  Print("chdir", chdir("/proc/self"));
+  std::array<char, 64> directory = {};
+  const std::string own = "/proc/" + std::to_string(getpid());
+  Print("getcwd", getcwd(directory.data(), directory.size()) != nullptr && directory.data() == own);
+  Print("its link", Target("/proc/self/cwd") == own);
   const pid_t child = StartSleep();
   const std::string link = FileOf(child, "exe");
   std::printf("program: %s\n", Target(link).c_str());
