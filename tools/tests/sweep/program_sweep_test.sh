@@ -132,7 +132,7 @@ sweep 2 'a plan or a program is required'
 sweep 2 'there is no program nothing-like-it' -- nothing-like-it
 sweep 2 'it fails without any fault: exit 1' -- corosync-cmapctl -g no.such.key
 sweep 0 'no finding' --faults='service.*' --expect-exit=1 -- corosync-cmapctl -g no.such.key
-sweep 2 'it differs from run to run by itself' -- /bin/sh -c 'cat /proc/sys/kernel/random/uuid'
+sweep 2 'it differs from run to run by itself' -- /bin/sh -c ': | readlink /proc/self/fd/0'
 sweep 2 'expected an extended regular expression' --ignore='(' -- corosync-cmapctl
 sweep 2 'client is the program' --plan=fixtures/plans/scenarios/backlog.yaml -- corosync-cmapctl
 
