@@ -74,7 +74,14 @@ OnNode::OnNode(int node) : before_(std::exchange(RunningThread().node, node)) {}
 
 OnNode::~OnNode() { RunningThread().node = before_; }
 
-pid_t Node::Fork() const {
+void Node::PowerOn() {
+  if (std::exchange(has_power_, true)) return;
+  Boot& boot = TheClock().boots[static_cast<size_t>(index_)];
+  boot = {.restarts = boot.restarts + 1, .at = TheClock().now};
+}
+
+pid_t Node::Fork() {
+  PowerOn();
   const int before = std::exchange(RunningThread().node, index_);  // the child inherits it
   const pid_t pid = fork();
   if (pid != 0) RunningThread().node = before;
@@ -88,6 +95,7 @@ void Node::StartCorosync(const CorosyncStart& start) {
 }
 
 void Node::PowerOff(bool loses_unsynced) {
+  has_power_ = false;
   corosync_.Apply(ServiceAction::kKill);
   // A process may start another one between two signals.
   for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);

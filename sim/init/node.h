@@ -43,8 +43,10 @@ class Node {
  public:
   explicit Node(int index) : index_(index) {}
 
-  // Returns 0 in a new process on this node.
-  [[nodiscard]] pid_t Fork() const;
+  // Its uptime begins again, if it has lost its power.
+  void PowerOn();
+  // Returns 0 in a new process on this node, which is then powered on.
+  [[nodiscard]] pid_t Fork();
   void StartCorosync(const CorosyncStart& start);
   // Ends all its processes at once, and removes what a machine has in memory only.
   void PowerOff(bool loses_unsynced = false);
@@ -68,6 +70,7 @@ class Node {
 
  private:
   const int index_;
+  bool has_power_ = true;
   DaemonProcess corosync_;
 };
 

@@ -27,6 +27,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/files/landlock.h"
 #include "sim/kernel/files/layer.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -198,7 +199,8 @@ void BeginWorld(int pid) {
   thread.pid = thread.tid = pid;
   thread.process = thread.number = TheProcesses().last_number = kFirstNumber;
   thread.state = State::kRuns;
-  NameProcess(pid, kFirstNumber);
+  thread.runs_init = true;
+  NameProcess(thread, 0);
 }
 
 // What /proc/self/exe names.
@@ -209,8 +211,10 @@ void RememberProgram(const char* file) {
   std::array<char, 4096> name;
   const long size = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
   Syscall(SYS_close, fd);
-  if (size <= 0) return;
-  OwnProgram() = Path({name.data(), static_cast<size_t>(ProgramsFileName(name.data(), size))});
+  if (size > 0) {
+    OwnProgram() = Path({name.data(), static_cast<size_t>(ProgramsFileName(name.data(), size))});
+  }
+  NoteProgram();
 }
 
 int IndexOf(int pid) {
@@ -256,8 +260,9 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   ReturnMemory(me);
   // Linux has deleted the last program's timers, and closed some descriptors.
   for (Timer& timer : UsedTimers()) {
-    if (timer.pid == pid && timer.tells) timer.pid = 0;
+    if (timer.pid == pid && timer.tells) FreeTimer(timer);
   }
+  CloseTimerDescriptorsAtExec();
   Wake(kData | kRoom);
   Record(SYS_execve, {}, 0);
 
@@ -268,7 +273,6 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   while (*end != nullptr) ++end;
   const std::string_view name = words[2];
   const std::string_view short_name = name.substr(name.rfind('/') + 1);
-  RememberProgram(words[1]);
   me.program = {};
   std::copy_n(short_name.data(), std::min(short_name.size(), me.program.size() - 1),
               me.program.data());
@@ -277,6 +281,9 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   me.libc_call = 0;
   me.of_init = !me.of_program &&
                (name == TheConfig().init.view() || (me.of_init && name == "/proc/self/exe"));
+  // A first process that is not cmapsim's init has no programs that it must be protected from.
+  me.runs_init = me.of_init || TheConfig().init.empty();
+  RememberProgram(words[1]);
   ProgramState& state = TheProgram();
   if (me.process == TheInit().program) state.handled = 0;
   const bool counted = me.of_program || name == TheConfig().counted_service.view();

@@ -21,7 +21,6 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-constexpr std::string_view kProc = "/proc/";
 
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
 std::string_view OwnFolder() { return TheConfig().directory.c_str(); }
@@ -96,46 +95,9 @@ long OpenHosts() {
 
 }  // namespace
 
-Path& OwnProgram() {
-  static Path program;
-  return program;
-}
-
-const char* ProcFileName(std::string_view path, Path& room) {
-  if (!path.starts_with(kProc)) return nullptr;
-  // The numbers of /proc/PID and of its task/TID.
-  room = Path(kProc);
-  std::string_view rest = path.substr(kProc.size());
-  bool has_number = false;
-  for (bool more = true; more;) {
-    const size_t end = std::min(rest.find('/'), rest.size());
-    const bool is_number = end > 0 && rest[0] >= '0' && rest[0] <= '9';
-    int number = 0;
-    for (size_t i = 0; is_number && i < end; ++i) number = number * 10 + (rest[i] - '0');
-    is_number ? room << static_cast<uint64_t>(PidOf(number)) : room << rest.substr(0, end);
-    has_number = has_number || is_number;
-    constexpr std::string_view kTask = "/task/";
-    more = rest.substr(end).starts_with(kTask);
-    room << (more ? kTask : rest.substr(end));
-    if (more) rest.remove_prefix(end + kTask.size());
-  }
-  return has_number ? room.c_str() : nullptr;
-}
-
 long OpenMadeUp(std::string_view name) {
   if (name == kPreloadList) return FileOf(Preloaded().view());
   if (name == "/etc/hosts") return OpenHosts();
-  if (name == "/proc/loadavg") return FileOf("0.00 0.00 0.00 1/100 100\n");
-  if (name == "/proc/uptime") {
-    Text<64> text;
-    text << static_cast<uint64_t>(TheClock().now / kSecond) << ".00 0.00\n";
-    return FileOf(text.view());
-  }
-  if (name == "/proc/stat") {
-    return FileOf(
-        "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nctxt 0\nbtime 1799999000\n"
-        "processes 1\nprocs_running 1\nprocs_blocked 0\n");
-  }
   return 0;
 }
 
@@ -199,28 +161,6 @@ void FinishBinding(const SocketName& name, long result) {
     Syscall(SYS_link, local.sun_path, NameInLayer(entry).c_str());
   TheFiles().socket_files[TheFiles().sockets++ % TheFiles().socket_files.size()] =
       SocketFileOf(name);
-}
-
-void NameProcess(int pid, int number) {
-  TheProcesses().names[TheProcesses().named++ % TheProcesses().names.size()] = {pid, number};
-}
-
-int PidOf(int number) {
-  for (uint32_t i = TheProcesses().named;
-       i-- > 0 && i + TheProcesses().names.size() >= TheProcesses().named;) {
-    const ProcessName& name = TheProcesses().names[i % TheProcesses().names.size()];
-    if (name.number == number) return name.pid;
-  }
-  return 0;
-}
-
-int NumberOf(int pid) {
-  for (uint32_t i = TheProcesses().named;
-       i-- > 0 && i + TheProcesses().names.size() >= TheProcesses().named;) {
-    const ProcessName& name = TheProcesses().names[i % TheProcesses().names.size()];
-    if (name.pid == pid) return name.number;
-  }
-  return 0;
 }
 
 }  // namespace kernel

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "sim/kernel/files/resolve.h"
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -16,12 +17,8 @@ inline namespace kernel {
 // A file that is there, by a name that no program uses: OpenMadeUp knows it.
 inline constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
-// Linux's name for a path below /proc, or null if it is the same. `room` may hold it.
-[[nodiscard]] const char* ProcFileName(std::string_view path, Path& room);
-// The program of this process, as its name was given to exec.
-[[nodiscard]] Path& OwnProgram();
 
-// Opens files whose text is the machine's or chance: /proc/uptime and the like. 0: no such file.
+// Opens files whose text the world makes, such as /etc/hosts. 0: no such file.
 [[nodiscard]] long OpenMadeUp(std::string_view name);
 
 // An address of the program's, for Linux.
@@ -35,11 +32,6 @@ struct SocketName {
 void ProgramsSocketName(void* address, socklen_t* size, socklen_t room);
 // After bind(2) with this name and result. Programs may reach a socket file that their world has made.
 void FinishBinding(const SocketName& name, long result);
-
-// Processes and threads have numbers of their own. 0: nobody has that number.
-void NameProcess(int pid, int number);
-[[nodiscard]] int PidOf(int number);
-[[nodiscard]] int NumberOf(int pid);
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -25,6 +25,7 @@ TESTS = {
         "cluster/cluster_testing.sh",
         "cluster/network_peer.py",
     ],
+    "cluster_processes_test": ["cluster/cluster_testing.sh"],
     "cluster_test": [
         "cluster/cluster_testing.sh",
         "//docs:findings.md",
@@ -113,6 +114,10 @@ TESTS = {
         "//fixtures/programs:uses_cmap_last",
     ],
     "run_folders_test": ["//fixtures/programs:folders"],
+    "run_processes_test": [
+        "//sim/kernel/tests:descriptors_test_program",
+        "//sim/kernel/tests:processes_test_program",
+    ],
     "run_programs_test": [
         "//fixtures/programs:children",
         "//fixtures/programs:file_times",

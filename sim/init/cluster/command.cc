@@ -110,6 +110,7 @@ class ProgramProcesses {
 void BecomeCommand(int node, const std::string& command, Source source, int index) {
   RunningThread().command = {.exists = true, .source = static_cast<int>(source), .index = index};
   RunningCommand running(node, source, index);
+  setsid();  // `kill 0` reaches no other command
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   if (source == Source::kProgram) prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t before_shell = TheProcesses().last_number;
@@ -127,6 +128,7 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   sigaddset(&child, SIGCHLD);
   sigprocmask(SIG_BLOCK, &child, &before);
   signal(SIGCHLD, [](int) {});
+  signal(SIGIO, SIG_IGN);  // the command may make its group the owner of a descriptor
   std::optional<ProgramProcesses> program;
   if (source == Source::kProgram) program.emplace(before_shell);
   for (;;) {

@@ -13,12 +13,15 @@
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/changes.h"
+#include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/files/reactions.h"
 #include "sim/kernel/files/resolve.h"
 #include "sim/kernel/files/syncs.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
+#include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
@@ -185,6 +188,7 @@ long Execute(Call& call) {
   std::array<FileEntry, 2> files;
   call.files = files.data();
   AttendToNetwork();
+  FireDescriptorTimers();
   long result = TranslateNames(call, row.paths);
   if (result == 0) {
     NoteReaction(call);
@@ -195,6 +199,7 @@ long Execute(Call& call) {
     result = AnswerForSystemLog(call, result);
   }
   call.files = nullptr;
+  NoteDescriptors(call.number, given, result);
   NoteCall(call.number, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
   if (is_work) CountSystemCall(result);

@@ -1,6 +1,5 @@
 // Calls on files by name, on signals' settings, and on what the machine is like.
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <sys/stat.h>
 #include <sys/sysinfo.h>
@@ -15,13 +14,16 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
-#include "sim/kernel/calls/proc.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/named_pipes.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/files/opening.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/users.h"
+#include "sim/kernel/proc/machine_files.h"
+#include "sim/kernel/proc/proc_names.h"
+#include "sim/kernel/proc/process_files.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -42,26 +44,6 @@ void MergeDirectory(const Call& call, struct stat& status) {
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') ResolveOpened(call.Int(0), entry);
   if (entry.is_layered() && entry.place == FileEntry::kWorld) MergeStatus(entry, status);
-}
-
-// Opening one end of a named pipe waits for the other. Here the opener of the end that reads waits
-// until there is something to read, or the writer has gone.
-long OpenPipe(Call& call, int flags_at) {
-  const int flags = call.Int(flags_at);
-  call.arguments[flags_at] |= O_NONBLOCK;
-  long fd = 0;
-  while ((fd = call.Pass()) == -ENXIO) {
-    if (WaitInterrupted(call, kData | kRoom, kNever, true)) return -EINTR;
-  }
-  if (fd < 0) return fd;
-  Wake(kRoom);
-  while ((flags & O_ACCMODE) == O_RDONLY && !IsReady(static_cast<int>(fd), POLLIN)) {
-    if (!WaitInterrupted(call, kData, kNever, true)) continue;
-    Syscall(SYS_close, fd);
-    return -EINTR;
-  }
-  Syscall(SYS_fcntl, fd, F_SETFL, flags);
-  return fd;
 }
 
 }  // namespace
@@ -135,23 +117,33 @@ long StatExtended(Call& call) {
 long ReadLink(Call& call) {
   const int first = call.number == SYS_readlinkat ? 1 : 0;
   const auto* const name = call.Pointer<const char>(first);
-  if (name != nullptr && std::string_view(name) == "/proc/self/exe") {
-    const std::string_view program = OwnProgram().view();
-    return static_cast<long>(
-        program.copy(call.Pointer<char>(first + 1), call.arguments[first + 2]));
-  }
+  const int room = call.Int(first + 2);
+  if (name == nullptr || room <= 0) return call.Pass();
   FileEntry& entry = call.files[0];
   if (const long error = Resolve(call.FolderOf(first), name, /*follows=*/false, entry))
     return error;
-  call.arguments[first] = reinterpret_cast<uint64_t>(entry.name);
-  const long result = call.Pass();
-  return result <= 0 ? result : ProgramsFileName(call.Pointer<char>(first + 1), result);
+  Path target;
+  long size = ReadProcLink(entry.name, target);
+  if (size == 0) {
+    constexpr size_t kLongest = 4095;
+    size = Syscall(SYS_readlinkat, call.FolderOf(first), entry.name, target.data(), kLongest);
+    if (size > 0) target.Cut(static_cast<size_t>(ProgramsFileName(target.data(), size)));
+  }
+  if (size < 0) return size;
+  const char* const in_proc = ProgramsProcName(target.view(), entry.room);
+  const std::string_view text = in_proc == nullptr ? target.view() : in_proc;
+  return static_cast<long>(text.copy(call.Pointer<char>(first + 1), static_cast<size_t>(room)));
 }
 
 long GetFolder(Call& call) {
   const long result = call.Pass();
   if (result <= 0) return result;
   auto* const name = call.Pointer<char>(0);
+  if (Path room; ProgramsProcName(name, room) != nullptr) {
+    if (room.size() >= call.arguments[1]) return -ERANGE;
+    std::memcpy(name, room.c_str(), room.size() + 1);
+    return static_cast<long>(room.size()) + 1;
+  }
   const long size = ProgramsFileName(name, result - 1);
   name[size] = '\0';
   return size + 1;
@@ -208,11 +200,6 @@ long Yield(Call& /*call*/) {
   return 0;
 }
 
-long GetPriority(Call& /*call*/) {
-  constexpr long kNotNice = 20;  // of the system call; getpriority(2) returns 0
-  return kNotNice;
-}
-
 long Succeed(Call& /*call*/) { return 0; }
 long Reboot(Call& /*call*/) {
   TheProgram().reboots = true;
@@ -233,9 +220,9 @@ long GetNames(Call& call) {
 
 long GetMachine(Call& call) {
   struct sysinfo machine = {};
-  machine.uptime = TheClock().now / kSecond;
-  machine.totalram = uint64_t{1} << 32;
-  machine.freeram = uint64_t{1} << 31;
+  machine.uptime = (UptimeOf(Me().node) + kSecond - 1) / kSecond;  // Linux rounds up
+  machine.totalram = kMemoryOfNode;
+  machine.freeram = kFreeMemoryOfNode;
   machine.mem_unit = 1;
   machine.procs = 1;
   *call.Pointer<struct sysinfo>(0) = machine;
@@ -244,6 +231,7 @@ long GetMachine(Call& call) {
 
 long GetProcessors(Call& call) {
   if (call.arguments[1] < sizeof(uint64_t)) return -EINVAL;
+  if (call.Int(0) != 0 && !ProcessExists(PidFor(call.Int(0)))) return -ESRCH;
   *call.Pointer<uint64_t>(2) = 1;
   return sizeof(uint64_t);
 }

@@ -11,6 +11,7 @@
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/mounts.h"
+#include "sim/kernel/proc/proc_names.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -55,7 +56,8 @@ class Walk {
       NameOfDescriptor(directory, path_);
       if (!path_.view().starts_with('/') || path_.view().ends_with(" (deleted)")) return 0;
       differs_ = MakeProgramsName(path_);
-      began_in_proc_ = IsBelow(path_.view(), "/proc");
+      differs_ = differs_ || IsBelow(path_.view(), "/proc");
+      if (ProgramsProcName(path_.view(), target_) != nullptr) path_ = target_;
     }
     if (path_.size() + given_.size() > kLongestPath) return -ENAMETOOLONG;
     left_ << given_;
@@ -162,20 +164,22 @@ class Walk {
   }
 
   // Null: Linux has the same name.
-  const char* InProc() {
-    return began_in_proc_ ? nullptr : ProcFileName(path_.view(), entry_.room);
-  }
+  const char* InProc() { return ProcFileName(path_.view(), entry_.room); }
 
   long LookInProc() {
     entry_.place = FileEntry::kMachine;
-    if (path_.view() == "/proc/self/exe" && follows_) {
+    const bool is_program = follows_ && path_.view().ends_with("/exe");
+    if (!is_program && !LeadsOutOfProc(path_.view())) return -EINVAL;
+    const char* const name = InProc();
+    if (is_program) {
+      // Linux knows only that the process has executed the kernel.
+      const int pid = ProcessFileOf(name != nullptr ? name : path_.view()).pid;
+      const std::string_view program = pid == 0 ? "" : ProgramOf(pid);
       differs_ = true;
       target_.Cut(0);
-      target_ << OwnProgram().view();
+      target_ << (program.empty() ? kNowhere : program);
       return 0;
     }
-    if (!LeadsOutOfProc(path_.view())) return -EINVAL;
-    const char* const name = InProc();
     if (ReadTarget(name != nullptr ? name : path_.c_str(), target_) != 0) return -EINVAL;
     // Pipes, removed files and the like have no other name. What a world has needs none, and neither
     // does what it began with.
@@ -228,7 +232,6 @@ class Walk {
   const Mount* mount_ = nullptr;  // null: the path has not been looked at
   bool in_layer_ = true;          // the layer may have the next component
   bool differs_ = false;          // for Linux the given name may mean another file
-  bool began_in_proc_ = false;    // and so with Linux's numbers of processes
   long missing_ = 0;              // the error of a directory on the way
   int links_ = 0;
 };

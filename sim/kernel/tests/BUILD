@@ -7,7 +7,10 @@ exports_files(["sockets_test_program.py"])
 [cc_binary(
     name = source[:-3],
     testonly = 1,
-    srcs = [source],
+    srcs = [
+        source,
+        "printing.h",
+    ],
     copts = ["-fno-sanitize=all"],
     linkopts = [
         "-fno-sanitize=all",

@@ -1,0 +1,64 @@
+#!/usr/bin/env bash
+# Tests what a program in a world finds of processes, of descriptors, and of its machine.
+# shellcheck disable=SC2016 # what the inner shells expand
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+# --- Linux answers as it does without a world
+
+for program in sim/kernel/tests/{processes,descriptors}_test_program; do
+  "$program" "$work" >"$work/linux" || fail "$program" 'fails without a world'
+  run 0 -- "$program" "$work"
+  same_files 'differs from Linux' "$work/linux" "$work/out"
+done
+
+# --- cmapsim's own processes are in no list, and signals do nothing to them
+
+run 0 -- sh -c 'sleep 1h & sleep 61; ps -e -o comm=; ps -p $! -o etime=,args=; pidof sleep'
+prints_just 'init
+sh
+sleep
+ps
+      01:01 sleep 1h
+104'
+run 0 -- bash -c 'for pid in 1 100 101 103; do kill -KILL $pid; done 2>/dev/null
+pkill -KILL "cmapsim|init"; corosync-cmapctl -g totem.version'
+prints_just 'totem.version (u32) = 2'
+
+# --- the machine
+
+machine='head -n 2 /proc/meminfo; getconf _NPROCESSORS_ONLN; grep -c ^processor /proc/cpuinfo
+cat /proc/sys/kernel/random/{uuid,uuid,boot_id}'
+run 0 -- bash -c "$machine"
+prints $'MemTotal:        4194304 kB\nMemFree:         2097152 kB\n1\n1\n'
+[[ $(sort -u <<<"$out" | grep -cE '^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$') == 3 ]] ||
+  fail "$last" 'expected three different UUIDs' "$out"
+first=$out
+run 0 -- bash -c "$machine"
+prints_just "$first"
+
+# --- requests are work, but a loop of them still reaches a deadline
+
+requests='import ctypes, sys, time
+cmap, handle, value = ctypes.CDLL("libcmap.so.4"), ctypes.c_uint64(), ctypes.c_uint32()
+cmap.cmap_initialize(ctypes.byref(handle))
+begin, count = time.monotonic(), 0
+while count < int(sys.argv[1]) and time.monotonic() < begin + 3600:
+    count += cmap.cmap_get_uint32(handle, b"totem.version", ctypes.byref(value))
+print(round((time.monotonic() - begin) / 60), "minutes")'
+run 0 -- python3 -c "$requests" 25000
+prints_just '0 minutes'
+run 0 --call-limit=400000 -- python3 -c "$requests" 1000000000
+prints_just '60 minutes'
+# So are many calls between two readings of the clock, as when libqb looks for a free timer.
+run 0 -- python3 -c 'import os, time
+begin = time.monotonic()
+for _ in range(1500):
+    for _ in range(100): os.getpid()
+    now = time.monotonic()
+print(round(now - begin))'
+prints_just 0
+
+finish
