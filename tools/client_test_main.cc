@@ -102,7 +102,7 @@ void WritePage(const std::string& folder) {
   const auto file = ReadAnyResults(ReadFile(folder + "/result.json").value_or(""), "result.json");
   if (!file) return;
   const auto written = WriteOutput(folder + "/report.html", FormatPage(ReportData({*file})));
-  if (!written) static_cast<void>(Trouble(written.error()));
+  if (!written) static_cast<void>(FailWith(written.error()));
 }
 
 int Main(int argc, char** argv) {
@@ -110,15 +110,15 @@ int Main(int argc, char** argv) {
   RememberCommand(argc > 0 ? argv[0] : "");
   AddSystemDirectoriesToPath();
   const auto bazel = BeginBazelTest();
-  if (!bazel) return Trouble(bazel.error());
+  if (!bazel) return FailWith(bazel.error());
   auto words = WordsOf(*bazel, argc, argv);
-  if (!words) return Trouble(words.error());
+  if (!words) return FailWith(words.error());
   std::vector<char*> pointers;
   for (std::string& word : *words) pointers.push_back(word.data());
   CommandLine line("the program behind cmap_client_test", "client_test");
   const std::string folder = bazel->FindingsFolder();
   const Command commands[] = {AddSweep(line, folder), AddFuzz(line, folder)};
-  const auto status = line.Parse(static_cast<int>(pointers.size()), pointers.data(), Trouble);
+  const auto status = line.Parse(static_cast<int>(pointers.size()), pointers.data(), FailWith);
   if (status) return *status;
   const int result = (commands[0].line->parsed() ? commands[0] : commands[1]).run();
   WritePage(bazel->outputs_dir);
@@ -135,6 +135,6 @@ int main(int argc, char** argv) {
   try {
     return cmapsim::Main(argc, argv);
   } catch (const std::exception& e) {
-    return cmapsim::Trouble(std::string("an internal error: ") + e.what());
+    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
   }
 }

@@ -171,11 +171,11 @@ class ClusterTest {
 
 int Main(int argc, char** argv) {
   TakeSigpipe();
-  if (argc < 4) return Trouble("expected CMAPSIM cluster|sweep|fuzz [OPTION]... PLAN");
+  if (argc < 4) return FailWith("expected CMAPSIM cluster|sweep|fuzz [OPTION]... PLAN");
   const auto bazel = BeginBazelTest();
-  if (!bazel) return Trouble(bazel.error());
+  if (!bazel) return FailWith(bazel.error());
   const auto status = ClusterTest(*bazel, argv, argv + argc).Run();
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace
@@ -187,6 +187,6 @@ int main(int argc, char** argv) {
   try {
     return cmapsim::Main(argc, argv);
   } catch (const std::exception& e) {
-    return cmapsim::Trouble(std::string("an internal error: ") + e.what());
+    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
   }
 }

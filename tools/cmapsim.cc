@@ -60,8 +60,8 @@ int RefuseCommand(const std::vector<Command>& commands, const std::string& word)
   names.reserve(commands.size());
   for (const Command& command : commands) names.push_back(command.line->name());
   const std::vector<std::string_view> known(names.begin(), names.end());
-  if (word.empty()) return Trouble("missing command; expected one of " + JoinWords(known));
-  return Trouble("unknown command " + Quoted(word) + "; " + Suggestion(word, known));
+  if (word.empty()) return FailWith("missing command; expected one of " + JoinWords(known));
+  return FailWith("unknown command " + Quoted(word) + "; " + Suggestion(word, known));
 }
 
 // CLI11's own message for an unknown command says only that one is required.
@@ -72,7 +72,7 @@ std::optional<int> CheckCommand(const std::vector<Command>& commands, int argc, 
 }
 
 int Refuse(const std::string& problem) {
-  return Trouble(problem + "\nRun cmapsim help, or cmapsim help COMMAND, for the options.");
+  return FailWith(problem + "\nRun cmapsim help, or cmapsim help COMMAND, for the options.");
 }
 
 // `commands` and `overview`, the help of the whole command, are complete when the line is parsed:
@@ -86,7 +86,7 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
             const Command* command = FindCommand(commands, *word);
             if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);
             const std::string text = command == nullptr ? overview : command->line->help("cmapsim");
-            if (auto written = WriteText(text); !written) return Trouble(written.error());
+            if (auto written = WriteText(text); !written) return FailWith(written.error());
             return kConforms;
           }};
 }
@@ -167,10 +167,10 @@ int main(int argc, char** argv) {
   try {
     return cmapsim::Main(argc, argv);
   } catch (const std::exception& e) {
-    return cmapsim::Trouble(std::string("internal error: ") + e.what() +
-                            "; this is a defect of cmapsim: report it with this command line");
+    return cmapsim::FailWith(std::string("internal error: ") + e.what() +
+                             "; this is a defect of cmapsim: report it with this command line");
   } catch (...) {
-    return cmapsim::Trouble(
+    return cmapsim::FailWith(
         "internal error; this is a defect of cmapsim: report it with this command line");
   }
 }

@@ -70,23 +70,23 @@ std::string MachineFailure(const CheckOutcome& outcome) {
 int Run(CheckOptions& options) {
   const auto begin = std::chrono::steady_clock::now();
   const auto bazel = BeginBazelTest();
-  if (!bazel) return Trouble(bazel.error());
+  if (!bazel) return FailWith(bazel.error());
   ApplyTo(*bazel, begin, options);
   if (const auto enough = CheckLimits(); !enough) {
     ReportMachineFailure(*bazel, enough.error());
-    return Trouble(enough.error());
+    return FailWith(enough.error());
   }
   Progress progress(stderr);
   const auto outcome = RunCheck(options, progress);
-  if (!outcome) return Trouble(outcome.error());
+  if (!outcome) return FailWith(outcome.error());
   if (auto written = WriteReports(*bazel, *outcome); !written) {
     ReportMachineFailure(*bazel, written.error());
-    return Trouble(written.error());
+    return FailWith(written.error());
   }
   if (const std::string failure = MachineFailure(*outcome); !failure.empty()) {
     ReportMachineFailure(*bazel, failure);
   }
-  if (!outcome->trouble.empty()) return Trouble(outcome->trouble);
+  if (!outcome->trouble.empty()) return FailWith(outcome->trouble);
   return outcome->status();
 }
 
@@ -97,7 +97,7 @@ int Main(int argc, char** argv) {
   CommandLine line("the program behind cmap_conformance_test", "conformance_test");
   CheckOptions options;
   AddCheckOptions(line, options);
-  if (const auto status = line.Parse(argc, argv, Trouble)) return *status;
+  if (const auto status = line.Parse(argc, argv, FailWith)) return *status;
   return Run(options);
 }
 
@@ -110,6 +110,6 @@ int main(int argc, char** argv) {
   try {
     return cmapsim::Main(argc, argv);
   } catch (const std::exception& e) {
-    return cmapsim::Trouble(std::string("an internal error: ") + e.what());
+    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
   }
 }

@@ -147,9 +147,9 @@ class ClusterReader {
 
   ClusterPlan Read(const YamlNode& root) {
     static constexpr std::string_view kNames[] = {
-        "cmapsim", "nodes", "configuration", "hosts", "corosync", "rings", "latency",
-        "jitter", "ordered", "loss",  "turns",         "seed",  "talk",     "keys",  "programs",
-        "oracles", "once",  "allow",         "steps", "until",    "files", "shared"};
+        "cmapsim", "nodes", "configuration", "hosts", "corosync", "rings", "latency",  "jitter",
+        "ordered", "loss",  "turns",         "seed",  "talk",     "keys",  "programs", "oracles",
+        "once",    "allow", "steps",         "until", "files",    "shared"};
     const Map map(root, kNames, "a cluster's plan");
     static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
     if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
@@ -267,8 +267,8 @@ class ClusterReader {
     }
   }
 
-  // A map from paths to a text, to a map of fields, or to a list of these. `may_choose`: `on` can say
-  // which nodes get one.
+  // A map from paths to a text, to a map of fields, or to a list of these. `may_choose`: `on` can
+  // say which nodes get one.
   void ReadFiles(const YamlNode& node, std::vector<PlannedFile>& files, bool may_choose) {
     if (node.kind != YamlNode::Kind::kMap)
       FailExpected(node, "a map from paths to their content, such as {/etc/app.conf: \"size=7\"}");

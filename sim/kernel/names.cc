@@ -21,7 +21,6 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-
 // "/cmapsim-AbCdEf", which comes after /dev/shm.
 std::string_view OwnFolder() { return TheConfig().directory.c_str(); }
 
@@ -53,7 +52,8 @@ FileEntry& SocketFile() {
   return *reinterpret_cast<FileEntry*>(memory.data());
 }
 
-// The name of a socket has 108 bytes, which a path in a layer may exceed. Then this hard link is used.
+// The name of a socket has 108 bytes, which a path in a layer may exceed. Then this hard link is
+// used.
 Text<64> ShortName() { return RootOf({Mount::kLayer, {}, {}}, Me().node) << "/dev/shm/.socket"; }
 
 // Sets SocketFile(). Returns 0 or -errno.

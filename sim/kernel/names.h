@@ -17,7 +17,6 @@ inline namespace kernel {
 // A file that is there, by a name that no program uses: OpenMadeUp knows it.
 inline constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
-
 // Opens files whose text the world makes, such as /etc/hosts. 0: no such file.
 [[nodiscard]] long OpenMadeUp(std::string_view name);
 
@@ -30,7 +29,8 @@ struct SocketName {
 [[nodiscard]] long LinuxSocketName(const void* address, socklen_t size, SocketName& name);
 // Changes an address from Linux. `room` is what the program offered.
 void ProgramsSocketName(void* address, socklen_t* size, socklen_t room);
-// After bind(2) with this name and result. Programs may reach a socket file that their world has made.
+// After bind(2) with this name and result. Programs may reach a socket file that their world has
+// made.
 void FinishBinding(const SocketName& name, long result);
 
 }  // namespace kernel

@@ -13,7 +13,7 @@ struct IsolatedStart {
   std::string program;                 // a path
   std::vector<std::string> arguments;  // argv[0] is the first
   std::vector<std::string> variables;  // the whole environment: "NAME=value"
-  // This process's descriptors and the numbers under which the program has them: at most seven,
+  // This process's descriptors and the numbers under which the program has them: at most 15,
   // each below 200. The program also has the descriptors that this process was started with.
   std::vector<std::pair<int, int>> descriptors = {};
 };

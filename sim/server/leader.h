@@ -3,7 +3,7 @@
 // and faults over a socket.
 //
 //   Leader leader({.plan = plan, .name = "cmap", .control = "/tmp/control"});
-//   if (auto begun = leader.Begin(); !begun) return Trouble(begun.error());
+//   if (auto begun = leader.Begin(); !begun) return FailWith(begun.error());
 //   leader.Run();     // clients can connect, until SIGTERM, SIGINT or SIGHUP
 //
 // The socket takes lines and answers each one with one or more lines. The last of these begins with

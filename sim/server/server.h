@@ -1,7 +1,7 @@
 // The CMAP service on a real machine. libqb's clients connect to it as to corosync.
 //
 //   auto server = Server::Listen({.name = "cmap", .transport = Transport::kShm});
-//   if (!server) return Trouble(server.error());      // for example, the name is taken
+//   if (!server) return FailWith(server.error());      // for example, the name is taken
 //   (*server)->Run();                                 // until SIGTERM, SIGINT, or the leader's end
 //
 // The server has one thread and one epoll, and it never waits for a client. A client that sends

@@ -2,7 +2,7 @@
 // says. Clients then see a real process vanish or stand still.
 //
 //   ServiceProcess service({.name = "cmap"});
-//   if (auto started = service.Start(); !started) return Trouble(started.error());
+//   if (auto started = service.Start(); !started) return FailWith(started.error());
 //   service.Ask("D");                 // a command (server.h); its answer comes over fd()
 //   service.Kill(); service.Start();  // with its first keys
 //

@@ -102,47 +102,47 @@ int Run(const CheckCommandOptions& options) {
   if (auto ready = CheckOutput("--update-expectations", options.update_expectations,
                                {options.check.expectations, options.output, options.baseline});
       !ready) {
-    return Trouble(ready.error());
+    return FailWith(ready.error());
   }
   if (auto ready = CheckOutput("--output", options.output, {options.baseline}); !ready) {
-    return Trouble(ready.error());
+    return FailWith(ready.error());
   }
   const std::string& findings = options.check.findings_folder;
   if (std::error_code error; std::filesystem::is_regular_file(findings, error)) {
-    return Trouble("--findings=" + findings + ": is a file; expected a folder");
+    return FailWith("--findings=" + findings + ": is a file; expected a folder");
   }
   std::vector<RecordedTarget> baseline;
   if (!options.baseline.empty()) {
     auto read = ReadResultFile(options.baseline);
-    if (!read) return Trouble("--baseline: " + read.error());
+    if (!read) return FailWith("--baseline: " + read.error());
     baseline = std::move(*read);
   }
   TakeInterrupt();
   Progress progress(stderr);
   const auto outcome = RunCheck(options.check, progress);
   if (!outcome) {
-    const int status = Trouble(outcome.error());
+    const int status = FailWith(outcome.error());
     return Interrupted() ? kInterruptedStatus : status;
   }
   const std::string text = Format(options, *outcome, progress);
   if (auto written = WriteOutput(options.output, text); !written) {
     // The disk may be full by now. Print the results on standard output, so that they are not lost.
     if (!options.output.empty()) static_cast<void>(WriteOutput({}, text));
-    const int status = Trouble(written.error());
+    const int status = FailWith(written.error());
     return options.baseline.empty() && outcome->status() == kFinding ? kFinding : status;
   }
   if (!EndsWithResult(options) && !outcome->reports.empty()) Inform(ResultLine(*outcome));
   if (!outcome->trouble.empty()) {
-    static_cast<void>(Trouble(outcome->trouble));
+    static_cast<void>(FailWith(outcome->trouble));
     if (options.baseline.empty() || outcome->status() != kFinding) return outcome->status();
   } else if (!options.update_expectations.empty()) {
     if (auto written = WriteExpectations(options, *outcome); !written) {
-      return Trouble(written.error());
+      return FailWith(written.error());
     }
   }
   if (options.baseline.empty()) return outcome->status();
   const auto status = CompareWith(baseline, *outcome, EndsWithResult(options));
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace

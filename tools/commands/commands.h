@@ -49,7 +49,7 @@ void MentionClusters(CommandLine& command);
 // The program's name, with which its messages begin. Other programs than the command set it first.
 inline constinit const char* g_speaker = "cmapsim";
 // Prints the message on standard error and returns the exit status.
-int Trouble(const std::string& message);
+int FailWith(const std::string& message);
 
 }  // namespace tools
 }  // namespace cmapsim

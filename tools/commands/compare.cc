@@ -21,12 +21,12 @@ struct CompareOptions {
 
 int Run(const CompareOptions& options) {
   const auto before = ReadResultFile(options.before);
-  if (!before) return Trouble(before.error());
+  if (!before) return FailWith(before.error());
   const auto after = ReadResultFile(options.after);
-  if (!after) return Trouble(after.error());
+  if (!after) return FailWith(after.error());
   const Comparison comparison = Compare(*before, *after);
   if (auto written = WriteText(FormatComparison(comparison)); !written) {
-    return Trouble(written.error());
+    return FailWith(written.error());
   }
   if (comparison.Count(Change::Kind::kNewlyFailing) > 0) return kFinding;
   return comparison.trouble.empty() ? kConforms : kTrouble;

@@ -145,21 +145,21 @@ int Run(const std::string& word) {
   } else if (ClauseRegister::Get().Find(word) != nullptr) {
     const auto explained =
         ExplainClause(word, {AllProperties(), CorosyncExpectations(), ErrorPairs()});
-    if (!explained) return Trouble(explained.error());
+    if (!explained) return FailWith(explained.error());
     text = *explained;
   } else if (word == kAllSituations) {
     text = ListSituations();
   } else if (FindSituationRow(word.substr(0, word.find('('))) != nullptr) {
     const auto situation = FindSituation(word);
-    if (!situation) return Trouble(situation.error());
+    if (!situation) return FailWith(situation.error());
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {
-    return Trouble("explain " + word + ": " + glob.error());
+    return FailWith("explain " + word + ": " + glob.error());
   } else if (text = ListClauses(word) + ListClusterClauses(word) + ListFaults(*glob);
              text.empty()) {
-    return Trouble(Unknown(word));
+    return FailWith(Unknown(word));
   }
-  if (auto written = WriteText(text); !written) return Trouble(written.error());
+  if (auto written = WriteText(text); !written) return FailWith(written.error());
   return kConforms;
 }
 

@@ -201,7 +201,7 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
 
 int Run(const FuzzCommandOptions& options) {
   const auto status = Fuzz(options);
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace

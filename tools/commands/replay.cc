@@ -150,16 +150,16 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
 }
 
 int Run(const ReplayOptions& options) {
-  if (auto known = CheckExpectation(options.expect); !known) return Trouble(known.error());
+  if (auto known = CheckExpectation(options.expect); !known) return FailWith(known.error());
   const auto run = Replay(options);
-  if (!run) return Trouble(run.error());
+  if (!run) return FailWith(run.error());
   if (auto written = WriteOutput({}, run->trace + "digest " + run->digest + "\n"); !written) {
-    return Trouble(written.error());
+    return FailWith(written.error());
   }
   const auto ending = EndingOf(run->trace);
   if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
-    return Trouble(options.run.plan + ": the run is not complete: it ended as " +
-                   std::string(ending->words));
+    return FailWith(options.run.plan + ": the run is not complete: it ended as " +
+                    std::string(ending->words));
   }
   if (options.expect.empty() && ending && IsBreakdown(*ending, !options.program.empty())) {
     Inform("cmapsim: note: " + options.run.plan + ": the run ended as " +
@@ -167,7 +167,7 @@ int Run(const ReplayOptions& options) {
   }
   const std::string unexpected = Unexpected(options, *run);
   if (unexpected.empty()) return kConforms;
-  static_cast<void>(Trouble(options.run.plan + ": " + unexpected));
+  static_cast<void>(FailWith(options.run.plan + ": " + unexpected));
   return kFinding;
 }
 

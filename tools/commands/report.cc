@@ -32,35 +32,35 @@ std::string Format(const std::vector<ResultFile>& files, const std::string& form
 
 int Run(const ReportOptions& options) {
   if (auto ready = CheckOutput("--output", options.output, options.results); !ready) {
-    return Trouble(ready.error());
+    return FailWith(ready.error());
   }
   if (options.format == "html" && options.output.empty() && OutputWidth() > 0) {
-    return Trouble("the page is for a browser: write it to a file, with --output=report.html");
+    return FailWith("the page is for a browser: write it to a file, with --output=report.html");
   }
   if (const auto page = PageOfClusters(options.results)) {
     if (options.format != "html")
-      return Trouble("clusters have only a page; expected --format=html");
+      return FailWith("clusters have only a page; expected --format=html");
     const auto written =
         page->and_then([&](auto& text) { return WriteOutput(options.output, text); });
-    return written ? kConforms : Trouble(written.error());
+    return written ? kConforms : FailWith(written.error());
   }
   std::vector<ResultFile> files;
   for (const std::string& path : options.results) {
     const auto text = ReadFile(path);
-    if (!text) return Trouble("results " + path + ": " + text.error());
+    if (!text) return FailWith("results " + path + ": " + text.error());
     auto file = ReadAnyResults(*text, path);
-    if (!file) return Trouble(file.error());
+    if (!file) return FailWith(file.error());
     files.push_back(std::move(*file));
   }
-  if (auto fits = CheckReportable(files); !fits) return Trouble(fits.error());
+  if (auto fits = CheckReportable(files); !fits) return FailWith(fits.error());
   const std::string text = Format(files, options.format);
   if (text.empty()) {
-    return Trouble(
+    return FailWith(
         "the results have no trace of what fails or departs; `cmapsim check --service=sim` "
         "records them");
   }
   if (auto written = WriteOutput(options.output, text); !written) {
-    return Trouble(written.error());
+    return FailWith(written.error());
   }
   return kConforms;
 }

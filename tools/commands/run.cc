@@ -93,7 +93,7 @@ void PrintKeys(const RunResult& run) {
   Plan plan;
   plan.keys = run.keys;
   if (auto written = WriteOutput({}, FormatPlan(plan)); !written) {
-    static_cast<void>(Trouble(written.error()));
+    static_cast<void>(FailWith(written.error()));
   }
 }
 
@@ -102,7 +102,7 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
            const RunBounds& bounds) {
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
-      return Trouble(written.error());
+      return FailWith(written.error());
     }
   }
   if (options.dump_keys) PrintKeys(run);
@@ -121,7 +121,7 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
     Inform("cmapsim: note: " + note);
   }
   if (options.strict && !notes.empty()) {
-    return Trouble("--strict: the notes above make the status 2");
+    return FailWith("--strict: the notes above make the status 2");
   }
   return options.pass_status ? OwnStatus(run, bounds) : StatusOfEnding(run, bounds);
 }
@@ -143,32 +143,33 @@ std::string ForOneRunOnly(const RunOptions& options) {
 int RunOwnTests(const RunOptions& options, const std::string& program,
                 std::vector<std::string> variables) {
   if (const std::string option = ForOneRunOnly(options); !option.empty()) {
-    return Trouble(option + ": " + program +
-                   " has tests with a world each, and this option is for a single run; leave it "
-                   "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
+    return FailWith(option + ": " + program +
+                    " has tests with a world each, and this option is for a single run; leave it "
+                    "out, and call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   }
   const auto takes = TakesPreload(program);
-  if (!takes) return Trouble(program + " " + takes.error());
+  if (!takes) return FailWith(program + " " + takes.error());
   if (!*takes)
-    return Trouble(program +
-                   " is statically linked, and cmapsim gives tests their worlds by a library; link "
-                   "it dynamically");
+    return FailWith(
+        program +
+        " is statically linked, and cmapsim gives tests their worlds by a library; link "
+        "it dynamically");
   const auto preload = FindPreload(kTestHost);
-  if (!preload) return Trouble(preload.error());
+  if (!preload) return FailWith(preload.error());
   TestProgram tests = {.preload = *preload,
                        .program = program,
                        .name = options.program.front(),
                        .arguments = {options.program.begin() + 1, options.program.end()},
                        .variables = std::move(variables)};
   const auto corosync = SetupOf(options.corosync);
-  if (!corosync) return Trouble(corosync.error());
+  if (!corosync) return FailWith(corosync.error());
   if (auto used = *corosync ? UseCorosync(**corosync, tests) : ErrorOr<void>(); !used)
-    return Trouble(used.error());
-  if (const auto become = BecomeForDebugger(tests); !become) return Trouble(become.error());
+    return FailWith(used.error());
+  if (const auto become = BecomeForDebugger(tests); !become) return FailWith(become.error());
   const auto isolation = Isolation::Enter({.companion = LedService({})});
-  if (!isolation) return Trouble(isolation.error());
+  if (!isolation) return FailWith(isolation.error());
   const auto status = RunTests(tests, **isolation);
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 bool HasTests(const std::string& program, const std::vector<std::string>& variables) {
@@ -180,14 +181,14 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
                std::vector<std::string> variables) {
   if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan, options.same_as});
       !ready) {
-    return Trouble(ready.error());
+    return FailWith(ready.error());
   }
   const auto earlier = options.same_as.empty() ? std::string() : ReadWorldLog(options.same_as);
-  if (!earlier) return Trouble("--same-as=" + options.same_as + ": " + earlier.error());
+  if (!earlier) return FailWith("--same-as=" + options.same_as + ": " + earlier.error());
   const auto corosync = SetupOf(options.corosync);
-  if (!corosync) return Trouble(corosync.error());
+  if (!corosync) return FailWith(corosync.error());
   auto world = PrepareWorld({options.plan, std::move(variables), options.program, *corosync}, plan);
-  if (!world) return Trouble(world.error());
+  if (!world) return FailWith(world.error());
   WorldSpec& spec = world->spec;
   spec.bounds = bounds;
   spec.recording = {.logs = !options.world_log.empty() || !options.same_as.empty(),
@@ -196,37 +197,37 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
                     .keys = options.dump_keys};
   spec.real_time = options.real_time;
   auto ended = RunWorld(spec, std::cref(plan));
-  if (!ended) return Trouble(ended.error());
+  if (!ended) return FailWith(ended.error());
   if (!options.world_log.empty()) {
     if (auto written = WriteOutput(options.world_log, ended->log); !written) {
-      return Trouble(written.error());
+      return FailWith(written.error());
     }
   }
   ended->told.insert(ended->told.end(), world->told.begin(), world->told.end());
   const int status = Finish(options, plan, *ended, bounds);
   if (ended->corosync_failed) {
-    return Trouble("corosync itself failed during the run, as said above");
+    return FailWith("corosync itself failed during the run, as said above");
   }
   const std::string differs = options.same_as.empty() ? "" : FirstDifference(*earlier, ended->log);
-  return differs.empty() ? status : Trouble("--same-as=" + options.same_as + ": " + differs);
+  return differs.empty() ? status : FailWith("--same-as=" + options.same_as + ": " + differs);
 }
 
 int Run(const RunOptions& options) {
   auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan);
-  if (!plan) return Trouble(plan.error());
+  if (!plan) return FailWith(plan.error());
   if (options.seed) plan->seed = *options.seed;
   auto bounds = BoundsOf(options.bounds, *plan, options.real_time);
-  if (!bounds) return Trouble(bounds.error());
+  if (!bounds) return FailWith(bounds.error());
   auto variables = VariablesOf(options);
-  if (!variables) return Trouble(variables.error());
+  if (!variables) return FailWith(variables.error());
   if (options.list_calls && options.trace.empty()) {
-    return Trouble("--nth: numbers the calls in a trace; expected --trace=PATH as well");
+    return FailWith("--nth: numbers the calls in a trace; expected --trace=PATH as well");
   }
   if (auto ready = CheckOutput("--trace", options.trace, {options.plan}); !ready) {
-    return Trouble(ready.error());
+    return FailWith(ready.error());
   }
   const auto file = FindExecutable(options.program.front());
-  if (!file) return Trouble(file.error());
+  if (!file) return FailWith(file.error());
   if (HasTests(*file, *variables)) return RunOwnTests(options, *file, std::move(*variables));
   return RunProgram(options, *plan, *bounds, std::move(*variables));
 }

@@ -89,16 +89,17 @@ ErrorOr<server::LeaderOptions> LeaderOf(const ServeOptions& options) {
 
 int ServeHere(const server::LeaderOptions& options) {
   server::Leader leader(options);
-  if (auto begun = leader.Begin(); !begun) return Trouble(begun.error());
+  if (auto begun = leader.Begin(); !begun) return FailWith(begun.error());
   Say("serving " + options.name + " over " + std::string(TransportName(options.plan.transport)) +
       " until this process is ended");
   return leader.Run() ? kConforms : kTrouble;
 }
 
 int StatusOf(const std::string& program, const IsolatedEnd& end) {
-  if (end.lost) return Trouble("the keeper of the sandbox was killed, and " + program + " with it");
+  if (end.lost)
+    return FailWith("the keeper of the sandbox was killed, and " + program + " with it");
   if (end.execution_error != 0) {
-    return Trouble("cannot start " + program + ": " + std::strerror(end.execution_error));
+    return FailWith("cannot start " + program + ": " + std::strerror(end.execution_error));
   }
   if (!WIFSIGNALED(end.status)) return WEXITSTATUS(end.status);
   const int signal = WTERMSIG(end.status);
@@ -110,15 +111,15 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
 
 int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& command) {
   const auto program = FindExecutable(command.front());
-  if (!program) return Trouble(program.error());
+  if (!program) return FailWith(program.error());
   if (options.control.empty()) options.control = kOwnControl;
   options.alone = true;
   const auto isolation =
       Isolation::Enter({.companion = LedService(options), .companion_first = true});
   if (!isolation) {
-    return Trouble("no namespaces of its own for " + command.front() + ": " + isolation.error() +
-                   "; in a container allow them, as with docker run --security-opt "
-                   "seccomp=unconfined --cap-add SYS_ADMIN, or serve without a command");
+    return FailWith("no namespaces of its own for " + command.front() + ": " + isolation.error() +
+                    "; in a container allow them, as with docker run --security-opt "
+                    "seccomp=unconfined --cap-add SYS_ADMIN, or serve without a command");
   }
   IsolatedStart start = {.program = *program, .arguments = command, .variables = {}};
   for (char** variable = environ; *variable != nullptr; ++variable) {
@@ -126,7 +127,7 @@ int ServeCommand(server::LeaderOptions options, const std::vector<std::string>& 
       start.variables.emplace_back(*variable);
   }
   start.variables.push_back(std::string(kControlVariable) + "=" + options.control);
-  if (const auto begun = (*isolation)->Start(start); !begun) return Trouble(begun.error());
+  if (const auto begun = (*isolation)->Start(start); !begun) return FailWith(begun.error());
   IsolatedEnd end;
   while (!(*isolation)->Ended(end, -1)) {
   }
@@ -139,7 +140,7 @@ int Tell(const ServeOptions& options) {
   const std::string path =
       options.control.empty() && variable != nullptr ? variable : options.control;
   if (path.empty()) {
-    return Trouble(
+    return FailWith(
         std::string("--tell needs a control socket: give --control=PATH, or run it under "
                     "cmapsim serve -- COMMAND"));
   }
@@ -150,7 +151,7 @@ int Tell(const ServeOptions& options) {
   if (connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     const std::string why = std::strerror(errno);
     close(fd);
-    return Trouble("nobody serves at " + path + ": " + why);
+    return FailWith("nobody serves at " + path + ": " + why);
   }
   std::string text;
   for (const std::string& line : options.tell) text += line + "\n";
@@ -180,7 +181,7 @@ int Tell(const ServeOptions& options) {
 int Run(const ServeOptions& options) {
   if (!options.tell.empty()) return Tell(options);
   auto leader = LeaderOf(options);
-  if (!leader) return Trouble(leader.error());
+  if (!leader) return FailWith(leader.error());
   return options.command.empty() ? ServeHere(*leader)
                                  : ServeCommand(std::move(*leader), options.command);
 }

@@ -187,7 +187,7 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
 
 int Run(const ShrinkCommandOptions& options) {
   const auto status = Shrink(options);
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace

@@ -198,7 +198,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   std::string undone = WhyNotComplete(*report);
   if (!undone.empty()) undone = "the sweep is not complete: " + undone;
   if (undone.empty() && !kept) undone = kept.error();
-  const int status = undone.empty() ? kConforms : Trouble(undone);
+  const int status = undone.empty() ? kConforms : FailWith(undone);
   return report->HasNewFinding() ? kFinding : status;
 }
 
@@ -207,17 +207,17 @@ int Run(const SweepCommandOptions& options) {
   const bool of_plans = !options.scenario.empty() || !options.target.library.empty() ||
                         options.documented_only || options.wrong_service;
   if (!has_program && !of_plans && options.plans.empty()) {
-    return Trouble(
+    return FailWith(
         "a plan or a program is required: expected PLAN, or -- PROGRAM; --scenario='*' sweeps the "
         "conformance scenarios");
   }
   if (has_program) {
     if (!options.plans.empty()) {
-      return Trouble("a program is swept with --plan=" + options.plans.front() +
-                     ", not with a plan of its own steps before `--`");
+      return FailWith("a program is swept with --plan=" + options.plans.front() +
+                      ", not with a plan of its own steps before `--`");
     }
     if (of_plans) {
-      return Trouble(
+      return FailWith(
           "--library, --scenario, --documented-only and --wrong-service are of sweeps of plans; "
           "for "
           "a program expected --plan, --faults or --unfair");
@@ -231,7 +231,7 @@ int Run(const SweepCommandOptions& options) {
     return SweepProgramCommand(of_program, options.jobs, folder);
   }
   const auto status = Sweep(options);
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace

@@ -16,6 +16,10 @@ COMMAND = LIVE + [
 # COMMAND/NAME.sh, and what it needs beside that.
 TESTS = {
     "build_by_path_test": [],
+    "cluster_files_test": [
+        "cluster/cluster_testing.sh",
+        "//docs:cluster.md",
+    ],
     "cluster_input_test": [
         "cluster/cluster_testing.sh",
         "//docs:cluster.md",
@@ -114,6 +118,7 @@ TESTS = {
         "//fixtures/programs:uses_cmap_last",
     ],
     "run_folders_test": ["//fixtures/programs:folders"],
+    "run_own_files_test": [],
     "run_processes_test": [
         "//sim/kernel/tests:descriptors_test_program",
         "//sim/kernel/tests:processes_test_program",

@@ -168,7 +168,7 @@ class CommandJudge : public EventJudge {
     has_oracles_ = has_oracles_ || key.source == Source::kOracle;
   }
 
-  // `unnoticed`: programs may have noticed it before the leader did.
+  // `unnoticed`: programs may have noticed it before the first process did.
   void LoseDaemon(int node, bool unnoticed) {
     for (auto& [key, command] : commands_) command.excused = command.excused || key.node == node;
     if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });

@@ -77,7 +77,7 @@ class EventJudge {
  public:
   virtual ~EventJudge() = default;
   virtual void Take(const ClusterEvent& event) = 0;
-  // No more events come. `whole`: the leader has come to the end of the plan.
+  // No more events come. `whole`: the first process has come to the end of the plan.
   virtual void Finish(Nanos now, bool whole) = 0;
 };
 
@@ -94,8 +94,8 @@ class EventJudge {
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.
 void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts);
 
-// A client can notice what a daemon does before the leader has read it in the log. So the verdict
-// on the client waits this long.
+// A client can notice what a daemon does before the first process has read it in the log. So the
+// verdict on the client waits this long.
 inline constexpr Nanos kLogDelay = 100 * kMillisecond;
 
 // The text as a part of an id, which also names files.

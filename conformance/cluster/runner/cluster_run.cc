@@ -26,7 +26,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// The leader follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
+// The first process follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
 constexpr std::string_view kLogging =
     "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
     "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"

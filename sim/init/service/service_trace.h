@@ -41,7 +41,7 @@ class ServiceTrace : public server::Surroundings {
  private:
   [[nodiscard]] TraceWriter& Line(char mark);
 
-  uint64_t plans_;  // World::plans, as last seen
+  uint64_t plans_;  // of the scenario, as last seen
   std::vector<Fault> faults_;
   TraceWriter trace_;
   int input_;

@@ -6,8 +6,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Before a call that is about to change, create or remove this entry. Returns 0 or -EROFS. Afterwards
-// `entry.is_layered()` says whether the change goes into a layer.
+// Before a call that is about to change, create or remove this entry. Returns 0 or -EROFS.
+// Afterwards `entry.is_layered()` says whether the change goes into a layer.
 [[nodiscard]] long ChooseTarget(FileEntry& entry);
 
 // Whether the request of ioctl(2) would change a file of the machine that a layer covers.

@@ -2,8 +2,8 @@
 // are. It works as overlayfs does, but needs no namespace, so it is the same for each user.
 //
 // A layer is a tree in the world's directory. A file is copied up into it before its first change,
-// with the directories that lead to it. A whiteout (shared/config.h) hides a file that is removed. A
-// directory has the entries of both trees, and keeps the machine's device and inode.
+// with the directories that lead to it. A whiteout (shared/config.h) hides a file that is removed.
+// A directory has the entries of both trees, and keeps the machine's device and inode.
 //
 // The functions take entries whose mount is a layer, and return 0 or -errno. If a change is allowed
 // but cannot be redirected, a note names the file.
@@ -36,8 +36,8 @@ enum class Copy : uint8_t { kWithoutData, kWithData, kWithTree };
 // Afterwards the entry is in the world. A device cannot be copied.
 [[nodiscard]] long CopyUp(FileEntry& entry, Copy copy);
 
-// Before the caller creates, removes or renames the entry in the layer: checks its right to that, and
-// copies the directory up. Afterwards `entry.name` is the one in the layer.
+// Before the caller creates, removes or renames the entry in the layer: checks its right to that,
+// and copies the directory up. Afterwards `entry.name` is the one in the layer.
 [[nodiscard]] long BeginChange(FileEntry& entry);
 // Before it creates a file there, and after that with the call's result.
 [[nodiscard]] long BeginCreation(FileEntry& entry);

@@ -8,10 +8,10 @@
 #include <cstring>
 
 #include "sim/kernel/names.h"
+#include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/mounts.h"
-#include "sim/kernel/proc/proc_names.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -181,8 +181,8 @@ class Walk {
       return 0;
     }
     if (ReadTarget(name != nullptr ? name : path_.c_str(), target_) != 0) return -EINVAL;
-    // Pipes, removed files and the like have no other name. What a world has needs none, and neither
-    // does what it began with.
+    // Pipes, removed files and the like have no other name. What a world has needs none, and
+    // neither does what it began with.
     const std::string_view target = target_.view();
     if (!target.starts_with('/') || target.ends_with(" (deleted)")) return -EINVAL;
     if (IsLast() && (IsOfWorld(target) || !MountOf(TheConfig().mounts, target).is_layer() ||

@@ -33,8 +33,8 @@ struct FileEntry {
   [[nodiscard]] bool is_layered() const { return mount != nullptr && mount->is_layer(); }
 };
 
-// `directory`: as for openat(2). `follows`: a link at the end stands for its target. Returns 0, also
-// if only the last component is missing, or -errno.
+// `directory`: as for openat(2). `follows`: a link at the end stands for its target. Returns 0,
+// also if only the last component is missing, or -errno.
 [[nodiscard]] long Resolve(int directory, const char* name, bool follows, FileEntry& entry);
 // The same for the file behind a descriptor. One without a name has no mount.
 void ResolveOpened(int fd, FileEntry& entry);

@@ -1,7 +1,7 @@
 // The sandbox for programs. It keeps them and their children from a real corosync on this machine.
 //
 //   auto isolation = Isolation::Enter();              // once for a command, before it has threads
-//   if (!isolation) return Trouble(isolation.error());
+//   if (!isolation) return FailWith(isolation.error());
 //   auto started = (*isolation)->Start({.program = "/usr/bin/env", .arguments = {"env"}});
 //   IsolatedEnd end;
 //   while (!(*isolation)->Ended(end, 20)) ...          // (*isolation)->Kill();

@@ -119,7 +119,7 @@ ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options) {
 }
 
 int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status) {
-  const int plain = status ? *status : Trouble(status.error());
+  const int plain = status ? *status : FailWith(status.error());
   if (options.bisect.empty() || plain == kInterruptedStatus) return plain;
   if (plain == kTrouble) return kSkipCommit;
   return (plain == kFinding) == (options.bisect == "mended") ? kConforms : kFinding;

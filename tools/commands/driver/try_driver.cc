@@ -54,22 +54,22 @@ std::string Told(const Lesson& lesson, const Tried& tried) {
 
 int Run(const DriverTestOptions& options) {
   if (options.program.empty()) {
-    return Trouble("expected a driver behind --, as in: cmapsim driver-test -- python3 driver.py");
+    return FailWith("expected a driver behind --, as in: cmapsim driver-test -- python3 driver.py");
   }
   auto host = FindPreload(kDriverHost);
-  if (!host) return Trouble(host.error());
+  if (!host) return FailWith(host.error());
   std::string command;
   for (const std::string& word : options.program)
     command += (command.empty() ? "" : " ") + ShellWord(word);
   const Transport transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket;
   const auto target = DriverTarget::Open(
       {.worker = *host, .driver = command, .transport = transport}, /*talks=*/true);
-  if (!target) return Trouble(target.error());
+  if (!target) return FailWith(target.error());
   std::string text = (*target)->introduction() + "\n";
   int outcomes[3] = {};
   for (const Lesson& lesson : DriverLessons()) {
     const auto tried = Try(lesson, **target);
-    if (!tried) return Trouble(tried.error());
+    if (!tried) return FailWith(tried.error());
     ++outcomes[tried->outcome];
     text += Told(lesson, *tried);
     if (options.verbose || tried->outcome == Tried::kOtherwise) {
@@ -80,7 +80,7 @@ int Run(const DriverTestOptions& options) {
                       outcomes[Tried::kOtherwise], outcomes[Tried::kNotOffered]);
   const bool tried_none = outcomes[Tried::kAsExpected] + outcomes[Tried::kOtherwise] == 0;
   if (tried_none) text += "nothing was judged: the driver does not offer cmap_initialize\n";
-  if (auto written = WriteText(text); !written) return Trouble(written.error());
+  if (auto written = WriteText(text); !written) return FailWith(written.error());
   if (tried_none) return kTrouble;
   return outcomes[Tried::kOtherwise] > 0 ? kFinding : kConforms;
 }

@@ -1,6 +1,6 @@
 // Compares the limits of this process (ulimit) with what a target needs.
 //
-//   if (auto enough = CheckLimits(); !enough) return Trouble(enough.error());   // before any case
+//   if (auto enough = CheckLimits(); !enough) return FailWith(enough.error());   // before any case
 //
 // Without this check, a low limit would make the target crash in the middle of a case.
 #pragma once

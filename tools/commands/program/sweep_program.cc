@@ -199,7 +199,7 @@ void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
 
 int SweepProgramCommand(const ProgramSweepLine& options, int jobs, const std::string& folder) {
   const auto status = Sweep(options, jobs, folder);
-  return status ? *status : Trouble(status.error());
+  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace tools

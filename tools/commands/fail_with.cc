@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-int Trouble(const std::string& message) {
+int FailWith(const std::string& message) {
   // The limit on processes can stop cmapsim wherever it starts one of its own.
   const std::string refusal = std::string(": ") + std::strerror(EAGAIN);
   const bool lacks_processes =
