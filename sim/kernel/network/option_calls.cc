@@ -163,6 +163,9 @@ long GetNetworkOption(Call& call, NetworkSocket& socket) {
     if (const auto value = StateOfSocket(socket, option.name)) return GiveValue(call, *value);
   }
   if (option.Is(IPPROTO_TCP, TCP_INFO)) return GiveValue(call, InformationOf(socket));
+  if (option.Is(IPPROTO_TCP, TCP_MAXSEG) && socket.tcp.state == TcpState::kOpen) {
+    return GiveValue(call, InformationOf(socket).tcpi_snd_mss);
+  }
   if (option.Is(IPPROTO_TCP, TCP_CONGESTION)) return GiveValue(call, kCongestionControl);
   if (option.Is(IPPROTO_IP, IP_MTU) || option.Is(IPPROTO_IPV6, IPV6_MTU)) {
     if (!socket.connected && socket.tcp.state != TcpState::kOpen) return -ENOTCONN;

@@ -145,7 +145,7 @@ def refusals():
 
 
 def ends():
-    yield events(socket.socket())
+    yield events(socket.socket()), pair()[0].getsockopt(IPPROTO_TCP, socket.TCP_MAXSEG) > 1000
     for how in "close", "unread", "linger", "shutdown", "exit", "exec", "dup2":
         one, other = pair()
         one.send(b"last")

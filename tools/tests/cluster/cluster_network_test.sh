@@ -44,6 +44,10 @@ prints 'much: ECONNRESET after 4.2'
 prints 'late: 7000 after 5.0'
 prints 'silent: nothing after 10.0'
 
+with_server "latency: 400ms
+steps: [{after: 1s, run: $peer h ping}, {after: 1100ms, kill: h}, {start: h}]"
+prints 'ping: nothing after 1.0'
+
 # --- datagrams
 
 datagrams="jitter: 1ms
@@ -63,7 +67,13 @@ pair 0 "$restless"
 says_last 'reorders'
 pair 1 "ordered: true"$'\n'"$restless"
 
-# --- knet finds Ethernet's MTU, and starts before its interface is up
+# --- knet hears of a closed port, finds Ethernet's MTU, and starts before its interface is up
+
+cluster 0 'nodes: [a, b]
+talk: none
+steps: [{after: 1s, run: pkill -KILL -x corosync, on: b}]' -v
+# Without ICMP it takes the timeout of its pings, which is some seconds.
+grep -Eq '^1\.[0-9]+ a > .*link: 0 is down' <<<"$out" || fail "$last" 'the link stays up' "$out"
 
 for family in 'ipv4 10.0.0. 1446' 'ipv6 fd00:: 1426'; do
   read -r version network mtu <<<"$family"

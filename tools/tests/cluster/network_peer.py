@@ -104,6 +104,12 @@ def closed_port(host):
     return one.recv(1)
 
 
+def ping(host):
+    one = datagram_socket(host, PORT)
+    one.send(b"x")
+    return one.recv(1)
+
+
 def order(host):
     one = datagram_socket(host, PORT)
     for number in range(50):
