@@ -132,7 +132,7 @@ ErrorOr<void> World::Load(const Plan& plan) {
 
 ErrorOr<void> World::Load(const ClusterScenario& cluster) {
   // Any number would do. With this one the plans of fixtures/clusters/findings keep their seeds.
-  constexpr uint64_t kNetworkStream = 0;
+  constexpr uint64_t kNetworkStream = 98;
   memory_->scheduler.random = cluster.plan.seed;
   memory_->network.random = cluster.plan.seed + kNetworkStream;
   return PutScenario(EncodeScenario(cluster), cluster.plan.seed, *memory_);

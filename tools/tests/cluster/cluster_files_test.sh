@@ -72,7 +72,7 @@ done
 mkdir "$work/here" && cd "$work/here" || exit 2
 printf 'cmapsim: 1\nnodes: [a, b]\n%s\n%s\n' "$quick" \
   "steps: [{run: 'echo of a >file', on: a}, {wait: 1s, run: cat file, on: b, prints: of a}]" >../shares.yaml
-call 0 cluster --runs=2 --output="$work/findings" ../shares.yaml
+call 0 cluster --runs=2 ../shares.yaml
 is_not_on_machine file
 call 0 cluster ../shares.yaml
 [[ $(cat file) == 'of a' ]] || fail "$last" 'has not written the file'
