@@ -110,6 +110,23 @@ cs_error_t CountConnections(std::string_view name, Real real) {
   return result;
 }
 
+// The kernel takes each request for work (sim/kernel/work.h). But who repeats one that fails waits
+// busily for the service.
+template <typename Real>
+cs_error_t CountCall(std::string_view name, Real real) {
+  const Work before = RunningThread().work;
+  const cs_error_t result = CountConnections(name, real);
+  Work& work = RunningThread().work;
+  const bool failed = result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
+  if (!failed || work.idle <= before.idle) return result;
+  const uint64_t busy = before.busy + (work.idle - before.idle);
+  const bool was_work = std::exchange(work.busy, busy) != busy;
+  // The kernel looks at this count at the end of a turn, which may always be inside a call.
+  const bool is_due = busy > kMostIdleCalls && busy / kCallsOfATurn != before.busy / kCallsOfATurn;
+  if (was_work && is_due) CallKernel(kEndTurn);
+  return result;
+}
+
 // `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
 template <typename Real, typename Inputs, typename Outputs>
 cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outputs) {
@@ -117,14 +134,14 @@ cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outpu
   if (g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
     std::exchange(g_world_client->before_connecting, nullptr)();
   }
-  if (!g_world_client->traces || !RunningThread().of_program) return CountConnections(name, real);
+  if (!g_world_client->traces || !RunningThread().of_program) return CountCall(name, real);
   const int64_t call = TheProgram().next_call++;
   {
     CallLine line('>', call);
     inputs(line.text().Word(name));
   }
   t_in_library = true;
-  const cs_error_t result = CountConnections(name, real);
+  const cs_error_t result = CountCall(name, real);
   t_in_library = false;
   CallLine line('<', call);
   line.text().Word(CsErrorName(result));

@@ -52,6 +52,10 @@ run 0 -- python3 -c "$requests" 25000
 prints_just '0 minutes'
 run 0 --call-limit=400000 -- python3 -c "$requests" 1000000000
 prints_just '60 minutes'
+# Requests that fail are a busy wait from the start.
+printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, from: 1}]\n' >"$work/busy.yaml"
+run 0 --plan="$work/busy.yaml" -- python3 -c "$requests" 300000
+prints_just '60 minutes'
 # So are many calls between two readings of the clock, as when libqb looks for a free timer.
 run 0 -- python3 -c 'import os, time
 begin = time.monotonic()
