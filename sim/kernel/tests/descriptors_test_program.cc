@@ -156,7 +156,8 @@ void NamedPipes(const std::string& directory) {
 }
 
 int Lock(int fd, int command, short type, off_t byte) {
-  struct flock lock = {.l_type = type, .l_whence = SEEK_SET, .l_start = byte, .l_len = 1, .l_pid = 0};
+  struct flock lock = {
+      .l_type = type, .l_whence = SEEK_SET, .l_start = byte, .l_len = 1, .l_pid = 0};
   return fcntl(fd, command, &lock) != 0 ? -1 : lock.l_pid;
 }
 
