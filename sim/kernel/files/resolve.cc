@@ -190,6 +190,7 @@ class Walk {
       return -EINVAL;
     differs_ = true;
     MakeProgramsName(target_);
+    if (ProgramsProcName(target_.view(), entry_.room) != nullptr) target_ = entry_.room;
     if (target_.size() == 0) target_ << "/";
     return 0;
   }
