@@ -23,7 +23,7 @@
 #include "sim/core/process/process.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/ending.h"
-#include "sim/world/writable.h"
+#include "sim/world/files/writable.h"
 
 namespace cmapsim {
 inline namespace targets {

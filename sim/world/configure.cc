@@ -10,8 +10,8 @@
 #include "sim/core/real_machine.h"
 #include "sim/corosync/configuration.h"
 #include "sim/init/service/corosync_state.h"
-#include "sim/world/layer_files.h"
-#include "sim/world/mounts.h"
+#include "sim/world/files/layer_files.h"
+#include "sim/world/files/mounts.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -31,7 +31,7 @@ std::vector<std::span<char>> PartsOf(WorldMemory& world) {
     return Gap(at(array.data() + used), at(array.data() + array.size()));
   };
   std::vector<Gap> gaps = {{at(&world.config), at(&world.config + 1)},
-{at(&world.snapshot), at(&world.snapshot + 1)},
+                           {at(&world.snapshot), at(&world.snapshot + 1)},
                            behind(world.processes.names, 0),
                            behind(world.network.sockets, world.network.socket_top),
                            behind(world.network.watches, world.network.watch_top),

@@ -1,7 +1,7 @@
 // --writable, for each command whose runs change files only in a layer.
 #pragma once
 
-#include "sim/world/writable.h"
+#include "sim/world/files/writable.h"
 #include "tools/commands/command_line.h"
 
 namespace cmapsim {

@@ -18,9 +18,9 @@
 #include "sim/corosync/configuration.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/world/environment.h"
-#include "sim/world/mounts.h"
+#include "sim/world/files/mounts.h"
+#include "sim/world/files/writable.h"
 #include "sim/world/sandboxed/sandbox_host.h"
-#include "sim/world/writable.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -8,7 +8,7 @@
 #include <optional>
 #include <system_error>
 
-#include "sim/world/layer_files.h"
+#include "sim/world/files/layer_files.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -14,12 +14,12 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/files/files.h"
+#include "sim/kernel/files/listing.h"
 #include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
-#include "sim/kernel/files/listing.h"
 
 namespace cmapsim {
 inline namespace kernel {

@@ -13,7 +13,7 @@
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
 #include "sim/world/environment.h"
-#include "sim/world/writable.h"
+#include "sim/world/files/writable.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"

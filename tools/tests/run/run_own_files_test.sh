@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# `run` writes the user's files, but no name leads to the machine's /run or /dev/shm, or to a device.
+# `run` writes the user's files, but no name leads to the machine's /dev/shm or to a device.
 # shellcheck disable=SC2016 # what the inner shells expand
 set -uo pipefail
 

@@ -1,4 +1,4 @@
-#include "sim/world/writable.h"
+#include "sim/world/files/writable.h"
 
 #include <cstdlib>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "sim/world/mounts.h"
+#include "sim/world/files/mounts.h"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 
 #include "sim/corosync/local/daemon_places.h"
 #include "sim/kernel/shared/mounts.h"
-#include "sim/world/writable.h"
+#include "sim/world/files/writable.h"
 
 namespace cmapsim {
 inline namespace world {

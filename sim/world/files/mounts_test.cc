@@ -1,4 +1,4 @@
-#include "sim/world/mounts.h"
+#include "sim/world/files/mounts.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/world/layer_files.h"
+#include "sim/world/files/layer_files.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
