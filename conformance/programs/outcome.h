@@ -54,8 +54,8 @@ struct ProgramOutcome {
   std::string keys;                 // the service's map at the end: a line "KEY VALUE" for each
   std::vector<std::string> wrote;   // files that the program created or rewrote
   std::string files;                // their content at the end: "NAME: LINE" for each line
-  std::optional<std::string> checked;  // what --check says, if it needed the files of the run
-  std::string removed;            // the same of files below /run that it removed when told to end
+  std::string checked;              // what --check finds wrong
+  std::string removed;              // the same of files below /run that it removed when told to end
   std::string log;                // "syslog: MESSAGE" for each; warnings and errors are in `errors`
   bool listens = false;           // it has opened a socket for requests
   std::vector<CallPlace> places;  // only of ProgramRunner::FindPlaces

@@ -188,7 +188,6 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   const SharedState& shared = SharedOf(world);
   RunResult run;
   run.crash = world.program.crash;
-  run.changed_files = world.files.changed_layer;
   run.obstacle = world.snapshot.obstacle;
   run.ending = *ending;
   const bool orderly =

@@ -51,32 +51,14 @@ std::string FailureOf(const std::string& how, std::string output) {
 
 }  // namespace
 
-std::string CheckRun(const std::string& command, const ProgramOutcome& run) {
-  constexpr int kTimedOut = 124;  // the status of timeout(1)
-  CheckFiles files;
-  if (!files.Fill(run)) return kNoMemoryForCheck;
-  const auto path = [](int fd) {
-    return "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(fd);
-  };
-  const auto ended =
-      RunToEnd({"timeout", std::to_string(kCheckSeconds), "sh", "-c", "exec 2>&1\n" + command},
-               files.Variables(path));
-  if (!ended) return "the check cannot be started";
-  if (ended->status == 0) return {};
-  return ended->status == kTimedOut
-             ? kCheckHangs
-             : FailureOf("status " + std::to_string(ended->status), ended->output);
-}
-
-std::string CheckRunWithFiles(const std::string& command, const ProgramOutcome& run,
-                              const std::string& directory,
-                              const std::shared_ptr<SandboxHost>& host) {
+std::string CheckRun(const std::string& command, const ProgramOutcome& run,
+                     const std::string& directory, const std::shared_ptr<SandboxHost>& host) {
   CheckFiles files;
   const MemoryFile output("cmapsim-check");
   if (!files.Fill(run)) return kNoMemoryForCheck;
   fcntl(output.fd(), F_SETFL, O_APPEND);
   WorldSpec spec = {.entry = ExecEntry{"/bin/sh", {"sh", "-c", command}, /*own_input=*/true},
-                    .files = {.earlier = directory},
+                    .files = {.changes = FileSpec::kPrivate, .earlier = directory},
                     .bounds = {.until_ns = kDay, .real_limit_ns = kCheckSeconds * kSecond},
                     .output = output.fd(),
                     .errors = output.fd()};

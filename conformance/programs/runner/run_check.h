@@ -1,6 +1,6 @@
 // Checks each run of a program with a command of the user's: --check=COMMAND.
 //
-//   CheckRun("grep -q ready \"$CMAPSIM_OUTPUT\"", run);      // "the check ended with status 1"
+//   CheckRun("grep -q ready \"$CMAPSIM_OUTPUT\"", run, directory, host);
 //
 // A shell runs the command with these variables:
 //   CMAPSIM_OUTPUT, CMAPSIM_ERRORS   files: what the program printed
@@ -19,13 +19,11 @@
 namespace cmapsim {
 inline namespace programs {
 
-// On the machine. Returns what is wrong; empty: the status is 0.
-[[nodiscard]] std::string CheckRun(const std::string& command, const ProgramOutcome& run);
-// For a run that has changed files, right after it: in a world of `host`, which sees them.
-// `directory` is that of the run's world.
-[[nodiscard]] std::string CheckRunWithFiles(const std::string& command, const ProgramOutcome& run,
-                                            const std::string& directory,
-                                            const std::shared_ptr<SandboxHost>& host);
+// Right after the run, in a world of `host` that sees its files. `directory` is that of the run's world.
+// Returns what is wrong; empty: the status is 0.
+[[nodiscard]] std::string CheckRun(const std::string& command, const ProgramOutcome& run,
+                                   const std::string& directory,
+                                   const std::shared_ptr<SandboxHost>& host);
 
 }  // namespace programs
 }  // namespace cmapsim

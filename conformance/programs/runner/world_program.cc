@@ -148,6 +148,8 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
     spec.recording = {.traces = true, .keys = true, .notes = true};
     exec.own_input = true;
     spec.files.changes = FileSpec::kPrivate;
+    // Python would write the same cache in each run, and so none could begin at a snapshot.
+    spec.variables.emplace_back("PYTHONDONTWRITEBYTECODE=1");
     program.check_ = check;
     if (!check.empty()) {
       auto host = SandboxHost::Make(jobs > 1 ? job : -1);
@@ -304,8 +306,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   paths.insert(jobs_->usual.begin(), jobs_->usual.end());
   const std::string& directory = begin.host->facts().directory;
   outcome.files = LinesOfFiles(directory, paths) + LinesBelowRun(directory);
-  if (check_host_ && ended.changed_files)
-    outcome.checked = CheckRunWithFiles(check_, outcome, directory, check_host_);
+  if (check_host_) outcome.checked = CheckRun(check_, outcome, directory, check_host_);
   return outcome;
 }
 

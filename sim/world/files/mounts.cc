@@ -100,9 +100,7 @@ bool IsOfSystem(const std::string& directory) {
 
 ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& directory) {
   const FileSpec& files = spec.files;
-  const Mount::Kind usual = !files.earlier.empty()                ? Mount::kEarlierLayer
-                            : files.changes == FileSpec::kMachine ? Mount::kMachine
-                                                                  : Mount::kLayer;
+  const Mount::Kind usual = files.changes == FileSpec::kMachine ? Mount::kMachine : Mount::kLayer;
   Table table;
   AddOwn(spec, table);
   if (usual == Mount::kLayer) {

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "conformance/fixed/read_file.h"
-#include "conformance/programs/runner/run_check.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -129,9 +128,7 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
   }
   if (!options.check.empty()) {
     given.check = options.check;
-    given.every_run.check = [command = options.check](const ProgramOutcome& run) {
-      return run.checked ? *run.checked : CheckRun(command, run);
-    };
+    given.every_run.check = [](const ProgramOutcome& run) { return run.checked; };
   }
   return given;
 }
