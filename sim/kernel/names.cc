@@ -61,7 +61,7 @@ long NameOfSocketFile(const char* name) {
   FileEntry& entry = SocketFile();
   const bool binds = Me().call == SYS_bind;
   long error = Resolve(AT_FDCWD, name, /*follows=*/!binds, entry);
-  if (error == 0 && binds) error = ChooseTarget(entry);
+  if (error == 0 && binds) error = RefuseIfReadOnly(entry);
   if (error == 0 && binds && entry.is_layered()) error = BeginCreation(entry);
   if (error != 0) return error == -EEXIST ? -EADDRINUSE : error;
   const bool is_too_long = std::string_view(entry.name).size() >= sizeof(sockaddr_un::sun_path);

@@ -125,6 +125,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.memory_limit = spec.bounds.memory_limit;
   config.output_limit = spec.bounds.output_limit;
 
+  memory.files.has_opaque = !spec.files.earlier.empty();
   memory.scheduler.policy = PolicyOf(spec);
   memory.scheduler.processor = host.processor + 1;
   memory.program.takes_notes = spec.recording.notes;

@@ -37,6 +37,7 @@ std::vector<std::span<char>> PartsOf(WorldMemory& world) {
                            behind(world.network.watches, world.network.watch_top),
                            behind(world.network.datagrams, world.network.under_way),
                            behind(world.network.blocks, world.network.block_top),
+                           behind(world.files.origins, world.files.origin_top),
                            behind(world.log.records, 0),
                            behind(world.program.notes, 0)};
   std::ranges::sort(gaps);

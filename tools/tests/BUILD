@@ -62,7 +62,10 @@ TESTS = {
     "program_coverage_test": ["//fixtures/programs:others"],
     "program_defects_test": ["//fixtures/programs/wrong"],
     "program_expectations_test": ["//fixtures/programs/wrong"],
-    "program_files_test": ["sweep/file_operations.py"],
+    "program_files_test": [
+        "sweep/file_operations.py",
+        "sweep/watch_directory.py",
+    ],
     "program_findings_test": ["//fixtures/programs/wrong:watcher_right"],
     "program_right_test": ["//fixtures/programs/right"],
     "program_scripts_test": [

@@ -29,6 +29,7 @@
 #include "sim/kernel/descriptors/owners.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/files/changes.h"
+#include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
@@ -210,7 +211,8 @@ void RememberOutside() {
 bool IsOwnDescriptor(int fd) { return fd >= kFirstOwnFd && fd <= kMemoryFd; }
 
 long Read(Call& call) {
-  const std::optional<long> finished = AwaitOrFinish(call, POLLIN);
+  std::optional<long> finished = PassToCopy(call);
+  if (!finished) finished = AwaitOrFinish(call, POLLIN);
   if (finished && *finished < 0) return *finished;
   const long result = finished ? *finished : call.Pass();
   if (result > 0 && call.number == SYS_read) {
@@ -285,7 +287,8 @@ long Transfer(Call& call) {
   const auto attempt = [&] {
     const Nonblocking reader(from);
     const Nonblocking writer(to);
-    return call.Pass();
+    const std::optional<long> of_copy = PassToCopy(call, call.number == SYS_sendfile ? 1 : 0);
+    return of_copy ? *of_copy : call.Pass();
   };
   long result = attempt();
   if (result == -EAGAIN && waits) {

@@ -16,6 +16,7 @@
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/network/readiness.h"
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 

@@ -16,6 +16,7 @@
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/named_pipes.h"
+#include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/files/opening.h"
@@ -38,12 +39,21 @@ void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written
   time.tv_nsec = static_cast<uint32_t>(seen.tv_nsec);
 }
 
-// A directory of a layer keeps its identity, or tools such as rm would think that it was moved.
-void MergeDirectory(const Call& call, struct stat& status) {
-  if (!S_ISDIR(status.st_mode)) return;
+// A file of a layer keeps its identity, or tools such as rm would think that it was moved.
+void MergeWithMachines(const Call& call, struct stat& status) {
+  if (!S_ISDIR(status.st_mode) && status.st_dev != TheFiles().device) return;
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') ResolveOpened(call.Int(0), entry);
-  if (entry.is_layered() && entry.place == FileEntry::kWorld) MergeStatus(entry, status);
+  // The descriptor may be older than the copy.
+  if (entry.is_layered() && (entry.place == FileEntry::kWorld || !S_ISDIR(status.st_mode)))
+    MergeStatus(entry, status);
+}
+
+long PassStat(const Call& call) {
+  const bool has_name =
+      call.number != SYS_fstat && call.files[0].name != nullptr && call.files[0].name[0] != '\0';
+  const std::optional<long> result = has_name ? std::nullopt : PassToCopy(call);
+  return result ? *result : call.Pass();
 }
 
 }  // namespace
@@ -77,40 +87,41 @@ long Create(Call& call) {
 }
 
 long Stat(Call& call) {
-  const long result = call.Pass();
+  const long result = PassStat(call);
   if (result != 0) return result;
   auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
-  MergeDirectory(call, status);
-  SimulateOwner(status.st_uid, status.st_gid);
   for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
     *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
   }
+  MergeWithMachines(call, status);
+  SimulateOwner(status.st_uid, status.st_gid);
   return 0;
 }
 
 long StatExtended(Call& call) {
-  const long result = call.Pass();
+  const long result = PassStat(call);
   if (result != 0) return result;
   auto& status = *call.Pointer<struct statx>(4);
-  struct stat merged = {};
-  merged.st_mode = status.stx_mode;
-  merged.st_uid = status.stx_uid;
-  merged.st_gid = status.stx_gid;
-  MergeDirectory(call, merged);
-  if (merged.st_ino != 0) {
-    status.stx_dev_major = major(merged.st_dev);
-    status.stx_dev_minor = minor(merged.st_dev);
-    status.stx_ino = merged.st_ino;
-    status.stx_nlink = static_cast<uint32_t>(merged.st_nlink);
-    status.stx_mode = static_cast<uint16_t>(merged.st_mode);
-    status.stx_uid = merged.st_uid;
-    status.stx_gid = merged.st_gid;
-  }
-  SimulateOwner(status.stx_uid, status.stx_gid);
   for (auto* const time :
        {&status.stx_atime, &status.stx_btime, &status.stx_mtime, &status.stx_ctime}) {
     MakeVirtual(status, *time, time == &status.stx_mtime);
   }
+  struct stat merged = {};
+  merged.st_dev = makedev(status.stx_dev_major, status.stx_dev_minor);
+  merged.st_ino = status.stx_ino;
+  merged.st_nlink = status.stx_nlink;
+  merged.st_mode = status.stx_mode;
+  merged.st_uid = status.stx_uid;
+  merged.st_gid = status.stx_gid;
+  MergeWithMachines(call, merged);
+  status.stx_dev_major = major(merged.st_dev);
+  status.stx_dev_minor = minor(merged.st_dev);
+  status.stx_ino = merged.st_ino;
+  status.stx_nlink = static_cast<uint32_t>(merged.st_nlink);
+  status.stx_mode = static_cast<uint16_t>(merged.st_mode);
+  status.stx_uid = merged.st_uid;
+  status.stx_gid = merged.st_gid;
+  SimulateOwner(status.stx_uid, status.stx_gid);
   return 0;
 }
 

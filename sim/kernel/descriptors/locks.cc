@@ -7,6 +7,9 @@
 #include <cerrno>
 
 #include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/files/copies.h"
+#include "sim/kernel/log.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
@@ -43,6 +46,68 @@ long AwaitLock(const Call& call, int command) {
   }
 }
 
+// flock(2) on a file of the machine would exclude other runs, other nodes and the user's own programs.
+// In its place stands a lock for reading on a byte far behind the file's end, which also lasts as long
+// as the open file. Each layer has two bytes: one for shared locks, and one for exclusive ones.
+class MachinesLock {
+ public:
+  MachinesLock(long fd, const FileEntry& entry) : fd_(fd) {
+    const Text<64> root = RootOf(*entry.mount, Me().node);
+    first_ = static_cast<off_t>(uint64_t{1} << 62 | (Hash(1, root.c_str(), root.size()) << 4) >> 3);
+  }
+
+  [[nodiscard]] bool Excludes(int operation) const {
+    return IsHeld(LOCK_EX) || (operation == LOCK_EX && IsHeld(LOCK_SH));
+  }
+  long Unlock() const {
+    Set(F_UNLCK, LOCK_SH);
+    return Set(F_UNLCK, LOCK_EX);
+  }
+  [[nodiscard]] long Lock(int operation) const { return Set(F_RDLCK, operation); }
+
+ private:
+  [[nodiscard]] struct flock Range(short type, int operation) const {
+    return {type, SEEK_SET, first_ + (operation == LOCK_EX ? 1 : 0), 1, 0};
+  }
+  long Set(short type, int operation) const {
+    const struct flock range = Range(type, operation);
+    return Syscall(SYS_fcntl, fd_, F_OFD_SETLK, &range);
+  }
+  // A lock of the whole file is another program's.
+  [[nodiscard]] bool IsHeld(int operation) const {
+    struct flock range = Range(F_WRLCK, operation);
+    return Syscall(SYS_fcntl, fd_, F_OFD_GETLK, &range) == 0 && range.l_type != F_UNLCK &&
+           range.l_start >= first_;
+  }
+
+  long fd_;
+  off_t first_;
+};
+
+// A file of the machine and its copy have one lock.
+long TryFlock(int fd, int operation) {
+  FileEntry entry;
+  ResolveOpened(fd, entry);
+  const bool locks = operation == LOCK_SH || operation == LOCK_EX;
+  if (!entry.is_layered() || IsOutside(fd) || (!locks && operation != LOCK_UN) ||
+      (entry.place == FileEntry::kMachine &&
+       (Syscall(SYS_fcntl, fd, F_GETFL) & O_ACCMODE) != O_RDONLY))
+    return Syscall(SYS_flock, fd, operation | LOCK_NB);
+  const bool is_copy = entry.place == FileEntry::kWorld;
+  const MachinesLock own(fd, entry);
+  // As in Linux, a lock that is converted goes first.
+  const long unlocked = is_copy ? Syscall(SYS_flock, fd, LOCK_UN) : own.Unlock();
+  if (!locks || unlocked != 0) return unlocked;
+  if (const long other = OpenOtherSide(fd, entry); other >= 0) {
+    const bool is_taken = is_copy ? MachinesLock(other, entry).Excludes(operation)
+                                  : Syscall(SYS_flock, other, operation | LOCK_NB) == -EAGAIN;
+    Syscall(SYS_close, other);
+    if (is_taken) return -EAGAIN;
+  }
+  if (is_copy) return Syscall(SYS_flock, fd, operation | LOCK_NB);
+  return own.Excludes(operation) ? -EAGAIN : own.Lock(operation);
+}
+
 }  // namespace
 
 bool IsAboutLock(int command) {
@@ -74,7 +139,7 @@ void NoteUnlocked() {
 
 long Flock(Call& call) {
   for (;;) {
-    const long result = Syscall(call.number, call.Int(0), call.Int(1) | LOCK_NB);
+    const long result = TryFlock(call.Int(0), call.Int(1) & ~LOCK_NB);
     if (result != -EAGAIN || (call.Int(1) & LOCK_NB) != 0) {
       Wake(kData);
       return result;

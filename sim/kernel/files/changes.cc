@@ -9,6 +9,7 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/files/syncs.h"
@@ -71,7 +72,7 @@ long BeginReplacement(FileEntry& target, bool by_directory) {
   return error == 0 && by_directory ? EmptyDirectory(target) : error;
 }
 
-long RenameInWorld(Call& call, int flags) {
+long RenameInLayer(Call& call, int flags) {
   FileEntry& source = call.files[0];
   FileEntry& target = call.files[1];
   const bool exchanges = (flags & RENAME_EXCHANGE) != 0;
@@ -125,14 +126,23 @@ long BeginChangeOfFile(const Call& call, FileEntry& entry) {
   return CopyUp(entry, empties ? Copy::kWithoutData : Copy::kWithData);
 }
 
+// Whether the machine's file behind this descriptor has lost its name.
+bool IsReplaced(int fd, const FileEntry& entry) {
+  struct stat status = {};
+  if (Syscall(SYS_lstat, NameInLayer(entry).c_str(), &status) != 0) return false;
+  const long copy = OpenOtherSide(fd, entry);
+  if (copy >= 0) Syscall(SYS_close, copy);
+  return copy == -ENOENT;
+}
+
 long ChangeOpened(Call& call) {
   FileEntry& entry = call.files[0];
   ResolveOpened(call.Int(0), entry);
-  if (const long refused = ChooseTarget(entry); refused != 0) return refused;
+  if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
   if (!entry.is_layered()) return call.Pass();
   const bool is_the_copy = entry.place == FileEntry::kWorld;
   if (!is_the_copy && IsOutside(call.Int(0))) return call.Pass();
-  if (!is_the_copy && IsWhiteout(NameInLayer(entry).c_str())) return 0;
+  if (!is_the_copy && IsReplaced(call.Int(0), entry)) return 0;
   if (const long begun = BeginChangeOfFile(call, entry); begun != 0) return std::min(begun, 0L);
   if (is_the_copy) return call.Pass();
   const long copy = Syscall(SYS_open, entry.name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
@@ -151,39 +161,13 @@ bool IsOfProcess(std::string_view path) {
          (!path.empty() && path[0] >= '0' && path[0] <= '9');
 }
 
-}  // namespace
-
-long ChooseTarget(FileEntry& entry) {
-  if (entry.mount == nullptr) return 0;
-  const Mount::Kind kind = entry.mount->kind;
-  if (kind == Mount::kReadOnly || (kind == Mount::kProc && !IsOfProcess(entry.path.view())))
-    return -EROFS;
-  if (kind != Mount::kEarlierLayer || entry.place == FileEntry::kWorld ||
-      entry.place == FileEntry::kRemoved)
-    return 0;
-  const std::string_view path = entry.path.view();
-  if (Syscall(SYS_access, Path(path.substr(0, path.rfind('/') + 1)).c_str(), F_OK) == 0)
-    entry.mount = &MountOf({}, path);
-  return 0;
-}
-
-bool WouldChangeMachine(int fd, uint64_t request) {
-  constexpr auto kChanges = std::to_array<uint32_t>(
-      {FS_IOC_SETFLAGS, FS_IOC_FSSETXATTR, FS_IOC_SETVERSION, FS_IOC_SETFSLABEL, FIFREEZE, FITRIM});
-  if (std::ranges::count(kChanges, static_cast<uint32_t>(request)) == 0) return false;
-  FileEntry entry;
-  ResolveOpened(fd, entry);
-  return entry.is_layered() && entry.place == FileEntry::kMachine;
-}
-
-// mkdir, mknod and symlink
-long MakeEntry(Call& call) {
+long MakeInWorld(Call& call) {
   FileEntry& entry = call.files[0];
   if (call.number == SYS_mknod || call.number == SYS_mknodat) {
     const auto mode = static_cast<mode_t>(call.Int(FirstName(call.number) + 1));
     if (S_ISCHR(mode) || S_ISBLK(mode)) return -EPERM;
   }
-  if (const long refused = ChooseTarget(entry); refused != 0)
+  if (const long refused = RefuseIfReadOnly(entry); refused != 0)
     return Syscall(SYS_faccessat, call.FolderOf(FirstName(call.number)), entry.name, F_OK) == 0
                ? -EEXIST
                : refused;
@@ -195,10 +179,9 @@ long MakeEntry(Call& call) {
   return result;
 }
 
-// unlink and rmdir
-long RemoveEntry(Call& call) {
+long RemoveInWorld(Call& call) {
   FileEntry& entry = call.files[0];
-  if (const long refused = ChooseTarget(entry); refused != 0) return refused;
+  if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
   if (!entry.is_layered()) return call.Pass();
   if (!entry.exists()) return -ENOENT;
   const bool of_directory = call.number == SYS_rmdir ||
@@ -213,11 +196,10 @@ long RemoveEntry(Call& call) {
   return result;
 }
 
-long MakeLink(Call& call) {
+long LinkInWorld(Call& call) {
   FileEntry& source = call.files[0];
   FileEntry& target = call.files[1];
-  if (const long refused = ChooseTarget(target); refused != 0) return refused;
-  static_cast<void>(ChooseTarget(source));
+  if (const long refused = RefuseIfReadOnly(target); refused != 0) return refused;
   if (!source.is_layered() && !target.is_layered()) return call.Pass();
   // A file without a name is reached through /proc, or by its descriptor.
   const bool has_name = source.mount != nullptr && source.mount->kind != Mount::kProc;
@@ -231,22 +213,59 @@ long MakeLink(Call& call) {
   return result;
 }
 
-long Rename(Call& call) {
+long RenameInWorld(Call& call) {
   for (const int i : {0, 1}) {
-    if (const long refused = ChooseTarget(call.files[i]); refused != 0) return refused;
+    if (const long refused = RefuseIfReadOnly(call.files[i]); refused != 0) return refused;
   }
   NoteWriting(call.files[1], /*replaces=*/true);
   if (!call.files[0].is_layered() && !call.files[1].is_layered()) return call.Pass();
   if (call.files[0].mount == nullptr || call.files[1].mount == nullptr) return -ENOENT;
   if (IsMachines(call.files[0]) || IsMachines(call.files[1])) return -EXDEV;
-  return RenameInWorld(call, call.number == SYS_renameat2 ? call.Int(4) : 0);
+  return RenameInLayer(call, call.number == SYS_renameat2 ? call.Int(4) : 0);
 }
+
+// Passes the result on. The call has changed the directories of these of its names.
+long NoteEntries(const Call& call, long result, int first, int last) {
+  for (int i = first; result == 0 && i <= last; ++i)
+    NoteEntryChange(call.files[i], /*is_new=*/false);
+  return result;
+}
+
+}  // namespace
+
+long RefuseIfReadOnly(const FileEntry& entry) {
+  if (entry.mount == nullptr) return 0;
+  const Mount::Kind kind = entry.mount->kind;
+  const bool is_setting = kind == Mount::kProc && !IsOfProcess(entry.path.view());
+  return kind == Mount::kReadOnly || is_setting ? -EROFS : 0;
+}
+
+bool WouldChangeMachine(int fd, uint64_t request) {
+  constexpr auto kChanges = std::to_array<uint32_t>(
+      {FS_IOC_SETFLAGS, FS_IOC_FSSETXATTR, FS_IOC_SETVERSION, FS_IOC_SETFSLABEL, FIFREEZE, FITRIM});
+  if (std::ranges::count(kChanges, static_cast<uint32_t>(request)) == 0) return false;
+  FileEntry entry;
+  ResolveOpened(fd, entry);
+  return entry.is_layered() && entry.place == FileEntry::kMachine;
+}
+
+// mkdir, mknod and symlink
+long MakeEntry(Call& call) {
+  const long result = MakeInWorld(call);
+  if (result == 0) NoteEntryChange(call.files[0], /*is_new=*/true);
+  return result;
+}
+
+// unlink and rmdir
+long RemoveEntry(Call& call) { return NoteEntries(call, RemoveInWorld(call), 0, 0); }
+long MakeLink(Call& call) { return NoteEntries(call, LinkInWorld(call), 1, 1); }
+long Rename(Call& call) { return NoteEntries(call, RenameInWorld(call), 0, 1); }
 
 // Of the mode, the owner, the times, the size or an extended attribute.
 long ChangeFile(Call& call) {
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') return ChangeOpened(call);
-  if (const long refused = ChooseTarget(entry); refused != 0) return refused;
+  if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
   if (!entry.is_layered()) return call.Pass();
   const long begun = BeginChangeOfFile(call, entry);
   return begun != 0 ? std::min(begun, 0L) : PassWithNames(call);
@@ -270,17 +289,16 @@ long Access(Call& call) {
   return entry.is_layered() && (mode & W_OK) != 0 ? CheckAccess(entry, mode) : call.Pass();
 }
 
-// What happens in a directory later happens in the layer.
+// What happens later happens in the layer. Its own copies and whiteouts must cause no events.
 long AddWatch(Call& call) {
   FileEntry& entry = call.files[0];
-  constexpr off_t kLargestWatched = 1 << 20;
-  if (entry.is_layered() && entry.place == FileEntry::kMachine && CheckAccess(entry, R_OK) == 0) {
-    const struct stat status = StatusOf(entry);
-    if (S_ISDIR(status.st_mode)) static_cast<void>(CopyUp(entry, Copy::kWithoutData));
-    if (S_ISREG(status.st_mode) && status.st_size <= kLargestWatched)
-      static_cast<void>(CopyUp(entry, Copy::kWithData));
-    call.arguments[1] = reinterpret_cast<uint64_t>(entry.name);
-  }
+  if (!entry.is_layered() || CheckAccess(entry, R_OK) != 0) return call.Pass();
+  constexpr off_t kLargestWatched = 8 << 20;
+  const struct stat status = StatusOf(entry);
+  if (S_ISDIR(status.st_mode) && CopyUp(entry, Copy::kWithoutData) == 0) MakeOpaque(entry);
+  if (S_ISREG(status.st_mode) && status.st_size <= kLargestWatched)
+    static_cast<void>(CopyUp(entry, Copy::kWithData));
+  call.arguments[1] = reinterpret_cast<uint64_t>(entry.name);
   return call.Pass();
 }
 

@@ -7,8 +7,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 // Before a call that is about to change, create or remove this entry. Returns 0 or -EROFS.
-// Afterwards `entry.is_layered()` says whether the change goes into a layer.
-[[nodiscard]] long ChooseTarget(FileEntry& entry);
+[[nodiscard]] long RefuseIfReadOnly(const FileEntry& entry);
 
 // Whether the request of ioctl(2) would change a file of the machine that a layer covers.
 [[nodiscard]] bool WouldChangeMachine(int fd, uint64_t request);

@@ -49,12 +49,24 @@ void NoteEscaped(std::string_view bytes) {
 }
 
 void NoteChange(const struct stat& status, bool by_hand) {
-  if (!S_ISREG(status.st_mode)) return;
+  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)) return;
   ProgramState& state = TheProgram();
   const uint64_t file = IdentityOf(status.st_dev, status.st_ino);
   FileChange* change = ChangeOf(file);
   if (change == nullptr) change = &state.changed[state.changes++ % state.changed.size()];
   *change = {file, by_hand ? -1 : DateNow()};
+}
+
+void NoteEntryChange(const FileEntry& entry, bool is_new) {
+  // libqb makes and removes files there for each connection.
+  if (entry.mount == nullptr || entry.path.view().starts_with("/dev/shm/qb-")) return;
+  const bool is_of_world = entry.is_layered() || entry.mount->is_own();
+  Path name(is_of_world ? RootOf(*entry.mount, Me().node).view() : "");
+  name << entry.path.view();
+  struct stat status = {};
+  if (is_new && Syscall(SYS_lstat, name.c_str(), &status) == 0) NoteChange(status);
+  name.Cut(name.view().rfind('/') + 1);
+  if (Syscall(SYS_stat, name.c_str(), &status) == 0) NoteChange(status);
 }
 
 timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written) {

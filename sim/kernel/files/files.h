@@ -16,6 +16,8 @@ void NoteEscaped(std::string_view bytes);
 
 // The file changes now. `by_hand`: the program sets its times, and they stay as they are.
 void NoteChange(const struct stat& status, bool by_hand = false);
+// The entry was made or removed now, which changes its directory. `is_new`: so is its file.
+void NoteEntryChange(const FileEntry& entry, bool is_new);
 // The time that a program sees in place of Linux's. `written`: it is the time of the last
 // change, and not of the last use.
 [[nodiscard]] timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written);

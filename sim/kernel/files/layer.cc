@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/syncs.h"
 #include "sim/kernel/names.h"
@@ -154,6 +155,7 @@ long CopyOne(Pair& pair, const struct stat& status, Copy copy) {
                                                : WithRights(pair, make_special);
   if (error != 0) return error;
   CopyAttributes(status, pair.upper());
+  NoteCopy(pair.upper(), status);
   const std::array<timespec, 2> times = {status.st_atim, status.st_mtim};
   Syscall(SYS_utimensat, AT_FDCWD, pair.upper(), times.data(), AT_SYMLINK_NOFOLLOW);
   return 0;
@@ -167,7 +169,7 @@ long CopyWhatIsMissing(Pair& pair, Copy copy) {
     if (error == 0) error = CopyOne(pair, status, copy);
     if (error != 0) return error;
   }
-  if (copy != Copy::kWithTree || !S_ISDIR(status.st_mode)) return 0;
+  if (copy != Copy::kWithTree || !S_ISDIR(status.st_mode) || IsOpaque(pair.upper())) return 0;
   long error = 0;
   ForEachEntry(pair.lower(), [&](const dirent64& entry) {
     if (error == 0)
@@ -203,6 +205,9 @@ long NoteIfFailed(const FileEntry& entry, long error) {
 void NoteUse(FileEntry& entry, bool changes) {
   TheSnapshot().used_folders |= kUsedOtherFolders;
   TheFiles().changed_layer |= changes;
+  if (struct stat status; changes && TheFiles().device == 0 &&
+                          Syscall(SYS_stat, DirectoryOfWorld().c_str(), &status) == 0)
+    TheFiles().device = status.st_dev;
   const bool has_slash = std::string_view(entry.name).ends_with('/');
   entry.room = NameInLayer(entry);
   entry.name = (has_slash ? entry.room << "/" : entry.room).c_str();
@@ -216,6 +221,35 @@ bool IsWhiteout(const char* name) {
   std::array<char, sizeof kWhiteout> target;
   const long size = Syscall(SYS_readlink, name, target.data(), target.size());
   return size > 0 && std::string_view(target.data(), static_cast<size_t>(size)) == kWhiteout;
+}
+
+bool IsOpaque(const char* directory) {
+  return TheFiles().has_opaque && IsWhiteout((Path(directory) << kOpaque).c_str());
+}
+
+void MakeOpaque(FileEntry& entry) {
+  constexpr int kMostEntries = 1024;
+  constexpr off_t kMostBytes = 8 << 20;
+  Pair pair(entry);
+  if (IsOpaque(pair.upper())) return;
+  int entries = 0;
+  struct stat status = {};
+  off_t bytes = 0;
+  ForEachEntry(pair.lower(), [&](const dirent64& one) {
+    if (++entries > kMostEntries) return;
+    pair.InChild(one.d_name, [&] { return Syscall(SYS_lstat, pair.lower(), &status); });
+    bytes += status.st_size;
+  });
+  if (entries == 0 || entries > kMostEntries || bytes > kMostBytes) return;
+  bool has_all = true;
+  ForEachEntry(pair.lower(), [&](const dirent64& one) {
+    has_all &=
+        pair.InChild(one.d_name, [&] { return CopyWhatIsMissing(pair, Copy::kWithData); }) == 0;
+  });
+  NoteUse(entry, /*changes=*/true);
+  if (!has_all) return;
+  TheFiles().has_opaque = true;
+  pair.InChild(kOpaque.substr(1), [&] { return MakeWhiteout(pair); });
 }
 
 long CopyData(long from, long to) {
@@ -297,9 +331,6 @@ long BeginChange(FileEntry& entry) {
   Pair pair(entry);
   if (pair.is_root() || (entry.exists() && entry.path.view() == entry.mount->path.view()))
     return -EBUSY;
-  // Python would compile the same modules in each run, and no run could begin at a snapshot.
-  if (TheProgram().takes_notes && entry.path.view().find("/__pycache__") != std::string_view::npos)
-    return -EROFS;
   const long error = pair.InParent([&]() -> long {
     struct stat status = {};
     const bool is_there = Syscall(SYS_stat, pair.upper(), &status) == 0;
@@ -326,7 +357,8 @@ void EndCreation(FileEntry& entry, long result) {
 
 void HideMachines(const FileEntry& entry) {
   Pair pair(entry);
-  if (Exists(pair.lower())) MakeWhiteout(pair);
+  if (Exists(pair.lower()) && !pair.InParent([&] { return IsOpaque(pair.upper()); }))
+    MakeWhiteout(pair);
 }
 
 void HideMachinesBelow(const FileEntry& entry) {
@@ -339,6 +371,7 @@ long EmptyDirectory(const FileEntry& entry) {
   Pair pair(entry);
   bool is_empty = true;
   for (const char* const directory : {pair.upper(), pair.lower()}) {
+    if (directory != pair.upper() && IsOpaque(pair.upper())) break;
     ForEachEntry(directory, [&](const dirent64& one) {
       is_empty = is_empty && pair.InChild(one.d_name, [&] { return IsWhiteout(pair.upper()); });
     });
@@ -354,7 +387,9 @@ long EmptyDirectory(const FileEntry& entry) {
 
 void MergeStatus(const FileEntry& entry, struct stat& status) {
   struct stat machines = {};
-  if (Syscall(SYS_lstat, Pair(entry).lower(), &machines) != 0 || !S_ISDIR(machines.st_mode)) return;
+  if (!S_ISDIR(status.st_mode) || Syscall(SYS_lstat, Pair(entry).lower(), &machines) != 0 ||
+      !S_ISDIR(machines.st_mode))
+    return MergeIdentity(entry, status);
   status.st_dev = machines.st_dev;
   status.st_ino = machines.st_ino;
   status.st_nlink = 1;  // as overlayfs: the number of its directories is not known

@@ -49,7 +49,12 @@ void HideMachinesBelow(const FileEntry& entry);
 // Removes the whiteouts of a directory. -ENOTEMPTY: it has other entries.
 [[nodiscard]] long EmptyDirectory(const FileEntry& entry);
 
-// For a status from a directory of the layer: gives it what it keeps of the machine's.
+// Copies all entries of a directory of the layer up, unless that is too much or fails. It is then
+// *opaque*: the machine's entries do not count, so that a change needs neither a copy nor a whiteout.
+void MakeOpaque(FileEntry& entry);
+[[nodiscard]] bool IsOpaque(const char* directory);
+
+// For a status from the layer: gives it what it keeps of the machine's.
 void MergeStatus(const FileEntry& entry, struct stat& status);
 
 // Calls `visit(entry)` for each entry of a directory but "." and "..". It may change the directory.

@@ -90,9 +90,11 @@ long ListBoth(const Call& call, const FileEntry& directory, const Path& upper) {
       if (listed != nullptr)
         listed->is_removed = entry.d_type == DT_LNK && IsRemoved(upper, entry.d_name);
     });
-    ForEachEntry(
-        directory.path.size() == 0 ? "/" : directory.path.c_str(),
-        [&](const dirent64& entry) { batch.Add(entry.d_name, entry.d_ino, entry.d_type); });
+    if (!IsOpaque(upper.c_str())) {
+      ForEachEntry(
+          directory.path.size() == 0 ? "/" : directory.path.c_str(),
+          [&](const dirent64& entry) { batch.Add(entry.d_name, entry.d_ino, entry.d_type); });
+    }
     for (const Listed* const listed : batch.entries()) {
       const size_t length = (offsetof(dirent64, d_name) + listed->name.size() + 8) & ~size_t{7};
       if (size + length > call.arguments[2] && size == 0) return -EINVAL;

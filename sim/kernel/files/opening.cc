@@ -52,7 +52,7 @@ long PrepareOpening(FileEntry& entry, int flags, const struct stat& status) {
   const bool changes =
       Writes(flags) || (flags & (O_CREAT | O_TRUNC)) != 0 || S_ISFIFO(status.st_mode);
   if (!changes || (flags & O_PATH) != 0) return 0;
-  if (const long refused = ChooseTarget(entry); refused != 0) return refused;
+  if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
   const bool is_temporary = (flags & O_TMPFILE) == O_TMPFILE;
   if (Writes(flags) && !is_temporary) NoteWriting(entry, (flags & O_TRUNC) != 0);
   if (!entry.is_layered()) return 0;
@@ -67,6 +67,8 @@ long PrepareOpening(FileEntry& entry, int flags, const struct stat& status) {
 
 void FinishOpening(FileEntry& entry, int flags, long fd) {
   if (entry.is_layered() && (flags & O_CREAT) != 0) EndCreation(entry, fd);
+  if (fd >= 0 && (flags & O_CREAT) != 0 && !entry.exists())
+    NoteEntryChange(entry, /*is_new=*/false);
   if (fd < 0 || !Writes(flags)) return;
   if ((flags & O_DSYNC) != 0) NoteAlwaysSynced(fd);
   struct stat status = {};

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "sim/kernel/files/layer.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/program.h"
@@ -147,6 +148,11 @@ class Walk {
         if (in_layer_) entry_.place = is_removed ? FileEntry::kRemoved : FileEntry::kWorld;
         return is_removed ? -ENOENT : found;
       }
+      if (TheFiles().has_opaque && IsOpaque(DirectoryInWorld())) {
+        differs_ = true;
+        entry_.place = FileEntry::kRemoved;
+        return -ENOENT;
+      }
     }
     const long found = path_.size() == 0 ? -EINVAL : ReadTarget(path_.c_str(), target_);
     if (found == 0 || found == -EINVAL) entry_.place = FileEntry::kMachine;
@@ -154,13 +160,17 @@ class Walk {
     return (found == -ENOTDIR || found == -ELOOP) && LayerHasDirectory() ? -ENOENT : found;
   }
 
-  // The directory of the last component.
-  bool LayerHasDirectory() {
-    if (!mount_->is_layer()) return false;
+  // That of the last component.
+  const char* DirectoryInWorld() {
     InWorld();
     entry_.room.Cut(entry_.room.view().rfind('/'));
+    return entry_.room.c_str();
+  }
+
+  bool LayerHasDirectory() {
     struct stat status;
-    return Syscall(SYS_lstat, entry_.room.c_str(), &status) == 0 && S_ISDIR(status.st_mode);
+    return mount_->is_layer() && Syscall(SYS_lstat, DirectoryInWorld(), &status) == 0 &&
+           S_ISDIR(status.st_mode);
   }
 
   // Null: Linux has the same name.

@@ -79,8 +79,12 @@ void SyncNode() {
 void LoseUnsynced() {
   ForEachFileOfNode([](const char* file, const Text<128>& copy) {
     if (IsWhiteout(copy.c_str())) return;
+    struct stat status = {};
+    Syscall(SYS_stat, file, &status);
+    Syscall(SYS_chmod, file, S_IRUSR | S_IWUSR);
     Syscall(SYS_truncate, file, 0);
     CopyFile(copy.c_str(), file);
+    Syscall(SYS_chmod, file, status.st_mode);
   });
 }
 

@@ -41,9 +41,8 @@ struct Mount {
     kVolatile,  // and is empty again after a power failure
     kPersistent,
     // The machine's files, with the changes of a layer (sim/kernel/files/layer.h).
-    kLayer,         // each node has its own
-    kSharedLayer,   // all nodes have the same
-    kEarlierLayer,  // as kLayer, but a change of what the layer does not have is the machine's
+    kLayer,        // each node has its own
+    kSharedLayer,  // all nodes have the same
   };
   Kind kind;
   FixedText<512> path;  // without symbolic links; the root directory is the empty text
@@ -59,6 +58,8 @@ inline constexpr std::string_view kSharedLayerName = "/shared";
 inline constexpr std::string_view kSyncedName = "/synced";
 // In a layer, a symbolic link with this target hides the machine's file.
 inline constexpr char kWhiteout[] = "/proc/removed by the world";
+// A whiteout with this name hides all that the machine has in its directory.
+inline constexpr std::string_view kOpaque = "/.cmapsim-opaque";
 
 struct WorldConfig {
   FixedText<16> directory;  // "/cmapsim-AbCdEf": in /dev/shm, with the directories of all nodes

@@ -130,6 +130,16 @@ struct FileState {
   bool changed_layer;               // a layer has more than directories
   uint32_t sockets;
   std::array<uint64_t, kRememberedSockets> socket_files;  // inodes of sockets that were bound here
+  // The machine's files that a layer has copied (files/copies.h).
+  struct Origin {
+    uint64_t copy;  // its inode
+    uint64_t device;
+    uint64_t inode;
+  };
+  uint64_t device;  // of the layers, once they have a file
+  uint32_t origin_top;
+  std::array<Origin, 4096> origins;
+  bool has_opaque;  // a layer may have a directory with kOpaque
 };
 
 // One system call. `data` is a hash of the bytes that it read or wrote.

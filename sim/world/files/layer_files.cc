@@ -5,6 +5,8 @@
 
 #include <filesystem>
 
+#include "sim/kernel/shared/config.h"
+
 namespace cmapsim {
 inline namespace world {
 namespace {
@@ -37,7 +39,8 @@ std::string PathAfterRun(const std::string& directory, const std::string& path) 
   for (const fs::path& part : fs::path(path).relative_path()) {
     std::error_code error;
     const fs::file_status status = fs::symlink_status(in_layer /= part, error);
-    if (!fs::exists(status)) return path;
+    if (!fs::exists(status))
+      return fs::is_symlink(in_layer.parent_path() += kOpaque, error) ? "" : path;
     if (fs::is_symlink(status)) return {};
   }
   return in_layer;

@@ -41,7 +41,8 @@ ErrorOr<void> CheckWritable() {
 }
 
 std::string WritableVariable() {
-  std::string variable = std::string(kWritableVariable) + "=";
+  std::string variable = kWritableVariable;
+  variable.push_back('=');
   for (const std::string& path : WritableDirectories()) variable += AbsolutePath(path) + "\n";
   return variable;
 }

@@ -60,7 +60,7 @@ for fate in kept lost; do
   pair 0 "files: {$own/first: \"first\\n\"}
 steps:
   - {run: 'cd $own; echo early >early', on: a}
-  - {wait: 40s, run: 'cd $own; echo synced >half; sync half; echo late | tee -a half first >new', on: a}
+  - {wait: 40s, run: 'cd $own; echo synced >half; sync half; echo late | tee -a half first >new; chmod 444 new', on: a}
   - {wait: 1s, kill: a, unsynced: $fate}
   - {wait: 1s, start: a}
   - {wait: 5s, run: 'cd $own; echo \$(ls) / \$(cat early first half new).', on: a}"

@@ -29,6 +29,11 @@ run 0 -- sh -ec 'cd "$0"; cat "$0/cib"; echo new >"$0/made"' "$work/copy/var/lib
 prints_just old
 [[ -s copy/var/lib/pacemaker/made ]] || fail "$last" 'the file is missing'
 
+# A directory gets the virtual time of its last change.
+run 0 -- sh -ec 'sleep 5; mkdir spool; stat -c %Y spool; sleep 5; touch spool/a; stat -c %Y spool
+  sleep 5; rm spool/a; stat -c %Y spool'
+prints_just $'1800000005\n1800000010\n1800000015'
+
 # Devices
 run 0 -- sh -ec 'for d in zero full random urandom; do head -c 1 /dev/$d >/dev/null; done'
 run 1 -- mknod "$work/device" c 1 3

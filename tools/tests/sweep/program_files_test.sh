@@ -5,7 +5,8 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
-operations=$PWD/tools/tests/sweep/file_operations.py
+tests=$PWD/tools/tests/sweep
+operations=$tests/file_operations.py
 mkdir -p "$work/own/tree/below" && cd "$work/own" || exit 2
 seq 5 >small
 seq 40000 >large
@@ -83,14 +84,43 @@ search 0 'no finding' sweep --faults=service.process.kill -- \
   sh -ec "$read_key; echo end >>'$work/huge'; mv '$work/huge' huge; [ \$(tail -c 4 huge) = end ]"
 [[ $(stat -c %s "$work/huge") == 21474836480 ]] || fail "$last" 'the file has changed'
 
-# --- a check sees the files of its run, and the files that it makes are the machine's
-search 0 'no finding' sweep --faults='service.reply.delay' \
-  --check="[ ! -e small ] && grep -qx new tree/made && echo checked >>'$work/marks/checks'" -- \
+# --- a check sees the files of its run, and changes the machine's no more than the run does
+search 0 'no finding' sweep --faults=service.process.kill --check='rm small && echo new >>large' -- \
+  sh -ec "$read_key"
+search 0 'no finding' sweep --faults='service.reply.delay' --writable="$work/marks" \
+  --check="[ ! -e small ] && sed -i s/e/o/ tree/made && grep -qx now tree/made && echo checked >>'$work/marks/checks'" -- \
   sh -ec "$read_key; rm small; echo new >tree/made"
 [[ -s $work/marks/checks ]] || fail "$last" 'the check has left no mark'
 search 1 'the check ended with status 1' sweep --faults='service.connection.*' --check='grep -q 2 answer' -- \
   sh -c 'corosync-cmapctl -g totem.version >answer'
 is_as_before
+
+# --- a file and its copy are one file: each script prints what it prints alone
+watch=$tests/watch_directory.py
+while IFS= read -r script; do
+  rm -rf "$work/marks/printed" "$work/alone" && cp -a . "$work/alone"
+  (cd "$work/alone" && sh -c "$script" >"$work/on_linux" 2>&1; chmod -R u+w .)
+  search 0 'no finding' sweep --faults=service.process.kill --writable="$work/marks" -- \
+    sh -c "[ -e '$work/marks/printed' ] || { $script; } >'$work/marks/printed' 2>&1; $read_key"
+  same_files 'a layer differs from Linux' "$work/on_linux" "$work/marks/printed"
+  is_as_before
+done <<END
+exec 9<small; flock 9; echo new >small; flock -n small echo both; flock -u 9; flock -n small echo free
+exec 9<small 8<small; flock -s 9; flock -n 8 || flock -sn 8 && echo shared; exec 9<&-; flock -n 8 && echo free
+exec 9<small 8>>small; flock 8; flock -n 9 || echo taken
+flock tree sh -c 'touch tree/new; flock -n tree echo both'; flock -n tree echo free
+exec 3<small; read -r line <&3; echo more >>small; cat <&3; stat -L -c %s - <&3
+stat -c %d:%i small >before; touch small; ln small other; stat -c %d:%i other | cmp - before
+exec 3<small; echo new >new; mv new small; python3 -Ic 'import os; os.chmod(3, 0o400)'; cat small; test -w small && echo writable
+mkdir -p new/below; touch new/below/file; find . -xdev -name file | sort
+mkdir -p copy/__pycache__; rm -r copy; ls copy
+python3 -I $watch tree/below 'echo more >>file' 'mv file other' 'rm other'; ls tree/below; rmdir tree/below
+END
+
+# --- runs side by side, and a program of the machine, do not exclude each other
+exec 9<small && flock 9
+search 0 'no finding' sweep --faults=service.process.kill -- sh -ec "exec 8<small; flock -n 8; $read_key" 9<&-
+exec 9<&-
 
 # --- generated changes have the results that they have on Linux
 for tree in linux layer; do python3 "$operations" "$work/$tree" 12 make; done

@@ -1,0 +1,103 @@
+#include "sim/kernel/files/copies.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <span>
+
+#include "sim/kernel/files/layer.h"
+#include "sim/kernel/scheduler.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+using Origin = FileState::Origin;
+
+std::span<const Origin> Origins() { return {TheFiles().origins.data(), TheFiles().origin_top}; }
+
+bool IsOriginal(const Origin& origin, const struct stat& status) {
+  return origin.device == status.st_dev && origin.inode == status.st_ino;
+}
+
+const Origin* OriginOf(const struct stat& copy) {
+  const std::span<const Origin> origins = Origins();
+  const auto found = std::ranges::find(origins, copy.st_ino, &Origin::copy);
+  return found == origins.end() ? nullptr : &*found;
+}
+
+bool IsCopyOf(const struct stat& copy, const struct stat& original) {
+  if (S_ISDIR(copy.st_mode)) return S_ISDIR(original.st_mode);
+  const Origin* const origin = OriginOf(copy);
+  return S_ISREG(copy.st_mode) && origin != nullptr && IsOriginal(*origin, original);
+}
+
+}  // namespace
+
+void NoteCopy(const char* copy, const struct stat& original) {
+  FileState& files = TheFiles();
+  struct stat status = {};
+  if (files.origin_top == files.origins.size() || Syscall(SYS_lstat, copy, &status) != 0) return;
+  files.origins[files.origin_top++] = {status.st_ino, original.st_dev, original.st_ino};
+}
+
+void MergeIdentity(const FileEntry& entry, struct stat& status) {
+  if (const Origin* const origin = OriginOf(status)) {
+    status.st_dev = origin->device;
+    status.st_ino = origin->inode;
+    return;
+  }
+  // A new file is on the device of the machine's directory above it, with an inode that this lacks.
+  constexpr uint64_t kOfLayer = uint64_t{1} << 52;
+  struct stat above = {};
+  Path name(entry.path.view());
+  do {
+    name.Cut(std::min(name.view().rfind('/'), name.size()));
+  } while (Syscall(SYS_stat, name.size() == 0 ? "/" : name.c_str(), &above) != 0 &&
+           name.size() > 0);
+  status.st_dev = above.st_dev;
+  status.st_ino |= kOfLayer;
+}
+
+long OpenOtherSide(int fd, const FileEntry& entry) {
+  const bool is_copy = entry.place == FileEntry::kWorld;
+  const Path name = is_copy ? entry.path : NameInLayer(entry);
+  struct stat own = {};
+  struct stat other = {};
+  Syscall(SYS_fstat, fd, &own);
+  const bool is_there = Syscall(SYS_lstat, name.c_str(), &other) == 0 &&
+                        (is_copy ? IsCopyOf(own, other) : IsCopyOf(other, own));
+  return is_there ? Syscall(SYS_open, name.c_str(), O_RDONLY | O_CLOEXEC) : -ENOENT;
+}
+
+std::optional<long> PassToCopy(const Call& call, int argument) {
+  const int fd = call.Int(argument);
+  struct stat status = {};
+  const auto has_copy = [&](const Origin& origin) { return IsOriginal(origin, status); };
+  if (Origins().empty() || Syscall(SYS_fstat, fd, &status) != 0 || !S_ISREG(status.st_mode) ||
+      std::ranges::none_of(Origins(), has_copy) ||
+      (Syscall(SYS_fcntl, fd, F_GETFL) & O_ACCMODE) != O_RDONLY)
+    return std::nullopt;
+  FileEntry entry;
+  ResolveOpened(fd, entry);
+  const long copy = entry.is_layered() ? OpenOtherSide(fd, entry) : -1;
+  if (copy < 0) return std::nullopt;
+  // The offset stays with the program's descriptor, which other processes may share.
+  Syscall(SYS_lseek, copy, Syscall(SYS_lseek, fd, 0, SEEK_CUR), SEEK_SET);
+  Call on_copy = call;
+  on_copy.arguments[argument] = static_cast<uint64_t>(copy);
+  const long result = on_copy.Pass();
+  Syscall(SYS_lseek, fd, Syscall(SYS_lseek, copy, 0, SEEK_CUR), SEEK_SET);
+  Syscall(SYS_close, copy);
+  return result;
+}
+
+// lseek and pread
+long UseOffset(Call& call) {
+  const std::optional<long> result = PassToCopy(call);
+  return result ? *result : call.Pass();
+}
+
+}  // namespace kernel
+}  // namespace cmapsim
