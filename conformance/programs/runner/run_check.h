@@ -19,8 +19,8 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Right after the run, in a world of `host` that sees its files. `directory` is that of the run's world.
-// Returns what is wrong; empty: the status is 0.
+// Right after the run, in a world of `host` that sees its files. `directory` is that of the run's
+// world. Returns what is wrong; empty: the status is 0.
 [[nodiscard]] std::string CheckRun(const std::string& command, const ProgramOutcome& run,
                                    const std::string& directory,
                                    const std::shared_ptr<SandboxHost>& host);

@@ -46,9 +46,10 @@ long AwaitLock(const Call& call, int command) {
   }
 }
 
-// flock(2) on a file of the machine would exclude other runs, other nodes and the user's own programs.
-// In its place stands a lock for reading on a byte far behind the file's end, which also lasts as long
-// as the open file. Each layer has two bytes: one for shared locks, and one for exclusive ones.
+// flock(2) on a file of the machine would exclude other runs, other nodes and the user's own
+// programs. In its place stands a lock for reading on a byte far behind the file's end, which also
+// lasts as long as the open file. Each layer has two bytes: one for shared locks, and one for
+// exclusive ones.
 class MachinesLock {
  public:
   MachinesLock(long fd, const FileEntry& entry) : fd_(fd) {

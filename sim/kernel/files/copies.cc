@@ -93,7 +93,7 @@ std::optional<long> PassToCopy(const Call& call, int argument) {
   return result;
 }
 
-// lseek and pread
+// lseek, pread and copy_file_range
 long UseOffset(Call& call) {
   const std::optional<long> result = PassToCopy(call);
   return result ? *result : call.Pass();

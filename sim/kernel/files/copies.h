@@ -18,12 +18,12 @@ void NoteCopy(const char* copy, const struct stat& original);
 // For a status from a layer: gives it the device and inode that programs see.
 void MergeIdentity(const FileEntry& entry, struct stat& status);
 
-// `entry` is what ResolveOpened says of `fd`. Opens its copy if it is the machine's, and the machine's
-// file if it is a copy. Returns a descriptor for reading, or -errno.
+// `entry` is what ResolveOpened says of `fd`. Opens its copy if it is the machine's, and the
+// machine's file if it is a copy. Returns a descriptor for reading, or -errno.
 [[nodiscard]] long OpenOtherSide(int fd, const FileEntry& entry);
 
-// Carries out a call that reads from the descriptor in `argument`, or asks about it, with the file's copy.
-// Nothing: it is no file of the machine that has one.
+// Carries out a call that reads from the descriptor in `argument`, or asks about it, with the
+// file's copy. Nothing: it is no file of the machine that has one.
 [[nodiscard]] std::optional<long> PassToCopy(const Call& call, int argument = 0);
 
 }  // namespace kernel

@@ -50,7 +50,8 @@ void HideMachinesBelow(const FileEntry& entry);
 [[nodiscard]] long EmptyDirectory(const FileEntry& entry);
 
 // Copies all entries of a directory of the layer up, unless that is too much or fails. It is then
-// *opaque*: the machine's entries do not count, so that a change needs neither a copy nor a whiteout.
+// *opaque*: the machine's entries do not count, so that a change needs neither a copy nor a
+// whiteout.
 void MakeOpaque(FileEntry& entry);
 [[nodiscard]] bool IsOpaque(const char* directory);
 
