@@ -5,7 +5,9 @@ set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
-program=$PWD/tools/dev/baseline
+# It looks for its worker where the command would, as in the copy that the script makes.
+mkdir -p "$work/root/tools" && cp -L tools/dev/baseline "$work/root/tools/" && ln -s "$PWD/sim" "$work/root/"
+program=$work/root/tools/baseline
 library=../system/lib/x86_64-linux-gnu/libcmap.so.4
 wrong=fixtures/wrong/same_handle.so
 
