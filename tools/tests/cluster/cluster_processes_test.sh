@@ -22,9 +22,10 @@ prints 'c | parent 1'
 
 # Signals reach neither another node, nor another command's group, nor cmapsim's own processes.
 pair 0 'programs: sleep 1d
+shared: /srv/test
 steps:
-  - {run: "pgrep -x corosync >'"$work"'/pid", on: b}
-  - {wait: 1s, run: "kill -9 $(cat '"$work"'/pid) || test -e /proc/$(cat '"$work"'/pid) || echo not here", on: a}
+  - {run: "pgrep -x corosync >/srv/test/pid", on: b}
+  - {wait: 1s, run: "kill -9 $(cat /srv/test/pid) || test -e /proc/$(cat /srv/test/pid) || echo not here", on: a}
   - {wait: 1s, run: "kill -9 100 $PPID; trap : TERM; kill 0; echo $(ps -e -o comm=)", on: a}
   - {wait: 1s, run: "readlink /proc/$(pidof sleep)/exe; kill -9 -1; echo alone", on: a}
   - {wait: 1s, run: "echo $(pgrep -c -x corosync) $(pgrep -c -x sleep)", on: [a, b]}'
