@@ -194,11 +194,21 @@ void GiveTurn(int to) {
   }
 }
 
+// /proc may be that of another namespace of processes, in which each of ours seems to be gone.
+bool HasEnded(int pid) {
+  const long fd = Syscall(SYS_pidfd_open, pid, 0);
+  if (fd < 0) return fd == -ESRCH || (fd != -EMFILE && IsOver(pid, pid));
+  pollfd end = {static_cast<int>(fd), POLLIN, 0};
+  const bool has_ended = Syscall(SYS_poll, &end, 1, 0) == 1;
+  Syscall(SYS_close, fd);
+  return has_ended;
+}
+
 // Somebody outside killed the process that has the turn: this thread takes it.
 bool TakeFromTheDead() {
   int turn = std::atomic_ref<int>(TheScheduler().running).load();
   const int pid = ThreadAt(turn).pid;
-  if (turn == Own().index || pid == 0 || !IsOver(pid, pid)) return false;
+  if (turn == Own().index || pid == 0 || !HasEnded(pid)) return false;
   if (!std::atomic_ref<int>(TheScheduler().running).compare_exchange_strong(turn, Own().index))
     return false;
   TheScheduler().lost_process = true;
