@@ -66,7 +66,8 @@ print(round(now - begin))'
 prints_just 0
 
 # A process that computes keeps its turn, also where /proc does not show it.
-other_proc=(unshare --map-root-user --pid --fork sh -c 'echo 0 >/proc/sys/user/max_user_namespaces &&
+other_proc=(unshare --map-root-user --pid --fork sh -c 'echo 31000 >/proc/sys/kernel/ns_last_pid &&
+  echo 0 >/proc/sys/user/max_user_namespaces &&
   exec setpriv --bounding-set=-all --inh-caps=-all "$@"' sh)
 if "${other_proc[@]}" true 2>/dev/null; then
   ends 0 "${other_proc[@]}" "$cmapsim" run -- awk 'BEGIN { for (i = 0; i < 1e7; i++); print "computed" }'
