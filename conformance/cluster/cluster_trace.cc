@@ -69,7 +69,7 @@ std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view 
   auto event = ParseEvent(line);
   if (!event || event->kind != EventKind::kStep) return event;
   ClusterStep step = plan.steps.at(static_cast<size_t>(event->number(0)));
-  event->numbers.push_back(step.nodes != 0 ? step.nodes | step.others : plan.all());
+  event->numbers.push_back(AsNumber(step.nodes != 0 ? step.nodes | step.others : plan.all()));
   if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
     step.text = step.text.substr(0, step.text.find('\n')) + " ...";
   }

@@ -206,7 +206,7 @@ class ClusterReader {
     if (std::ranges::find(plan_.nodes, name, &PlannedNode::name) != plan_.nodes.end()) {
       Fail(place, "there is already a node " + Quoted(name));
     }
-    if (plan_.size() == kMostPlannedNodes) Fail(place, "one node too many; expected at most 16");
+    if (plan_.size() == kMostPlannedNodes) Fail(place, "one node too many; expected at most 64");
     plan_.nodes.push_back(std::move(node));
   }
 

@@ -45,6 +45,18 @@ until: 9s)");
   }
 }
 
+TEST(ClusterPlans, HaveAtMost64Nodes) {
+  const ClusterPlan plan = Parsed("cmapsim: 1\nnodes: 64\nsteps: [{cut: [node33, node64]}]");
+  EXPECT_EQ(plan.all(), ~NodeSet{0});
+  EXPECT_EQ(plan.steps.at(0).nodes, Only(32) | Only(63));
+  EXPECT_EQ(Parsed(FormatClusterPlan(plan)), plan);
+  for (const std::string more : {"nodes: 65", "nodes: 64\nhosts: [h]"}) {
+    const auto refused = ParseClusterPlan("cmapsim: 1\n" + more, "a.yaml", {});
+    ASSERT_FALSE(refused) << more;
+    EXPECT_NE(refused.error().find("64"), std::string::npos) << refused.error();
+  }
+}
+
 TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
   const std::pair<std::string, std::string> mistakes[] = {
       {"steps: [{kill: gama}]", R"(3:16: unknown node "gama"; did you mean "gamma"?)"},

@@ -290,7 +290,7 @@ void BecomeThread(int index) {
 }
 
 int NewThread() {
-  for (int i = 0; i < kMostThreads; ++i) {
+  for (int i = 0; i < MostThreadsFor(TheNodes().count); ++i) {
     Thread& thread = ThreadAt(i);
     if (thread.state != State::kFree || thread.saved || thread.parked) continue;
     std::destroy_at(&thread);

@@ -121,7 +121,8 @@ void GiveUpIfShortOfDescriptors() {
 void GiveUpIfShortOfProcesses() {
   if (IsLowered(RLIMIT_NPROC)) return;
   Message message = Lacks();
-  message << "new process or thread; allow " << uint64_t{2 * kMostThreads}
+  message << "new process or thread; allow "
+          << static_cast<uint64_t>(2 * MostThreadsFor(TheNodes().count))
           << " of them, with ulimit -u and for the control group (docker run --pids-limit)";
   GiveUp(message.view());
 }

@@ -33,6 +33,7 @@ std::vector<std::span<char>> PartsOf(WorldMemory& world) {
   std::vector<Gap> gaps = {{at(&world.config), at(&world.config + 1)},
                            {at(&world.snapshot), at(&world.snapshot + 1)},
                            behind(world.processes.names, 0),
+                           behind(world.network.links, world.nodes.count),
                            behind(world.network.sockets, world.network.socket_top),
                            behind(world.network.watches, world.network.watch_top),
                            behind(world.network.datagrams, world.network.under_way),

@@ -33,7 +33,7 @@ class Verdicts {
             NodeSet nodes = 0, const std::vector<std::string>& report = {}) {
     if (!ids_.insert(id).second) return;
     if (at.node != kNoNode) nodes |= Only(at.node);
-    events_.push_back({at.at, at.node, EventKind::kFinding, {nodes}, id + " " + text});
+    events_.push_back({at.at, at.node, EventKind::kFinding, {AsNumber(nodes)}, id + " " + text});
     for (const std::string& line : report) {
       events_.push_back({at.at, at.node, EventKind::kReport, {}, line});
     }

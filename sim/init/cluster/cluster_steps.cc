@@ -145,7 +145,7 @@ class ClusterSteps {
       const NodeSet with = Where(
           [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
       if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
-      Note(kNoNode, EventKind::kTwice, {static_cast<int64_t>(i), with});
+      Note(kNoNode, EventKind::kTwice, {static_cast<int64_t>(i), AsNumber(with)});
     }
     if (TheClock().now / kSecond != second_) {
       second_ = TheClock().now / kSecond;

@@ -60,7 +60,9 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
     }
   }
   TheNetwork().changed = true;
-  for (int node = 0; node < plan.size(); ++node) Note(node, EventKind::kReach, {ReachOf(node)});
+  for (int node = 0; node < plan.size(); ++node) {
+    Note(node, EventKind::kReach, {AsNumber(ReachOf(node))});
+  }
 }
 
 void SetPower(int node, bool on) {

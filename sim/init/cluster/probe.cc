@@ -94,7 +94,8 @@ void OnQuorum(uint64_t /*handle*/, uint32_t quorate, uint64_t /*ring*/, uint32_t
               uint32_t* ids) {
   own.probe_state->members = NodesOfIds({ids, count});
   own.probe_state->quorate = quorate != 0;
-  Note(own.node, EventKind::kQuorum, {own.probe_state->quorate ? 1 : 0, own.probe_state->members});
+  Note(own.node, EventKind::kQuorum,
+       {own.probe_state->quorate ? 1 : 0, AsNumber(own.probe_state->members)});
 }
 
 void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* members, size_t count,
@@ -117,7 +118,7 @@ void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* me
 
 void OnRing(uint64_t /*handle*/, RingId ring, uint32_t count, const uint32_t* ids) {
   Note(own.node, EventKind::kRing,
-       {ring.node, static_cast<int64_t>(ring.sequence), NodesOfIds({ids, count})});
+       {ring.node, static_cast<int64_t>(ring.sequence), AsNumber(NodesOfIds({ids, count}))});
 }
 
 void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, uint32_t pid,
@@ -193,7 +194,7 @@ class Probe {
     if (!client.Load()) End();
     const NodeSet members = NodesOfIds(client.Members());
     client.Disconnect();
-    if (look == state_.look) Note(own.node, EventKind::kCmap, {members});
+    if (look == state_.look) Note(own.node, EventKind::kCmap, {AsNumber(members)});
     state_.answered = look;
   }
 

@@ -6,8 +6,10 @@
 namespace cmapsim {
 inline namespace kernel {
 
-inline constexpr int kMostThreads = 512;
-inline constexpr int kMostNodes = 16;
+inline constexpr int kMostNodes = 64;
+// Of all processes at once, in a world with so many nodes.
+[[nodiscard]] constexpr int MostThreadsFor(int nodes) { return nodes <= 16 ? 512 : 32 * nodes; }
+inline constexpr int kMostThreads = MostThreadsFor(kMostNodes);
 // The number of the first process, as programs see it. Others follow it.
 inline constexpr int kFirstNumber = 100;
 // After so many calls without data a thread is taken to wait busily. Traces leave out the rest.

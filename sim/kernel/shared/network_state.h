@@ -14,7 +14,8 @@ inline namespace kernel {
 // The first process is on no node, so that it goes on when one is frozen or loses its power.
 inline constexpr int kInitNode = kMostNodes;
 inline constexpr int kMostAddresses = 8;
-inline constexpr int kMostNetworkSockets = 4096;
+// With udpu each node has a socket for each node.
+inline constexpr int kMostNetworkSockets = 2 * kMostNodes * kMostNodes;
 inline constexpr int kMostDatagrams = 1 << 16;  // under way
 inline constexpr int kMostBlocks = 1 << 18;
 inline constexpr uint32_t kMtu = 1500;  // of eth0
@@ -196,11 +197,11 @@ struct NetworkState {
   uint32_t free_blocks;  // below the top
   uint32_t first_free_block;
   uint32_t closings;
-  std::array<ClosedPort, 1024> closed;                       // the last ones
-  std::array<ForcedBuffer, 2 * kMostNetworkSockets> forced;  // the last ones
-  std::array<uint64_t, kMostNetworkSockets> socket_files;    // their inodes; 0: no descriptor
+  std::array<ClosedPort, 1024> closed;                     // the last ones
+  std::array<ForcedBuffer, kMostNetworkSockets> forced;    // the last ones
+  std::array<uint64_t, kMostNetworkSockets> socket_files;  // their inodes; 0: no descriptor
   std::array<NetworkSocket, kMostNetworkSockets> sockets;
-  std::array<SocketWatch, 2 * kMostNetworkSockets> watches;
+  std::array<SocketWatch, kMostNetworkSockets> watches;
   std::array<Datagram, kMostDatagrams> datagrams;  // a heap: the first one is due first
   std::array<ByteBlock, kMostBlocks> blocks;
 };

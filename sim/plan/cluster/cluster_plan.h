@@ -14,9 +14,11 @@ namespace cmapsim {
 inline namespace plan {
 
 // A bit for each node, by its index in the plan.
-using NodeSet = uint32_t;
+using NodeSet = uint64_t;
 [[nodiscard]] constexpr NodeSet Only(int node) { return NodeSet{1} << node; }
 [[nodiscard]] constexpr bool Has(NodeSet nodes, int node) { return (nodes >> node & 1) != 0; }
+// As a number of an event. With the last of 64 nodes it is negative.
+[[nodiscard]] constexpr int64_t AsNumber(NodeSet nodes) { return static_cast<int64_t>(nodes); }
 
 // Those up to kRate change links.
 enum class Verb : uint8_t {
@@ -168,7 +170,7 @@ struct ClusterPlan {
   Nanos until = 0;
 
   [[nodiscard]] int size() const { return static_cast<int>(nodes.size()); }
-  [[nodiscard]] NodeSet all() const { return Only(size()) - 1; }
+  [[nodiscard]] NodeSet all() const { return nodes.empty() ? 0 : (Only(size() - 1) << 1) - 1; }
   // Those with a corosync.
   [[nodiscard]] NodeSet members() const {
     NodeSet found = 0;

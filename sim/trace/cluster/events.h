@@ -75,8 +75,9 @@ inline constexpr int kNotFound = 127;
 inline constexpr int kBySignal = 128;
 
 inline constexpr int kNoNode = -1;
-// The index of a node id that is not in the plan.
-inline constexpr int kStranger = 31;
+// The index of a node id that is not in the plan. A set has no further bit, so among 64 nodes a
+// stranger is taken for the last one.
+inline constexpr int kStranger = 63;
 
 inline constexpr int64_t kProcessesOfNode = 1'000'000;
 [[nodiscard]] constexpr int64_t ProcessId(int node, int64_t pid) {

@@ -51,7 +51,7 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
            "; --output-limit=SIZE sets another bound, 0 none";
   }
   if (run.ending.ends_with("processes")) {
-    return "it and its children were more than " + std::to_string(kMostThreads) +
+    return "it and its children were more than " + std::to_string(MostThreadsFor(1)) +
            " processes at once";
   }
   if (run.ending.ends_with("cpu-time")) {
