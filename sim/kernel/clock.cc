@@ -192,7 +192,7 @@ void FireTimers() {
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == 0 || timer.due > TheClock().now) continue;
     for (Thread& thread : UsedThreads()) {
-      if (thread.pid == timer.pid && thread.state == State::kWaits) thread.needs_poll = true;
+      if (thread.pid == timer.pid && thread.state == State::kWaits) MarkForPoll(thread);
     }
     ++TheScheduler().signals;
     if (timer.signal == 0) {

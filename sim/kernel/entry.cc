@@ -217,7 +217,7 @@ void RememberProgram(const char* file) {
   NoteProgram();
 }
 
-int IndexOf(int pid) {
+int IndexOfRunning(int pid) {
   const auto threads = UsedThreads();
   const auto is_it = [&](const Thread& thread) {
     return thread.pid == pid && thread.state == State::kRuns;
@@ -255,7 +255,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   if (TheScheduler().top == 0 && TheConfig().needs_keeper) KeepWorld();
   const auto pid = static_cast<int>(Syscall(SYS_getpid));
   if (TheScheduler().top == 0) BeginWorld(pid);
-  BecomeThread(IndexOf(pid));
+  BecomeThread(IndexOfRunning(pid));
   Thread& me = Me();
   ReturnMemory(me);
   // Linux has deleted the last program's timers, and closed some descriptors.

@@ -1,7 +1,7 @@
 // Which threads can run at an instant, and when the others will. It makes no system call, so tests
 // need no process.
 //
-//   const RunQueue queue(UsedThreads(), TheNodes().all, TheClock().now);
+//   const RunQueue queue(UsedThreads(), TheScheduler().waits, TheNodes().all, TheClock().now);
 //   queue.CanRun(thread);  queue.FirstDue().at;
 #pragma once
 
@@ -16,8 +16,9 @@ inline namespace kernel {
 
 class RunQueue {
  public:
-  RunQueue(std::span<const Thread> threads, std::span<const Machine> nodes, Nanos now)
-      : threads_(threads), nodes_(nodes), now_(now) {}
+  RunQueue(std::span<const Thread> threads, WaitIndex& waits, std::span<const Machine> nodes,
+           Nanos now)
+      : threads_(threads), waits_(waits), nodes_(nodes), now_(now) {}
 
   // Whether its process is stopped, or its node frozen.
   [[nodiscard]] bool IsHeld(const Thread& thread) const {
@@ -31,6 +32,13 @@ class RunQueue {
     return wants && !IsHeld(thread);
   }
 
+  // The next thread that can run, round robin; `from` itself is the last. -1: there is none.
+  [[nodiscard]] int NextAfter(int from) const {
+    const auto can_run = [this](int index) { return CanRun(At(index)); };
+    const int later = waits_.FindNotWaiting(from + 1, top(), can_run);
+    return later >= 0 ? later : waits_.FindNotWaiting(0, from + 1, can_run);
+  }
+
   struct Due {
     int thread = -1;
     Nanos at = kNever;  // kNever: no thread can run unless others do something
@@ -38,11 +46,9 @@ class RunQueue {
   // The thread that can run first. Of several it is the one with the lowest index.
   [[nodiscard]] Due FirstDue() const {
     Due first;
-    for (const Thread& thread : threads_) {
-      if (const Nanos at = DueOf(thread); at < first.at) {
-        first = {static_cast<int>(&thread - threads_.data()), at};
-      }
-    }
+    waits_.ForEachDueBefore(first.at, top(), [&](int index) {
+      if (const Nanos at = DueOf(At(index)); at < first.at) first = {index, at};
+    });
     return first;
   }
 
@@ -50,13 +56,16 @@ class RunQueue {
   // instant of the switch before.
   [[nodiscard]] std::string_view BrokenBySwitch(int to, Nanos last_switch) const {
     if (now_ < last_switch) return "time has gone back";
-    const State state = threads_[static_cast<size_t>(to)].state;
+    const State state = At(to).state;
     if (state != State::kReady && state != State::kWaits) return "the next thread cannot run";
-    const auto runs = [](const Thread& thread) { return thread.state == State::kRuns; };
-    return std::ranges::any_of(threads_, runs) ? "two threads would run" : "";
+    const auto runs = [this](int index) { return At(index).state == State::kRuns; };
+    return waits_.FindNotWaiting(0, top(), runs) >= 0 ? "two threads would run" : "";
   }
 
  private:
+  [[nodiscard]] int top() const { return static_cast<int>(threads_.size()); }
+  [[nodiscard]] const Thread& At(int index) const { return threads_[static_cast<size_t>(index)]; }
+
   [[nodiscard]] Nanos FrozenUntil(const Thread& thread) const {
     return nodes_[static_cast<size_t>(thread.node)].frozen_until;
   }
@@ -69,6 +78,7 @@ class RunQueue {
   }
 
   std::span<const Thread> threads_;
+  WaitIndex& waits_;
   std::span<const Machine> nodes_;
   Nanos now_;
 };

@@ -15,9 +15,10 @@ class RunQueueTest : public ::testing::Test {
     threads_[index].deadline = deadline;
     return threads_[index];
   }
-  [[nodiscard]] RunQueue At(Nanos now) const { return {threads_, nodes_, now}; }
+  [[nodiscard]] RunQueue At(Nanos now) { return {threads_, waits_, nodes_, now}; }
 
-  std::array<Thread, 4> threads_ = {};
+  std::array<Thread, 100> threads_ = {};
+  WaitIndex waits_ = {};
   std::array<Machine, 2> nodes_ = {};
 };
 
@@ -52,6 +53,38 @@ TEST_F(RunQueueTest, AFrozenNodeDelaysItsThreadsOnly) {
 TEST_F(RunQueueTest, AStoppedThreadIsNeverDue) {
   Waiting(0, 5).stopped = true;
   EXPECT_EQ(At(10).FirstDue().at, kNever);
+}
+
+TEST_F(RunQueueTest, TheNextThreadIsFoundRoundRobin) {
+  for (const size_t index : {3, 31, 32, 99}) threads_[index].state = State::kReady;
+  EXPECT_EQ(At(0).NextAfter(3), 31);
+  EXPECT_EQ(At(0).NextAfter(31), 32);
+  EXPECT_EQ(At(0).NextAfter(32), 99);
+  EXPECT_EQ(At(0).NextAfter(99), 3);
+}
+
+TEST_F(RunQueueTest, TheIndexChangesNoAnswer) {
+  WaitIndex none = {};
+  uint64_t random = 1;
+  for (int i = 0; i < 5000; ++i) {
+    random = random * 6364136223846793005 + 1442695040888963407;
+    const size_t index = (random >> 33) % threads_.size();
+    Thread& thread = Waiting(index, i + static_cast<Nanos>(random >> 58));
+    thread.needs_poll = (random >> 20) % 200 == 0;
+    waits_.Add(static_cast<int>(index), thread.deadline);
+    if (thread.needs_poll) waits_.Remove(static_cast<int>(index));
+    const RunQueue plain(threads_, none, nodes_, 0);
+    ASSERT_EQ(At(0).FirstDue().thread, plain.FirstDue().thread);
+    ASSERT_EQ(At(0).NextAfter(i % 100), plain.NextAfter(i % 100));
+  }
+}
+
+TEST_F(RunQueueTest, TheIndexLeavesOutThreadsThatWaitLonger) {
+  for (int index = 0; index < 100; ++index) waits_.Add(index, index == 70 ? 5 : 50);
+  int visited = 0;
+  waits_.ForEachDueBefore(10, 100, [&](int /*index*/) { ++visited; });
+  EXPECT_EQ(visited, 1);
+  EXPECT_EQ(waits_.FindNotWaiting(0, 100, [](int /*index*/) { return true; }), -1);
 }
 
 TEST_F(RunQueueTest, EachInvariantIsNamed) {

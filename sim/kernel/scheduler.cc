@@ -59,8 +59,29 @@ void AwaitWhoLeft() {
   }
 }
 
-RunQueue Queue() { return {UsedThreads(), TheNodes().all, TheClock().now}; }
+RunQueue Queue() { return {UsedThreads(), TheScheduler().waits, TheNodes().all, TheClock().now}; }
 bool CanRun(const Thread& thread) { return Queue().CanRun(thread); }
+
+void WaitOn(Thread& thread) {
+  thread.needs_poll = false;
+  TheScheduler().waits.Add(IndexOf(thread), thread.deadline);
+}
+
+void BeginToWait(uint32_t awaits, Nanos deadline) {
+  Thread& me = Me();
+  me.awaits = awaits;
+  me.deadline = deadline;
+  me.state = State::kWaits;
+  WaitOn(me);
+  WaitIndex& waits = TheScheduler().waits;
+  if ((awaits & (kData | kRoom)) != 0) waits.NoteNode(Own().index, me.node);
+  waits.NoteFutex(Own().index, (awaits & kFutex) != 0);
+}
+
+void BeginToRun() {
+  Me().state = State::kRuns;
+  TheScheduler().waits.Remove(Own().index);
+}
 
 // Threads of one process share their descriptors. To look for another one is much cheaper than to
 // give it the turn.
@@ -75,9 +96,9 @@ bool WouldFindNothing(const Thread& thread, const Thread& me) {
 
 // With data or room, Linux may have sent SIGIO.
 void WakeForIoSignal(Thread& thread) {
-  if (thread.state == State::kFree) return;
+  if (!thread.gets_io_signals || thread.state == State::kFree) return;
   ++TheScheduler().signals;
-  if (thread.state == State::kWaits && thread.awaits != kNothing) thread.needs_poll = true;
+  if (thread.state == State::kWaits && thread.awaits != kNothing) MarkForPoll(thread);
 }
 
 int Close(WorldEnd end, int from) {
@@ -119,22 +140,23 @@ void MoveForCalls() {
   FireTimers();
   BringDatagrams();
   for (Thread& thread : UsedThreads()) {
-    if (thread.state == State::kWaits && thread.deadline <= TheClock().now)
-      thread.needs_poll = true;
+    if (thread.state == State::kWaits && thread.deadline <= TheClock().now) MarkForPoll(thread);
   }
 }
 
 // A thread of the service that can run, or -1.
 int NextOfService() {
-  const auto threads = UsedThreads();
   if (const int backlog = TheAdopted().backlog; backlog != 0 && Me().of_program) {
-    Thread& server = threads[static_cast<size_t>(backlog)];
+    Thread& server = ThreadAt(backlog);
     // Its wait ends as by a signal.
-    if (!server.of_program && server.epoll != 0) server.closes = server.needs_poll = true;
+    if (!server.of_program && server.epoll != 0) {
+      server.closes = true;
+      MarkForPoll(server);
+    }
   }
-  const auto found = std::ranges::find_if(
-      threads, [](const Thread& thread) { return !thread.of_program && CanRun(thread); });
-  return found == threads.end() ? -1 : static_cast<int>(found - threads.begin());
+  return TheScheduler().waits.FindNotWaiting(0, TheScheduler().top, [](int index) {
+    return !ThreadAt(index).of_program && CanRun(ThreadAt(index));
+  });
 }
 
 // The next thread that can run after `from`, in the order of their indices. Moves time if it must.
@@ -148,12 +170,8 @@ int Next(int from) {
     if (CanRun(ThreadAt(ran_last))) return ran_last;
   }
   for (;;) {
-    for (int i = 1; i <= TheScheduler().top; ++i) {
-      const int next = (from + i) % TheScheduler().top;
-      Thread& thread = ThreadAt(next);
-      if (!CanRun(thread)) continue;
-      if (!WouldFindNothing(thread, Me())) return next;
-      thread.needs_poll = false;
+    for (int next = 0; (next = Queue().NextAfter(from)) >= 0; WaitOn(ThreadAt(next))) {
+      if (!WouldFindNothing(ThreadAt(next), Me())) return next;
     }
     if (TheInit().program != 0 && UnlockGate()) continue;
     const auto [first, due] = Queue().FirstDue();
@@ -295,6 +313,7 @@ int NewThread() {
     if (thread.state != State::kFree || thread.saved || thread.parked) continue;
     std::destroy_at(&thread);
     std::construct_at(&thread);
+    TheScheduler().waits.Remove(i);
     thread.deadline = kNever;
     thread.waited = TheClock().now;
     TheScheduler().top = std::max(TheScheduler().top, i + 1);
@@ -303,22 +322,33 @@ int NewThread() {
   EndWorld(WorldEnd::kProcesses, Own().index);
 }
 
+void MarkForPoll(Thread& thread) {
+  thread.needs_poll = true;
+  TheScheduler().waits.Remove(IndexOf(thread));
+}
+
 void WakeOn(int node, uint32_t awaited) {
-  const bool program_sends = Me().of_program && Me().call == SYS_sendto;
-  for (Thread& thread : UsedThreads()) {
-    if (program_sends && thread.unconnected) continue;
-    if (thread.gets_io_signals) WakeForIoSignal(thread);
-    const bool waits = thread.state == State::kWaits && (thread.awaits & awaited) != 0;
-    if (waits && thread.node == node && thread.aside == Me().aside) thread.needs_poll = true;
+  const Thread& me = Me();
+  const bool program_sends = me.of_program && me.call == SYS_sendto;
+  if (TheScheduler().has_io_signals) {
+    for (Thread& thread : UsedThreads()) {
+      if (!program_sends || !thread.unconnected) WakeForIoSignal(thread);
+    }
   }
+  TheScheduler().waits.ForEachOnNode(node, TheScheduler().top, [&](int index) {
+    Thread& thread = ThreadAt(index);
+    if (program_sends && thread.unconnected) return;
+    const bool waits = thread.state == State::kWaits && (thread.awaits & awaited) != 0;
+    if (waits && thread.node == node && thread.aside == me.aside) MarkForPoll(thread);
+  });
 }
 
 void Wake(uint32_t awaited) {
   if ((awaited & ~(kData | kRoom)) == 0) return WakeOn(Me().node, awaited);
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
-    if (thread.gets_io_signals) WakeForIoSignal(thread);
-    if (thread.state == State::kWaits && (thread.awaits & awaited) != 0) thread.needs_poll = true;
+    WakeForIoSignal(thread);
+    if (thread.state == State::kWaits && (thread.awaits & awaited) != 0) MarkForPoll(thread);
   }
 }
 
@@ -329,9 +359,8 @@ void AwaitTurn(void (*before)()) {
     CmapsimSleepOn(before, &Sleep, StackForSleep(), &Own().left_stack);
   }
   if (TheAdopted().leaves) Syscall(SYS_exit, 0);
-  Thread& me = Me();
-  me.go = 0;
-  me.state = State::kRuns;
+  Me().go = 0;
+  BeginToRun();
   AwaitWhoLeft();
   AttendToNetwork();
 }
@@ -341,13 +370,10 @@ void Wait(uint32_t awaits, Nanos deadline) {
   const bool asked = awaits != kNothing && (awaits & kBusy) == 0;
   if (asked) TheScheduler().no_wait = TheScheduler().readings = me.slice = 0;
   const uint64_t moves = TheScheduler().moves;
-  me.awaits = awaits;
-  me.deadline = deadline;
-  me.needs_poll = false;
-  me.state = State::kWaits;
+  BeginToWait(awaits, deadline);
   const int next = Next(Own().index);
   if (next == Own().index) {
-    me.state = State::kRuns;
+    BeginToRun();
   } else {
     GiveTurn(next);
     AwaitTurn();
@@ -414,7 +440,7 @@ void Leave(bool process, int status) {
     for (Thread& thread : UsedThreads()) {
       if (!is_of_mine(thread) || thread.state != State::kWaits) continue;
       if ((thread.awaits & kFutex) == 0 || thread.futex != me.clear_tid) continue;
-      thread.needs_poll = true;
+      MarkForPoll(thread);
       thread.woken = true;
     }
   }

@@ -78,6 +78,10 @@ struct OwnThread {
 }
 [[nodiscard]] inline Thread& Me() { return ThreadAt(Own().index); }
 
+[[nodiscard]] inline int IndexOf(const Thread& thread) {
+  return static_cast<int>(&thread - TheScheduler().threads.data());
+}
+
 // Of another thread that has the same memory.
 [[nodiscard]] OwnThread& OwnOf(int index);
 
@@ -101,6 +105,8 @@ void AwaitService();
 // Sleeps until another thread gives the turn to this one. In a world with a snapshot it does so on
 // another stack, where it calls `before` first.
 void AwaitTurn(void (*before)() = nullptr);
+// The thread waits, and is to try its call again.
+void MarkForPoll(Thread& thread);
 // All threads that wait for one of these poll again. Data and room concern only the own node.
 void Wake(uint32_t awaited);
 void WakeOn(int node, uint32_t awaited);

@@ -155,8 +155,7 @@ long OwnCall(Call& call) {
   }
   if (request == kLetOthersFinish) {
     for (Thread& thread : UsedThreads()) {
-      if (thread.state == State::kWaits && thread.deadline <= TheClock().now)
-        thread.needs_poll = true;
+      if (thread.state == State::kWaits && thread.deadline <= TheClock().now) MarkForPoll(thread);
     }
     Own().empty_looks = 0;
     Wait(kNothing, TheClock().now);

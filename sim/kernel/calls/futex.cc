@@ -47,13 +47,14 @@ long WakeAt(uint64_t address, bool shared, int most) {
   int woken = 0;
   for (; woken < most || shared; ++woken) {
     Thread* first = nullptr;
-    for (int i = 0; i < TheScheduler().top; ++i) {
-      Thread& thread = ThreadAt(i);
-      if (!Concerns(thread, address, shared)) continue;
+    TheScheduler().waits.ForEachAtFutex(TheScheduler().top, [&](int index) {
+      Thread& thread = ThreadAt(index);
+      if (!Concerns(thread, address, shared)) return;
       if (first == nullptr || thread.futex_order < first->futex_order) first = &thread;
-    }
+    });
     if (first == nullptr) break;
-    first->woken = first->needs_poll = true;
+    first->woken = true;
+    MarkForPoll(*first);
   }
   return std::min(woken, most);
 }

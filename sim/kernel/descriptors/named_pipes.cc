@@ -91,7 +91,7 @@ void NoteOpened(int fd) {
     if (!opens(thread) || thread.pipe != pipe) continue;
     if ((flags & O_ACCMODE) == (thread.writes_pipe ? O_WRONLY : O_RDONLY)) continue;
     thread.pipe = 0;
-    thread.needs_poll = true;
+    MarkForPoll(thread);
   }
 }
 

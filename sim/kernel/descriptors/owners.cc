@@ -17,6 +17,7 @@ namespace {
 
 // Linux sends these signals by itself, so the scheduler must let their receivers look for them.
 void ExpectSignals(f_owner_ex owner) {
+  TheScheduler().has_io_signals = true;
   for (Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree) continue;
     const long own = owner.type == F_OWNER_PGRP ? Syscall(SYS_getpgid, thread.pid) : thread.pid;

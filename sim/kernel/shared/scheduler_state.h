@@ -9,6 +9,7 @@
 #include "sim/kernel/shared/capacity.h"
 #include "sim/kernel/shared/policy.h"
 #include "sim/kernel/shared/program_state.h"
+#include "sim/kernel/shared/wait_index.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -51,7 +52,7 @@ struct CredentialIds {
 struct Thread {
   std::atomic<uint32_t> go;  // kHasTurn, or a request (snapshot/snapshot.h)
   State state;
-  bool needs_poll;    // something that it waits for may have come
+  bool needs_poll;    // something that it waits for may have come; MarkForPoll sets it
   bool woken;         // its futex
   bool shares_futex;  // the futex is one between processes
   bool borrows;       // a child that runs in its parent's memory until it executes a program
@@ -135,6 +136,8 @@ struct SchedulerState {
   Leaving leaving;
   int leaving_pid;
   int leaving_tid;
+  bool has_io_signals;  // a thread has had Thread::gets_io_signals
+  WaitIndex waits;
   std::array<Thread, kMostThreads> threads;
 };
 
