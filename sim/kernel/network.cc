@@ -12,6 +12,14 @@
 
 namespace cmapsim {
 inline namespace kernel {
+namespace {
+
+bool HasIp(const Machine& machine, const Ip& ip) {
+  const auto* const end = machine.ips.begin() + machine.addresses;
+  return std::find(machine.ips.begin(), end, ip) != end;
+}
+
+}  // namespace
 
 Ip Ipv4(uint8_t a, uint8_t b, uint8_t c, uint8_t d) {
   return {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, a, b, c, d};
@@ -28,10 +36,12 @@ bool IsLoopback(const Ip& ip) {
 
 int NodeOf(const Ip& ip, int node) {
   if (IsLoopback(ip)) return node;
+  // Each datagram asks several times. The addresses of nodes differ in their last byte, mostly.
+  static std::array<uint8_t, 256> last_answers;
+  uint8_t& last = last_answers[ip.back()];
+  if (last < TheNodes().count && HasIp(MachineAt(last), ip)) return last;
   for (int i = 0; i < TheNodes().count; ++i) {
-    const Machine& known = MachineAt(i);
-    const auto* const end = known.ips.begin() + known.addresses;
-    if (std::find(known.ips.begin(), end, ip) != end) return i;
+    if (HasIp(MachineAt(i), ip)) return last = static_cast<uint8_t>(i);
   }
   return -1;
 }

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <cstring>
 #include <string_view>
+#include <utility>
 
 #include "sim/kernel/network.h"
 #include "sim/kernel/network/bytes.h"
@@ -48,6 +49,28 @@ std::span<ClosedPort> ClosedPorts() {
   return std::span(closed).first(std::min<size_t>(TheNetwork().closings, closed.size()));
 }
 
+int& ListAtPort(int node, uint16_t port) {
+  constexpr size_t kSpread = 131;
+  auto& lists = TheNetwork().udp_ports;
+  return lists[(static_cast<size_t>(node) * kSpread + port) % lists.size()];
+}
+
+NetworkSocket* SocketOfLink(int link) {
+  return link == 0 ? nullptr : &TheNetwork().sockets[static_cast<size_t>(link - 1)];
+}
+
+void AddToPort(NetworkSocket& socket) {
+  if (socket.protocol != IPPROTO_UDP) return;
+  socket.next_at_port =
+      std::exchange(ListAtPort(socket.node, socket.local.port), IndexOf(socket) + 1);
+}
+
+void RemoveFromPort(const NetworkSocket& socket) {
+  int* link = &ListAtPort(socket.node, socket.local.port);
+  while (*link != 0 && SocketOfLink(*link) != &socket) link = &SocketOfLink(*link)->next_at_port;
+  if (*link != 0) *link = socket.next_at_port;
+}
+
 bool MayShare(const NetworkSocket& socket, bool shares_address, bool shares_port, bool listens) {
   return (shares_port && IsOn<SOL_SOCKET, SO_REUSEPORT>(socket)) ||
          (shares_address && IsOn<SOL_SOCKET, SO_REUSEADDR>(socket) && !listens);
@@ -72,6 +95,12 @@ bool IsPortFree(const NetworkSocket& socket) {
                   closed.node == socket.node && Accepts(socket, closed.place.ip) &&
                   !MayShare(socket, closed.shares_address, closed.shares_port, false);
          });
+}
+
+bool TakePortIfFree(NetworkSocket& socket) {
+  if (!IsPortFree(socket)) return false;
+  AddToPort(socket);
+  return true;
 }
 
 }  // namespace
@@ -99,6 +128,7 @@ NetworkSocket* NewSocket(int node) {
 
 void FreeSocket(NetworkSocket& socket) {
   for (ByteQueue* const queue : {&socket.unread, &socket.errors, &socket.unsent}) Clear(*queue);
+  RemoveFromPort(socket);
   InodeOf(socket) = 0;
   socket.id = 0;
   socket.tcp = {};
@@ -186,12 +216,12 @@ long BindTo(NetworkSocket& socket, const Place& place) {
   const Place before = socket.local;
   socket.local = place;
   socket.bound = true;
-  if (place.port != 0 && IsPortFree(socket)) return 0;
+  if (place.port != 0 && TakePortIfFree(socket)) return 0;
   for (int i = kFirstPort; place.port == 0 && i <= kLastPort; ++i) {
     const bool more = TheNetwork().last_port >= kFirstPort && TheNetwork().last_port < kLastPort;
     TheNetwork().last_port = more ? static_cast<uint16_t>(TheNetwork().last_port + 1) : kFirstPort;
     socket.local.port = TheNetwork().last_port;
-    if (IsPortFree(socket)) return 0;
+    if (TakePortIfFree(socket)) return 0;
   }
   socket.local = before;
   socket.bound = false;
@@ -202,9 +232,14 @@ long BindIfUnbound(NetworkSocket& socket) {
   return socket.bound ? 0 : BindTo(socket, {socket.local.ip, 0});
 }
 
+NetworkSocket* FirstAtPort(int node, uint16_t port) { return SocketOfLink(ListAtPort(node, port)); }
+
+NetworkSocket* NextAtPort(const NetworkSocket& socket) { return SocketOfLink(socket.next_at_port); }
+
 void Unbind(NetworkSocket& socket) {
   if (!socket.chose_address) socket.local.ip = AnyAddressOf(socket);
   if (socket.chose_port) return;
+  RemoveFromPort(socket);
   socket.local.port = 0;
   socket.bound = false;
 }

@@ -48,18 +48,19 @@ bool Enqueue(NetworkSocket& socket, ByteQueue& queue, DatagramHead head, const B
   return true;
 }
 
-// One that is connected to the sender, or else one with just this address, comes before others.
+// One that is connected to the sender, or else one with just this address, comes before others. Of
+// equal ones it is the first in the table.
 NetworkSocket* FindReceiver(int node, const Place& from, const Place& to) {
   NetworkSocket* best = nullptr;
   int best_score = -1;
-  for (NetworkSocket& socket : UsedSockets()) {
-    if (socket.id == 0 || socket.node != node || socket.local.port != to.port || !socket.bound ||
-        socket.protocol != IPPROTO_UDP || !Accepts(socket, to.ip) ||
+  for (NetworkSocket* at = FirstAtPort(node, to.port); at != nullptr; at = NextAtPort(*at)) {
+    NetworkSocket& socket = *at;
+    if (socket.node != node || socket.local.port != to.port || !Accepts(socket, to.ip) ||
         (socket.connected && (socket.peer.ip != from.ip || socket.peer.port != from.port))) {
       continue;
     }
     const int score = (socket.connected ? 2 : 0) + (IsAny(socket.local.ip) ? 0 : 1);
-    if (score <= best_score) continue;
+    if (score < best_score || (score == best_score && at > best)) continue;
     best = &socket;
     best_score = score;
   }

@@ -113,8 +113,9 @@ struct NetworkSocket {
   bool connected;  // a socket for datagrams
   bool read_shut;
   bool write_shut;
-  bool has_edges;  // an epoll instance watches it with EPOLLET
-  int tokens;      // network/readiness.h
+  bool has_edges;    // an epoll instance watches it with EPOLLET
+  int next_at_port;  // NetworkState::udp_ports
+  int tokens;        // network/readiness.h
   Place local;
   Place peer;
   Place corked_to;  // where `unsent` goes, if it is a datagram
@@ -197,6 +198,8 @@ struct NetworkState {
   uint32_t free_blocks;  // below the top
   uint32_t first_free_block;
   uint32_t closings;
+  // Lists of the bound UDP sockets, by a hash of node and port. Each link is an index plus 1.
+  std::array<int, 1024> udp_ports;
   std::array<ClosedPort, 1024> closed;                     // the last ones
   std::array<ForcedBuffer, kMostNetworkSockets> forced;    // the last ones
   std::array<uint64_t, kMostNetworkSockets> socket_files;  // their inodes; 0: no descriptor
