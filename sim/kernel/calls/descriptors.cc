@@ -25,6 +25,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/descriptors/locks.h"
 #include "sim/kernel/descriptors/owners.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
@@ -51,6 +52,16 @@ uint64_t IdentityOf(const struct stat& status) {
 struct stat StatusOf(int fd) {
   struct stat status = {};
   Syscall(SYS_fstat, fd, &status);
+  return status;
+}
+
+// Of a socket or a pipe it has only the type, which is all that reads and writes need.
+struct stat StatusForTransfer(int fd) {
+  const KnownDescriptor* const known = Known(fd);
+  const mode_t type = known == nullptr ? 0 : known->facts.type;
+  if (!S_ISSOCK(type) && !S_ISFIFO(type)) return StatusOf(fd);
+  struct stat status = {};
+  status.st_mode = type;
   return status;
 }
 
@@ -216,7 +227,7 @@ long Read(Call& call) {
   if (finished && *finished < 0) return *finished;
   const long result = finished ? *finished : call.Pass();
   if (result > 0 && call.number == SYS_read) {
-    const struct stat status = StatusOf(call.Int(0));
+    const struct stat status = StatusForTransfer(call.Int(0));
     const auto size = static_cast<uint64_t>(result);
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
     if (S_ISSOCK(status.st_mode)) NoteWork();
@@ -239,7 +250,7 @@ long Read(Call& call) {
 long Write(Call& call) {
   const int fd = call.Int(0);
   long result = 0;
-  const struct stat status = StatusOf(fd);
+  const struct stat status = StatusForTransfer(fd);
   const mode_t mode = status.st_mode;
   iovec single = {};
   const auto parts = PartsToWrite(call, single);
@@ -326,6 +337,8 @@ long GetRandom(Call& call) {
 
 long Close(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
+  const auto fd = static_cast<uint32_t>(call.Int(0));
+  if (call.number == SYS_close) ForgetDescriptors(fd, fd);
   const long result = call.Pass();
   Wake(kData | kRoom);
   return result;
@@ -335,6 +348,8 @@ long CloseRange(Call& call) {
   const uint64_t last = std::min<uint64_t>(call.arguments[1] & 0xffffffff, INT32_MAX);
   uint64_t first = call.arguments[0] & 0xffffffff;
   if (first > last) return -EINVAL;
+  ForgetDescriptors(static_cast<uint32_t>(first), static_cast<uint32_t>(last));
+  if ((call.arguments[2] & CLOSE_RANGE_UNSHARE) != 0) StopKnowingDescriptors();
   if (first < kFirstOwnFd && last >= kFirstOwnFd) {
     const long result = Syscall(call.number, first, kFirstOwnFd - 1, call.arguments[2]);
     if (result < 0) return result;
@@ -347,6 +362,8 @@ long CloseRange(Call& call) {
 
 long Duplicate(Call& call) {
   if (IsOwnDescriptor(call.Int(1))) return -EBADF;
+  const auto fd = static_cast<uint32_t>(call.Int(1));
+  ForgetDescriptors(fd, fd);
   const long result = call.Pass();
   Wake(kData | kRoom);
   return result;

@@ -27,6 +27,7 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/log.h"
 #include "sim/kernel/names.h"
@@ -318,6 +319,7 @@ long CatchCalls() {
 }
 
 long Clone(Call& call) {
+  NoteSharing(call.arguments[0]);
   return Begin(call, {call.arguments[0], call.arguments[1], call.arguments[2], call.arguments[3],
                       call.arguments[4]});
 }

@@ -13,6 +13,7 @@
 
 #include "sim/kernel/calls/exchange.h"
 #include "sim/kernel/calls/network_calls.h"
+#include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/syscall.h"
@@ -31,8 +32,8 @@ int PlainOption(int option) {
 }
 
 uint64_t SocketFile(int fd) {
-  struct stat status = {};
-  return Syscall(SYS_fstat, fd, &status) == 0 && S_ISSOCK(status.st_mode) ? status.st_ino : 0;
+  const DescriptorFacts facts = FactsOf(fd);
+  return S_ISSOCK(facts.type) ? facts.inode : 0;
 }
 
 // Null: it has the size that Linux tells.

@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <span>
 
+#include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/scheduler.h"
 
@@ -75,7 +76,7 @@ std::optional<long> PassToCopy(const Call& call, int argument) {
   const int fd = call.Int(argument);
   struct stat status = {};
   const auto has_copy = [&](const Origin& origin) { return IsOriginal(origin, status); };
-  if (Origins().empty() || Syscall(SYS_fstat, fd, &status) != 0 || !S_ISREG(status.st_mode) ||
+  if (Origins().empty() || !S_ISREG(FactsOf(fd).type) || Syscall(SYS_fstat, fd, &status) != 0 ||
       std::ranges::none_of(Origins(), has_copy) ||
       (Syscall(SYS_fcntl, fd, F_GETFL) & O_ACCMODE) != O_RDONLY)
     return std::nullopt;

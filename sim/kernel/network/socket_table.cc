@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/network/bytes.h"
 #include "sim/kernel/network/options.h"
@@ -27,9 +28,12 @@ uint64_t& InodeOf(const NetworkSocket& socket) {
   return TheNetwork().socket_files[static_cast<size_t>(IndexOf(socket))];
 }
 
-uint64_t InodeOfSocket(long fd) {
-  struct stat status = {};
-  return Syscall(SYS_fstat, fd, &status) == 0 && S_ISSOCK(status.st_mode) ? status.st_ino : 0;
+// As KnownDescriptor::socket.
+int LookForSocket(const DescriptorFacts& facts) {
+  if (!S_ISSOCK(facts.type)) return -1;
+  const auto inodes = std::span(TheNetwork().socket_files).first(UsedSockets().size());
+  const auto found = std::ranges::find(inodes, facts.inode);
+  return found == inodes.end() ? -1 : static_cast<int>(found - inodes.begin()) + 1;
 }
 
 long NewLinuxSocket(int flags) { return Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM | flags, 0); }
@@ -141,18 +145,20 @@ long OpenDescriptor(NetworkSocket& socket, int flags) {
     Syscall(SYS_close, fd);
     return error;
   }
-  InodeOf(socket) = InodeOfSocket(fd);
+  InodeOf(socket) = FactsOf(static_cast<int>(fd)).inode;
   return fd;
 }
 
 bool HasDescriptor(const NetworkSocket& socket) { return InodeOf(socket) != 0; }
 
 NetworkSocket* FindSocket(int fd) {
-  const uint64_t inode = TheNetwork().socket_top == 0 ? 0 : InodeOfSocket(fd);
-  if (inode == 0) return nullptr;
-  const auto inodes = std::span(TheNetwork().socket_files).first(UsedSockets().size());
-  const auto index = static_cast<size_t>(std::ranges::find(inodes, inode) - inodes.begin());
-  return index == inodes.size() ? nullptr : &UsedSockets()[index];
+  if (TheNetwork().socket_top == 0) return nullptr;
+  KnownDescriptor* const known = Known(fd);
+  if (known == nullptr) return SocketOfLink(std::max(LookForSocket(FactsOf(fd)), 0));
+  if (known->socket == 0) known->socket = LookForSocket(known->facts);
+  NetworkSocket* const socket = SocketOfLink(std::max(known->socket, 0));
+  // Its node may have lost its power since.
+  return socket != nullptr && InodeOf(*socket) == known->facts.inode ? socket : nullptr;
 }
 
 // "cmapsim-AbCdEf", and the id: no program of a world can have such a name.
