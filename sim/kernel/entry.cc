@@ -26,6 +26,7 @@
 #include "sim/kernel/calls/shortcuts.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/files/landlock.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/log.h"
@@ -191,6 +192,7 @@ void BeginWorld(int pid) {
   Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
   Syscall(SYS_setsid);
   RememberOutside();
+  OpenWakeups();
   RememberMachineLimits();
   MakeFirstNode();
   for (int node = 0; node < TheNodes().count; ++node) MakeDirectoriesOf(node);

@@ -18,6 +18,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/closing.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/run_queue.h"
 #include "sim/kernel/snapshot/gate.h"
@@ -83,15 +84,42 @@ void BeginToRun() {
   TheScheduler().waits.Remove(Own().index);
 }
 
+// Whether only a descriptor can end its wait now.
+bool WaitsOnlyForDescriptors(const Thread& thread) {
+  return thread.state == State::kWaits && thread.signals == TheScheduler().signals &&
+         thread.deadline > TheClock().now && NextTimer() > TheClock().now;
+}
+
 // Threads of one process share their descriptors. To look for another one is much cheaper than to
 // give it the turn.
-bool WouldFindNothing(const Thread& thread, const Thread& me) {
-  const bool only_for_data = thread.state == State::kWaits && thread.epoll != 0 &&
-                             thread.signals == TheScheduler().signals &&
-                             thread.deadline > TheClock().now;
-  if (!only_for_data || thread.pid != me.pid || NextTimer() <= TheClock().now) return false;
+bool HasEmptyEpoll(Thread& thread) {
+  if (IsStillIdle(thread)) return true;
   pollfd polled = {thread.epoll - 1, POLLIN, 0};
-  return Syscall(SYS_poll, &polled, 1, 0) == 0;
+  return thread.pid == Me().pid && Syscall(SYS_poll, &polled, 1, 0) == 0;
+}
+
+// What a turn leaves behind in which the thread finds nothing, and waits again.
+void PretendTurn(Thread& thread) {
+  thread.waited = TheClock().now;
+  TheScheduler().no_wait = TheScheduler().readings = 0;
+}
+
+// The next thread after `from` that can run and may find something, or -1. `from` becomes the last
+// one whose turn was pretended.
+int NextThatMayFind(int& from) {
+  for (int next = 0; (next = Queue().NextAfter(from)) >= 0; WaitOn(ThreadAt(next))) {
+    Thread& thread = ThreadAt(next);
+    if (!WaitsOnlyForDescriptors(thread)) return next;
+    if (thread.epoll != 0 && thread.pid == ThreadAt(from).pid) {
+      if (!HasEmptyEpoll(thread)) return next;
+    } else {
+      // Whoever gets the turn attends to the network.
+      if (TheNetwork().changed || !IsStillIdle(thread)) return next;
+      PretendTurn(thread);
+      from = next;
+    }
+  }
+  return -1;
 }
 
 // With data or room, Linux may have sent SIGIO.
@@ -170,9 +198,7 @@ int Next(int from) {
     if (CanRun(ThreadAt(ran_last))) return ran_last;
   }
   for (;;) {
-    for (int next = 0; (next = Queue().NextAfter(from)) >= 0; WaitOn(ThreadAt(next))) {
-      if (!WouldFindNothing(ThreadAt(next), Me())) return next;
-    }
+    if (const int next = NextThatMayFind(from); next >= 0) return next;
     if (TheInit().program != 0 && UnlockGate()) continue;
     const auto [first, due] = Queue().FirstDue();
     const Nanos timer = std::min(NextTimer(), NextDatagram());
@@ -344,6 +370,7 @@ void WakeOn(int node, uint32_t awaited) {
 }
 
 void Wake(uint32_t awaited) {
+  NoteEvent();
   if ((awaited & ~(kData | kRoom)) == 0) return WakeOn(Me().node, awaited);
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
@@ -370,6 +397,7 @@ void Wait(uint32_t awaits, Nanos deadline) {
   const bool asked = awaits != kNothing && (awaits & kBusy) == 0;
   if (asked) TheScheduler().no_wait = TheScheduler().readings = me.slice = 0;
   const uint64_t moves = TheScheduler().moves;
+  if (Own().makes_events) NoteEvent();
   BeginToWait(awaits, deadline);
   const int next = Next(Own().index);
   if (next == Own().index) {
@@ -381,6 +409,7 @@ void Wait(uint32_t awaits, Nanos deadline) {
   if (awaits != kNothing && moves != TheScheduler().moves) me.work = {};
   if (asked) me.waited = TheClock().now;
   me.epoll = 0;  // a handler of a signal may wait for something else
+  me.wakeup = Wakeup::kNotAsked;
   FireDescriptorTimers();
 }
 

@@ -17,7 +17,8 @@
 // 2. If the service runs first: a thread of the service that can run, or else the thread of the
 //    program that ran last. So each call of the program finds the service idle.
 // 3. The next thread that can run, round robin by index. A thread of the same process that would
-//    find its epoll instance empty is passed over.
+//    find its epoll instance empty is passed over. Any other one that is known to find nothing
+//    (descriptors/wakeups.h) does not get the turn either, but the round goes on as if it had.
 // 4. The service, if it still waits at the gate (snapshot/gate.h).
 // 5. Time moves to the next deadline, timer or datagram. Timers and datagrams come before a
 //    deadline at the same instant, and of equal deadlines the lowest index. If that instant is
@@ -69,6 +70,9 @@ struct OwnThread {
   int handler_stack_flags;
   uint64_t handler_stack_size;
   uint64_t left_stack;  // where it is while the thread sleeps
+  bool makes_events;    // its call may make a descriptor ready (descriptors/wakeups.h)
+  int idle_epoll;       // the instance that had nothing when StampOfEvents was `idle_stamp`
+  uint64_t idle_stamp;
 };
 
 [[nodiscard]] inline OwnThread& Own() {

@@ -15,6 +15,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/changes.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/files/reactions.h"
 #include "sim/kernel/files/resolve.h"
 #include "sim/kernel/files/syncs.h"
@@ -85,6 +86,28 @@ bool FollowsLink(const Call& call, int argument) {
   }
 }
 
+// Whether the call itself cannot make a descriptor ready. The network notes its own events.
+bool OnlyLooks(long number, bool on_network) {
+  switch (number) {
+    case SYS_epoll_wait:
+    case SYS_poll:
+    case SYS_ppoll:
+    case SYS_futex:
+    case SYS_nanosleep:
+    case SYS_clock_nanosleep:
+    case SYS_getpid:
+      return true;
+    case SYS_recvmsg:
+    case SYS_recvmmsg:
+    case SYS_sendmsg:
+    case SYS_sendmmsg:
+    case SYS_sendto:
+      return on_network;
+    default:
+      return false;
+  }
+}
+
 // Gives the names of files to Linux as it has them. Returns 0 or -errno.
 long TranslateNames(Call& call, uint8_t paths) {
   FileEntry* entry = call.files;
@@ -123,7 +146,10 @@ bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool res
   }
   const SignalsRun run = TakeSignals(call);
   Own().restarts = run.ran && run.restarts && restarts && deadline == kNever;
-  if (run.ran) return true;
+  if (run.ran) {
+    Me().wakeup = Wakeup::kNotAsked;
+    return true;
+  }
   // As on Linux, the caller looks for what it waits for before it looks for signals again.
   Wait(awaits, deadline);
   return Me().closes;
@@ -192,10 +218,13 @@ long Execute(Call& call) {
   if (result == 0) {
     NoteReaction(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
+    const bool makes_events = Own().makes_events = !OnlyLooks(call.number, socket != nullptr);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
     if (result < 0) GiveUpIfShort(call, -result);
     result = AnswerForSystemLog(call, result);
+    if (makes_events) NoteEvent();
+    Own().makes_events = false;
   }
   call.files = nullptr;
   NoteDescriptors(call.number, given, result);

@@ -29,6 +29,7 @@
 #include "sim/kernel/descriptors/locks.h"
 #include "sim/kernel/descriptors/owners.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/files/changes.h"
 #include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
@@ -65,6 +66,8 @@ struct stat StatusForTransfer(int fd) {
   return status;
 }
 
+int FirstOwnDescriptor() { return TheConfig().exact_wakeups ? kSenderFd : kFirstOwnFd; }
+
 Nanos SocketDeadline(int fd, int option) {
   timeval timeout = {};
   socklen_t size = sizeof timeout;
@@ -92,6 +95,7 @@ class Nonblocking {
 long AwaitInWorld(const Call& call, int fd, short events, Nanos deadline) {
   do {
     if (TheClock().now >= deadline) return -EAGAIN;
+    ExpectWakeup(fd, events);
     if (WaitInterrupted(call, events == POLLIN ? kData : kRoom, deadline, true)) return -EINTR;
   } while (!IsReady(fd, events));
   return 0;
@@ -175,14 +179,7 @@ bool IsRandomDevice(const struct stat& status) {
 
 // The signals that a descriptor of signalfd gave, with the numbers that programs see.
 void TranslateSignals(int fd, void* bytes, uint64_t size) {
-  Text<64> link("/proc/self/fd/");
-  link << static_cast<uint64_t>(fd);
-  std::array<char, 64> name;
-  const long length = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
-  if (length <= 0 ||
-      std::string_view(name.data(), static_cast<size_t>(length)) != "anon_inode:[signalfd]") {
-    return;
-  }
+  if (!IsSignalDescriptor(fd)) return;
   auto* const signals = static_cast<signalfd_siginfo*>(bytes);
   for (uint64_t i = 0; i < size / sizeof *signals; ++i) {
     signals[i].ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signals[i].ssi_pid)));
@@ -208,6 +205,15 @@ bool IsNonblocking(int fd) {
   return flags >= 0 && (flags & O_NONBLOCK) != 0;
 }
 
+bool IsSignalDescriptor(int fd) {
+  Text<64> link("/proc/self/fd/");
+  link << static_cast<uint64_t>(fd);
+  std::array<char, 64> name;
+  const long length = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
+  return length > 0 &&
+         std::string_view(name.data(), static_cast<size_t>(length)) == "anon_inode:[signalfd]";
+}
+
 bool IsOutside(int fd) {
   const auto& outside = TheFiles().outside;
   return std::find(outside.begin(), outside.end(), IdentityOf(StatusOf(fd))) != outside.end();
@@ -219,7 +225,7 @@ void RememberOutside() {
   }
 }
 
-bool IsOwnDescriptor(int fd) { return fd >= kFirstOwnFd && fd <= kMemoryFd; }
+bool IsOwnDescriptor(int fd) { return fd >= FirstOwnDescriptor() && fd <= kMemoryFd; }
 
 long Read(Call& call) {
   std::optional<long> finished = PassToCopy(call);
@@ -350,11 +356,12 @@ long CloseRange(Call& call) {
   if (first > last) return -EINVAL;
   ForgetDescriptors(static_cast<uint32_t>(first), static_cast<uint32_t>(last));
   if ((call.arguments[2] & CLOSE_RANGE_UNSHARE) != 0) StopKnowingDescriptors();
-  if (first < kFirstOwnFd && last >= kFirstOwnFd) {
-    const long result = Syscall(call.number, first, kFirstOwnFd - 1, call.arguments[2]);
+  const auto own = static_cast<uint64_t>(FirstOwnDescriptor());
+  if (first < own && last >= own) {
+    const long result = Syscall(call.number, first, own - 1, call.arguments[2]);
     if (result < 0) return result;
   }
-  if (last >= kFirstOwnFd) first = std::max<uint64_t>(first, kMemoryFd + 1);
+  if (last >= own) first = std::max<uint64_t>(first, kMemoryFd + 1);
   const long result = first <= last ? Syscall(call.number, first, last, call.arguments[2]) : 0;
   Wake(kData | kRoom);
   return result;

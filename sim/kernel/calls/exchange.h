@@ -9,6 +9,8 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/descriptors/wakeups.h"
+#include "sim/kernel/network.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -38,6 +40,7 @@ long Exchange(const Call& call, int flags, bool sends, Try attempt) {
     } else if (TheClock().now >= deadline) {
       return result;
     }
+    if (!sends && FindSocket(fd) == nullptr) ExpectWakeup(fd, POLLIN);
     if (WaitInterrupted(call, sends ? kRoom : kData, deadline, true)) return -EINTR;
   }
 }

@@ -10,11 +10,14 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <optional>
+#include <span>
 #include <utility>
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network/readiness.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
@@ -45,15 +48,20 @@ void CountEmptyLook() {
   Wait(kNothing, TheClock().now + (kMicrosecond << std::min(looks - kFree, kMostDoublings)));
 }
 
-// `look` asks Linux, and gets how long it may really wait, in milliseconds.
+using IdleDescriptors = std::optional<std::span<const pollfd>>;
+
+// `look` asks Linux, and gets how long it may really wait, in milliseconds. It may set
+// `idle` to descriptors of which Linux has said that none is ready, if only they can end the wait.
 template <typename Look>
 long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look) {
   const bool waits = deadline > TheClock().now;
   for (;;) {
-    const long result = look(std::exchange(Me().waits_really, false) ? -1 : 0);
+    IdleDescriptors idle;
+    const long result = look(std::exchange(Me().waits_really, false) ? -1 : 0, idle);
     if (result != 0 || waits) Own().empty_looks = 0;
     if (result != 0) return result;
     if (TheClock().now >= deadline) break;
+    if (idle && (awaits & kOutside) == 0) ExpectWakeup(*idle);
     if (WaitInterrupted(call, awaits, deadline, false)) return -EINTR;
   }
   if (!waits) CountEmptyLook();
@@ -76,12 +84,16 @@ long PollUntil(const Call& call, Nanos deadline) {
     if (const long error = Syscall(SYS_poll, polled, count, 0); error < 0) return error;
   }
   uint32_t awaits = kData;
+  bool all_read = true;  // for others, the network may know more than Linux
   for (uint64_t i = 0; i < count; ++i) {
+    if (polled[i].fd >= 0 && (polled[i].events & POLLIN) == 0) all_read = false;
     if ((polled[i].events & POLLOUT) != 0) awaits |= kRoom;
     if (polled[i].fd >= 0 && polled[i].fd < 3 && IsOutside(polled[i].fd)) awaits |= kOutside;
   }
-  return LookUntil(call, awaits, deadline, [&](int really_ms) {
-    return CorrectPoll({polled, count}, Syscall(SYS_poll, polled, count, really_ms));
+  return LookUntil(call, awaits, deadline, [&](int really_ms, IdleDescriptors& idle) {
+    const long ready = Syscall(SYS_poll, polled, count, really_ms);
+    if (ready == 0 && all_read) idle = {polled, count};
+    return CorrectPoll({polled, count}, ready);
   });
 }
 
@@ -100,19 +112,33 @@ long SelectUntil(const Call& call, Nanos deadline) {
     if (FD_ISSET(fd, &wanted[0]) && IsOutside(fd)) awaits |= kOutside;
   }
   std::array<fd_set, 3> found = wanted;
-  const long result = LookUntil(call, awaits, deadline, [&](int really_ms) {
-    found = wanted;
-    timeval at_once = {};
-    const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
-    return CorrectSelect(
-        count, wanted, found,
-        Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once));
-  });
+  const long result =
+      LookUntil(call, awaits, deadline, [&](int really_ms, IdleDescriptors& /*idle*/) {
+        found = wanted;
+        timeval at_once = {};
+        const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
+        return CorrectSelect(
+            count, wanted, found,
+            Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &at_once));
+      });
   // After an error the sets are as before: Python uses them again after EINTR.
   for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
     if (sets[i] != nullptr) std::memcpy(sets[i], &found[i], size);
   }
   return result;
+}
+
+// libqb looks again and again through the last millisecond of a timer, and mostly nothing has
+// happened since.
+TakenEvents TakeEventsIfAny(const Call& call, int really_ms) {
+  OwnThread& own = Own();
+  const int epoll = call.Int(0);
+  const uint64_t stamp = (epoll_awaits & kOutside) != 0 || call.Int(2) <= 0 ? 0 : StampOfEvents();
+  if (stamp != 0 && stamp == own.idle_stamp && epoll == own.idle_epoll) return {0, true};
+  const TakenEvents taken = TakeEvents(epoll, call.Pointer<epoll_event>(1), call.Int(2), really_ms);
+  own.idle_stamp = taken.is_idle ? stamp : 0;
+  own.idle_epoll = epoll;
+  return taken;
 }
 
 bool IsTimeout(const timespec* timeout) { return timeout == nullptr || IsTime(*timeout); }
@@ -174,6 +200,7 @@ long EpollControl(Call& call) {
     if ((event->events & EPOLLOUT) != 0) epoll_awaits |= kRoom;
     if (fd < 3 && IsOutside(fd)) epoll_awaits |= kOutside;
   }
+  if (call.Int(1) == EPOLL_CTL_ADD) NoteAddedToEpoll(fd);
   const long result = ChangeWatch(call);
   Wake(kData);
   return result;
@@ -185,10 +212,13 @@ long EpollWait(Call& call) {
   const bool exact = call.number == SYS_epoll_pwait2;
   if (exact && !IsTimeout(call.Pointer<timespec>(3))) return -EINVAL;
   const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
-  const auto look = [&](int really_ms) {
+  const pollfd instance = {call.Int(0), POLLIN, 0};
+  const auto look = [&](int really_ms, IdleDescriptors& idle) {
     Me().epoll = call.Int(0) + 1;
     Me().signals = TheScheduler().signals;
-    return TakeEvents(call.Int(0), call.Pointer<epoll_event>(1), call.Int(2), really_ms);
+    const TakenEvents taken = TakeEventsIfAny(call, really_ms);
+    if (taken.is_idle) idle = {&instance, 1};
+    return taken.count;
   };
   const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look);
   Me().epoll = 0;

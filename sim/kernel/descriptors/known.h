@@ -23,11 +23,17 @@ struct DescriptorFacts {
 struct KnownDescriptor {
   DescriptorFacts facts;
   int socket;  // its index in the network plus 1; -1: it is none of them; 0: nobody has asked
+  // Its entry in kWakeupsFd (wakeups.h).
+  int waiter;  // the index of a thread, plus 1; 0: there is no entry
+  uint32_t events;
+  bool is_refused;
 };
 
 [[nodiscard]] DescriptorFacts FactsOf(int fd);
 // nullptr: it is not open, or nothing can be kept about it.
 [[nodiscard]] KnownDescriptor* Known(int fd);
+// The entry no longer wakes its thread, which has to look for itself.
+void LoseWaiter(const KnownDescriptor& known);
 // These are about to be closed.
 void ForgetDescriptors(uint32_t first, uint32_t last);
 // For a process whose descriptors lead to other files than before. This is all that a process

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/network/socket_table.h"
 #include "sim/kernel/network/tcp.h"
@@ -33,15 +34,17 @@ bool NeedsToken(const NetworkSocket& socket) {
   return (EventsOf(socket) & (POLLIN | POLLPRI | kAlwaysTold)) != 0;
 }
 
-void SendToken(long from, NetworkSocket& socket) {
+bool SendToken(long from, NetworkSocket& socket) {
   const SocketName name = LinuxNameOf(socket);
-  if (Syscall(SYS_sendto, from, "", 0, MSG_DONTWAIT, &name.address, name.size) == 0) {
-    ++socket.tokens;
-  }
+  if (Syscall(SYS_sendto, from, "", 0, MSG_DONTWAIT, &name.address, name.size) != 0) return false;
+  ++socket.tokens;
+  NoteEventOn(socket.node);
+  return true;
 }
 
-// Tokens count against their sender's buffer, so each one gets a sender of its own.
+// Tokens count against their sender's buffer. If that of the world's is full, one gets its own.
 void SendToken(NetworkSocket& socket) {
+  if (TheConfig().exact_wakeups && SendToken(kSenderFd, socket)) return;
   const long fd = Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   if (fd >= 0) {
     SendToken(fd, socket);
@@ -51,7 +54,7 @@ void SendToken(NetworkSocket& socket) {
   // The program has used up its descriptors.
   constexpr int kMostLookedAt = 1024;
   for (int own = 0; own < kMostLookedAt; ++own) {
-    if (FindSocket(own) != nullptr) return SendToken(own, socket);
+    if (FindSocket(own) != nullptr) return void(SendToken(own, socket));
   }
 }
 
@@ -166,17 +169,17 @@ long ChangeWatch(const Call& call) {
   return 0;
 }
 
-long TakeEvents(int epoll, epoll_event* events, int room, int really_ms) {
+TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms) {
   // Linux takes turns among what is ready, so others may stand behind events that do not count.
   for (long dropped = 0;;) {
     const long found = Syscall(SYS_epoll_wait, epoll, events, room, really_ms);
-    if (found <= 0) return found;
+    if (found <= 0) return {found, found == 0 && dropped == 0};
     long kept = 0;
     for (long i = 0; i < found; ++i) {
       if (CorrectEvent(epoll, events[i])) events[kept++] = events[i];
     }
     dropped += found - kept;
-    if (kept > 0 || found < room || dropped > TheNetwork().watch_top) return kept;
+    if (kept > 0 || found < room || dropped > TheNetwork().watch_top) return {kept, false};
   }
 }
 

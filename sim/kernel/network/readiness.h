@@ -31,7 +31,11 @@ void SettleTokens(int fd, NetworkSocket& socket);
 
 // epoll_ctl(2) and epoll_wait(2), for all descriptors.
 [[nodiscard]] long ChangeWatch(const Call& call);
-[[nodiscard]] long TakeEvents(int epoll, epoll_event* events, int room, int really_ms);
+struct TakenEvents {
+  long count;
+  bool is_idle;  // Linux had none either
+};
+[[nodiscard]] TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms);
 
 }  // namespace kernel
 }  // namespace cmapsim

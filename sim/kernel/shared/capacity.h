@@ -20,6 +20,9 @@ inline constexpr int kMemoryFd = 199;   // of the WorldMemory
 inline constexpr int kLogFd = 198;      // of LogRecords
 inline constexpr int kPreloadFd = 197;  // the library that counts calls
 inline constexpr int kFirstOwnFd = kPreloadFd;
+// With WorldConfig::exact_wakeups the kernel makes two more, below these.
+inline constexpr int kWakeupsFd = 196;  // an epoll instance (descriptors/wakeups.h)
+inline constexpr int kSenderFd = 195;   // a Unix socket that sends tokens (network/readiness.h)
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -161,6 +161,7 @@ struct WorldMemory {
   ScenarioState scenario;                 // the outside
   InitState init;                         // the first process
   SchedulerState scheduler;               // scheduler.cc
+  WakeupState wakeups;                    // descriptors/wakeups.cc
   ClockState clock;                       // clock.cc
   EndState end;                           // closing.cc
   ProcessTable processes;                 // calls/processes.cc, proc/process_table.cc
@@ -192,6 +193,7 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline const ScenarioState& TheScenario() { return TheMemory().scenario; }
 [[nodiscard]] inline InitState& TheInit() { return TheMemory().init; }
 [[nodiscard]] inline SchedulerState& TheScheduler() { return TheMemory().scheduler; }
+[[nodiscard]] inline WakeupState& TheWakeups() { return TheMemory().wakeups; }
 [[nodiscard]] inline ClockState& TheClock() { return TheMemory().clock; }
 [[nodiscard]] inline EndState& TheEnd() { return TheMemory().end; }
 [[nodiscard]] inline ProcessTable& TheProcesses() { return TheMemory().processes; }

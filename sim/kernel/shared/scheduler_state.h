@@ -49,6 +49,9 @@ struct CredentialIds {
   uint32_t effective;
 };
 
+// What Linux has said about the descriptors that a thread waits for (descriptors/wakeups.h).
+enum class Wakeup : uint8_t { kNotAsked, kNoneYet, kHasCome };
+
 struct Thread {
   std::atomic<uint32_t> go;  // kHasTurn, or a request (snapshot/snapshot.h)
   State state;
@@ -58,6 +61,7 @@ struct Thread {
   bool borrows;       // a child that runs in its parent's memory until it executes a program
   bool stopped;       // its process got SIGSTOP
   bool waits_really;  // only data from outside can help: it waits in real time
+  Wakeup wakeup;
   uint32_t awaits;
   int pid;  // Linux's numbers
   int tid;
@@ -111,6 +115,15 @@ struct Thread {
 enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
 
 enum class Leaving : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };
+
+// The numbers count what may have made a descriptor ready, and have the count at some moment.
+struct WakeupState {
+  bool has_failed;  // Linux can no longer be asked
+  uint64_t events;
+  uint64_t asked_at;
+  uint64_t anywhere_at;                             // the last event that may concern each node
+  std::array<uint64_t, kMostNodes + 1> on_node_at;  // the last one that concerns only this one
+};
 
 struct SchedulerState {
   SchedulingPolicy policy;  // a first process may change it

@@ -1,0 +1,107 @@
+#include "sim/kernel/descriptors/wakeups.h"
+
+#include <sys/epoll.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <array>
+
+#include "sim/kernel/calls/descriptors.h"
+#include "sim/kernel/descriptors/known.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+bool HasWakeups() { return TheConfig().exact_wakeups && !TheWakeups().has_failed; }
+
+uint64_t LastEventOn(int node) {
+  return std::max(TheWakeups().anywhere_at, TheWakeups().on_node_at[static_cast<size_t>(node)]);
+}
+
+void MoveDescriptor(long fd, int number) {
+  if (Syscall(SYS_dup2, fd, number) < 0) TheWakeups().has_failed = true;
+  Syscall(SYS_close, fd);
+}
+
+// An entry stays when its thread waits for something else, which costs at most a turn. Linux
+// refuses one that another process has made for the same number and file.
+bool Register(const pollfd& polled) {
+  if (polled.fd < 0) return true;
+  KnownDescriptor* const known = Known(polled.fd);
+  if (known == nullptr || known->is_refused) return false;
+  const int waiter = Own().index + 1;
+  const uint32_t events = known->events | static_cast<uint16_t>(polled.events) | EPOLLET;
+  if (known->waiter == waiter && known->events == events) return true;
+  epoll_event event = {events, {.fd = Own().index}};
+  const int operation = known->waiter == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD;
+  known->is_refused = Syscall(SYS_epoll_ctl, kWakeupsFd, operation, polled.fd, &event) != 0;
+  if (known->is_refused) return false;
+  LoseWaiter(*known);
+  known->waiter = waiter;
+  known->events = events;
+  return true;
+}
+
+void TakeWakeups() {
+  TheWakeups().asked_at = TheWakeups().events;
+  std::array<epoll_event, 64> events;
+  for (long count = std::ssize(events); count == std::ssize(events);) {
+    count = Syscall(SYS_epoll_wait, kWakeupsFd, events.data(), events.size(), 0);
+    if (count < 0) TheWakeups().has_failed = true;
+    for (long i = 0; i < count; ++i) {
+      ThreadAt(events[static_cast<size_t>(i)].data.fd).wakeup = Wakeup::kHasCome;
+    }
+  }
+}
+
+}  // namespace
+
+void OpenWakeups() {
+  if (!TheConfig().exact_wakeups) return;
+  MoveDescriptor(Syscall(SYS_epoll_create1, 0), kWakeupsFd);
+  MoveDescriptor(Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM, 0), kSenderFd);
+  NoteEvent();
+}
+
+void ForgetWakeups() {
+  for (Thread& thread : UsedThreads()) thread.wakeup = Wakeup::kNotAsked;
+  NoteEvent();
+}
+
+void ExpectWakeup(std::span<const pollfd> polled) {
+  Thread& me = Me();
+  if (!HasWakeups() || me.of_program || !std::ranges::all_of(polled, &Register)) return;
+  me.wakeup = Wakeup::kNoneYet;
+  me.signals = TheScheduler().signals;
+}
+
+// Linux looks at a descriptor of signalfd(2) with the signals of whoever asks. If that is another
+// process, the program's instance forgets that it was ready.
+void NoteAddedToEpoll(int fd) {
+  if (HasWakeups() && FactsOf(fd).type == 0 && IsSignalDescriptor(fd))
+    TheWakeups().has_failed = true;
+}
+
+bool IsStillIdle(Thread& thread) {
+  if (thread.wakeup != Wakeup::kNoneYet || !HasWakeups()) return false;
+  if (LastEventOn(thread.node) > TheWakeups().asked_at) TakeWakeups();
+  return thread.wakeup == Wakeup::kNoneYet && HasWakeups();
+}
+
+void NoteEventOn(int node) {
+  TheWakeups().on_node_at[static_cast<size_t>(node)] = ++TheWakeups().events;
+}
+
+void NoteEvent() { TheWakeups().anywhere_at = ++TheWakeups().events; }
+
+uint64_t StampOfEvents() {
+  // The first process may have descriptors that lead outside.
+  if (!TheConfig().exact_wakeups || Me().of_program || Me().runs_init) return 0;
+  return LastEventOn(Me().node) + TheScheduler().signals;
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,50 @@
+// Exact wakeups: whether a thread that waits for descriptors would find one of them ready.
+//
+//   ExpectWakeup(polled);  Wait(kData, deadline);   // a thread that has found nothing
+//   if (IsStillIdle(thread)) ...                    // the scheduler, in any process
+//
+// A write marks all threads of its node that wait for data, and most of them would get the turn
+// only to wait again. So what they wait for is also in one epoll instance of the whole world,
+// edge-triggered, which any process can ask. It is asked only after an event: a call or a datagram
+// that can make a descriptor ready.
+//
+// Nothing here changes a schedule. Where the answer is not sure, the thread looks for itself. That
+// is so for the threads of the program, and without WorldConfig::exact_wakeups.
+#pragma once
+
+#include <poll.h>
+
+#include <cstdint>
+#include <span>
+
+#include "sim/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// The first process makes kWakeupsFd and kSenderFd, and all others inherit them.
+void OpenWakeups();
+// For a world in which kWakeupsFd is a new, empty instance: each thread looks for itself once. Its
+// processes must call ForgetAllDescriptors, too.
+void ForgetWakeups();
+
+// Linux has just said that none of these is ready, and this thread's next wait is only for them.
+void ExpectWakeup(std::span<const pollfd> polled);
+inline void ExpectWakeup(int fd, short events) {
+  const pollfd polled = {fd, events, 0};
+  ExpectWakeup({&polled, 1});
+}
+// Before the program adds this descriptor to an epoll instance of its own.
+void NoteAddedToEpoll(int fd);
+// Whether none of them has become ready since. False where that is not sure.
+[[nodiscard]] bool IsStillIdle(Thread& thread);
+
+// An event, for descriptors of this node or of any.
+void NoteEventOn(int node);
+void NoteEvent();
+// It stays the same for as long as no descriptor of this thread can become ready. 0: that is not
+// known.
+[[nodiscard]] uint64_t StampOfEvents();
+
+}  // namespace kernel
+}  // namespace cmapsim
