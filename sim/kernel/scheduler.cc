@@ -281,12 +281,16 @@ void Sleep(void (*before)()) {
   // The first process of the world waits nearly all the time.
   const bool watches = me.number == kFirstNumber && TheConfig().processor_limit != 0;
   const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
+  // A timeout makes each sleep dearer. Only beside an adopted process can the world outlast its
+  // first one, which otherwise looks for the dead alone.
+  const bool looks_around = me.process == kFirstNumber || TheAdopted().expected;
+  const timespec* const timeout = looks_around ? &patience : nullptr;
   uint64_t calls = 0;
   Nanos since = 0;
   for (uint32_t go = 0; (go = me.go) != kHasTurn;) {
     if (go != 0) {
       HandleRequest(go);
-    } else if (Syscall(SYS_futex, &me.go, FUTEX_WAIT, 0, &patience) == -ETIMEDOUT && me.go == 0) {
+    } else if (Syscall(SYS_futex, &me.go, FUTEX_WAIT, 0, timeout) == -ETIMEDOUT && me.go == 0) {
       if (TakeFromTheDead()) break;
       if (watches) WatchProcessor(calls, since);
     }
