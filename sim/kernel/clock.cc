@@ -15,6 +15,7 @@
 
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
+#include "sim/kernel/signals.h"
 #include "sim/kernel/syscall.h"
 #include "sim/kernel/work.h"
 
@@ -80,6 +81,7 @@ bool IsPending(int pid, int signal) {
 }
 
 void Send(const Timer& timer) {
+  BlockSignalsNow();
   siginfo_t information = {};
   information.si_code = SI_TIMER;
   information.si_timerid = timer.id;

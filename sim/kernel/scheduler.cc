@@ -21,6 +21,7 @@
 #include "sim/kernel/descriptors/wakeups.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/run_queue.h"
+#include "sim/kernel/signals.h"
 #include "sim/kernel/snapshot/gate.h"
 #include "sim/kernel/snapshot/pages.h"
 #include "sim/kernel/snapshot/snapshot.h"
@@ -223,6 +224,7 @@ int Next(int from) {
 }
 
 void GiveTurn(int to) {
+  BlockSignalsNow();
   const Nanos last_switch = std::exchange(TheScheduler().switched_at, TheClock().now);
   if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty()) {
     GiveUp(

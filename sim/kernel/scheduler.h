@@ -73,6 +73,8 @@ struct OwnThread {
   bool makes_events;    // its call may make a descriptor ready (descriptors/wakeups.h)
   int idle_epoll;       // the instance that had nothing when StampOfEvents was `idle_stamp`
   uint64_t idle_stamp;
+  bool lets_signals_in;  // it is in a call, and has not yet blocked them (signals.h)
+  uint64_t blocked;      // by the program, once it has
 };
 
 [[nodiscard]] inline OwnThread& Own() {

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/ucontext.h>
 #include <time.h>
 
@@ -101,14 +102,17 @@ void StopBy(int signal) {
   StopHere(signal);
 }
 
-// The pending signals that `blocked` lets through.
-SignalMask Pending(SignalMask blocked) {
+bool HasSeenAllSignals() { return Own().signals_seen == TheScheduler().signals + 1; }
+
+// The pending signals that the call lets through.
+SignalMask Pending(const Call& call) {
   // Most calls have no signal to look for.
-  if (Own().signals_seen == TheScheduler().signals + 1) return 0;
+  if (HasSeenAllSignals()) return 0;
+  BlockSignalsNow();
   SignalMask pending = 0;
   Syscall(SYS_rt_sigpending, &pending, kMaskSize);
   if (pending == 0) Own().signals_seen = TheScheduler().signals + 1;
-  return pending & ~blocked;
+  return pending & ~(call.blocks_late ? Own().blocked : call.blocked);
 }
 
 // The processor's clock, which Linux is asked to forbid: rdtsc and rdtscp.
@@ -253,9 +257,42 @@ bool FlushAtExit(int signal, ucontext_t& context) {
   return true;
 }
 
+bool NeedsNoMask(const Call& call) {
+  // A program may get signals from outside, and Linux itself sends SIGIO.
+  const Thread& me = Me();
+  if (me.of_program || me.runs_init || me.raises != 0 || TheScheduler().has_io_signals ||
+      !HasSeenAllSignals()) {
+    return false;
+  }
+  switch (call.number) {
+    case SYS_sendmsg:
+      return (call.Int(2) & MSG_NOSIGNAL) != 0;
+    case SYS_sendto:
+    case SYS_sendmmsg:
+      return (call.Int(3) & MSG_NOSIGNAL) != 0;
+    case SYS_epoll_wait:
+    case SYS_poll:
+    case SYS_read:
+    case SYS_recvfrom:
+    case SYS_recvmsg:
+    case SYS_recvmmsg:
+    case SYS_futex:
+    case SYS_getpid:
+      return true;
+    default:
+      return false;
+  }
+}
+
+void BlockSignalsNow() {
+  if (!std::exchange(Own().lets_signals_in, false)) return;
+  const SignalMask all = ~SignalMask{0};
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, &Own().blocked, kMaskSize);
+}
+
 SignalsRun TakeSignals(const Call& call) {
   SignalsRun run;
-  const SignalMask pending = Pending(call.blocked);
+  const SignalMask pending = Pending(call);
   if (pending == 0) return run;
   for (int signal = 1; signal <= 64; ++signal) {
     if ((pending & MaskOf(signal)) == 0) continue;
@@ -278,11 +315,11 @@ SignalsRun TakeSignals(const Call& call) {
 }
 
 bool HasSignalsToRun(const Call& call) {
-  return Me().closes || call.restarts || Pending(call.blocked) != 0;
+  return Me().closes || call.restarts || Pending(call) != 0;
 }
 
 void EndOrStopBySignal(const Call& call) {
-  const SignalMask pending = Pending(call.blocked);
+  const SignalMask pending = Pending(call);
   if (pending == 0) return;
   for (int signal = 1; signal <= 64; ++signal) {
     if ((pending & MaskOf(signal)) == 0 || !IsDefault(ActionOf(signal))) continue;

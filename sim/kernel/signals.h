@@ -2,6 +2,7 @@
 //
 // In the handler of the kernel all signals are blocked. So they stay pending while a thread waits.
 // The thread looks for them when it has the turn, and ends or stops its process in an orderly way.
+// A shortcut blocks them only when one can come: before it sends one, or gives the turn away.
 #pragma once
 
 #include <signal.h>
@@ -33,6 +34,11 @@ struct LinuxAction {
   void* restorer;
   SignalMask mask;
 };
+
+// Whether no signal can come during this call, for as long as it keeps the turn.
+[[nodiscard]] bool NeedsNoMask(const Call& call);
+// Blocks all signals, if this thread's call has put that off.
+void BlockSignalsNow();
 
 struct SignalsRun {
   bool ran = false;      // a handler

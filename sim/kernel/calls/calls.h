@@ -19,6 +19,7 @@ struct Call {
   uint64_t arguments[6];
   SignalMask blocked = 0;         // by the program
   bool has_own_mask = false;      // `blocked` holds only while the call waits
+  bool blocks_late = false;       // not `blocked`, but OwnThread::blocked has the program's mask
   bool restarts = false;          // it begins again after the handlers of signals
   ucontext_t* context = nullptr;  // null in a shortcut (shortcuts.h)
   FileEntry* files = nullptr;     // for each argument that is a name; the argument is Linux's name

@@ -145,11 +145,19 @@ void MakeShortcut(const Call& call, uint64_t place) {
 extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
   Call call = CallOf(static_cast<int>(registers[REG_RAX]), registers);
   if (NeedsFrame(call.number)) return;
-  // As in the handler of kCallSignal.
-  const SignalMask all = ~SignalMask{0};
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, &call.blocked, kMaskSize);
+  // The handler of kCallSignal has all signals blocked, too.
+  OwnThread& own = Own();
+  own.lets_signals_in = true;
+  call.blocks_late = NeedsNoMask(call);
+  if (!call.blocks_late) {
+    BlockSignalsNow();
+    call.blocked = own.blocked;
+  }
   const long result = Execute(call);
-  if (HasSignalsToRun(call)) {
+  const bool has_signals = HasSignalsToRun(call);
+  if (has_signals) BlockSignalsNow();
+  if (std::exchange(call.blocks_late, false)) call.blocked = own.blocked;
+  if (has_signals) {
     unfinished = {call, result};
     registers[REG_RAX] = kFinishCall;
     call.blocked = ~kOwnSignals;
@@ -157,6 +165,7 @@ extern "C" [[gnu::used]] void CmapsimOnShortcut(greg_t* registers) {
     registers[REG_RAX] = result;
     registers[REG_RIP] += kCallSize;
   }
+  if (std::exchange(own.lets_signals_in, false)) return;
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &call.blocked, nullptr, kMaskSize);
 }
 
