@@ -15,6 +15,7 @@
 
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/calls/processes.h"
+#include "sim/kernel/calls/zeros.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/syscall.h"
@@ -246,6 +247,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   uint64_t entry = program.base + program.header.e_entry;
   const uint64_t program_entry = entry;
   if (program.loader.size() > 0) {
+    if (program.base != 0) NoteLoadedObject(program.base, program.end - program.base);
     MapFile(program.loader.c_str(), TakeAddresses(SizeOf(program.loader.c_str())), loader);
     entry = loader.base + loader.header.e_entry;
   }

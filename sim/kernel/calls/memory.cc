@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "sim/kernel/calls/calls.h"
+#include "sim/kernel/calls/zeros.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -27,7 +28,6 @@ uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
 
 // A daemon may write 100 MB when it starts. In pages of 4 KiB their faults are most of that start,
 // and of the time that a snapshot takes to go back.
-constexpr uint64_t kLargePage = uint64_t{2} << 20;
 bool WantsLargePages() { return TheConfig().large_pages && !Me().of_program; }
 bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && WantsLargePages(); }
 
@@ -47,6 +47,7 @@ uint64_t TakeAddresses(uint64_t size) {
 void LeaveHeapToLinux() { heap = 0; }
 uint64_t NextAddress() { return next_mapping; }
 uint64_t HeapEnd() { return heap == 0 ? 0 : MappedEnd(heap); }
+bool IsInHeap(uint64_t address) { return address >= kHeap && address < heap; }
 
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
@@ -55,13 +56,24 @@ long Map(Call& call) {
   // Linux. That of cmap_dispatch has 1 MiB.
   constexpr uint64_t kBelowStack = uint64_t{4} << 20;
   if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
+  const bool has_large_pages = flags == kOwn && size >= kLeastInLargePages && WantsLargePages();
+  // Small pages before the first large one would each have a fault of their own.
+  if (has_large_pages) next_mapping = (next_mapping + kLargePage - 1) & ~(kLargePage - 1);
   address = next_mapping;
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();
   if (result > 0) static_cast<void>(TakeAddresses(size));
-  if (result > 0 && flags == (kOwn | MAP_FIXED) && size >= 8 * kLargePage && WantsLargePages())
-    Syscall(SYS_madvise, result, size, MADV_HUGEPAGE);
+  // Only the dynamic linker has this flag, for the first mapping of a library.
+  if (result > 0 && (flags & MAP_DENYWRITE) != 0 && offset == 0 && (protection & PROT_READ) != 0) {
+    NoteLoadedObject(address, size);
+  }
+  if (result > 0 && has_large_pages) Syscall(SYS_madvise, result, size, MADV_HUGEPAGE);
   return result;
+}
+
+long Protect(Call& call) {
+  if (call.Int(2) == PROT_READ) BindLazyZeros(call.arguments[0]);
+  return call.Pass();
 }
 
 long Remap(Call& call) {
@@ -98,14 +110,19 @@ long SetHeapEnd(Call& call) {
     const long mapped =
         Syscall(SYS_mmap, old_end, end - old_end, PROT_READ | PROT_WRITE, kOwn | MAP_FIXED, -1, 0);
     if (mapped < 0) return static_cast<long>(heap);
-    if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, MADV_HUGEPAGE);
+    // With lazy zeros, most pages of a heap are never used.
+    const int advice = TheConfig().lazy_zeros ? MADV_NOHUGEPAGE : MADV_HUGEPAGE;
+    if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, advice);
   } else if (end < old_end) {
     Syscall(SYS_munmap, end, old_end - end);
   }
   // What the heap gets again must be zeros.
   const uint64_t kept = std::min(end, Pages(heap));
-  if (Pages(wanted) < kept)
+  if (Pages(wanted) < kept && TheConfig().lazy_zeros) {
+    Syscall(SYS_madvise, Pages(wanted), kept - Pages(wanted), MADV_DONTNEED);
+  } else if (Pages(wanted) < kept) {
     std::memset(reinterpret_cast<void*>(Pages(wanted)), 0, kept - Pages(wanted));
+  }
   heap = wanted;
   return static_cast<long>(heap);
 }

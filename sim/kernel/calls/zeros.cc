@@ -1,0 +1,167 @@
+#include "sim/kernel/calls/zeros.h"
+
+#include <elf.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstring>
+#include <span>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+#include "sim/kernel/calls/memory.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// Fewer bytes are written sooner than Linux is asked.
+constexpr size_t kLeastGivenBack = 3 * kPage;
+
+struct LoadedObject {
+  uint64_t begin;
+  uint64_t end;
+
+  [[nodiscard]] bool Has(uint64_t address) const { return begin <= address && address < end; }
+};
+// Those that are not bound yet. A free one is all zeros.
+std::array<LoadedObject, 128> unbound_objects;
+
+struct {
+  LoadedObject object;
+  void* (*memset)(void*, int, size_t);
+  void* (*calloc)(size_t, size_t);
+  void* (*malloc)(size_t);
+} c_library;
+
+// knet clears 256 KiB of its stack for each packet. glibc's descriptor of a thread is at the top of
+// its stack, but that of the first thread is below it.
+bool IsOnOwnStack(uint64_t address) {
+  const auto here = reinterpret_cast<uint64_t>(__builtin_frame_address(0));
+  uint64_t thread = 0;
+  asm("mov %%fs:0, %0" : "=r"(thread));
+  return address > here && (address < thread || thread < here);
+}
+
+// Such a buffer is in use, and its pages would only come back.
+bool IsClearedOften(uint64_t address) {
+  constexpr uint64_t kMostTimes = 16;
+  struct Buffer {
+    uint64_t address;
+    uint64_t times;
+  };
+  static std::array<Buffer, 61> last_cleared;
+  Buffer& buffer = last_cleared[address / 16 % last_cleared.size()];
+  if (buffer.address != address) buffer = {address, 0};
+  return ++buffer.times > kMostTimes;
+}
+
+// Returns whether the pages are zeros now.
+bool GiveBack(uint64_t begin, uint64_t size) {
+  const auto advise = [&](int advice) { return Syscall(SYS_madvise, begin, size, advice) == 0; };
+  if (IsInHeap(begin)) return advise(MADV_DONTNEED);
+  // Linux takes MADV_REMOVE only for a shared file, and MADV_FREE only for private memory without a
+  // file. Only there does MADV_DONTNEED give zeros.
+  return advise(MADV_REMOVE) || (advise(MADV_FREE) && advise(MADV_DONTNEED));
+}
+
+[[gnu::noinline]] void* ClearLazily(void* to, size_t size) {
+  const auto at = reinterpret_cast<uint64_t>(to);
+  // A large page that is given back in part falls into small ones.
+  const uint64_t page = size >= kLeastInLargePages ? kLargePage : kPage;
+  const uint64_t begin = (at + page - 1) & ~(page - 1);
+  const uint64_t end = (at + size) & ~(page - 1);
+  if (end <= begin || IsOnOwnStack(at) || IsClearedOften(at) || !GiveBack(begin, end - begin)) {
+    return c_library.memset(to, 0, size);
+  }
+  c_library.memset(reinterpret_cast<void*>(end), 0, at + size - end);
+  return c_library.memset(to, 0, begin - at);
+}
+
+// These two run on the program's stack.
+void* LazyMemset(void* to, int byte, size_t size) {
+  return size < kLeastGivenBack || byte != 0 ? c_library.memset(to, byte, size)
+                                             : ClearLazily(to, size);
+}
+
+void* LazyCalloc(size_t count, size_t each) {
+  size_t size = 0;
+  if (__builtin_mul_overflow(count, each, &size) || size < kLeastGivenBack ||
+      c_library.malloc == nullptr || c_library.memset == nullptr) {
+    return c_library.calloc(count, each);
+  }
+  void* const bytes = c_library.malloc(size);
+  return bytes == nullptr ? nullptr : ClearLazily(bytes, size);
+}
+
+using DynamicValues = std::array<uint64_t, DT_NUM>;
+
+// By their tags. glibc has made addresses of the offsets.
+DynamicValues DynamicValuesOf(uint64_t base) {
+  DynamicValues values = {};
+  const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(base);
+  if (std::memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 || header.e_type != ET_DYN) return values;
+  const std::span segments(reinterpret_cast<const Elf64_Phdr*>(base + header.e_phoff),
+                           header.e_phnum);
+  const auto dynamic = std::ranges::find(segments, Elf64_Word{PT_DYNAMIC}, &Elf64_Phdr::p_type);
+  if (dynamic == segments.end()) return values;
+  for (const auto* entry = reinterpret_cast<const Elf64_Dyn*>(base + dynamic->p_vaddr);
+       entry->d_tag != DT_NULL; ++entry) {
+    if (entry->d_tag < DT_NUM) values[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_val;
+  }
+  return values;
+}
+
+// Learns the C library's function from a slot. `lazy`, if there is one, takes its place.
+template <typename Function>
+void ReplaceSlot(uint64_t& slot, Function*& original, std::type_identity_t<Function*> lazy) {
+  if (!c_library.object.Has(slot)) return;
+  original = reinterpret_cast<Function*>(slot);
+  if (lazy != nullptr) slot = reinterpret_cast<uint64_t>(lazy);
+}
+
+void BindObject(const LoadedObject& object) {
+  const DynamicValues values = DynamicValuesOf(object.begin);
+  if (!object.Has(values[DT_STRTAB])) return;
+  const auto* const names = reinterpret_cast<const char*>(values[DT_STRTAB]);
+  // It is bound before those that need it.
+  if (std::string_view(names + values[DT_SONAME]) == "libc.so.6") {
+    c_library.object = object;
+    return;
+  }
+  if ((values[DT_FLAGS] & DF_BIND_NOW) == 0 || !object.Has(values[DT_JMPREL])) return;
+  const auto* const symbols = reinterpret_cast<const Elf64_Sym*>(values[DT_SYMTAB]);
+  for (const Elf64_Rela& call : std::span(reinterpret_cast<const Elf64_Rela*>(values[DT_JMPREL]),
+                                          values[DT_PLTRELSZ] / sizeof(Elf64_Rela))) {
+    const char* const name = names + symbols[ELF64_R_SYM(call.r_info)].st_name;
+    if (*name != 'm' && *name != 'c') continue;
+    const std::string_view function = name;
+    auto& slot = *reinterpret_cast<uint64_t*>(object.begin + call.r_offset);
+    if (function == "memset") ReplaceSlot(slot, c_library.memset, &LazyMemset);
+    if (function == "calloc") ReplaceSlot(slot, c_library.calloc, &LazyCalloc);
+    if (function == "malloc") ReplaceSlot(slot, c_library.malloc, nullptr);
+  }
+}
+
+}  // namespace
+
+void NoteLoadedObject(uint64_t begin, uint64_t size) {
+  if (!TheConfig().lazy_zeros) return;
+  auto* const free = std::ranges::find(unbound_objects, uint64_t{0}, &LoadedObject::end);
+  if (free != unbound_objects.end()) *free = {begin, begin + size};
+}
+
+void BindLazyZeros(uint64_t address) {
+  if (!TheConfig().lazy_zeros) return;
+  auto* const object = std::ranges::find_if(
+      unbound_objects, [&](const LoadedObject& one) { return one.Has(address); });
+  if (object != unbound_objects.end()) BindObject(std::exchange(*object, {}));
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,23 @@
+// Lazy zeros: a large memset with 0, or calloc, gives its pages back to Linux and does not write them.
+//
+// libqb clears 3 MiB for each connection, and knet 2 MiB for each other node. Both use a few pages
+// of it. So without this the memory of a cluster grows as the square of its nodes.
+//
+// The kernel puts its own functions in the table of each library, when the dynamic linker has filled
+// that and is about to protect it. A preloaded library would cost the program calls, and so virtual
+// time. Libraries that are bound lazily keep their functions, and so do those that have a sanitizer's. All this needs
+// WorldConfig::lazy_zeros.
+#pragma once
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace kernel {
+
+// A program or a library was mapped here, beginning with its header.
+void NoteLoadedObject(uint64_t begin, uint64_t size);
+// Before the memory at this address becomes read-only.
+void BindLazyZeros(uint64_t address);
+
+}  // namespace kernel
+}  // namespace cmapsim
