@@ -16,6 +16,11 @@ COMMAND = LIVE + [
 # COMMAND/NAME.sh, and what it needs beside that.
 TESTS = {
     "build_by_path_test": [],
+    "cluster_costs_test": [
+        "cluster/cluster_testing.sh",
+        "cluster/counts.py",
+        "cluster/waiters.py",
+    ],
     "cluster_files_test": [
         "cluster/cluster_testing.sh",
         "//docs:cluster.md",
