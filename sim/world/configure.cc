@@ -112,7 +112,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.large_pages = config.outlives_program = HasDaemons(spec);
   // A live check makes many short connections, whose rings are cheaper by the shim.
   config.lazy_zeros = cluster != nullptr;
-  // Linux's part of them would not go back to a snapshot, and an adopted process has no share in it.
+  // Their epoll instance would not go back to a snapshot, and an adopted process does not have it.
   config.exact_wakeups =
       HasDaemons(spec) && adopt == nullptr && spec.snapshot.place == SnapshotPlace::kNone;
   config.ignores_full_shm = adopt != nullptr;  // its plans and tests have hundreds of connections

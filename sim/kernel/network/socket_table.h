@@ -38,8 +38,8 @@ void ForgetSocketsOf(int node);
 // Gives the socket this address. Port 0: any free one. Returns 0 or -errno.
 [[nodiscard]] long BindTo(NetworkSocket& socket, const Place& place);
 [[nodiscard]] long BindIfUnbound(NetworkSocket& socket);
-// The first of a list that has each UDP socket at this port of the node, and perhaps others. nullptr
-// is its end.
+// The first of a list that has each UDP socket at this port of the node, and perhaps others.
+// nullptr is its end.
 [[nodiscard]] NetworkSocket* FirstAtPort(int node, uint16_t port);
 [[nodiscard]] NetworkSocket* NextAtPort(const NetworkSocket& socket);
 // The socket keeps only that part of its address which the program chose.
