@@ -67,6 +67,13 @@ constexpr RunBounds kClusterBounds = {.call_limit = kDefaultCallLimit,
                                       .real_limit_ns = kDefaultRealLimit,
                                       .output_limit = kDefaultOutputLimit};
 
+// The cost of a run grows about as the cube of its nodes.
+RunBounds BoundsFor(const ClusterPlan& plan) {
+  RunBounds bounds = kClusterBounds;
+  if (plan.size() > 24) bounds.real_limit_ns = kHour;
+  return bounds;
+}
+
 ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const CorosyncBuild& build,
                                 const std::string& configuration) {
   auto setup = SetUpCorosync(build, configuration + std::string(kLogging));
@@ -162,7 +169,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                 .shared = plan.shared,
                 .daemons = {builds.other.daemon},
                 .tracks_syncs = plan.loses_unsynced()},
-      .bounds = kClusterBounds,
+      .bounds = BoundsFor(plan),
       .recording = {.logs = options.logs}};
   ClusterScenario scenario = {.plan = plan,
                               .timing = judged.rules.timing,
@@ -177,7 +184,10 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (!world && !judge.trouble()) return Error(world.error());
   if (world) follow(world->trace);
   const std::string ending = world ? world->ending : "";
-  if (ending == "limit real-time") judge.GiveUp("the run takes more than ten minutes of real time");
+  if (ending == "limit real-time") {
+    judge.GiveUp("the run takes more than " + FormatDuration(BoundsFor(plan).real_limit_ns) +
+                 " of real time");
+  }
   judge.Finish(ending);
   if (options.follows) options.follows(judge.trace());
   ClusterRun run = {judge.trace(), judge.trouble(), world ? world->log : ""};
