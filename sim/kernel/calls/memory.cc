@@ -58,7 +58,10 @@ long Map(Call& call) {
   if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
   const bool has_large_pages = flags == kOwn && size >= kLeastInLargePages && WantsLargePages();
   // Small pages before the first large one would each have a fault of their own.
-  if (has_large_pages) next_mapping = (next_mapping + kLargePage - 1) & ~(kLargePage - 1);
+  // Only lazy zeros keep that one whole.
+  if (has_large_pages && TheConfig().lazy_zeros) {
+    next_mapping = (next_mapping + kLargePage - 1) & ~(kLargePage - 1);
+  }
   address = next_mapping;
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();
