@@ -24,6 +24,7 @@
 #include "conformance/programs/responses.h"
 #include "conformance/programs/statements.h"
 #include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/points_worth.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
@@ -57,7 +58,8 @@ struct Baseline {
   bool waits = false;               // not even the signal ends it
   std::optional<Life> daemon;       // of a daemon, until the signal
   std::vector<CallPlace> places;    // of its calls; only a sweep finds them
-  std::vector<std::string> told;    // notes for the user
+  Likeness likeness = Likeness::kLoopsOverKeys;  // of the points that get no faults
+  std::vector<std::string> told;                 // notes for the user
 
   // Returns the lines of a run's standard output and files, without what is ignored.
   [[nodiscard]] LineCounts Shown(const ProgramOutcome& one) const {

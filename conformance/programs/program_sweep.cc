@@ -123,9 +123,11 @@ class ProgramSubject : public SweepSubject {
       AddSilence(baseline_, trials);
       AddServiceGone(baseline_, trials);
     }
-    if (const int64_t alike = AlikePoints(baseline_.run.trace, counts).count(); alike > 0) {
+    if (const int64_t alike =
+            AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
       baseline_.told.push_back("it does the same again and again: " + std::to_string(alike) +
-                               " points are like others before them, and are left out");
+                               " points are like others before them, and are left out" +
+                               (baseline_.daemon ? "" : "; --every-point takes all"));
     }
     if (const auto early = EarlyCallsIn(baseline_.run.trace)) {
       baseline_.told.push_back("it makes " + std::to_string(early->count) +
@@ -196,7 +198,7 @@ class ProgramSubject : public SweepSubject {
       PassOver(first.faults.back(), after);
     }
     tried.seconds = [this, after, until = record->counts,
-                     alike = AlikePoints(run.trace, record->counts)] {
+                     alike = AlikePoints(run.trace, record->counts, baseline_.likeness)] {
       return Matching(FaultTrialsOf(baseline_, after, until, alike, options_.unfair));
     };
   }
@@ -263,6 +265,9 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
                                          const SweepProgress& progress) {
   auto baseline = MakeBaseline(plan, *runners.front(), options.baseline);
   if (!baseline) return Error(baseline.error());
+  if (options.every_point) baseline->likeness = Likeness::kNone;
+  // A daemon's sample thins out its loops over keys, and all turns of its main loop are too many.
+  if (baseline->daemon) baseline->likeness = Likeness::kSameKeys;
   return ProgramSubject(std::move(*baseline), runners, options, progress).Run(plan);
 }
 

@@ -37,6 +37,8 @@ struct ProgramSweepOptions {
   int64_t most_hangs = 3;
   // Of a daemon beside the real corosync it makes only as many runs as take a few minutes.
   bool bounded = true;
+  // Also strikes the points that are like others (trials/points_worth.h).
+  bool every_point = false;
   // If not empty, the sweep runs these trials and no others.
   std::vector<Trial> trials = {};
   // Strikes only the faults whose text matches, such as "host.malloc.errno ENOMEM".

@@ -263,8 +263,8 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   sweep.AddFlag("--wrong-service", options->wrong_service,
                 "Also faults that a correct service never causes");
   sweep.AddFlag("--every-point", options->every_point,
-                "Of a plan with more than 100 steps: also the points that repeat others; of a "
-                "daemon: all faults, not a sample");
+                "Of a program, or a plan with more than 100 steps: also the points that repeat "
+                "others; of a daemon: all faults, not a sample");
   sweep
       .AddOption("--expectations", options->expectations,
                  "Known findings of the target (default: those of corosync 3.1); of a program: "

@@ -1,8 +1,8 @@
 #include "conformance/programs/trials/points_worth.h"
 
 #include <algorithm>
-#include <cctype>
 #include <map>
+#include <utility>
 
 #include "sim/plan/host_calls.h"
 #include "sim/trace/line.h"
@@ -15,79 +15,98 @@ constexpr size_t kFew = 100;   // up to this number, every occurrence is struck
 constexpr size_t kBefore = 8;  // points are alike if these calls before them were
 constexpr int kOfEach = 2;     // points that are struck in each group of alike ones
 constexpr uint64_t kPrime = 0x100000001b3;
+constexpr int64_t kMuch = 1000;
+constexpr std::array kOfClocks = {LibcCall::clock_gettime, LibcCall::gettimeofday, LibcCall::time};
+// CS_ERR_NO_MEMORY. Most programs try again after the other error that a correct service gives.
+constexpr int kErrorOfEachKey = 8;
 
-// Skips digits, because handles, times and counts differ each time.
-uint64_t HashOf(std::string_view text) {
-  uint64_t hash = 0xcbf29ce484222325;
-  for (const char c : text) {
-    if (std::isdigit(static_cast<unsigned char>(c)) == 0) {
-      hash = (hash ^ static_cast<unsigned char>(c)) * kPrime;
-    }
+bool IsOften(int64_t count) { return count >= static_cast<int64_t>(kFew); }
+
+}  // namespace
+
+AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts, Likeness likeness) {
+  if (likeness == Likeness::kNone) return;
+  Read(trace, likeness == Likeness::kLoopsOverKeys ? LoopRolesIn(trace) : std::vector<LoopRole>());
+  for (size_t i = 0; i < kLibcCallCount; ++i) {
+    if (points_[i].empty() && IsOften(counts.calls[i])) points_[i] = Sampled(counts.calls[i]);
   }
-  return hash;
+  int64_t readings = 0;
+  for (const LibcCall call : kOfClocks) readings += counts.calls[static_cast<size_t>(call)];
+  // The trace may leave some out.
+  if (std::ssize(points_[kReadings]) != readings) points_[kReadings].clear();
 }
 
 // Samples occurrences of which only the number is known: the first 40, the last 40, and some
 // between them.
-std::vector<bool> Sampled(int64_t count) {
+std::vector<AlikePoints::Point> AlikePoints::Sampled(int64_t count) {
   constexpr int64_t kEnds = 40;
   const int64_t step = count / kEnds;
-  std::vector<bool> alike(static_cast<size_t>(count));
-  for (int64_t i = kEnds; i < count - kEnds; ++i) alike[static_cast<size_t>(i)] = i % step != 0;
-  return alike;
+  std::vector<Point> points(static_cast<size_t>(count));
+  for (int64_t i = kEnds; i < count - kEnds; ++i) {
+    if (i % step != 0) points[static_cast<size_t>(i)].worth = Worth::kNone;
+  }
+  return points;
 }
 
-bool IsOften(int64_t count) { return count >= static_cast<int64_t>(kFew); }
-
-struct Point {
-  std::vector<bool>* of = nullptr;
-  size_t index = 0;
-};
-
-constexpr int64_t kMuch = 1000;
-
-}  // namespace
-
-AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts) {
+void AlikePoints::Read(std::string_view trace, const std::vector<LoopRole>& roles) {
   std::array<uint64_t, kBefore> before{};
-  std::array<Point, kBefore> points{};
+  std::array<std::pair<size_t, size_t>, kBefore> latest;  // list and index; kLists: no point
+  latest.fill({kLists, 0});
   std::map<uint64_t, int> met;
+  size_t calls = 0;
+  bool has_error = false;  // a request of this call of libcmap gets one
   for (size_t at = 0; !trace.empty(); ++at) {
     const TraceLine line = TakeLine(trace);
-    before[at % kBefore] = HashOf(line.rest);
-    points[at % kBefore] = {};
-    if (line.mark == '@') {
-      for (const Point& point : points) {
-        if (point.of != nullptr) (*point.of)[point.index] = false;
-      }
+    before[at % kBefore] = HashWithoutDigits(line.rest);
+    latest[at % kBefore].first = kLists;
+    for (const auto& [list, index] : latest) {
+      if (line.mark == '@' && list != kLists) points_[list][index].worth = Worth::kAllFaults;
+    }
+    if (line.mark == '>') {
+      ++calls;
+      has_error = false;
     }
     if (line.mark != '|') continue;
     const auto call = ParseLibcCall(line.Word(0));
     if (!call && line.Word(0) != "service") continue;
     uint64_t hash = 0;
     for (size_t i = 1; i <= kBefore; ++i) hash = (hash ^ before[(at + i) % kBefore]) * kPrime;
-    std::vector<bool>& all = call ? calls_[static_cast<size_t>(*call)] : requests_;
-    points[at % kBefore] = {&all, all.size()};
-    all.push_back(++met[hash] > kOfEach);
+    Point point = {++met[hash] > kOfEach ? Worth::kNone : Worth::kAllFaults};
+    const LoopRole role = calls == 0 || roles.empty() ? LoopRole::kNone : roles[calls - 1];
+    if (role == LoopRole::kStandsForOthers) {
+      point = {Worth::kAllFaults, calls};
+    } else if (role == LoopRole::kHasNewKey && !call && !std::exchange(has_error, true)) {
+      point = {Worth::kOneError, calls};
+    } else if (role != LoopRole::kNone) {
+      point = {Worth::kNone, calls};
+    }
+    const size_t list = call ? static_cast<size_t>(*call) : kRequests;
+    latest[at % kBefore] = {list, points_[list].size()};
+    points_[list].push_back(point);
+    // Outside of loops over keys, a jump of the clock also matters by its time.
+    if (call && std::ranges::count(kOfClocks, *call) != 0)
+      points_[kReadings].push_back(point.in_loop != 0 ? point : Point());
   }
-  for (size_t i = 0; i < kLibcCallCount; ++i) {
-    if (calls_[i].empty() && IsOften(counts.calls[i])) calls_[i] = Sampled(counts.calls[i]);
-  }
-  const int64_t readings = counts.kinds[static_cast<size_t>(FaultKind::kHostClockJump)];
-  if (IsOften(readings)) readings_ = Sampled(readings);
 }
 
 void AlikePoints::Keep(LibcCall call, int64_t nth) {
-  std::vector<bool>& all = calls_[static_cast<size_t>(call)];
-  if (nth > 0 && nth <= std::ssize(all)) all[static_cast<size_t>(nth - 1)] = false;
+  std::vector<Point>& all = points_[static_cast<size_t>(call)];
+  if (nth <= 0 || nth > std::ssize(all)) return;
+  Point& kept = all[static_cast<size_t>(nth - 1)];
+  if (std::exchange(kept.worth, Worth::kAllFaults) == Worth::kAllFaults || kept.in_loop == 0)
+    return;
+  for (std::vector<Point>& list : points_) {
+    for (Point& point : list) {
+      if (point.in_loop == kept.in_loop) point.worth = Worth::kAllFaults;
+    }
+  }
 }
 
 int64_t AlikePoints::count() const {
-  const auto count = [](const std::vector<bool>& all) {
-    return all.size() < kFew ? 0 : std::count(all.begin(), all.end(), true);
-  };
-  int64_t sum = count(requests_) + count(readings_);
-  for (const std::vector<bool>& all : calls_) sum += count(all);
+  int64_t sum = 0;
+  for (const std::vector<Point>& all : points_) {
+    if (all.size() >= kFew) sum += std::ranges::count(all, Worth::kNone, &Point::worth);
+  }
   return sum;
 }
 
@@ -96,11 +115,14 @@ bool AlikePoints::Has(const Fault& fault) const {
   const bool of_call = row.counts == FaultCounts::kCalls;
   const bool of_reading = row.counts == FaultCounts::kReadings;
   if (!of_call && !of_reading && row.counts != FaultCounts::kRequests) return false;
-  const std::vector<bool>& all = of_call      ? calls_[static_cast<size_t>(fault.call)]
-                                 : of_reading ? readings_
-                                              : requests_;
+  const std::vector<Point>& all = points_[of_call      ? static_cast<size_t>(fault.call)
+                                          : of_reading ? kReadings
+                                                       : kRequests];
   const auto index = static_cast<size_t>(fault.nth - 1);
-  return fault.nth > 0 && all.size() >= kFew && index < all.size() && all[index];
+  if (fault.nth <= 0 || all.size() < kFew || index >= all.size()) return false;
+  const bool is_error =
+      fault.kind == FaultKind::kServiceReplyError && fault.number == kErrorOfEachKey;
+  return all[index].worth == Worth::kNone || (all[index].worth == Worth::kOneError && !is_error);
 }
 
 bool EarlyCalls::Has(const Fault& fault) const {

@@ -9,36 +9,51 @@
 #include <vector>
 
 #include "conformance/judge/baseline/run_record.h"
+#include "conformance/programs/trials/listings.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
 inline namespace programs {
 
+// Which points count as alike. Each value includes the one before it.
+enum class Likeness : uint8_t { kNone, kSameKeys, kLoopsOverKeys };
+
 // Finds fault points of a long run that are like earlier ones. A program that looks for events each
 // second repeats the same calls thousands of times.
 //
-//   const AlikePoints alike(baseline.run.trace, counts);
+//   const AlikePoints alike(baseline.run.trace, counts, Likeness::kLoopsOverKeys);
 //   if (alike.Has(fault)) ...      // the same fault strikes at two points like this one
 //
 // Two points are alike if the calls before them were the same, with outcomes of the same kind. The
 // last points before a step of the peer or of the service always count as different. A trace does
 // not show some calls, such as allocations; of these the first, the last and some between them are
 // struck.
+//
+// In a loop over keys (listings.h), the first of alike calls and the last key get all faults. The
+// other keys get one error of the service.
 class AlikePoints {
  public:
-  AlikePoints(std::string_view trace, const Occurrences& counts);
+  AlikePoints(std::string_view trace, const Occurrences& counts, Likeness likeness);
   [[nodiscard]] bool Has(const Fault& fault) const;
-  // Takes this call for different from all others.
+  // Takes this call for different from all others, and so the call of libcmap that makes it.
   void Keep(LibcCall call, int64_t nth);
   // Returns how many points are like others.
   [[nodiscard]] int64_t count() const;
 
  private:
-  // By the index of the occurrence, from 0.
-  std::array<std::vector<bool>, kLibcCallCount> calls_;
-  std::vector<bool> requests_;
-  std::vector<bool> readings_;
+  enum class Worth : uint8_t { kAllFaults, kOneError, kNone };
+  struct Point {
+    Worth worth = Worth::kAllFaults;
+    size_t in_loop = 0;  // counts the calls of libcmap up to its own; 0: it is in no loop over keys
+  };
+  // The lists that follow those of the calls.
+  enum : size_t { kRequests = kLibcCallCount, kReadings, kLists };
+
+  [[nodiscard]] static std::vector<Point> Sampled(int64_t count);
+  void Read(std::string_view trace, const std::vector<LoopRole>& roles);
+
+  std::array<std::vector<Point>, kLists> points_;  // by the index of the occurrence, from 0
 };
 
 // Finds the calls that an interpreter makes before its script first calls libcmap. Faults there

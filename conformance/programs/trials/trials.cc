@@ -155,7 +155,7 @@ namespace {
 std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trace,
                                  const Occurrences& counts, bool unfair,
                                  std::string_view program = {}) {
-  AlikePoints alike(trace, counts);
+  AlikePoints alike(trace, counts, baseline.likeness);
   for (const CallPlace& place : baseline.places) {
     if (program.empty() || place.program == program) {
       alike.Keep(place.call, program.empty() ? place.nth_of_first : place.nth);
@@ -194,7 +194,7 @@ void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair
     }
   }
   if (!by_name) return;
-  AddSignals(baseline, {}, counts, {baseline.run.trace, counts}, trials);
+  AddSignals(baseline, {}, counts, {baseline.run.trace, counts, baseline.likeness}, trials);
 }
 
 }  // namespace

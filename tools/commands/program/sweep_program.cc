@@ -117,6 +117,7 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;
   sweep.pairs = options.pairs;
+  sweep.every_point = options.every_point;
   sweep.bounded = search->for_ns == 0 && !options.every_point;
   // Who names faults may want those of the machine alone.
   sweep.baseline.needs_service = options.faults == "*" && options.again.empty();

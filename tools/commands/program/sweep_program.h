@@ -18,7 +18,7 @@ struct ProgramSweepLine {
   std::string faults = "*";
   std::string shard;  // "2/4": the second of four parts
   bool pairs = false;
-  bool every_point = false;  // no sample
+  bool every_point = false;  // no sample, and also the points that are like others
   std::string transport;     // "shm" or "socket"; empty: the plan's
 };
 

@@ -1,0 +1,32 @@
+// Finds a program's loops over the keys that it lists. Their turns differ by the key, but the same
+// code takes them.
+//
+//   const std::vector<LoopRole> roles = LoopRolesIn(trace);
+//   roles[n] == LoopRole::kAlike     // the nth call of libcmap, and what follows up to the next one
+//
+// A loop has the calls of cmap_iter_next, and the first call of each function for each listed key.
+// Two of them are alike if function, result, type of the value and interposed calls are equal. Only
+// the first two listings of a prefix count: later ones repeat them, as AlikePoints finds.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace programs {
+
+enum class LoopRole : uint8_t {
+  kNone,
+  kStandsForOthers,  // the first of those that are alike, or the last of a function
+  kHasNewKey,        // the program may treat its key in a way of its own
+  kAlike,
+};
+
+[[nodiscard]] std::vector<LoopRole> LoopRolesIn(std::string_view trace);
+
+// Handles, times and counts differ in each turn of a loop.
+[[nodiscard]] uint64_t HashWithoutDigits(std::string_view text);
+
+}  // namespace programs
+}  // namespace cmapsim
