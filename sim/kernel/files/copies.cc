@@ -15,16 +15,31 @@ namespace {
 
 using Origin = FileState::Origin;
 
-std::span<const Origin> Origins() { return {TheFiles().origins.data(), TheFiles().origin_top}; }
-
 bool IsOriginal(const Origin& origin, const struct stat& status) {
   return origin.device == status.st_dev && origin.inode == status.st_ino;
 }
 
+// The slot of the origin that `fits`, or else a free one. At most half of the slots are used.
+template <typename Fits>
+uint16_t& SlotIn(std::span<uint16_t> table, uint64_t inode, Fits fits) {
+  size_t at = (inode * 0x9e3779b97f4a7c15 >> 32) % table.size();
+  while (table[at] != 0 && !fits(TheFiles().origins[table[at] - 1])) at = (at + 1) % table.size();
+  return table[at];
+}
+
+uint16_t& SlotOfCopy(const struct stat& copy) {
+  return SlotIn(TheFiles().by_copy, copy.st_ino,
+                [&](const Origin& origin) { return origin.copy == copy.st_ino; });
+}
+
+uint16_t& SlotOfOriginal(const struct stat& original) {
+  return SlotIn(TheFiles().by_original, original.st_ino,
+                [&](const Origin& origin) { return IsOriginal(origin, original); });
+}
+
 const Origin* OriginOf(const struct stat& copy) {
-  const std::span<const Origin> origins = Origins();
-  const auto found = std::ranges::find(origins, copy.st_ino, &Origin::copy);
-  return found == origins.end() ? nullptr : &*found;
+  const uint16_t slot = TheFiles().origin_top == 0 ? 0 : SlotOfCopy(copy);
+  return slot == 0 ? nullptr : &TheFiles().origins[slot - 1];
 }
 
 bool IsCopyOf(const struct stat& copy, const struct stat& original) {
@@ -40,6 +55,7 @@ void NoteCopy(const char* copy, const struct stat& original) {
   struct stat status = {};
   if (files.origin_top == files.origins.size() || Syscall(SYS_lstat, copy, &status) != 0) return;
   files.origins[files.origin_top++] = {status.st_ino, original.st_dev, original.st_ino};
+  SlotOfCopy(status) = SlotOfOriginal(original) = static_cast<uint16_t>(files.origin_top);
 }
 
 void MergeIdentity(const FileEntry& entry, struct stat& status) {
@@ -74,9 +90,8 @@ long OpenOtherSide(int fd, const FileEntry& entry) {
 std::optional<long> PassToCopy(const Call& call, int argument) {
   const int fd = call.Int(argument);
   struct stat status = {};
-  const auto has_copy = [&](const Origin& origin) { return IsOriginal(origin, status); };
-  if (Origins().empty() || Syscall(SYS_fstat, fd, &status) != 0 || !S_ISREG(status.st_mode) ||
-      std::ranges::none_of(Origins(), has_copy) ||
+  if (TheFiles().origin_top == 0 || Syscall(SYS_fstat, fd, &status) != 0 ||
+      !S_ISREG(status.st_mode) || SlotOfOriginal(status) == 0 ||
       (Syscall(SYS_fcntl, fd, F_GETFL) & O_ACCMODE) != O_RDONLY)
     return std::nullopt;
   FileEntry entry;

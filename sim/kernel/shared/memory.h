@@ -139,6 +139,9 @@ struct FileState {
   uint64_t device;  // of the layers, once they have a file
   uint32_t origin_top;
   std::array<Origin, 4096> origins;
+  // Two hash tables of their indices plus 1.
+  std::array<uint16_t, 8192> by_copy;
+  std::array<uint16_t, 8192> by_original;
   bool has_opaque;  // a layer may have a directory with kOpaque
 };
 
