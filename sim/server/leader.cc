@@ -400,22 +400,19 @@ void Leader::Arm(int user, const Plan& plan) {
   if (!service_.alive() || !waits) TellUser(user, "CS_OK");
 }
 
-std::optional<std::vector<FirstKey>> Leader::Keys() {
-  if (!service_.alive()) return std::nullopt;
+void Leader::TellLastKeys() {
+  if (!service_.alive()) return;
   service_.Continue();
-  service_.Ask("D");
+  service_.Ask("L");
   // The answers to older questions come first.
-  std::optional<std::string> answer;
   for (size_t left = asked_.size() + 1; left > 0; --left) {
-    for (bool has_ended = false; !(answer = service_.Answer());) {
-      if (has_ended) return std::nullopt;
+    for (bool has_ended = false; !service_.Answer();) {
+      if (has_ended) return;
       pollfd polled = {service_.fd(), POLLIN, 0};
       poll(&polled, 1, -1);
       has_ended = polled.revents != POLLIN;
     }
   }
-  const auto told = DecodePlan(std::string_view(*answer).substr(sizeof(int32_t)));
-  return told ? told->keys : std::nullopt;
 }
 
 void Leader::SayWhatIsLeft() {

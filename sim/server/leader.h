@@ -73,8 +73,8 @@ class Leader {
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
   // service ended by itself. `say` has then got a line about it.
   [[nodiscard]] bool Run(std::optional<Nanos> begin = {});
-  // The service's keys when Run has returned. Nothing if the service is dead.
-  [[nodiscard]] std::optional<std::vector<FirstKey>> Keys();
+  // Gives the surroundings the service's keys when Run has returned, unless the service is dead.
+  void TellLastKeys();
 
  private:
   enum Due : uint32_t { kStep, kOrdered, kStart, kContinue };

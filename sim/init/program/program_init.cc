@@ -48,7 +48,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
   if (!leader.Run(TheInit().program_start)) _exit(1);
-  if (auto keys = TheConfig().wants_keys ? leader.Keys() : std::nullopt) StoreKeys(std::move(keys));
+  if (TheConfig().wants_keys) leader.TellLastKeys();
   _exit(0);
 }
 
