@@ -327,6 +327,7 @@ class Judge {
           FindingKind::kLostChange,
           "it ends as " + run_.ending + " and says nothing, but the map still has " + key};
     }
+    if (run_.keys == baseline_.run.keys) return {};
     auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
     std::erase_if(lacking, [this](const std::string& line) {
       return !IsOwn(line) || SetsLater(line) || IsContested(line);
@@ -361,6 +362,7 @@ class Judge {
   // map then keeps an older value of the program's own.
   MaybeFinding JudgeStale() const {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
+    if (run_.keys == baseline_.run.keys) return {};
     if (run_.end_ns - TroubleEnd(baseline_, trial_, run_) < kSettle) return {};
     const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
     const auto sets = [&](const std::string& line) {
