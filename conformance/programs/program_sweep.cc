@@ -18,6 +18,7 @@
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
 #include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/processes.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/words.h"
@@ -144,11 +145,17 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
+  // Only then it matters from which places the calls come.
+  [[nodiscard]] bool MayLeavePointsOut(const Occurrences& counts) const {
+    return baseline_.daemon || !ClientsIn(baseline_.run.trace).empty() ||
+           AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count() > 0;
+  }
+
   // Returns the trials that match, and of these the ones of this shard.
   ErrorOr<std::vector<Trial>> ChooseTrials() {
     const auto counts = CountOccurrences(baseline_, *runners_.front());
     if (!counts) return Error(counts.error());
-    if (options_.trials.empty()) {
+    if (options_.trials.empty() && MayLeavePointsOut(*counts)) {
       auto places = runners_.front()->FindPlaces(PlanOf(baseline_.plan, {{NoFault()}, {}}));
       if (!places) return Error(places.error());
       baseline_.places = std::move(*places);
