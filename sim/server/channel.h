@@ -1,7 +1,7 @@
 // Carries messages between the service and one client after the set-up of the connection: over
 // shared memory or over sockets, like libqb 2.0.6's server (docs/wire.md).
 //
-//   auto channel = OpenRingChannel({.folder = folder, .service = "cmap", ...}, names);
+//   auto channel = OpenSocketChannel({.folder = folder, .service = "cmap", ...}, names);
 //   std::string request;
 //   if ((*channel)->Receive(request) == Received::kMessage) (*channel)->Reply(reply);
 //   if (!(*channel)->SendEvent({head, new_value, old_value})) ...   // no room now: try again later
@@ -9,6 +9,7 @@
 // The client is not trusted. So Receive returns a copy.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -58,12 +59,17 @@ struct ChannelOptions {
 };
 
 // The names of the channel's files or sockets, for the response to the client. OpenRingChannel and
-// OpenSocketChannel fill them in. Their error is an errno.
+// OpenSocketChannel fill them in. Errors are errnos.
 struct ChannelNames {
   std::string request, response, event;
 };
 using OpenedChannel = tl::expected<std::unique_ptr<Channel>, int>;
-[[nodiscard]] OpenedChannel OpenRingChannel(const ChannelOptions& options, ChannelNames& names);
+// Header and data of each ring: for requests, responses and events.
+using RingFiles = std::array<std::shared_ptr<SharedFile>, 6>;
+[[nodiscard]] tl::expected<RingFiles, int> CreateRingFiles(const ChannelOptions& options);
+// `files` are in the folder of `options`, and no channel has used them.
+[[nodiscard]] std::unique_ptr<Channel> OpenRingChannel(const ChannelOptions& options,
+                                                       const RingFiles& files, ChannelNames& names);
 [[nodiscard]] OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& names);
 
 }  // namespace cmapsim::server

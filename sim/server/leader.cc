@@ -77,7 +77,8 @@ Leader::Leader(LeaderOptions options)
                 .has_guest = options_.has_guest,
                 .has_plan_client = options_.has_plan_client,
                 .tells_last_keys = options_.tells_last_keys,
-                .surroundings = options_.surroundings}),
+                .surroundings = options_.surroundings,
+                .spare_folder = options_.spare_folder}),
       others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);

@@ -19,19 +19,14 @@ namespace {
 // One ring and the files that hold it. The semaphore is the C library's, in the ring's header.
 class SharedRing {
  public:
-  static tl::expected<SharedRing, int> Create(const std::string& name,
-                                              const ChannelOptions& options) {
-    const size_t size = wire::RingDataSize(options.max_message);
-    const std::string header_path = name + "-header";
-    const std::string data_path = name + "-data";
-    auto header = SharedFile::Create(header_path, wire::kRingHeaderSize, 1, options.owner);
-    if (!header) return tl::unexpected(header.error());
-    auto data = SharedFile::Create(data_path, size, 2, options.owner);
-    if (!data) return tl::unexpected(data.error());
-    SharedRing ring(std::move(*header), std::move(*data), size);
-    ring.ring_.Format(header_path, data_path);
-    sem_init(ring.semaphore(), 1, 0);
-    return ring;
+  SharedRing(const std::string& name, std::shared_ptr<SharedFile> header,
+             std::shared_ptr<SharedFile> data, size_t size)
+      : header_(std::move(header)),
+        data_(std::move(data)),
+        size_(size),
+        ring_(header_->data(), data_->data(), size) {
+    ring_.Format(name + "-header", name + "-data");
+    sem_init(semaphore(), 1, 0);
   }
 
   [[nodiscard]] wire::Ring& ring() { return ring_; }
@@ -52,14 +47,8 @@ class SharedRing {
   }
 
  private:
-  SharedRing(std::unique_ptr<SharedFile> header, std::unique_ptr<SharedFile> data, size_t size)
-      : header_(std::move(header)),
-        data_(std::move(data)),
-        size_(size),
-        ring_(header_->data(), data_->data(), size) {}
-
-  std::unique_ptr<SharedFile> header_;
-  std::unique_ptr<SharedFile> data_;
+  std::shared_ptr<SharedFile> header_;
+  std::shared_ptr<SharedFile> data_;
   size_t size_;
   wire::Ring ring_;
 };
@@ -109,20 +98,40 @@ class RingChannel final : public Channel {
   bool nonsense_ = false;
 };
 
+std::array<std::string, 3> NamesOfRings(const ChannelOptions& options) {
+  const std::string base = options.folder + "/qb-";
+  return {base + "request-" + options.service, base + "response-" + options.service,
+          base + "event-" + options.service};
+}
+
 }  // namespace
 
-OpenedChannel OpenRingChannel(const ChannelOptions& options, ChannelNames& names) {
-  const std::string base = options.folder + "/qb-";
-  names = {base + "request-" + options.service, base + "response-" + options.service,
-           base + "event-" + options.service};
-  auto requests = SharedRing::Create(names.request, options);
-  if (!requests) return tl::unexpected(requests.error());
-  auto responses = SharedRing::Create(names.response, options);
-  if (!responses) return tl::unexpected(responses.error());
-  auto events = SharedRing::Create(names.event, options);
-  if (!events) return tl::unexpected(events.error());
-  return std::make_unique<RingChannel>(std::move(*requests), std::move(*responses),
-                                       std::move(*events), options.spoils_chunk);
+tl::expected<RingFiles, int> CreateRingFiles(const ChannelOptions& options) {
+  RingFiles files;
+  size_t count = 0;
+  for (const std::string& name : NamesOfRings(options)) {
+    // Only the ring of requests has the word for flow control.
+    const size_t header_size = wire::kRingHeaderSize - (count == 0 ? 0 : sizeof(int32_t));
+    auto header = SharedFile::Create(name + "-header", header_size, 1, options.owner);
+    if (!header) return tl::unexpected(header.error());
+    auto data = SharedFile::Create(name + "-data", wire::RingDataSize(options.max_message), 2,
+                                   options.owner);
+    if (!data) return tl::unexpected(data.error());
+    files[count++] = std::move(*header);
+    files[count++] = std::move(*data);
+  }
+  return files;
+}
+
+std::unique_ptr<Channel> OpenRingChannel(const ChannelOptions& options, const RingFiles& files,
+                                         ChannelNames& names) {
+  const std::array<std::string, 3> all = NamesOfRings(options);
+  names = {all[0], all[1], all[2]};
+  const auto ring = [&](size_t i) {
+    return SharedRing(all[i], files[2 * i], files[2 * i + 1],
+                      wire::RingDataSize(options.max_message));
+  };
+  return std::make_unique<RingChannel>(ring(0), ring(1), ring(2), options.spoils_chunk);
 }
 
 }  // namespace cmapsim::server

@@ -41,6 +41,7 @@
 #include "sim/server/channel.h"
 #include "sim/server/endpoint.h"
 #include "sim/server/server_faults.h"
+#include "sim/server/spare_rings.h"
 #include "sim/server/surroundings.h"
 #include "sim/wire/message_faults.h"
 
@@ -62,6 +63,7 @@ struct ServerOptions {
   bool has_plan_client = false;    // likewise
   bool tells_last_keys = false;
   Surroundings* surroundings = nullptr;
+  std::string spare_folder = {};  // for SpareRings
 };
 
 // The most bytes of events that may wait for clients to read them. Beyond this, the client with the
@@ -149,6 +151,7 @@ class Server : private Endpoint::Below {
   [[nodiscard]] std::vector<FirstKey> Keys() const;
 
   ServerOptions options_;
+  SpareRings spare_;
   LastingState own_state_;
   LastingState& state_;
   ServerFaults faults_;

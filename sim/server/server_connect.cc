@@ -84,6 +84,12 @@ void RemoveFolder(const std::string& path) {
   rmdir(path.c_str());
 }
 
+OpenedChannel OpenRings(const ChannelOptions& options, SpareRings& spare, ChannelNames& names) {
+  const auto open = [&](const RingFiles& files) { return OpenRingChannel(options, files, names); };
+  if (const RingFiles* const files = spare.Lend(options)) return open(*files);
+  return CreateRingFiles(options).map(open);
+}
+
 }  // namespace
 
 size_t Server::DescriptorsLeft() const {
@@ -183,7 +189,7 @@ int Server::Connect(Client& client, std::string& response) {
                                   [this] { return endpoint_.SpoilsChunk(); }};
   const bool shm = options_.transport == Transport::kShm;
   ChannelNames names;
-  auto channel = shm ? OpenRingChannel(options, names) : OpenSocketChannel(options, names);
+  auto channel = shm ? OpenRings(options, spare_, names) : OpenSocketChannel(options, names);
   if (!channel) return channel.error();
   // The client gets the folder only now. This process may be root, so it must not create files by
   // name in a folder that the client can change.
@@ -221,7 +227,7 @@ void Server::Disconnect(Client& client) {
   close(gone->stream);
   if (gone->channel != nullptr) service_.Disconnect(gone->id);
   gone->channel.reset();
-  RemoveFolder(gone->folder);
+  if (!spare_.TakeBack(gone->folder)) RemoveFolder(gone->folder);
 }
 
 void Server::DisconnectDoomed() {

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -91,6 +92,8 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
       pages_[piece.data()].assign(piece.begin(), piece.end());
     });
   }
+  world.snapshot.used_before = world.snapshot.used_folders;
+  KeepSpareFiles();
   std::error_code error;
   for (const auto& file : std::filesystem::recursive_directory_iterator(folder_, error)) {
     Entry& entry = entries_[file.path()];
@@ -104,6 +107,30 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
   for (const int fd : outputs) {
     struct stat status = {};
     if (fd >= 0 && fstat(fd, &status) == 0) outputs_.emplace_back(fd, status.st_size);
+  }
+}
+
+// They stay mapped, so they must be the same files in each run. But a client may remove them, and a
+// run may end while they are lent.
+void WorldSnapshot::KeepSpareFiles() {
+  std::error_code error;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(SpareFolder(), error)) {
+    const std::string kept = folder_ + "/spare-" + std::to_string(spare_files_.size());
+    if (file.is_regular_file(error) && link(file.path().c_str(), kept.c_str()) == 0)
+      spare_files_.emplace_back(kept, file.path());
+  }
+}
+
+std::string WorldSnapshot::SpareFolder() const {
+  return folder_ + "/0" + std::string(kSpareDirectory);
+}
+
+void WorldSnapshot::PutSpareFilesBack() const {
+  for (const auto& [kept, path] : spare_files_) {
+    if (link(kept.c_str(), path.c_str()) == 0 || errno != ENOENT) continue;
+    std::error_code error;
+    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
+    std::filesystem::create_hard_link(kept, path, error);
   }
 }
 
@@ -128,8 +155,9 @@ void WorldSnapshot::RemoveNew(const std::string& folder) const {
     const auto known = entries_.find(path);
     if (known == entries_.end()) {
       RemoveTree(path);
-    } else if (struct stat status = {};
-               lstat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) {
+    } else if (struct stat status = {}; entry->d_type != DT_REG &&
+                                        lstat(path.c_str(), &status) == 0 &&
+                                        S_ISDIR(status.st_mode)) {
       if (status.st_mode != known->second.mode) chmod(path.c_str(), known->second.mode);
       RemoveNew(path);
     }
@@ -160,15 +188,16 @@ bool WorldSnapshot::PutBack() {
   for (int node = 0; node < world_.nodes.count && used == kUsedSharedMemory; ++node) {
     RemoveNew(folder_ + "/" + std::to_string(node) + "/dev/shm");
   }
+  if (used == kUsedSharedMemory) RemoveNew(SpareFolder());
+  if (used != 0) PutSpareFilesBack();
   for (const std::span<char> part : parts_) {
     ForEachUsed(part, [this](std::span<char> piece) {
       if (!pages_.contains(piece.data())) std::memset(piece.data(), 0, piece.size());
     });
   }
   for (const auto& [at, bytes] : pages_) bytes.copy(at, bytes.size());
-  return PutFilesBack(all) && std::ranges::all_of(outputs_, [](const auto& output) {
-           return ftruncate(output.first, output.second) == 0;
-         });
+  const auto cut = [](const auto& output) { return ftruncate(output.first, output.second) == 0; };
+  return PutFilesBack(all) && std::ranges::all_of(outputs_, cut);
 }
 
 }  // namespace world

@@ -36,6 +36,9 @@ class WorldSnapshot {
     std::string bytes;  // of a small one
   };
 
+  [[nodiscard]] std::string SpareFolder() const;
+  void KeepSpareFiles();
+  void PutSpareFilesBack() const;
   [[nodiscard]] bool PutFilesBack(bool all) const;
   void RemoveNew(const std::string& folder) const;
 
@@ -44,6 +47,7 @@ class WorldSnapshot {
   std::vector<std::span<char>> parts_;    // of the memory, that runs change
   std::map<char*, std::string> pages_;    // their bytes; other pages are zeros
   std::map<std::string, Entry> entries_;  // by path
+  std::vector<std::pair<std::string, std::string>> spare_files_;  // a second name, and the first
   std::vector<std::pair<int, off_t>> outputs_;
   Nanos elapsed_;
   PointCounts points_;

@@ -214,8 +214,9 @@ class Walk {
     entry_.ends_with_dot = given_ == "." || given_.ends_with("/.");
     const bool is_in_world = mount_->is_own() || entry_.place == FileEntry::kWorld;
     if (mount_->is_own()) {
-      TheSnapshot().used_folders |=
-          IsBelow(path_.view(), "/dev/shm") ? kUsedSharedMemory : kUsedOtherFolders;
+      const bool is_of_rings =
+          IsBelow(path_.view(), "/dev/shm") || IsBelow(path_.view(), kSpareDirectory);
+      TheSnapshot().used_folders |= is_of_rings ? kUsedSharedMemory : kUsedOtherFolders;
     }
     if (mount_->kind == Mount::kHidden || entry_.place == FileEntry::kRemoved) {
       entry_.name = kNowhere;

@@ -4,6 +4,7 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <string_view>
 
 namespace cmapsim {
 inline namespace kernel {
@@ -15,6 +16,9 @@ enum class SnapshotPlace : uint8_t {
   kMain,      // of the program; nobody has read the plan's steps
   kFunction,  // the program enters SnapshotState::function
 };
+
+// In place of a function: the program is at main, and the service has started.
+inline constexpr std::string_view kAtStart = "(start)";
 
 enum class Obstacle : uint8_t {
   kNone,
@@ -35,19 +39,23 @@ enum class SnapshotNews : uint32_t {
   kLost,   // the run is over, and the world ends
 };
 
+// A directory of the world that no listing shows, for sim/server/spare_rings.h.
+inline constexpr std::string_view kSpareDirectory = "/sys/cmapsim";
+
 // Bits: where a run has used names in the world's folder.
-inline constexpr uint32_t kUsedSharedMemory = 1;  // /dev/shm
+inline constexpr uint32_t kUsedSharedMemory = 1;  // /dev/shm, and kSpareDirectory
 inline constexpr uint32_t kUsedOtherFolders = 2;
 
 struct SnapshotState {
   // Set by the command.
   SnapshotPlace place;
-  std::array<char, 256> function;  // empty: those that connect to CMAP
+  std::array<char, 256> function;  // empty: those that connect to CMAP; or kAtStart
 
   std::atomic<SnapshotNews> news;  // a futex
   Obstacle obstacle;
   bool lost;  // a kept process has done what cannot be undone
   uint32_t used_folders;
+  uint32_t used_before;  // the snapshot; set by the command
 };
 
 }  // namespace kernel

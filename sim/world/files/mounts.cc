@@ -71,6 +71,8 @@ void AddOwn(const WorldSpec& spec, Table& table) {
   table.Add(Mount::kReadOnly, "/sys");
   for (const char* const path : {"/dev/shm", "/run", "/run/lock"})
     table.Add(Mount::kVolatile, path);
+  if (std::holds_alternative<ExecEntry>(spec.entry) && !spec.corosync)
+    table.Add(Mount::kVolatile, std::string(kSpareDirectory));
   AddStateOfClusters("/var", table);
   // What Debian's packages make there.
   for (const std::string name : {"blackbox", "cib", "cores", "pengine"})
