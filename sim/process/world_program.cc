@@ -103,7 +103,9 @@ void ReachFunction() {
 
 void HookFunction() {
   SnapshotState& snapshot = TheSnapshot();
-  if (snapshot.function[0] == '\0' || HookEntry({snapshot.function.data()}, &ReachFunction)) return;
+  const std::string_view name = snapshot.function.data();
+  if (name.empty() || name == kAtStart || HookEntry({snapshot.function.data()}, &ReachFunction))
+    return;
   snapshot.obstacle = Obstacle::kNoFunction;
 }
 
@@ -162,6 +164,7 @@ void CountCalls() {
   me.exit_handler = reinterpret_cast<uint64_t>(&FlushAtExit);
   me.work = {};  // the dynamic linker takes no time
   SetClient(Caller::kClient);
+  if (TheSnapshot().function.data() == kAtStart) ReachFunction();
 }
 
 }  // namespace process

@@ -189,6 +189,8 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   RunResult run;
   run.crash = world.program.crash;
   run.obstacle = world.snapshot.obstacle;
+  run.may_have_files =
+      ((world.snapshot.used_folders | world.snapshot.used_before) & kUsedOtherFolders) != 0;
   run.ending = *ending;
   const bool orderly =
       stopped.empty() && (world.end.closing != WorldEnd::kNone || world.end.how == WorldEnd::kNone);

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "sim/core/process/files.h"
+#include "sim/world/files/layer_files.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {
@@ -179,7 +180,7 @@ bool WorldSnapshot::PutFilesBack(bool all) const {
   });
 }
 
-bool WorldSnapshot::PutBack() {
+bool WorldSnapshot::PutBack(const std::string& earlier) {
   if (world_.processes.named > world_.processes.names.size())
     return false;  // the oldest names are overwritten
   const uint32_t used = std::exchange(world_.snapshot.used_folders, 0);
@@ -197,7 +198,11 @@ bool WorldSnapshot::PutBack() {
   }
   for (const auto& [at, bytes] : pages_) bytes.copy(at, bytes.size());
   const auto cut = [](const auto& output) { return ftruncate(output.first, output.second) == 0; };
-  return PutFilesBack(all) && std::ranges::all_of(outputs_, cut);
+  if (!PutFilesBack(all) || !std::ranges::all_of(outputs_, cut)) return false;
+  if (earlier.empty()) return true;
+  world_.snapshot.used_folders = kUsedOtherFolders;
+  world_.files.has_opaque = true;
+  return LinkFiles(earlier, folder_).has_value();
 }
 
 }  // namespace world

@@ -2,7 +2,7 @@
 // directory, and the files of its output.
 //
 //   WorldSnapshot snapshot(world, folder, {output, errors});    // after SnapshotNews::kTaken
-//   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack()) ...    // before each run
+//   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack({})) ...  // before each run
 #pragma once
 
 #include <sys/types.h>
@@ -26,8 +26,9 @@ class WorldSnapshot {
 
   // Whether no fault of this plan would have struck before, and its horizon is still ahead.
   [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
-  // False: a run has done to the folder what cannot be undone.
-  [[nodiscard]] bool PutBack();
+  // False: a run has done to the folder what cannot be undone. `earlier`: as in FileSpec, for the
+  // next run.
+  [[nodiscard]] bool PutBack(const std::string& earlier);
 
  private:
   struct Entry {

@@ -276,8 +276,8 @@ void World::StopForOutput() { memory_->end.how = WorldEnd::kOutput; }
 
 const SharedState& World::shared() const { return SharedOf(*memory_); }
 
-ErrorOr<bool> World::Restore(const Plan& plan) {
-  if (!snapshot_->PutBack()) {
+ErrorOr<bool> World::Restore(const Plan& plan, const std::string& earlier) {
+  if (!snapshot_->PutBack(earlier)) {
     End();
     return false;
   }

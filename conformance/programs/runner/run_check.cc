@@ -3,7 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <array>
+#include <utility>
 #include <vector>
 
 #include "sim/core/machine/memory_file.h"
@@ -18,29 +18,8 @@ namespace {
 constexpr int kCheckSeconds = 60;
 constexpr char kNoMemoryForCheck[] = "there is no memory for the files of the check";
 constexpr char kCheckHangs[] = "the check did not end within 60 s";
-
-class CheckFiles {
- public:
-  [[nodiscard]] bool Fill(const ProgramOutcome& run) {
-    ending_ = run.ending;
-    return files_[0].Fill(run.output) && files_[1].Fill(run.errors) && files_[2].Fill(run.keys) &&
-           files_[3].Fill(run.trace);
-  }
-  // `path(fd)`: where any process of the check can open that file.
-  template <typename Path>
-  [[nodiscard]] std::vector<std::string> Variables(Path path) const {
-    std::vector<std::string> variables = {
-        "CMAPSIM_OUTPUT=", "CMAPSIM_ERRORS=", "CMAPSIM_KEYS=", "CMAPSIM_TRACE="};
-    for (size_t i = 0; i < files_.size(); ++i) variables[i] += path(files_[i].fd());
-    variables.push_back("CMAPSIM_ENDING=" + ending_);
-    return variables;
-  }
-
- private:
-  std::array<MemoryFile, 4> files_ = {MemoryFile("cmapsim-output"), MemoryFile("cmapsim-errors"),
-                                      MemoryFile("cmapsim-keys"), MemoryFile("cmapsim-trace")};
-  std::string ending_;
-};
+// A command that loses so many, such as by exec, gets a new world for each run.
+constexpr int kMostSnapshots = 3;
 
 // `how`: "status 1"
 std::string FailureOf(const std::string& how, std::string output) {
@@ -51,32 +30,63 @@ std::string FailureOf(const std::string& how, std::string output) {
 
 }  // namespace
 
-std::string CheckRun(const std::string& command, const ProgramOutcome& run,
-                     const std::string& directory, const std::shared_ptr<SandboxHost>& host) {
-  CheckFiles files;
-  const MemoryFile output("cmapsim-check");
-  if (!files.Fill(run)) return kNoMemoryForCheck;
-  fcntl(output.fd(), F_SETFL, O_APPEND);
-  WorldSpec spec = {.entry = ExecEntry{"/bin/sh", {"sh", "-c", command}, /*own_input=*/true},
-                    .files = {.changes = FileSpec::kPrivate, .earlier = directory},
-                    .bounds = {.until_ns = kDay, .real_limit_ns = kCheckSeconds * kSecond},
-                    .output = output.fd(),
-                    .errors = output.fd()};
+RunCheck::RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host)
+    : host_(std::move(host)) {
+  plan_.horizon_ns = kDay;
+  fcntl(said_.fd(), F_SETFL, O_APPEND);
+  spec_.files.changes = FileSpec::kPrivate;
+  spec_.bounds = {.until_ns = kDay, .real_limit_ns = kCheckSeconds * kSecond};
+  spec_.output = spec_.errors = said_.fd();
   // The first process of the world keeps these descriptors, whatever the check's processes close.
-  spec.variables = OwnVariables(files.Variables([&](int fd) {
+  std::vector<std::string> paths;
+  for (const MemoryFile& file : files_) {
     constexpr int kFirstOfCheck = 100;
-    spec.descriptors.emplace_back(fd, kFirstOfCheck + static_cast<int>(spec.descriptors.size()));
-    return "/proc/" + std::to_string(kFirstNumber) + "/fd/" +
-           std::to_string(spec.descriptors.back().second);
-  }));
-  const Plan none;
-  const auto world = World::Start(host, spec, std::cref(none));
-  const auto ended = world ? (*world)->Run() : Error(world.error());
+    const int number = kFirstOfCheck + static_cast<int>(paths.size());
+    spec_.descriptors.emplace_back(file.fd(), number);
+    paths.push_back("/proc/" + std::to_string(kFirstNumber) + "/fd/" + std::to_string(number));
+  }
+  spec_.variables = OwnVariables({"CMAPSIM_OUTPUT=" + paths[0], "CMAPSIM_ERRORS=" + paths[1],
+                                  "CMAPSIM_KEYS=" + paths[2], "CMAPSIM_TRACE=" + paths[3]});
+  // The environment is older than the snapshot. Without `exit` the shell would become its last
+  // command, which cannot be undone.
+  const std::string script =
+      "read -r CMAPSIM_ENDING <" + paths[4] + "; export CMAPSIM_ENDING; " + command + "\nexit";
+  spec_.entry = ExecEntry{"/bin/sh", {"sh", "-c", script}, /*own_input=*/true};
+}
+
+ErrorOr<void> RunCheck::Start(const SnapshotSpec& snapshot, const std::string& directory) {
+  world_.reset();
+  if (!said_.Fill({})) return Error(kNoMemoryForCheck);
+  spec_.snapshot = snapshot;
+  spec_.files.earlier = directory;
+  return World::Start(host_, spec_, std::cref(plan_)).map([this](std::unique_ptr<World> world) {
+    world_ = std::move(world);
+  });
+}
+
+ErrorOr<RunResult> RunCheck::Run(const std::string& directory) {
+  const auto has_snapshot = [this] { return world_ && world_->snapshot() != nullptr; };
+  const auto run = [this] { return world_->Run(); };
+  if (!has_snapshot() && snapshots_ < kMostSnapshots) {
+    ++snapshots_;
+    auto taken = Start({SnapshotPlace::kFunction, std::string(kAtStart)}, {}).and_then(run);
+    if (!taken) return taken;
+  }
+  if (has_snapshot() && world_->Restore(plan_, directory).value_or(false)) return run();
+  return Start({}, directory).and_then(run);
+}
+
+std::string RunCheck::Of(const ProgramOutcome& run, const std::string& directory) {
+  if (!files_[0].Fill(run.output) || !files_[1].Fill(run.errors) || !files_[2].Fill(run.keys) ||
+      !files_[3].Fill(run.trace) || !files_[4].Fill(run.ending + "\n")) {
+    return kNoMemoryForCheck;
+  }
+  const auto ended = Run(directory);
   if (!ended) return "the check cannot be run: " + ended.error();
   std::string_view how = ended->ending;
   if (how == "exit 0") return {};
-  if (TakeTo(how, " ") == "exit") return FailureOf("status " + std::string(how), output.Read());
-  return ended->ending == "limit real-time" ? kCheckHangs : FailureOf(ended->ending, output.Read());
+  if (TakeTo(how, " ") == "exit") return FailureOf("status " + std::string(how), said_.Read());
+  return ended->ending == "limit real-time" ? kCheckHangs : FailureOf(ended->ending, said_.Read());
 }
 
 }  // namespace programs

@@ -1,6 +1,7 @@
 // Checks each run of a program with a command of the user's: --check=COMMAND.
 //
-//   CheckRun("grep -q ready \"$CMAPSIM_OUTPUT\"", run, directory, host);
+//   RunCheck check("grep -q ready \"$CMAPSIM_OUTPUT\"", host);
+//   check.Of(run, directory) == "the check ended with status 1";
 //
 // A shell runs the command with these variables:
 //   CMAPSIM_OUTPUT, CMAPSIM_ERRORS   files: what the program printed
@@ -8,22 +9,43 @@
 //   CMAPSIM_TRACE                    the run, with the interposed calls
 //   CMAPSIM_ENDING                   how it ended: "exit 0"
 // The files are in memory. They are there until the command ends.
+//
+// The shell is in a world of its own, which goes back to a snapshot for each run.
 #pragma once
 
+#include <array>
 #include <memory>
 #include <string>
 
 #include "conformance/programs/outcome.h"
+#include "sim/core/machine/memory_file.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 
 namespace cmapsim {
 inline namespace programs {
 
-// Right after the run, in a world of `host` that sees its files. `directory` is that of the run's
-// world. Returns what is wrong; empty: the status is 0.
-[[nodiscard]] std::string CheckRun(const std::string& command, const ProgramOutcome& run,
-                                   const std::string& directory,
-                                   const std::shared_ptr<SandboxHost>& host);
+class RunCheck {
+ public:
+  RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host);
+
+  // Call it right after the run. The command sees the files in `directory`, which is that of the
+  // run's world; empty: it has none. Returns what is wrong; empty: the status is 0.
+  [[nodiscard]] std::string Of(const ProgramOutcome& run, const std::string& directory);
+
+ private:
+  [[nodiscard]] ErrorOr<void> Start(const SnapshotSpec& snapshot, const std::string& directory);
+  [[nodiscard]] ErrorOr<RunResult> Run(const std::string& directory);
+
+  std::array<MemoryFile, 5> files_ = {MemoryFile("cmapsim-output"), MemoryFile("cmapsim-errors"),
+                                      MemoryFile("cmapsim-keys"), MemoryFile("cmapsim-trace"),
+                                      MemoryFile("cmapsim-ending")};
+  MemoryFile said_{"cmapsim-check"};
+  Plan plan_;
+  WorldSpec spec_;
+  std::shared_ptr<SandboxHost> host_;
+  std::unique_ptr<World> world_;
+  int snapshots_ = 0;  // that were tried
+};
 
 }  // namespace programs
 }  // namespace cmapsim

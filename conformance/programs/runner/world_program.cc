@@ -11,7 +11,6 @@
 
 #include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/runner/inherited.h"
-#include "conformance/programs/runner/run_check.h"
 #include "conformance/programs/runner/run_files.h"
 #include "conformance/programs/runner/written_files.h"
 #include "conformance/sweep/points.h"
@@ -150,11 +149,10 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
     spec.files.changes = FileSpec::kPrivate;
     // Python would write the same cache in each run, and so none could begin at a snapshot.
     spec.variables.emplace_back("PYTHONDONTWRITEBYTECODE=1");
-    program.check_ = check;
     if (!check.empty()) {
       auto host = SandboxHost::Make(jobs > 1 ? job : -1);
       if (!host) return Error(host.error());
-      program.check_host_ = std::move(*host);
+      program.check_ = std::make_unique<RunCheck>(check, std::move(*host));
     }
     spec.descriptors = StandInsForInherited(exec.arguments);
     spec.bounds.until_by = UntilBy::kPlan;
@@ -212,6 +210,7 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
   spec.errors = begin.errors.fd();
   const bool is_named = begin.place == SnapshotPlace::kFunction && snapshot_ != kFirstCmapCall;
   spec.snapshot = {begin.place, is_named ? snapshot_ : ""};
+  if (begin.place == SnapshotPlace::kFunction && at_start_) spec.snapshot.function = kAtStart;
   auto world = World::Start(begin.host, spec, std::cref(plan));
   if (!world) return Error(world.error());
   begin.world = std::move(*world);
@@ -226,6 +225,13 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   auto ended = RunNew(harmless, begin);
   if (!ended) return Error(ended.error());
   if (ended->paused) return {};
+  // Corosync has started at main. And what runs do to that snapshot, they would do to this one.
+  if (begin.place == SnapshotPlace::kFunction && snapshot_ == kFirstCmapCall &&
+      ended->obstacle == Obstacle::kNeverThere && !prepared_.spec.corosync &&
+      begins_[static_cast<size_t>(SnapshotPlace::kMain)].snapshot() != nullptr &&
+      !std::exchange(at_start_, true)) {
+    return TakeSnapshot(plan, begin);
+  }
   begin.obstacle = ended->obstacle;
   return {};
 }
@@ -305,8 +311,9 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });
   paths.insert(jobs_->usual.begin(), jobs_->usual.end());
   const std::string& directory = begin.host->facts().directory;
-  outcome.files = LinesOfFiles(directory, paths) + LinesBelowRun(directory);
-  if (check_host_) outcome.checked = CheckRun(check_, outcome, directory, check_host_);
+  outcome.files = LinesOfFiles(directory, paths);
+  if (ended.may_have_files) outcome.files += LinesBelowRun(directory);
+  if (check_) outcome.checked = check_->Of(outcome, ended.may_have_files ? directory : "");
   return outcome;
 }
 
@@ -347,7 +354,8 @@ std::string WorldProgram::WhySlow() const {
   }
   // A script never connects itself.
   const Obstacle obstacle = begins_.back().obstacle;
-  const bool never_calls = obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall;
+  const bool never_calls =
+      at_start_ || (obstacle == Obstacle::kNeverThere && snapshot_ == kFirstCmapCall);
   if (!is_unused(SnapshotPlace::kFunction) || never_calls) return {};
   return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
 }

@@ -8,6 +8,8 @@
 // | at main         | have any plan                                                          |
 // | of the service  | start the program anew                                                 |
 //
+// A script calls no function of libcmap. In its place is main, after the start of the service.
+//
 // Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
 // earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
 //
@@ -27,6 +29,7 @@
 
 #include "conformance/programs/outcome.h"
 #include "conformance/programs/runner/prepared_world.h"
+#include "conformance/programs/runner/run_check.h"
 #include "sim/core/error_or.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/world/sandboxed/sandbox_host.h"
@@ -96,12 +99,12 @@ class WorldProgram : public ProgramRunner {
 
   PreparedWorld prepared_;
   std::string snapshot_;         // as the user has named it
+  bool at_start_ = false;        // it never connects itself, and kAtStart stands for that function
   std::array<Begin, 4> begins_;  // by SnapshotPlace
   std::shared_ptr<Jobs> jobs_;
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often such plans came
-  std::string check_;
-  std::shared_ptr<SandboxHost> check_host_;
+  std::unique_ptr<RunCheck> check_;       // null: there is none
 };
 
 // One for each job. Call this while the command has one thread. `snapshot` is the latest place:

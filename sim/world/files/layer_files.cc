@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "sim/kernel/shared/config.h"
+#include "sim/kernel/shared/snapshot_state.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -15,18 +16,19 @@ namespace fs = std::filesystem;
 
 constexpr char kFirstNode[] = "/0";
 
-ErrorOr<void> LinkTree(const std::string& from, const std::string& to,
-                       const std::string& left_out) {
+// `path` is the name in both.
+ErrorOr<void> LinkTree(const std::string& from, const std::string& to, const std::string& path) {
   struct stat status = {};
-  if (from == left_out || lstat(from.c_str(), &status) != 0) return {};
+  if (path == "/dev/shm" || path == kSpareDirectory || lstat(from.c_str(), &status) != 0) return {};
   if (!S_ISDIR(status.st_mode)) {
     return link(from.c_str(), to.c_str()) == 0 ? ErrorOr<void>() : SystemError("linking " + from);
   }
-  if (mkdir(to.c_str(), S_IRWXU) != 0) return SystemError("making " + to);
+  if (mkdir(to.c_str(), S_IRWXU) != 0 && chmod(to.c_str(), S_IRWXU) != 0)
+    return SystemError("making " + to);
   std::error_code error;
   for (fs::directory_iterator at(from, error), end; at != end; at.increment(error)) {
-    if (auto linked = LinkTree(at->path(), to / at->path().filename(), left_out); !linked)
-      return linked;
+    const std::string name = "/" + at->path().filename().string();
+    if (auto linked = LinkTree(from + name, to + name, path + name); !linked) return linked;
   }
   chmod(to.c_str(), status.st_mode);
   return {};
@@ -47,7 +49,7 @@ std::string PathAfterRun(const std::string& directory, const std::string& path) 
 }
 
 ErrorOr<void> LinkFiles(const std::string& from, const std::string& to) {
-  return LinkTree(from + kFirstNode, to + kFirstNode, from + kFirstNode + "/dev/shm");
+  return LinkTree(from + kFirstNode, to + kFirstNode, "");
 }
 
 }  // namespace world

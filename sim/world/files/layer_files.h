@@ -14,7 +14,8 @@ inline namespace world {
 // `directory` is the world's.
 [[nodiscard]] std::string PathAfterRun(const std::string& directory, const std::string& path);
 
-// Gives a new world's directory the same files, by hard links. Those of /dev/shm are left out.
+// Gives a world's directory that has no files yet the same ones, by hard links. Those of /dev/shm
+// are left out.
 [[nodiscard]] ErrorOr<void> LinkFiles(const std::string& from, const std::string& to);
 
 }  // namespace world
