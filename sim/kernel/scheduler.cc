@@ -395,7 +395,7 @@ void Forget(int pid) {
 
 void Leave(bool process, int status) {
   Thread& me = Me();
-  const bool parked = process && Park(status);
+  const bool parked = process ? Park(status) : ParkThread();
   me.state = State::kFree;
   ReturnMemory(me);
   const auto is_of_mine = [&](const Thread& thread) {

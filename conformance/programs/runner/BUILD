@@ -12,6 +12,7 @@ cc_room_tests(
     data = SIMULATED + [
         "//conformance/targets:service_shim.so",
         "//fixtures/programs:changes_process",
+        "//fixtures/programs:joins_threads",
         "//fixtures/programs:snapshots",
         "//fixtures/programs/wrong:watcher_right",
         "//sim/init:first_process",

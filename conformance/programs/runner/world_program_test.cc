@@ -50,6 +50,7 @@ struct SnapshotRow {
 std::vector<SnapshotRow> SnapshotRows() {
   return {{"gets", "/usr/sbin/corosync-cmapctl", {"-g", "totem.version"}, "first-cmap-call"},
           {"watches", "fixtures/programs/wrong/watcher_right", {}, "first-cmap-call"},
+          {"joins", "fixtures/programs/joins_threads", {}, "first-cmap-call"},
           {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
 }
 

@@ -45,13 +45,35 @@ long OpenToRead(const char* path) { return Syscall(SYS_open, path, O_RDONLY | O_
 
 }  // namespace
 
-SavedPages::Page* SavedPages::PageOf(uint64_t address, bool& is_new) {
+SavedPages::Slot* SavedPages::SlotOf(uint64_t address, bool& is_new) {
   size_t at = address / kPage % slots_.size();
   while (slots_[at].address != 0 && slots_[at].address != address) at = (at + 4099) % slots_.size();
   is_new = slots_[at].address == 0;
-  if (is_new && page_count_ == pages_.size()) return nullptr;
-  if (is_new) slots_[at] = {address, page_count_++};
-  return &pages_[slots_[at].page];
+  if (!is_new) return &slots_[at];
+  if (slot_count_ == slots_.size() / 4 * 3) return nullptr;
+  ++slot_count_;
+  return &(slots_[at] = {address, 0});
+}
+
+SavedPages::Page* SavedPages::NewPage(Slot& slot) {
+  return last_page_ + 1 == pages_.size() ? nullptr : &pages_[slot.page = ++last_page_];
+}
+
+const SavedPages::Page* SavedPages::PageOf(uint64_t address, bool shared) {
+  bool is_new = false;
+  Slot* const slot = SlotOf(address, is_new);
+  if (slot == nullptr) return nullptr;
+  if (is_new && !shared) {
+    Page* const page = NewPage(*slot);
+    if (twins_memory_ < 0) twins_memory_ = OpenToRead(FileOfProcess(twin_, "mem").c_str());
+    if (page == nullptr || Syscall(SYS_pread64, twins_memory_, page, kPage, address) != kPage)
+      return nullptr;
+    if (!Differ(page->data(), pages_[0].data(), page->size())) {
+      slot->page = 0;
+      --last_page_;
+    }
+  }
+  return &pages_[slot->page];
 }
 
 // The twin does not keep shared memory, and others write to it, too.
@@ -86,7 +108,8 @@ Obstacle SavedPages::Add(std::string_view line) {
   }
   const bool copied = ForEachPageWithBytes(region, [this](uint64_t address) {
     bool is_new = false;
-    Page* const page = PageOf(address, is_new);
+    Slot* const slot = SlotOf(address, is_new);
+    Page* const page = slot == nullptr ? nullptr : NewPage(*slot);
     if (page != nullptr) *page = *reinterpret_cast<const Page*>(address);
     return page != nullptr;
   });
@@ -170,13 +193,8 @@ bool SavedPages::CanUndo(long number, const std::array<uint64_t, 6>& arguments, 
 }
 
 bool SavedPages::PutPageBack(uint64_t address, bool shared) {
-  bool is_new = false;
-  Page* const page = PageOf(address, is_new);
+  const Page* const page = PageOf(address, shared);
   if (page == nullptr) return false;
-  if (is_new && !shared) {
-    if (twins_memory_ < 0) twins_memory_ = OpenToRead(FileOfProcess(twin_, "mem").c_str());
-    if (Syscall(SYS_pread64, twins_memory_, page, kPage, address) != kPage) return false;
-  }
   // A page that a fork has protected costs a fault if it is written.
   auto& now = *reinterpret_cast<Page*>(address);
   if (Differ(now.data(), page->data(), now.size())) now = *page;
@@ -213,7 +231,10 @@ bool SavedPages::Undo(const Change& change) {
     if (change.replaces) {
       Syscall(SYS_mmap, begin, end - begin, kBoth, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
       for (uint64_t at = begin; at < end && region.rights != PROT_NONE; at += kPage) {
-        if (!PutPageBack(at, false)) return false;
+        // A thread that ends gives back 8 MiB of its stack, which it has hardly used.
+        const Page* const page = PageOf(at, false);
+        if (page == nullptr) return false;
+        if (page != pages_.data()) *reinterpret_cast<Page*>(at) = *page;
       }
     } else if (Syscall(SYS_mprotect, begin, end - begin, kBoth) != 0 ||
                !PutWrittenBack(begin, end)) {

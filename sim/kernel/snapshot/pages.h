@@ -47,13 +47,15 @@ class SavedPages {
   };
   struct Slot {
     uint64_t address;  // 0: free
-    uint32_t page;
+    uint32_t page;     // 0 stands for all that have only zeros
   };
 
   [[nodiscard]] Obstacle Add(std::string_view line);
   [[nodiscard]] bool Note(uint64_t begin, uint64_t size, bool replaces);
   // Where the bytes of the snapshot are. Null: there is no more room.
-  [[nodiscard]] Page* PageOf(uint64_t address, bool& is_new);
+  [[nodiscard]] Slot* SlotOf(uint64_t address, bool& is_new);
+  [[nodiscard]] const Page* PageOf(uint64_t address, bool shared);
+  [[nodiscard]] Page* NewPage(Slot& slot);
   [[nodiscard]] bool PutPageBack(uint64_t address, bool shared);
   [[nodiscard]] bool PutWrittenBack(uint64_t begin, uint64_t end);
   template <typename Visit>
@@ -68,7 +70,8 @@ class SavedPages {
   long page_map_;
   size_t region_count_;
   size_t change_count_;
-  uint32_t page_count_;
+  size_t slot_count_;
+  uint32_t last_page_;
   std::array<Region, 4096> regions_;
   std::array<Change, 1024> changes_;
   std::array<uint64_t, 4096> entries_;  // of the page map

@@ -312,6 +312,25 @@ bool Park(int status) {
   return true;
 }
 
+bool ParkThread() {
+  if (!IsSavedProcess() || Snapshot().obstacle != Obstacle::kNone) return false;
+  Thread& me = Me();
+  const auto is_first = [&](const Thread& thread) {
+    return thread.state != State::kFree && thread.tid == me.pid;
+  };
+  if (is_first(me)) {
+    // The process must end with its last thread.
+    for (Thread& thread : UsedThreads()) {
+      if (thread.pid == me.pid && std::exchange(thread.parked, false))
+        SendRequest(thread, kEndThread);
+    }
+    return false;
+  }
+  if (!me.saved || std::ranges::none_of(UsedThreads(), is_first)) return false;
+  if (me.clear_tid != 0) *reinterpret_cast<int*>(me.clear_tid) = 0;
+  return me.parked = true;
+}
+
 int WaitForParked(int number, int* status) {
   if (Me().process != kFirstNumber) return 0;
   for (Thread& thread : UsedThreads()) {

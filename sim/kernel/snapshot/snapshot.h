@@ -7,8 +7,9 @@
 // Newer processes and threads end. The outside restores the shared memory and the files.
 //
 // A thread that sleeps has its registers on its stack (scheduler.h), so it goes back with its
-// memory. A saved process that the first process waits for does not really end: it is parked. A run
-// that does what cannot be undone loses the snapshot, but its result is still right.
+// memory. A saved thread does not really end, and neither does a saved process that the first
+// process waits for: they are parked. A run that does what cannot be undone loses the snapshot, but
+// its result is still right.
 #pragma once
 
 #include <array>
@@ -37,6 +38,8 @@ void NoteLoss();
 // This process ends with this status, as from wait. Returns true if it is parked instead. Does not
 // return if that ends a run, and the world can go back.
 [[nodiscard]] bool Park(int status);
+// This thread ends. Returns true if it is parked instead, because the snapshot has it.
+[[nodiscard]] bool ParkThread();
 // As wait4(2), for a parked child. 0: there is none.
 [[nodiscard]] int WaitForParked(int number, int* status);
 
