@@ -18,6 +18,7 @@
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
 #include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/processes.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/words.h"
@@ -123,9 +124,11 @@ class ProgramSubject : public SweepSubject {
       AddSilence(baseline_, trials);
       AddServiceGone(baseline_, trials);
     }
-    if (const int64_t alike = AlikePoints(baseline_.run.trace, counts).count(); alike > 0) {
+    if (const int64_t alike =
+            AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
       baseline_.told.push_back("it does the same again and again: " + std::to_string(alike) +
-                               " points are like others before them, and are left out");
+                               " points are like others before them, and are left out" +
+                               (baseline_.daemon ? "" : "; --every-point takes all"));
     }
     if (const auto early = EarlyCallsIn(baseline_.run.trace)) {
       baseline_.told.push_back("it makes " + std::to_string(early->count) +
@@ -142,11 +145,17 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
+  // Only then it matters from which places the calls come.
+  [[nodiscard]] bool MayLeavePointsOut(const Occurrences& counts) const {
+    return baseline_.daemon || !ClientsIn(baseline_.run.trace).empty() ||
+           AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count() > 0;
+  }
+
   // Returns the trials that match, and of these the ones of this shard.
   ErrorOr<std::vector<Trial>> ChooseTrials() {
     const auto counts = CountOccurrences(baseline_, *runners_.front());
     if (!counts) return Error(counts.error());
-    if (options_.trials.empty()) {
+    if (options_.trials.empty() && MayLeavePointsOut(*counts)) {
       auto places = runners_.front()->FindPlaces(PlanOf(baseline_.plan, {{NoFault()}, {}}));
       if (!places) return Error(places.error());
       baseline_.places = std::move(*places);
@@ -196,7 +205,7 @@ class ProgramSubject : public SweepSubject {
       PassOver(first.faults.back(), after);
     }
     tried.seconds = [this, after, until = record->counts,
-                     alike = AlikePoints(run.trace, record->counts)] {
+                     alike = AlikePoints(run.trace, record->counts, baseline_.likeness)] {
       return Matching(FaultTrialsOf(baseline_, after, until, alike, options_.unfair));
     };
   }
@@ -263,6 +272,9 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
                                          const SweepProgress& progress) {
   auto baseline = MakeBaseline(plan, *runners.front(), options.baseline);
   if (!baseline) return Error(baseline.error());
+  if (options.every_point) baseline->likeness = Likeness::kNone;
+  // A daemon's sample thins out its loops over keys, and all turns of its main loop are too many.
+  if (baseline->daemon) baseline->likeness = Likeness::kSameKeys;
   return ProgramSubject(std::move(*baseline), runners, options, progress).Run(plan);
 }
 

@@ -77,7 +77,8 @@ Leader::Leader(LeaderOptions options)
                 .has_guest = options_.has_guest,
                 .has_plan_client = options_.has_plan_client,
                 .tells_last_keys = options_.tells_last_keys,
-                .surroundings = options_.surroundings}),
+                .surroundings = options_.surroundings,
+                .spare_folder = options_.spare_folder}),
       others_([this](const std::string& service) { TellRefused(service); }),
       planned_faults_(options_.plan.faults.size()) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
@@ -400,22 +401,19 @@ void Leader::Arm(int user, const Plan& plan) {
   if (!service_.alive() || !waits) TellUser(user, "CS_OK");
 }
 
-std::optional<std::vector<FirstKey>> Leader::Keys() {
-  if (!service_.alive()) return std::nullopt;
+void Leader::TellLastKeys() {
+  if (!service_.alive()) return;
   service_.Continue();
-  service_.Ask("D");
+  service_.Ask("L");
   // The answers to older questions come first.
-  std::optional<std::string> answer;
   for (size_t left = asked_.size() + 1; left > 0; --left) {
-    for (bool has_ended = false; !(answer = service_.Answer());) {
-      if (has_ended) return std::nullopt;
+    for (bool has_ended = false; !service_.Answer();) {
+      if (has_ended) return;
       pollfd polled = {service_.fd(), POLLIN, 0};
       poll(&polled, 1, -1);
       has_ended = polled.revents != POLLIN;
     }
   }
-  const auto told = DecodePlan(std::string_view(*answer).substr(sizeof(int32_t)));
-  return told ? told->keys : std::nullopt;
 }
 
 void Leader::SayWhatIsLeft() {

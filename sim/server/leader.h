@@ -60,6 +60,7 @@ struct LeaderOptions {
   bool tells_last_keys = false;  // to the surroundings, before the service is stopped or killed
   // Gets the results of the plan's steps and the strikes of its faults, in place of `say`.
   Surroundings* surroundings = nullptr;
+  std::string spare_folder = {};  // for SpareRings
 };
 
 class Leader {
@@ -73,8 +74,8 @@ class Leader {
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
   // service ended by itself. `say` has then got a line about it.
   [[nodiscard]] bool Run(std::optional<Nanos> begin = {});
-  // The service's keys when Run has returned. Nothing if the service is dead.
-  [[nodiscard]] std::optional<std::vector<FirstKey>> Keys();
+  // Gives the surroundings the service's keys when Run has returned, unless the service is dead.
+  void TellLastKeys();
 
  private:
   enum Due : uint32_t { kStep, kOrdered, kStart, kContinue };

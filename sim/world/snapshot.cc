@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -13,6 +14,7 @@
 #include <string_view>
 
 #include "sim/core/process/files.h"
+#include "sim/world/files/layer_files.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {
@@ -92,6 +94,8 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
       pages_[piece.data()].assign(piece.begin(), piece.end());
     });
   }
+  world.snapshot.used_before = world.snapshot.used_folders;
+  KeepSpareFiles();
   std::error_code error;
   for (const auto& file : std::filesystem::recursive_directory_iterator(folder_, error)) {
     Entry& entry = entries_[file.path()];
@@ -105,6 +109,30 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
   for (const int fd : outputs) {
     struct stat status = {};
     if (fd >= 0 && fstat(fd, &status) == 0) outputs_.emplace_back(fd, status.st_size);
+  }
+}
+
+// They stay mapped, so they must be the same files in each run. But a client may remove them, and a
+// run may end while they are lent.
+void WorldSnapshot::KeepSpareFiles() {
+  std::error_code error;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(SpareFolder(), error)) {
+    const std::string kept = folder_ + "/spare-" + std::to_string(spare_files_.size());
+    if (file.is_regular_file(error) && link(file.path().c_str(), kept.c_str()) == 0)
+      spare_files_.emplace_back(kept, file.path());
+  }
+}
+
+std::string WorldSnapshot::SpareFolder() const {
+  return folder_ + "/0" + std::string(kSpareDirectory);
+}
+
+void WorldSnapshot::PutSpareFilesBack() const {
+  for (const auto& [kept, path] : spare_files_) {
+    if (link(kept.c_str(), path.c_str()) == 0 || errno != ENOENT) continue;
+    std::error_code error;
+    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
+    std::filesystem::create_hard_link(kept, path, error);
   }
 }
 
@@ -129,8 +157,9 @@ void WorldSnapshot::RemoveNew(const std::string& folder) const {
     const auto known = entries_.find(path);
     if (known == entries_.end()) {
       RemoveTree(path);
-    } else if (struct stat status = {};
-               lstat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode)) {
+    } else if (struct stat status = {}; entry->d_type != DT_REG &&
+                                        lstat(path.c_str(), &status) == 0 &&
+                                        S_ISDIR(status.st_mode)) {
       if (status.st_mode != known->second.mode) chmod(path.c_str(), known->second.mode);
       RemoveNew(path);
     }
@@ -152,7 +181,7 @@ bool WorldSnapshot::PutFilesBack(bool all) const {
   });
 }
 
-bool WorldSnapshot::PutBack() {
+bool WorldSnapshot::PutBack(const std::string& earlier) {
   if (world_.processes.named > world_.processes.names.size())
     return false;  // the oldest names are overwritten
   const uint32_t used = std::exchange(world_.snapshot.used_folders, 0);
@@ -161,15 +190,20 @@ bool WorldSnapshot::PutBack() {
   for (int node = 0; node < world_.nodes.count && used == kUsedSharedMemory; ++node) {
     RemoveNew(folder_ + "/" + std::to_string(node) + "/dev/shm");
   }
+  if (used == kUsedSharedMemory) RemoveNew(SpareFolder());
+  if (used != 0) PutSpareFilesBack();
   for (const std::span<char> part : parts_) {
     ForEachUsed(part, [this](std::span<char> piece) {
       if (!pages_.contains(piece.data())) std::memset(piece.data(), 0, piece.size());
     });
   }
   for (const auto& [at, bytes] : pages_) bytes.copy(at, bytes.size());
-  return PutFilesBack(all) && std::ranges::all_of(outputs_, [](const auto& output) {
-           return ftruncate(output.first, output.second) == 0;
-         });
+  const auto cut = [](const auto& output) { return ftruncate(output.first, output.second) == 0; };
+  if (!PutFilesBack(all) || !std::ranges::all_of(outputs_, cut)) return false;
+  if (earlier.empty()) return true;
+  world_.snapshot.used_folders = kUsedOtherFolders;
+  world_.files.has_opaque = true;
+  return LinkFiles(earlier, folder_).has_value();
 }
 
 }  // namespace world

@@ -2,7 +2,7 @@
 // directory, and the files of its output.
 //
 //   WorldSnapshot snapshot(world, folder, {output, errors});    // after SnapshotNews::kTaken
-//   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack()) ...    // before each run
+//   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack({})) ...  // before each run
 #pragma once
 
 #include <sys/types.h>
@@ -26,8 +26,9 @@ class WorldSnapshot {
 
   // Whether no fault of this plan would have struck before, and its horizon is still ahead.
   [[nodiscard]] bool IsEarlyFor(const Plan& plan) const;
-  // False: a run has done to the folder what cannot be undone.
-  [[nodiscard]] bool PutBack();
+  // False: a run has done to the folder what cannot be undone. `earlier`: as in FileSpec, for the
+  // next run.
+  [[nodiscard]] bool PutBack(const std::string& earlier);
 
  private:
   struct Entry {
@@ -36,6 +37,9 @@ class WorldSnapshot {
     std::string bytes;  // of a small one
   };
 
+  [[nodiscard]] std::string SpareFolder() const;
+  void KeepSpareFiles();
+  void PutSpareFilesBack() const;
   [[nodiscard]] bool PutFilesBack(bool all) const;
   void RemoveNew(const std::string& folder) const;
 
@@ -44,6 +48,7 @@ class WorldSnapshot {
   std::vector<std::span<char>> parts_;    // of the memory, that runs change
   std::map<char*, std::string> pages_;    // their bytes; other pages are zeros
   std::map<std::string, Entry> entries_;  // by path
+  std::vector<std::pair<std::string, std::string>> spare_files_;  // a second name, and the first
   std::vector<std::pair<int, off_t>> outputs_;
   Nanos elapsed_;
   PointCounts points_;

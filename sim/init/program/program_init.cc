@@ -43,12 +43,13 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
                          .has_guest = adopts,
                          .has_plan_client = TheAdopted().is_plan_client,
                          .tells_last_keys = adopts || TheConfig().wants_keys,
-                         .surroundings = &trace});
+                         .surroundings = &trace,
+                         .spare_folder = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
   const auto begun = leader.Begin();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
   if (!leader.Run(TheInit().program_start)) _exit(1);
-  if (auto keys = TheConfig().wants_keys ? leader.Keys() : std::nullopt) StoreKeys(std::move(keys));
+  if (TheConfig().wants_keys) leader.TellLastKeys();
   _exit(0);
 }
 
