@@ -4,6 +4,12 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 exports_files(["defs.bzl"])
 
 embed_texts(
+    name = "votequorum_texts",
+    srcs = ["//conformance/spec:votequorum.yaml"],
+    symbol = "kVotequorumTexts",
+)
+
+embed_texts(
     name = "checked_texts",
     srcs = ["//fixtures/clusters:checked"],
     symbol = "kCheckedClusters",
@@ -11,7 +17,10 @@ embed_texts(
 
 cc_room(
     name = "cluster",
-    srcs = [":checked_texts"],
+    srcs = [
+        ":checked_texts",
+        ":votequorum_texts",
+    ],
     deps = [
         "//conformance/search",
         "@system//:fmt",
@@ -19,4 +28,10 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [":cluster"])
+cc_room_tests(
+    data = [
+        "//conformance/spec:sentences.py",
+        "@system//:votequorum_man_page",
+    ],
+    deps = [":cluster"],
+)

@@ -1,10 +1,13 @@
 #include "conformance/cluster/clauses.h"
 
 #include "sim/core/match/glob.h"
+#include "sim/core/text.h"
 #include "sim/core/words.h"
 
 namespace cmapsim {
 inline namespace cluster {
+
+extern const EmbeddedTexts kVotequorumTexts;
 
 std::span<const ClusterClause> ClusterClauses() {
   using enum JudgedWhen;
@@ -15,6 +18,9 @@ std::span<const ClusterClause> ClusterClauses() {
       {"quorum.agreed", kAtEnd, "All members of a part are quorate, or none is."},
       {"quorum.majority", kAtEnd,
        "The whole cluster is quorate. Without options of votequorum, just a majority is."},
+      {"quorum.votes", kAlways,
+       "Each membership is quorate if votequorum(5) says that it must be, and is not if the page "
+       "forbids it."},
       {"members.return", kAtEnd,
        "After the trouble, all nodes that reach each other are members, and no others."},
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
@@ -50,6 +56,17 @@ std::span<const ClusterClause> ClusterClauses() {
        "plan's `oracles` end with 0 when the cluster has come back."},
       {"run.ends", kAlways, "The world reaches none of its bounds."}};
   return kClauses;
+}
+
+const ClauseRegister& VotequorumClauses() {
+  static const ClauseRegister instance =
+      Embedded(ClauseRegister::Load({kVotequorumTexts.begin(), kVotequorumTexts.end()}));
+  return instance;
+}
+
+const Clause* SentenceOfId(std::string_view id) {
+  if (TakeTo(id, "/") != "quorum.votes") return nullptr;
+  return VotequorumClauses().Find("votequorum." + std::string(TakeTo(id, "-")));
 }
 
 bool MatchesId(const std::string& glob, std::string_view id) {

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/spec/clause.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
@@ -24,6 +25,11 @@ struct ClusterClause {
 [[nodiscard]] inline std::string_view ClauseOfId(std::string_view id) {
   return id.substr(0, id.find('/'));
 }
+// The sentences of votequorum(5). They have a register of their own, because no check of CMAP
+// judges them.
+[[nodiscard]] const ClauseRegister& VotequorumClauses();
+// What a manual page says of an id such as "quorum.votes/two_node". Null: it has no such sentence.
+[[nodiscard]] const Clause* SentenceOfId(std::string_view id);
 // Whether the glob matches the id, or its clause.
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
 // The clauses whose findings a right glob can match.

@@ -37,13 +37,15 @@ Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   return {token * kMillisecond, detect, std::max(8 * detect, 60 * kSecond)};
 }
 
+}  // namespace
+
 bool ChangesVotes(std::string_view command) {
   constexpr std::string_view kSigns[] = {"quorumtool -e", "quorumtool -v", "_votes", "two_node",
                                          "cancel_wait_for_all"};
   return std::ranges::any_of(kSigns, [&](auto sign) { return command.find(sign) != command.npos; });
 }
 
-}  // namespace
+bool NamesConfiguration(std::string_view text) { return text.find("corosync.conf") != text.npos; }
 
 std::string_view WithoutEndBlanks(std::string_view text) {
   text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
@@ -73,12 +75,14 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;
   AllValues uneven;  // those that only some nodes have
   bool by_hand = false;
+  bool edits = false;  // perhaps the nodelist
   AddValues(configuration, values);
   const AllValues first = values;
   for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
   for (const ClusterStep& step : plan.steps) {
     if (step.verb == Verb::kRun) {
       by_hand = by_hand || ChangesVotes(step.text);
+      edits = edits || NamesConfiguration(step.text);
     } else {
       AddValues(step.text, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
     }
@@ -110,7 +114,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   }
   if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
   rules.one_verdict = !device && !by_hand;
-  rules.whole_quorate = !device && !by_hand && !expects;
+  rules.whole_quorate = !device && !by_hand && !expects && !edits;
   rules.by_majority = rules.whole_quorate && !weighs && rules.options.empty() && !has("two_node") &&
                       !has("wait_for_all") && !has("allow_downscale");
   return rules;

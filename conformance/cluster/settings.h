@@ -28,6 +28,11 @@ struct Setting {
 }
 [[nodiscard]] std::string_view WithoutEndBlanks(std::string_view text);
 
+// Whether a command looks as if it changed votes or expected votes.
+[[nodiscard]] bool ChangesVotes(std::string_view command);
+// Whether a command or a path names corosync.conf.
+[[nodiscard]] bool NamesConfiguration(std::string_view text);
+
 struct ClusterRules {
   Timing timing;
   // Why two parts can be quorate by design. Empty: they cannot.

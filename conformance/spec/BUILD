@@ -5,6 +5,11 @@ load(":embed.bzl", "embed_texts")
 
 package(default_visibility = ["//visibility:public"])
 
+exports_files([
+    "sentences.py",
+    "votequorum.yaml",
+])
+
 cc_room(
     name = "spec",
     srcs = [

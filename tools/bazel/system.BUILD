@@ -151,6 +151,14 @@ filegroup(
 )
 
 filegroup(
+    name = "votequorum_man_page",
+    srcs = glob(
+        ["share/man/man5/votequorum.5*"],
+        allow_empty = True,
+    ),
+)
+
+filegroup(
     name = "cmap_man_pages",
     srcs = glob(
         [

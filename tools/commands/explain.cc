@@ -96,6 +96,10 @@ std::string ListClusterClauses(const std::string& word) {
     text += clause.when == JudgedWhen::kAtEnd
                 ? "  It is judged at the end, when the cluster has had time to come back.\n"
                 : "  It is judged during the whole run.\n";
+    if (const Clause* const rule = SentenceOfId(word)) {
+      text += "\n" + rule->page + ", " + rule->place + ": \"" + rule->sentence + "\"\n  " +
+              rule->text + "\n";
+    }
     text += "\nto count only its findings:\n  cmapsim cluster --clause=" + std::string(clause.id) +
             " PLAN\nto accept them, in a plan:\n  allow: " + std::string(clause.id) + "\n";
   }

@@ -31,6 +31,11 @@ inline namespace cluster {
                          "bind token socket failed"});
 }
 
+// It begins to read its file again.
+[[nodiscard]] inline bool TellsReload(std::string_view line) {
+  return HasAnyOf(line, {"Config reload requested"});
+}
+
 // Each of these answers a reload with CS_ERR_INVALID_PARAM.
 [[nodiscard]] inline bool TellsRefusedReload(std::string_view line) {
   return HasAnyOf(line, {"Unable to reload config file", "onfiguration is not valid",

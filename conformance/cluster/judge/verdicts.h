@@ -85,6 +85,10 @@ class EventJudge {
 [[nodiscard]] std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged,
                                                            const ClusterTrace& trace,
                                                            Verdicts& verdicts);
+// Each membership by the model of votequorum(5) (votequorum/votes_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeVotesJudge(const ClusterCase& judged,
+                                                         const ClusterTrace& trace,
+                                                         Verdicts& verdicts);
 // What the daemons log and refuse, and how they end (daemon_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged,
                                                           Verdicts& verdicts);

@@ -1,0 +1,100 @@
+// A cluster whose events a test makes up. It has formed at 0 s, and nobody talks in its group.
+//
+//   MadeUpCluster(3, "quorum.two_node: 1").Ring(2, "ab", true).Ids("quorum.")
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/cluster/judge/cluster_judge.h"
+#include "conformance/cluster/plan_text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// Nodes are the letters from "a" on, and times are seconds.
+class MadeUpCluster {
+ public:
+  // `settings`: as in the map of a plan's `corosync`. `more`: other fields of the plan.
+  MadeUpCluster(int nodes, const std::string& settings, const std::string& more = "") {
+    std::string names;
+    for (int i = 0; i < nodes; ++i) {
+      all_ += static_cast<char>('a' + i);
+      names.append(i == 0 ? "" : ", ").push_back(all_.back());
+      file_ += "node {\nnodeid: " + std::to_string(i + 1) + "\n}\n";
+    }
+    plan_ = "cmapsim: 1\ntalk: none\nnodes: [" + names + "]\n" + more +
+            (settings.empty() ? "" : "\ncorosync: {" + settings + "}") + "\nsteps:\n";
+    Reach(0, all_).Event(0, all_, EventKind::kStart).Ring(0, all_, true);
+    Add({0, kNoNode, EventKind::kFormed});
+  }
+
+  MadeUpCluster& Event(double at, std::string_view nodes, EventKind kind,
+                       const std::vector<int64_t>& numbers = {}, const std::string& text = {}) {
+    for (const char node : nodes) Add({Instant(at), node - 'a', kind, numbers, text});
+    return *this;
+  }
+  MadeUpCluster& Step(double at, const std::string& step) {
+    plan_ += "  - {" + step + "}\n";
+    return Add({Instant(at), kNoNode, EventKind::kStep, {steps_++}});
+  }
+  MadeUpCluster& Reach(double at, std::string_view part) {
+    return Event(at, part, EventKind::kReach, {SetOf(part)});
+  }
+  MadeUpCluster& Enter(double at, std::string_view nodes, Phase phase) {
+    return Event(at, nodes, EventKind::kPhase, {static_cast<int64_t>(phase)});
+  }
+  // A whole change of membership.
+  MadeUpCluster& Ring(double at, std::string_view members, bool quorate) {
+    Enter(at, members, Phase::kGather).Enter(at, members, Phase::kMembership);
+    Event(at, members, EventKind::kQuorum, {quorate ? 1 : 0, SetOf(members)});
+    return Enter(at, members, Phase::kReady);
+  }
+  MadeUpCluster& Kill(double at, const std::string& node) {
+    return Step(at, "kill: " + node).Event(at, node, EventKind::kKill);
+  }
+
+  // If the run ends at this time.
+  ClusterTrace Judged(double end) const {
+    const auto plan = ParseClusterPlan(plan_ + "  - {heal: all}\n", "a.yaml", {});
+    EXPECT_TRUE(plan) << plan.error();
+    const std::string file =
+        "nodelist {\n" + file_ + "}\nquorum {\nprovider: corosync_votequorum\n}\n" + plan->corosync;
+    ClusterJudge judge({*plan, RulesOf(*plan, file), {}, std::vector(all_.size(), file)});
+    judge.Read(events_ + FormatEvent({Instant(end), kNoNode, EventKind::kUnjudged}));
+    judge.Finish("exit 0");
+    return judge.trace();
+  }
+  // Of the findings that begin so, with spaces between them.
+  std::string Ids(std::string_view begin, double end = 1000) const {
+    std::string ids;
+    for (const ClusterFinding& finding : Judged(end).findings()) {
+      if (finding.id.starts_with(begin)) ids += (ids.empty() ? "" : " ") + finding.id;
+    }
+    return ids;
+  }
+
+ private:
+  static Nanos Instant(double seconds) { return static_cast<Nanos>(seconds * 1000) * kMillisecond; }
+  static int64_t SetOf(std::string_view nodes) {
+    NodeSet set = 0;
+    for (const char node : nodes) set |= Only(node - 'a');
+    return AsNumber(set);
+  }
+  MadeUpCluster& Add(const ClusterEvent& event) {
+    events_ += FormatEvent(event);
+    return *this;
+  }
+
+  std::string all_;
+  std::string plan_;
+  std::string file_;
+  std::string events_;
+  int64_t steps_ = 0;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,74 @@
+#include "conformance/cluster/judge/votequorum/demand.h"
+
+#include <fmt/format.h>
+
+#include <bit>
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// The verdict of the votes, with the rule that has set the expected ones.
+Demand ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expected) {
+  std::string rule = quorate ? "majority" : "minority";
+  const auto differs_with = [&](int64_t other) { return (2 * votes > other) != quorate; };
+  if (differs_with(voting.expected())) {
+    rule = quorate ? "last_man_standing" : "never_decreases";
+  } else if (differs_with(voting.listed())) {
+    rule = voting.features.tracking ? "override-tracking" : "override";
+  }
+  return {quorate, rule, fmt::format("it has {} of {} expected votes", votes, expected)};
+}
+
+// The part has at most half of the votes, and so many that it may be a tie.
+std::optional<Demand> OnTie(const Voting& voting, const Standing& standing) {
+  if (standing.before == 0 || 2 * voting.VotesOf(standing.before) <= standing.most) {
+    return std::nullopt;
+  }
+  const std::optional<int> breaker = voting.TieBreakerOf(standing.before);
+  if (!breaker) return std::nullopt;
+  if (!Has(standing.members, *breaker)) {
+    return Demand{false, "tie_loser", "it has no majority, and lacks the tie breaker"};
+  }
+  // With `lowest` and `highest`, the page does not say who decides in place of a missing node.
+  const bool is_list = !voting.features.tie_breaker_node.ends_with("est");
+  const bool decides = is_list || breaker == voting.TieBreakerOf(~NodeSet{0});
+  const bool is_half =
+      standing.least == standing.most && 2 * voting.VotesOf(standing.members) == standing.most;
+  // An odd number of nodes needs wait_for_all, of which only corosync's log knows.
+  const bool works = voting.listed() % 2 == 0 || voting.waits_for_all();
+  if (!decides || !is_half || !works || !standing.was_quorate) return std::nullopt;
+  return Demand{true, "tie_breaker", "it has half of the votes, and the tie breaker"};
+}
+
+}  // namespace
+
+std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing) {
+  const VotingFeatures& features = voting.features;
+  const int64_t votes = voting.VotesOf(standing.members);
+  if (voting.waits_for_all() && standing.is_fresh) {
+    return Demand{false, "wait_for_all", "none of these nodes has seen all since its start"};
+  }
+  // The page speaks of the first time. It leaves open whether a part waits again after a loss.
+  const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;
+  if (2 * votes > standing.most) {
+    return may_wait ? std::nullopt : std::optional(ByVotes(voting, true, votes, standing.most));
+  }
+  // Whether a device votes for this part is its own affair.
+  if (2 * (votes + features.device_votes) > standing.least) return std::nullopt;
+  if (voting.two_node && std::popcount(standing.members) <= 2) {
+    if (features.tie_breaker) return std::nullopt;
+    if (std::popcount(standing.before) > 2) {
+      return Demand{false, "two_node_disabled", "more than two nodes had joined"};
+    }
+    if (voting.votes.size() > 2 || votes == 0 || may_wait) return std::nullopt;
+    return Demand{true, "two_node", "two_node makes one vote enough"};
+  }
+  if (features.tie_breaker && votes >= standing.least / 2) {
+    return voting.has_one_vote_each() ? OnTie(voting, standing) : std::nullopt;
+  }
+  return ByVotes(voting, false, votes, standing.least);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

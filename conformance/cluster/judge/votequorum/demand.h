@@ -1,0 +1,39 @@
+// Whether votequorum(5) lets one membership be quorate. Where the page leaves room, there is no
+// demand.
+//
+//   DemandOn(voting, {.members = 3, .least = 3, .most = 3})->quorate     // two of three nodes
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "conformance/cluster/judge/votequorum/voting.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// A membership, and what is known of its past.
+struct Standing {
+  NodeSet members = 0;
+  // The bounds of the votes that it may expect.
+  int64_t least = 0;
+  int64_t most = 0;
+  // None of the members can have seen all nodes, or have heard from a node that had.
+  bool is_fresh = false;
+  // The membership from which all members have come in one change. 0: there is none.
+  NodeSet before = 0;
+  bool was_quorate = false;
+};
+
+struct Demand {
+  bool quorate = false;
+  // Its clause in conformance/spec/votequorum.yaml is "votequorum." and this, up to a "-".
+  std::string rule;
+  std::string why;
+};
+
+[[nodiscard]] std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing);
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,230 @@
+#include "conformance/cluster/judge/votequorum/quorum_model.h"
+
+#include <algorithm>
+#include <bit>
+
+#include "conformance/cluster/judge/verdicts.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+QuorumModel::QuorumModel(Voting voting, Nanos grace)
+    : voting_(std::move(voting)),
+      grace_(grace),
+      voters_(voting_.features.ids.size()),
+      floor_(voting_.expected()),
+      ceiling_(floor_) {}
+
+std::vector<int> QuorumModel::Each(NodeSet nodes) const {
+  std::vector<int> each;
+  for (; nodes != 0 && std::countr_zero(nodes) < std::ssize(voters_); nodes &= nodes - 1) {
+    each.push_back(std::countr_zero(nodes));
+  }
+  return each;
+}
+
+void QuorumModel::Pass(Nanos now) {
+  if (std::exchange(now_, now) == now) return;
+  LowerFloor();
+  AdoptReload();
+  for (const int node : Each(touched_)) {
+    if (Has(touched_, node) && At(node).is_ready) Settle(At(node).members);
+  }
+}
+
+void QuorumModel::Form() {
+  for (const int node : Each(running_)) At(node).changed_at = now_ - kLogDelay;
+  Settle(running_);
+}
+
+void QuorumModel::Start(int node) {
+  End(node);
+  running_ |= Only(node);
+  fresh_ |= Only(node);
+  counted_ |= Only(node);
+  ceiling_ = std::max(ceiling_, voting_.VotesOf(counted_));
+  Spread();
+}
+
+void QuorumModel::Leave(int node) {
+  leaving_ |= Only(node);
+  // The page calls this feature incomplete.
+  if (voting_.features.downscale) downscales_ = true;
+}
+
+void QuorumModel::End(int node) {
+  At(node) = {.reach = At(node).reach};
+  for (NodeSet* const set : {&running_, &leaving_, &fresh_, &touched_, &unread_}) {
+    *set &= ~Only(node);
+  }
+}
+
+void QuorumModel::Reach(int node, NodeSet reach) {
+  At(node).reach = reach;
+  Spread();
+}
+
+void QuorumModel::Enter(int node, Phase phase) {
+  Voter& voter = At(node);
+  Touch(node);
+  voter.is_ready = phase == Phase::kReady;
+  if (voter.settled && !voter.settled->until) voter.settled->until = now_;
+  if (phase == Phase::kReady) voter.untold_since.reset();
+  if (phase != Phase::kMembership) return;
+  ++voter.rings;
+  voter.untold_since = voter.untold_since.value_or(now_);
+  window_begin_ = window_begin_.value_or(now_);
+}
+
+void QuorumModel::Tell(int node, NodeSet members, bool quorate) {
+  Touch(node);
+  At(node).members = members;
+  At(node).quorate = quorate;
+  // A command may have started a daemon.
+  if (members == 0 || (members & ~counted_) != 0) return;
+  if ((members & ~fresh_) != 0) fresh_ &= ~members;
+  Judge(now_, node, DemandOn(voting_, LooseStanding(members)));
+}
+
+void QuorumModel::Reload(const Voting& voting) {
+  Unsettle();
+  if (!next_ && voting == voting_) return;
+  next_ = voting;
+  unread_ = running_;
+}
+
+void QuorumModel::Reread(int node) {
+  Unsettle();
+  unread_ &= ~Only(node);
+}
+
+void QuorumModel::Touch(int node) {
+  touched_ |= Only(node);
+  At(node).changed_at = now_;
+}
+
+// Each reload sets the expected votes to those of the file.
+void QuorumModel::Unsettle() {
+  for (const int node : Each(running_)) {
+    At(node).settled.reset();
+    Touch(node);
+  }
+}
+
+// A node is fresh until the links let it meet all nodes, or one that is not fresh.
+void QuorumModel::Spread() {
+  for (NodeSet before = 0; std::exchange(before, fresh_) != fresh_;) {
+    for (const int node : Each(fresh_)) {
+      const NodeSet met = (At(node).reach & running_) | Only(node);
+      const bool has_all = voting_.VotesOf(met) + voting_.features.device_votes >= floor_;
+      if (has_all || (met & ~fresh_) != 0) fresh_ &= ~Only(node);
+    }
+  }
+}
+
+void QuorumModel::LowerFloor() {
+  const Nanos window = voting_.features.window - kLogDelay;
+  if (!voting_.features.last_man_standing || !window_begin_ || now_ < *window_begin_ + window) {
+    return;
+  }
+  for (const int node : Each(running_)) {
+    const Voter& voter = At(node);
+    if (voter.quorate) floor_ = std::min<int64_t>(floor_, std::popcount(voter.members));
+    // A whole window may have passed in a membership of which no client has heard.
+    if (voter.untold_since && now_ >= *voter.untold_since + window) floor_ = 1;
+  }
+}
+
+void QuorumModel::AdoptReload() {
+  const auto is_done = [&](int node) {
+    return At(node).is_ready && now_ >= At(node).changed_at + grace_;
+  };
+  if (!next_ || unread_ != 0 || !std::ranges::all_of(Each(running_), is_done)) return;
+  // The nodes change their votes one by one, and expect the greatest sum that they have seen.
+  int64_t seen = 0;
+  bool has_new_votes = false;
+  for (const int node : Each(counted_)) {
+    const int64_t before = voting_.VotesOf(Only(node));
+    const int64_t after = next_->VotesOf(Only(node));
+    seen += std::max(before, after);
+    has_new_votes = has_new_votes || before != after;
+  }
+  if (has_new_votes || voting_.features.tracking) {
+    ceiling_ = std::max({ceiling_, seen, next_->expected()});
+  } else {
+    counted_ = running_;
+    ceiling_ = std::max(next_->expected(), next_->VotesOf(running_));
+  }
+  floor_ = voting_.features.tracking ? std::min(floor_, next_->expected()) : next_->expected();
+  voting_ = *std::exchange(next_, std::nullopt);
+  fresh_ = 0;
+  for (const int node : Each(running_)) At(node).settled.reset();
+  touched_ = running_;
+  LowerFloor();
+}
+
+Standing QuorumModel::LooseStanding(NodeSet members) const {
+  return {.members = members,
+          .least = std::max(floor_, voting_.VotesOf(members)),
+          .most = ceiling_ + voting_.features.device_votes,
+          .is_fresh = (members & ~fresh_) == 0};
+}
+
+void QuorumModel::Settle(NodeSet members) {
+  if (members == 0 || (members & ~running_) != 0) return;
+  const std::vector<int> nodes = Each(members);
+  std::shared_ptr<Settled> settled = At(nodes.front()).settled;
+  Nanos since = 0;
+  for (const int node : nodes) {
+    const Voter& voter = At(node);
+    if (!voter.is_ready || voter.members != members || now_ < voter.changed_at + kLogDelay) return;
+    since = std::max(since, voter.changed_at);
+    if (voter.settled != settled || voter.rings != 0) settled.reset();
+  }
+  if (members == running_ && leaving_ == 0 && voting_.VotesOf(members) >= voting_.expected()) {
+    floor_ = std::max(floor_, voting_.expected());
+    downscales_ = false;
+    // A tie does not begin a new window, so an earlier one may still end in it.
+    if (!voting_.features.tie_breaker) window_begin_.reset();
+  }
+  if (!settled || settled->standing.members != members) settled = Successor(members, since);
+  settled->is_quorate = std::ranges::all_of(nodes, [&](int node) { return At(node).quorate; });
+  touched_ &= ~members;
+  for (const int node : nodes) {
+    At(node).settled = settled;
+    At(node).rings = 0;
+    Judge(since, node, settled->demand);
+  }
+}
+
+std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Nanos since) {
+  Standing standing = LooseStanding(members);
+  const std::shared_ptr<Settled> last = At(std::countr_zero(members)).settled;
+  const auto comes_from_last = [&](int node) {
+    return At(node).settled == last && At(node).rings == 1;
+  };
+  if (last && std::ranges::all_of(Each(members), comes_from_last)) {
+    const Standing& past = last->standing;
+    const VotingFeatures& features = voting_.features;
+    standing.before = past.members;
+    standing.was_quorate = last->is_quorate;
+    standing.most = past.most;
+    if (!features.last_man_standing) standing.least = past.least;
+    const int64_t votes = voting_.VotesOf(past.members);
+    const bool had_lost = past.before != 0 && past.before != past.members;
+    if (features.last_man_standing && voting_.has_one_vote_each() && had_lost && last->is_quorate &&
+        2 * votes > past.most && last->until.value_or(0) >= last->since + features.window) {
+      standing.most = votes;
+    }
+  }
+  if (is_silent()) return std::make_shared<Settled>(Settled{LooseStanding(members), {}, since});
+  return std::make_shared<Settled>(Settled{standing, DemandOn(voting_, standing), since});
+}
+
+void QuorumModel::Judge(Nanos at, int node, const std::optional<Demand>& demand) {
+  if (is_silent() || !demand || demand->quorate == At(node).quorate) return;
+  breaches_.push_back({at, node, At(node).members, *demand});
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

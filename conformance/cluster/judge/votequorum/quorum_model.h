@@ -1,0 +1,108 @@
+// Follows a cluster through its memberships, and finds those whose quorum votequorum(5) forbids.
+//
+//   QuorumModel model(voting, timing.detect);
+//   model.Pass(now);                       // before each of the calls below
+//   model.Tell(node, members, quorate);
+//   model.TakeBreaches();
+//
+// Nodes learn the expected votes from each other, also in memberships that no client hears of. So
+// the model does not know a node's number, but bounds. They are narrow for a part that has come
+// from one settled membership in one change, and otherwise those of the whole cluster.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "conformance/cluster/judge/votequorum/demand.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// A node is quorate against the demand, or is not.
+struct Breach {
+  Nanos at = 0;
+  int node = 0;
+  NodeSet members = 0;
+  Demand demand;
+};
+
+class QuorumModel {
+ public:
+  // `grace`: how long a reload may take after the last daemon has begun it.
+  QuorumModel(Voting voting, Nanos grace);
+
+  void Pass(Nanos now);
+  // All daemons that run have synchronised, and have told their clients.
+  void Form();
+
+  void Start(int node);
+  // Its daemon begins to end in good order.
+  void Leave(int node);
+  void End(int node);
+  void Reach(int node, NodeSet reach);
+  void Enter(int node, Phase phase);
+  // What its clients hear. Without members, they hear nothing any more.
+  void Tell(int node, NodeSet members, bool quorate);
+  // All files now say this, and the daemons are asked to read them. It has the same features.
+  void Reload(const Voting& voting);
+  void Reread(int node);
+
+  [[nodiscard]] std::vector<Breach> TakeBreaches() { return std::exchange(breaches_, {}); }
+
+ private:
+  // All its members have synchronised, and tell the same members.
+  struct Settled {
+    Standing standing;
+    std::optional<Demand> demand;
+    Nanos since = 0;
+    std::optional<Nanos> until = {};
+    bool is_quorate = false;
+  };
+  struct Voter {
+    NodeSet reach = 0;
+    bool is_ready = false;
+    NodeSet members = 0;
+    bool quorate = false;
+    Nanos changed_at = 0;
+    std::optional<Nanos> untold_since = {};  // it has had a membership since it last told one
+    std::shared_ptr<Settled> settled = {};
+    int rings = 0;  // since then
+  };
+
+  Voter& At(int node) { return voters_.at(static_cast<size_t>(node)); }
+  [[nodiscard]] std::vector<int> Each(NodeSet nodes) const;
+  [[nodiscard]] bool is_silent() const { return next_ || downscales_; }
+  [[nodiscard]] Standing LooseStanding(NodeSet members) const;
+  void Touch(int node);
+  void Unsettle();
+  void Spread();
+  void LowerFloor();
+  void AdoptReload();
+  void Settle(NodeSet members);
+  [[nodiscard]] std::shared_ptr<Settled> Successor(NodeSet members, Nanos since);
+  void Judge(Nanos at, int node, const std::optional<Demand>& demand);
+
+  Voting voting_;
+  const Nanos grace_;
+  std::vector<Voter> voters_;
+  Nanos now_ = 0;
+  NodeSet running_ = 0;
+  NodeSet leaving_ = 0;
+  NodeSet fresh_ = 0;
+  NodeSet touched_ = 0;  // since they were last judged as settled
+  NodeSet counted_ = 0;  // nodes whose votes somebody may expect
+  // The bounds of what any node expects.
+  int64_t floor_;
+  int64_t ceiling_;
+  // When a window of last_man_standing may have begun.
+  std::optional<Nanos> window_begin_;
+  bool downscales_ = false;
+  std::optional<Voting> next_;  // of a reload that is under way
+  NodeSet unread_ = 0;
+  std::vector<Breach> breaches_;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim

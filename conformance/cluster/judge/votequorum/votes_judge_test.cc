@@ -1,0 +1,125 @@
+// Each rule of the model, with both verdicts of a made-up daemon.
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/cluster_for_test.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// What the model demands of the next membership: "+RULE" to be quorate, "-RULE" not to be, or "".
+std::string Demanded(const MadeUpCluster& cluster, double at, const std::string& members) {
+  std::string demands;
+  for (const bool quorate : {false, true}) {
+    const std::string id = MadeUpCluster(cluster).Ring(at, members, quorate).Ids("quorum.votes");
+    if (id.empty()) continue;
+    EXPECT_NE(SentenceOfId(id), nullptr) << id;
+    demands += (quorate ? "-" : "+") + id.substr(id.find('/') + 1);
+  }
+  return demands;
+}
+
+TEST(VotesJudge, CountsVotes) {
+  EXPECT_EQ(Demanded({4, ""}, 5, "bcd"), "+majority");
+  EXPECT_EQ(Demanded({4, ""}, 5, "ab"), "-minority");
+  EXPECT_EQ(Demanded({3, "nodelist.node.1.quorum_votes: 3"}, 5, "b"), "+majority");
+  EXPECT_EQ(Demanded({3, "nodelist.node.1.quorum_votes: 3"}, 5, "ac"), "-minority");
+  EXPECT_EQ(Demanded({3, "quorum.expected_votes: 5"}, 5, "ab"), "-override");
+  EXPECT_EQ(Demanded({3, "quorum.expected_votes: 5, quorum.expected_votes_tracking: 1"}, 5, "ab"),
+            "-override-tracking");
+  EXPECT_EQ(Demanded({4, "quorum.expected_votes: 2"}, 5, "ab"), "-never_decreases");
+}
+
+TEST(VotesJudge, SeesAWrongVerdictThatLastsNoTime) {
+  EXPECT_EQ(MadeUpCluster(3, "").Ring(5, "a", true).Ring(5, "abc", true).Ids("quorum.votes"),
+            "quorum.votes/minority");
+}
+
+TEST(VotesJudge, LeavesTheVoteOfADeviceOpen) {
+  const std::string device = "quorum.device.model: net, quorum.device.votes: 1";
+  EXPECT_EQ(Demanded({4, device}, 5, "abc"), "+majority");
+  EXPECT_EQ(Demanded({4, device}, 5, "ab"), "");
+  EXPECT_EQ(Demanded({4, device}, 5, "a"), "-minority");
+}
+
+TEST(VotesJudge, KnowsTwoNode) {
+  EXPECT_EQ(Demanded({2, "quorum.two_node: 1"}, 5, "b"), "+two_node");
+  EXPECT_EQ(Demanded(MadeUpCluster(2, "quorum.two_node: 1").Kill(0, "a"), 5, "b"), "+two_node");
+  EXPECT_EQ(Demanded({3, "quorum.two_node: 1"}, 5, "b"), "-two_node_disabled");
+  const auto restarted = [](const std::string& settings) {
+    return MadeUpCluster(2, settings).Kill(1, "a").Kill(1, "b").Event(2, "a", EventKind::kStart);
+  };
+  EXPECT_EQ(Demanded(restarted("quorum.two_node: 1"), 5, "a"), "-wait_for_all");
+  EXPECT_EQ(Demanded(restarted("quorum.two_node: 1, quorum.wait_for_all: 0"), 5, "a"), "+two_node");
+}
+
+TEST(VotesJudge, WaitsForAllOnlyTheFirstTime) {
+  const MadeUpCluster formed(3, "quorum.wait_for_all: 1");
+  EXPECT_EQ(Demanded(formed, 5, "ab"), "+majority");
+  MadeUpCluster parted = MadeUpCluster(formed).Reach(1, "ab").Reach(1, "c").Kill(1, "a");
+  EXPECT_EQ(Demanded(MadeUpCluster(parted).Event(2, "a", EventKind::kStart), 5, "ab"), "");
+  parted.Kill(1, "b").Event(2, "ab", EventKind::kStart);
+  EXPECT_EQ(Demanded(parted, 5, "ab"), "-wait_for_all");
+  EXPECT_EQ(Demanded(parted.Reach(3, "abc"), 5, "abc"), "+majority");
+}
+
+TEST(VotesJudge, LowersTheVotesAfterTheWindowOfLastManStanding) {
+  const MadeUpCluster three = MadeUpCluster(5, "quorum.last_man_standing: 1").Ring(5, "abc", true);
+  EXPECT_EQ(Demanded(three, 14, "ab"), "-minority");
+  EXPECT_EQ(Demanded(three, 16, "ab"), "+last_man_standing");
+  EXPECT_EQ(Demanded(three, 16, "a"), "-minority");
+  EXPECT_EQ(Demanded(three, 16, "ad"), "");
+  EXPECT_EQ(Demanded(MadeUpCluster(three).Ring(20, "abcde", true), 40, "ab"), "-minority");
+  EXPECT_EQ(Demanded(MadeUpCluster(5, "").Ring(5, "abc", true), 16, "ab"), "-minority");
+}
+
+TEST(VotesJudge, BreaksTies) {
+  const std::string on = "quorum.auto_tie_breaker: 1";
+  const std::string by = on + ", quorum.auto_tie_breaker_node: ";
+  EXPECT_EQ(Demanded({4, on}, 5, "ad"), "+tie_breaker");
+  EXPECT_EQ(Demanded({4, on}, 5, "bc"), "-tie_loser");
+  EXPECT_EQ(Demanded({4, on}, 5, "a"), "-minority");
+  EXPECT_EQ(Demanded({4, by + "highest"}, 5, "ab"), "-tie_loser");
+  EXPECT_EQ(Demanded({4, by + "3 1"}, 5, "ab"), "-tie_loser");
+  EXPECT_EQ(Demanded(MadeUpCluster(4, by + "3 1").Ring(5, "abd", true), 9, "ab"), "+tie_breaker");
+  EXPECT_EQ(Demanded(MadeUpCluster(4, on).Ring(5, "bcd", true), 9, "bc"), "");
+  // The nodes have had a membership of which their clients have not heard.
+  EXPECT_EQ(Demanded(MadeUpCluster(4, on).Enter(4, "bc", Phase::kMembership), 5, "bc"), "");
+}
+
+TEST(VotesJudge, LetsOnlyALeaveInGoodOrderScaleDown) {
+  const MadeUpCluster formed(4, "quorum.allow_downscale: 1");
+  EXPECT_EQ(Demanded(MadeUpCluster(formed).Kill(1, "d").Ring(5, "abc", true), 9, "ab"),
+            "-minority");
+  EXPECT_EQ(Demanded(MadeUpCluster(formed).Event(1, "d", EventKind::kStop), 9, "ab"), "");
+}
+
+TEST(VotesJudge, FollowsReloads) {
+  const auto reloaded = [](int nodes, const std::string& settings, const std::string& readers) {
+    return MadeUpCluster(nodes, "")
+        .Step(1, "reload: " + settings)
+        .Event(1, readers, EventKind::kLog, {}, "Config reload requested by node 1");
+  };
+  EXPECT_EQ(Demanded(reloaded(3, "{quorum.expected_votes: 5}", "abc"), 20, "ab"), "-override");
+  EXPECT_EQ(Demanded(reloaded(3, "{quorum.expected_votes: 5}", "ab"), 20, "ab"), "");
+  EXPECT_EQ(Demanded(reloaded(2, "{quorum.two_node: 1}", "ab"), 20, "a"), "+two_node");
+  EXPECT_EQ(Demanded(reloaded(2, "{quorum.auto_tie_breaker: 1}", "ab"), 20, "a"), "-minority");
+  EXPECT_EQ(Demanded(reloaded(3, "{nodelist.node.3.nodeid: 4}", "abc"), 20, "ab"), "-minority");
+}
+
+TEST(VotesJudge, SaysThatItDoesNotKnowWhatACommandHasChanged) {
+  EXPECT_EQ(Demanded(MadeUpCluster(3, "").Step(1, "run: date"), 5, "a"), "-minority");
+  for (const std::string step : {"run: corosync-quorumtool -e 1", "run: vi corosync.conf",
+                                 "reload: {quorum.expected_votes: 1}, on: a"}) {
+    const MadeUpCluster cluster = MadeUpCluster(3, "").Step(1, step);
+    EXPECT_EQ(Demanded(cluster, 5, "a"), "") << step;
+    EXPECT_TRUE(cluster.Judged(9).unjudged().at(0).starts_with("a part of quorum.votes")) << step;
+  }
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,55 @@
+// What a corosync.conf says about votes, as votequorum(5) explains it.
+//
+//   VotingIn(text_of_corosync_conf)->expected()
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// What only a restart changes.
+struct VotingFeatures {
+  std::optional<bool> wait_for_all = {};  // nothing: as two_node
+  bool last_man_standing = false;
+  Nanos window = 10 * kSecond;
+  bool tie_breaker = false;
+  std::string tie_breaker_node = "lowest";
+  bool downscale = false;
+  bool tracking = false;
+  bool device = false;
+  int64_t device_votes = 0;
+  std::vector<int64_t> ids = {};  // of the nodes that have a machine; 0: the file names none
+
+  bool operator==(const VotingFeatures&) const = default;
+};
+
+struct Voting {
+  std::vector<int64_t> votes = {};  // of each node of the nodelist
+  int64_t expected_votes = 0;       // 0: the file has none
+  bool two_node = false;
+  VotingFeatures features = {};
+
+  [[nodiscard]] int64_t VotesOf(NodeSet nodes) const;
+  [[nodiscard]] int64_t listed() const { return VotesOf(~NodeSet{0}); }
+  [[nodiscard]] int64_t expected() const { return expected_votes > 0 ? expected_votes : listed(); }
+  [[nodiscard]] bool waits_for_all() const { return features.wait_for_all.value_or(two_node); }
+  [[nodiscard]] bool has_one_vote_each() const;
+  // The node that breaks a tie among these. Nothing: none does.
+  [[nodiscard]] std::optional<int> TieBreakerOf(NodeSet nodes) const;
+
+  bool operator==(const Voting&) const = default;
+};
+
+// The first `machines` nodes of the nodelist are those of the plan. Nothing: the file does not use
+// votequorum, or the page does not say what it means.
+[[nodiscard]] std::optional<Voting> VotingIn(std::string_view text, int machines);
+
+}  // namespace cluster
+}  // namespace cmapsim
