@@ -111,6 +111,8 @@ TEST(ClusterJudge, KnowsWhichSettingsLetAClusterSplit) {
   EXPECT_EQ(with("last_man_standing: 1"), Ids{});
   EXPECT_EQ(with(R"(last_man_standing: 1\nwait_for_all: 1)"), Ids{"quorum.split/last-man"});
   EXPECT_EQ(with("auto_tie_breaker: 1"), Ids{"quorum.split/tie-breaker"});
+  EXPECT_EQ(Found("1 0 phase 3;1 1 phase 3;" + split, "corosync: {quorum.auto_tie_breaker: 1}"),
+            Ids{"quorum.split"});
   EXPECT_EQ(with("two_node: 1"), Ids{"quorum.split"});  // there are three
   EXPECT_EQ(Found(split, "allow: quorum.*"), Ids{});
 }
@@ -127,6 +129,8 @@ TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
   EXPECT_EQ(Found(kLook + kAnswer + "90 0 view 1 1000002;" + kCalm), Ids{"group.absent"});
   EXPECT_EQ(Found(kLook + kAnswer + "90 0 view 1 1000002 2000003 2000004;" + kCalm),
             Ids{"group.ghost/ended"});
+  EXPECT_EQ(Found("1 2 blind;1 2 watch 2000004;1 2 quorum 1 7;" + kLook + kAnswer + kCalm).at(0),
+            "group.ghost/never-left");
 }
 
 TEST(ClusterJudge, SaysWhyAClusterHasNotComeBack) {
@@ -153,9 +157,10 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
   EXPECT_EQ(Found("1 1 got 1 4;2 1 got 1 6"), Ids{"group.gap/nobody-got-it"});
   EXPECT_EQ(Found("1 1 joins 1;2 1 got 1 2"), Ids{"group.gap/nobody-got-it"});
   EXPECT_EQ(Found("1 1 got 1 4;2 0 got 1 5;3 1 got 1 6"), Ids{"group.gap/together"});
-  EXPECT_EQ(
-      Found("1 1 got 1 4;2 0 log : A new membership (1.8) was formed;2 0 got 1 5;3 1 got 1 6"),
-      Ids{"group.gap/were-apart"});
+  const std::string apart =
+      "1 1 got 1 4;2 0 log : A new membership (1.8) was formed;2 0 got 1 5;3 1 got 1 6";
+  EXPECT_EQ(Found(apart), Ids{"group.gap/not-told"});
+  EXPECT_EQ(Found("1 0 phase 3;" + apart), Ids{"group.gap/were-apart"});
   EXPECT_EQ(Found("1 1 got 1 4;2 1 left 1;3 1 view 1 1000002 2000003;4 1 got 1 6"), Ids{});
 }
 
@@ -172,7 +177,10 @@ TEST(ClusterJudge, FollowsWhoIsInTheGroup) {
   const std::string ring = "1 0 ring 1 26 3;1 0 log : A new membership (1.1a) was formed";
   EXPECT_EQ(Found("1 0 phase 5;1 0 phase 0;" + ring), Ids{"group.ghost/of-no-member"});
   EXPECT_EQ(Found("1 0 phase 3;1 0 phase 0;" + ring), Ids{"group.ghost/late-list"});
-  EXPECT_EQ(Found("1 0 left 2000003;2 0 left 2000003"), Ids{"group.leave"});
+  EXPECT_EQ(Found(ring), Ids{"group.ghost/node-left"});
+  const std::string twice = "1 0 left 2000003;2 0 left 2000003";
+  EXPECT_EQ(Found(twice), Ids{"group.leave/settled"});
+  EXPECT_EQ(Found("1 0 log : A new membership (1.8) was formed;" + twice), Ids{"group.leave"});
 }
 
 TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
@@ -192,7 +200,7 @@ TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
       {all + "1 1 got 7 2;", {"group.same/together"}},
       {all + "1 1 got 7 1;1 1 got 7 2;1 1 got 7 2;", {"group.once"}},
       {"1 1 broken 1;", {"group.whole"}},
-      {"1 1 left 8;", {"group.leave"}},
+      {"1 1 left 8;", {"group.leave/settled"}},
       {"1 0 got 7 1;1 0 got 8 1;1 1 got 8 1;1 1 got 7 1;1 2 got 7 1;1 2 got 8 1;", {"group.order"}},
       {"1 1 joins 7;1 1 view 1 7 1000002 2000003;1 1 got 7 2;1 1 left 7;",
        {"group.gap/nobody-got-it"}}};

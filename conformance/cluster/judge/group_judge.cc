@@ -37,6 +37,8 @@ struct Stretch {
 struct Hearer {
   Process self = 0;
   std::set<Process> view = {};
+  std::map<Process, Nanos> added = {};  // when each last came into the view
+  Nanos synchronised_at = 0;
   // The last message of each member, and when somebody first got it. 0: it has just joined.
   std::map<Process, std::pair<int64_t, Nanos>> last = {};
   std::map<Process, int64_t> highest = {};
@@ -54,17 +56,28 @@ class GroupJudge {
  public:
   GroupJudge(const ClusterTrace& trace, Verdicts& verdicts) : trace_(trace), verdicts_(verdicts) {
     std::map<int, Phase> synchronised;  // how far each daemon has come in its last membership
+    std::map<int, Process> probes;
+    bool has_formed = false;
     for (const ClusterEvent& event : trace.events) {
+      if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
       if (event.kind == EventKind::kGot) delivered_.emplace(MessageIn(event), event.at);
       const auto phase = static_cast<Phase>(event.number(0));
       if (event.kind == EventKind::kPhase && phase >= Phase::kMembership)
         synchronised[event.node] = phase;
+      has_formed = has_formed || event.kind == EventKind::kFormed;
+      if (event.kind == EventKind::kWatch) probes[event.node] = event.number(0);
+      if (event.kind == EventKind::kBlind || event.kind == EventKind::kStop) {
+        ended_.emplace(probes[event.node], event.at);
+      }
       const size_t at =
           event.kind == EventKind::kLog ? event.text.find(kNewRing) : std::string::npos;
       if (at == std::string::npos) continue;
       std::string_view rest = std::string_view(event.text).substr(at + kNewRing.size());
       const std::string ring(TakeTo(rest, ")"));
       rings_[event.node].emplace(ring, event.at);
+      if (has_formed && synchronised[event.node] != Phase::kReady) {
+        interrupted_at_ = std::min(interrupted_at_, event.at);
+      }
       if (synchronised[event.node] == Phase::kCmap) after_abort_.emplace(event.node, ring);
     }
   }
@@ -91,6 +104,7 @@ class GroupJudge {
   void Hear(const ClusterEvent& event) {
     if (event.kind == EventKind::kWatch) {
       living_[event.node] = &hearers_.emplace_back(Hearer{event.number(0)});
+      hearers_.back().synchronised_at = event.at;
     }
     if (event.kind == EventKind::kBlind) living_.erase(event.node);
     if (event.kind == EventKind::kCalm) JudgeEnd(event);
@@ -116,6 +130,9 @@ class GroupJudge {
       case EventKind::kJoins:
         return OnJoin(hearer, event);
       case EventKind::kView:
+        for (const Process process : event.numbers) {
+          if (!hearer.view.contains(process)) hearer.added[process] = event.at;
+        }
         hearer.view = {event.numbers.begin(), event.numbers.end()};
         return;
       case EventKind::kLeft:
@@ -139,6 +156,7 @@ class GroupJudge {
   }
 
   void OnRing(Hearer& hearer, const ClusterEvent& event) {
+    hearer.synchronised_at = event.at;
     // A process hears of rings before it has joined.
     if (!hearer.view.contains(hearer.self)) return;
     hearer.stretches.push_back({Ring(event.number(0), event.number(1)), &event});
@@ -148,12 +166,16 @@ class GroupJudge {
   void LookForGhosts(const ClusterEvent& at, const Hearer& hearer, NodeSet members) {
     const Ring ring =
         hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring.value_or(Ring());
-    // Two defects leave such a process. Only one needs an interrupted synchronisation of cpg.
+    // Two known defects leave such a process after an interrupted synchronisation. Only one needs
+    // that to be in cpg's part.
     const bool aborted =
         after_abort_.contains({at.node, fmt::format("{:x}.{:x}", ring.first, ring.second)});
+    const std::string how = aborted                 ? "of-no-member"
+                            : WasInterrupted(at.at) ? "late-list"
+                                                    : "node-left";
     for (const Process process : hearer.view) {
       if (Has(members, NodeOfProcess(process))) continue;
-      Find(at, aborted ? "group.ghost/of-no-member" : "group.ghost/late-list",
+      Find(at, "group.ghost/" + how,
            "has a process of " + NameOf(process) + " in the group, which is no member", process);
     }
   }
@@ -163,8 +185,16 @@ class GroupJudge {
     hearer.last.erase(gone);
     if (!hearer.stretches.empty()) hearer.stretches.back().left.insert(gone);
     if (hearer.view.erase(gone) != 0) return;
-    Find(event, "group.leave",
+    const bool synchronises = std::ranges::any_of(rings_[event.node], [&](const auto& ring) {
+      return ring.second >= hearer.synchronised_at && ring.second <= event.at + kLogDelay;
+    });
+    Find(event, synchronises ? "group.leave" : "group.leave/settled",
          "hears that a process of " + NameOf(gone) + " leaves, which is not in the group", gone);
+  }
+
+  // Whether a daemon has had a new membership before it had synchronised in the one before.
+  [[nodiscard]] bool WasInterrupted(Nanos until) const {
+    return interrupted_at_ <= until + kLogDelay;
   }
 
   // Whether one of the two nodes was in a membership without the other.
@@ -180,7 +210,7 @@ class GroupJudge {
   // Different defects lose messages in different ways. `node` misses the message.
   std::string HowLost(Message message, int node, int with, Nanos from, Nanos to) {
     if (!delivered_.contains(message)) return "nobody-got-it";
-    if (WereApart(node, with, from, to)) return "were-apart";
+    if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
     for (const ClusterEvent& event : trace_.events) {
       if (event.node != node || event.at < from || event.at > to) continue;
       if (event.text.find("fragmented continuation") != std::string::npos) return "fragments";
@@ -307,7 +337,9 @@ class GroupJudge {
         const int home = NodeOfProcess(process);
         if (Has(hearer->members, home) &&
             (!living_.contains(home) || living_[home]->self != process)) {
-          Find(at, "group.ghost/ended",
+          // The known defect adds a process that has ended before.
+          const bool stayed = ended_.contains(process) && hearer->added[process] < ended_[process];
+          Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
                "has a process of " + NameOf(process) + " in the group that has ended", process);
         }
       }
@@ -335,6 +367,8 @@ class GroupJudge {
   std::map<Message, Nanos> delivered_;                 // when somebody first got it
   std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
   std::set<std::pair<int, std::string>> after_abort_;  // rings that ended one in cpg's part
+  std::map<Process, Nanos> ended_;
+  Nanos interrupted_at_ = INT64_MAX;
   std::deque<Hearer> hearers_;
   std::map<int, Hearer*> living_;
 };

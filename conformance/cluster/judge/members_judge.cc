@@ -23,6 +23,7 @@ struct NodeState {
   NodeSet members = 0;
   bool quorate = false;
   Nanos since = 0;
+  int rings = 0;  // since it was last a member with all nodes
   std::optional<NodeSet> cmap = {};
 };
 
@@ -71,7 +72,10 @@ class MembersJudge : public EventJudge {
         const std::string text = "two parts are quorate: " + trace_.NamesOf(one.members) + " | " +
                                  trace_.NamesOf(other.members);
         if (rules_.may_split.empty()) {
-          verdicts_.Find({now}, WithOptions("quorum.split"), text, one.members | other.members);
+          // The known defects of the options need a second change of membership.
+          const bool is_first = one.rings == 1 && other.rings == 1;
+          verdicts_.Find({now}, is_first ? "quorum.split" : WithOptions("quorum.split"), text,
+                         one.members | other.members);
         } else {
           verdicts_.Remark({now}, text + "; " + rules_.may_split);
         }
@@ -113,7 +117,7 @@ class MembersJudge : public EventJudge {
   void OfNode(const ClusterEvent& event, NodeState& node) {
     switch (event.kind) {
       case EventKind::kStart:
-        node = {.runs = true, .reach = node.reach, .held_until = node.held_until};
+        node = {.runs = true, .reach = node.reach, .held_until = node.held_until, .rings = 1};
         return;
       case EventKind::kStop:
         node.stops = true;
@@ -133,12 +137,14 @@ class MembersJudge : public EventJudge {
       case EventKind::kPhase:
         node.phase = static_cast<Phase>(event.number(0));
         node.phase_at = event.at;
+        node.rings += node.phase == Phase::kMembership ? 1 : 0;
         return;
       case EventKind::kBlind:
       case EventKind::kQuorum: {
         const std::pair view(event.number(0) != 0, static_cast<NodeSet>(event.number(1)));
         if (view != std::pair(node.quorate, node.members)) node.since = event.at;
         std::tie(node.quorate, node.members) = view;
+        if (node.members == plan_.members()) node.rings = 0;
         return;
       }
       case EventKind::kCmap:
