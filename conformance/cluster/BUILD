@@ -15,10 +15,17 @@ embed_texts(
     symbol = "kCheckedClusters",
 )
 
+embed_texts(
+    name = "known_defect_texts",
+    srcs = ["//fixtures/expectations:corosync_cluster.yaml"],
+    symbol = "kKnownDefectTexts",
+)
+
 cc_room(
     name = "cluster",
     srcs = [
         ":checked_texts",
+        ":known_defect_texts",
         ":votequorum_texts",
     ],
     deps = [

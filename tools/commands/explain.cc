@@ -11,12 +11,14 @@
 #include <vector>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/situations.h"
+#include "conformance/spec/versions.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 #include "sim/plan/fault.h"
@@ -99,6 +101,10 @@ std::string ListClusterClauses(const std::string& word) {
     if (const Clause* const rule = SentenceOfId(word)) {
       text += "\n" + rule->page + ", " + rule->place + ": \"" + rule->sentence + "\"\n  " +
               rule->text + "\n";
+    }
+    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), word, "")) {
+      text += "\nknown in corosync " + VersionWords(known->versions) + "\n  " + known->reason +
+              "\n  plan: " + known->evidence + "\n";
     }
     text += "\nto count only its findings:\n  cmapsim cluster --clause=" + std::string(clause.id) +
             " PLAN\nto accept them, in a plan:\n  allow: " + std::string(clause.id) + "\n";

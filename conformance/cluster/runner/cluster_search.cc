@@ -107,6 +107,7 @@ class Searcher {
         ++results_.failing[std::string(ClauseOfId(finding.id))];
       }
       Found& found = found_[finding.id];
+      found.numbers.push_back(index * settings_.shards + settings_.shard);
       const ClusterPlan plan = PlanOf(index);
       if (!found.AddRuns(1, plan.steps.size() * plan.nodes.size())) continue;
       if (found.runs == 1) {
@@ -117,13 +118,15 @@ class Searcher {
       found.trace = result;
       found.smallest = plan;
     }
-    return !settings_.stops_at_finding || found_.empty();
+    return !settings_.stops_at_finding ||
+           std::ranges::none_of(found_, [&](auto& one) { return settings_.is_new(one.second); });
   }
 
   ErrorOr<void> ShrinkAll() {
     if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
     std::vector<Found*> all;
     for (auto& [id, found] : found_) all.push_back(&found);
+    std::erase_if(all, [&](const Found* found) { return !settings_.is_new(*found); });
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
       const Found& found = *all[static_cast<size_t>(i)];

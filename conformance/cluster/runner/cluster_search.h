@@ -28,6 +28,8 @@ struct ClusterSearch {
   int64_t runs = 0;
   PlanSource source = {};  // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
+  std::vector<std::string> fixed_plans = {};  // the names of the first plans, which are not drawn
+  bool expects_known = false;                 // known defects do not count
 };
 
 struct ClusterSearchSettings {
@@ -39,6 +41,8 @@ struct ClusterSearchSettings {
   int64_t shards = 1;
   std::optional<Nanos> duration_ns = {};  // of real time
   std::string folder = {};                // for the findings
+  // Only such a finding is shrunk, and stops a search.
+  std::function<bool(const ClusterCause&)> is_new = [](const ClusterCause&) { return true; };
 };
 
 struct ClusterSearchEnd {

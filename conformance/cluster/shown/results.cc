@@ -17,11 +17,14 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 std::string OutcomeLine(const ClusterResults& results) {
-  const std::string found =
-      results.causes.empty() ? "nothing found" : Count(std::ssize(results.causes), "finding");
+  const int64_t expected = std::ssize(results.causes) - results.findings();
+  std::string found = Count(results.findings(), "finding");
+  if (results.findings() == 0) found = expected == 0 ? "nothing found" : "nothing new found";
   const std::string partial =
       fmt::format("; the end of {} is not judged", Count(results.partial, "run"));
-  return found + " in " + Count(results.runs, "run") + (results.partial == 0 ? "" : partial) +
+  return found + " in " + Count(results.runs, "run") +
+         (expected == 0 ? "" : ", beside " + Count(expected, "known defect")) +
+         (results.partial == 0 ? "" : partial) +
          (results.trouble.empty() ? "" : "; not complete: " + results.trouble);
 }
 
@@ -34,20 +37,23 @@ Json LinesOf(std::string_view text) {
 void AddClause(const ClusterResults& results, const std::string& clause, Json& target) {
   const auto failing = results.failing.find(clause);
   const bool fails = failing != results.failing.end();
-  const auto cause = std::ranges::find(results.causes, clause,
-                                       [](const ClusterCause& one) { return ClauseOfId(one.id); });
-  const char* const verdict = fails ? "fail" : "pass";
+  const ClusterCause* cause = nullptr;
+  for (const ClusterCause& one : results.causes) {
+    if (ClauseOfId(one.id) == clause && (cause == nullptr || cause->is_expected)) cause = &one;
+  }
+  const char* const compatible = fails && !cause->is_expected ? "fail" : "pass";
+  const char* const verdict = fails && cause->is_expected ? "expected fail" : compatible;
   target["results"].push_back({{"clause", clause},
                                {"property", "cluster"},
                                {"verdict", verdict},
-                               {"compatible", verdict},
+                               {"compatible", compatible},
                                {"cases", results.runs},
                                {"detail", fails ? cause->detail : ""},
                                {"plan", fails ? Json(cause->path) : Json()}});
   target["situations"].push_back({{"clause", clause},
                                   {"situation", "cluster"},
                                   {"verdict", verdict},
-                                  {"compatible", verdict},
+                                  {"compatible", compatible},
                                   {"cases", results.runs},
                                   {"failing", fails ? failing->second : 0},
                                   {"outcomes", Json::object()}});
@@ -55,10 +61,18 @@ void AddClause(const ClusterResults& results, const std::string& clause, Json& t
 
 }  // namespace
 
+int64_t ClusterResults::findings() const {
+  return std::ranges::count(causes, false, &ClusterCause::is_expected);
+}
+
 std::string FormatClusterResults(const ClusterResults& results) {
   std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
-  for (const ClusterCause& cause : results.causes) {
+  // What counts stands last, beside the outcome.
+  std::vector<ClusterCause> causes = results.causes;
+  std::ranges::stable_partition(causes, &ClusterCause::is_expected);
+  for (const ClusterCause& cause : causes) {
     text += fmt::format("\n{}, in {}\n  {}\n", cause.id, Count(cause.runs, "run"), cause.detail);
+    if (!cause.known.empty()) text += "  known: " + cause.known + "\n";
     for (const std::string& line : cause.report) text += "  > " + line + "\n";
     text += "  replay: " + cause.replay + "\n";
   }

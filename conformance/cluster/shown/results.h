@@ -15,8 +15,11 @@ inline namespace cluster {
 struct ClusterCause : Finding {
   std::string plan;  // its text
   std::string trace;
-  std::vector<std::string> report;  // lines of the daemon
-  std::string replay;               // a command
+  std::vector<std::string> report;       // lines of the daemon
+  std::string replay;                    // a command
+  std::vector<int64_t> numbers;          // of the runs, from 0
+  std::vector<std::string> fixed_plans;  // among them
+  bool is_expected = false;              // it is known, and does not count
 };
 
 struct ClusterResults {
@@ -33,6 +36,10 @@ struct ClusterResults {
   int64_t partial = 0;                          // runs whose end was not judged
   std::string trouble = {};                     // why it is not complete
   int status = 0;
+  std::vector<std::string> fixed_plans = {};  // that have run
+
+  // The causes that are not expected.
+  [[nodiscard]] int64_t findings() const;
 };
 
 [[nodiscard]] std::string FormatClusterResults(const ClusterResults& results);

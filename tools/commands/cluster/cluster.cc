@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/story.h"
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_search.h"
@@ -43,8 +44,17 @@ ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
   return options.log.empty() ? ErrorOr<void>() : WriteOutput(options.log, run.log);
 }
 
+void SayKnown(const std::vector<ClusterFinding>& findings, const Builds& builds) {
+  const std::string version = findings.empty() ? "" : VersionOf(builds);
+  for (const ClusterFinding& finding : findings) {
+    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version)) {
+      Inform("cmapsim: " + finding.id + " is a known defect of corosync: " + known->reason);
+    }
+  }
+}
+
 // Writes the trace and the last line, and returns the exit status.
-ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run) {
+ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, const Builds& builds) {
   const ClusterTrace& trace = run.trace;
   if (auto written = WriteLog(options, run); !written) return Error(written.error());
   if (!options.trace.empty()) {
@@ -55,7 +65,9 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run) {
   if (run.trouble && !run.trouble->details.empty()) {
     std::fputs(("cmapsim: " + run.trouble->details).c_str(), stderr);
   }
-  const bool found = !Counting(options.verdict.clause, trace).empty();
+  const std::vector<ClusterFinding> findings = Counting(options.verdict.clause, trace);
+  const bool found = !findings.empty();
+  SayKnown(findings, builds);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
   if (run.trouble) {
@@ -84,7 +96,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   if (!run) return Error(run.error());
   if (run->trace.First(EventKind::kFormed) == nullptr) print(story.Finish(run->trace));
   if (!written) return Error(written.error());
-  return Conclude(options, *run);
+  return Conclude(options, *run, builds);
 }
 
 // Shows only a run with a finding or a trouble.
@@ -101,7 +113,7 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, ClusterPlanFile file, con
              std::to_string(number) + "; --seed=" + std::to_string(file.plan.seed) + " repeats it");
       const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run->trace);
       if (auto written = WriteOutput({}, story); !written) return Error(written.error());
-      return Conclude(options, *run);
+      return Conclude(options, *run, builds);
     }
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
     if (run->trace.unjudged().empty()) continue;

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/runner/expected_defects.h"
 #include "conformance/cluster/shown/results.h"
 #include "conformance/report/results/compare.h"
 #include "conformance/report/terminal/wrap.h"
@@ -48,11 +49,12 @@ ErrorOr<ClusterSearchSettings> SettingsOf(const ClusterSearchOptions& options) {
 }
 
 ClusterResults Described(const ClusterSearchOptions& options, const Builds& builds,
-                         const ClusterSearch& search, const ClusterSearchEnd& end) {
+                         const ClusterSearch& search, const ClusterSearchEnd& end,
+                         const ExpectedDefects& expected) {
   ClusterResults results = end.results;
-  const CorosyncBuild& first = builds.first;
-  results.daemon = first.daemon;
-  results.version = CorosyncVersion(first.daemon, first.libraries).value_or("");
+  for (ClusterCause& cause : results.causes) expected.Mark(cause);
+  results.daemon = builds.first.daemon;
+  results.version = expected.version();
   results.sha256 = builds.sha256;
   results.cmapsim = kVersion;
   results.seed = search.seed;
@@ -64,7 +66,7 @@ ClusterResults Described(const ClusterSearchOptions& options, const Builds& buil
   const std::string& glob = options.verdict.clause;
   if (glob != "*") results.command += " --clause=" + ShellWord(glob);
   for (const ClusterClause& clause : ClausesMatching(glob)) results.clauses.emplace_back(clause.id);
-  results.status = !results.causes.empty()   ? kFinding
+  results.status = results.findings() > 0    ? kFinding
                    : results.trouble.empty() ? kConforms
                                              : kTrouble;
   if (Interrupted()) results.status = kInterruptedStatus;
@@ -145,17 +147,24 @@ void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options) {
 
 ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& builds,
                             const ClusterSearch& search) {
-  const auto settings = SettingsOf(options);
+  auto settings = SettingsOf(options);
   if (!settings) return Error(settings.error());
   const auto baseline =
       options.baseline.empty() ? std::vector<RecordedTarget>() : ReadResultFile(options.baseline);
   if (!baseline) return Error("--baseline: " + baseline.error());
   if (auto ready = CheckOutput("--output", options.output, {options.baseline}); !ready)
     return Error(ready.error());
+  const ExpectedDefects expected(search, VersionOf(builds),
+                                 settings->stops_at_finding ? options.verdict.clause : "");
+  settings->is_new = [&](const ClusterCause& cause) { return expected.Counts(cause); };
   TakeInterrupt();
   const auto end = RunClusterSearch(*settings, builds, search);
   if (!end) return Error(end.error());
-  return Tell(options, Described(options, builds, search, *end), *baseline);
+  return Tell(options, Described(options, builds, search, *end, expected), *baseline);
+}
+
+std::string VersionOf(const Builds& builds) {
+  return CorosyncVersion(builds.first.daemon, builds.first.libraries).value_or("");
 }
 
 std::string Fitted(const std::string& text) {

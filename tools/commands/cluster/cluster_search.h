@@ -42,6 +42,9 @@ void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options);
 [[nodiscard]] ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& builds,
                                           const ClusterSearch& search);
 
+// Of the first build. Empty: it is unknown.
+[[nodiscard]] std::string VersionOf(const Builds& builds);
+
 // Within 80 columns, or those of the terminal.
 [[nodiscard]] std::string Fitted(const std::string& text);
 

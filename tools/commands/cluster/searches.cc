@@ -125,8 +125,10 @@ ErrorOr<int> CheckClusters(SearchLine& line, const Builds& builds) {
   const uint64_t seed = line.seed.value_or(1);
   const DrawOptions draw = {.has_udpu = builds.has_udpu, .has_other = builds.has_other};
   std::vector<ClusterPlan> fixed;
+  std::vector<std::string> names;
   for (const EmbeddedText& text : kCheckedClusters) {
     fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
+    names.emplace_back(text.name);
     if (!builds.has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
   }
   const auto plan_of = [&](int64_t run) {
@@ -139,7 +141,9 @@ ErrorOr<int> CheckClusters(SearchLine& line, const Builds& builds) {
                          .runs_option = "--cases",
                          .seed = seed,
                          .runs = line.runs == 0 ? usual : line.runs,
-                         .plan_of = plan_of});
+                         .plan_of = plan_of,
+                         .fixed_plans = names,
+                         .expects_known = true});
 }
 
 ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {

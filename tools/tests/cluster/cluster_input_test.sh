@@ -83,6 +83,7 @@ while read -r clause; do
 done < <(sed -n 's/, of clusters$//p' "$work/out")
 call 0 explain group.gap/were-apart
 prints 'No message is missing'
+prints 'known in corosync'
 call 0 explain quorum.votes/two_node
 prints 'votequorum(5), SPECIAL FEATURES'
 for command in check fuzz sweep shrink; do

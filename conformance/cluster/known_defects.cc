@@ -1,0 +1,74 @@
+#include "conformance/cluster/known_defects.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/spec/embedded.h"
+#include "conformance/spec/versions.h"
+#include "conformance/spec/yaml_fields.h"
+#include "sim/core/yaml_tree.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+extern const EmbeddedTexts kKnownDefectTexts;
+
+namespace {
+
+ErrorOr<KnownDefect> ReadDefect(const YamlNode& node, std::string_view file_name) {
+  FieldReader fields(node, file_name);
+  KnownDefect defect = {fields.TextsOrNone("also"), fields.Texts("versions"),
+                        fields.TextOr("mended", ""), fields.Text("reason"),
+                        fields.Text("evidence")};
+  defect.ids.insert(defect.ids.begin(), fields.Text("id"));
+  for (const std::string& id : defect.ids) {
+    if (std::ranges::count(ClusterClauses(), ClauseOfId(id), &ClusterClause::id) == 0) {
+      fields.Refuse("id", "expected the id of a finding");
+    }
+  }
+  if (!std::ranges::all_of(defect.versions, &AreVersions)) {
+    fields.Refuse("versions", "expected a version, or a range such as 3.1.0..3.1.7");
+  }
+  if (!defect.mended.empty() && !IsVersion(defect.mended)) {
+    fields.Refuse("mended", "expected one version");
+  }
+  if (auto error = fields.Finish()) return Error(*error);
+  return defect;
+}
+
+}  // namespace
+
+ErrorOr<std::vector<KnownDefect>> LoadKnownDefects(std::string_view text,
+                                                   std::string_view file_name) {
+  const auto root = ReadYaml(text, file_name);
+  if (!root) return Error(root.error());
+  FieldReader fields(*root, file_name);
+  const std::vector<const YamlNode*> maps = fields.Maps("defects");
+  if (auto error = fields.Finish()) return Error(*error);
+  std::vector<KnownDefect> defects;
+  for (const YamlNode* node : maps) {
+    auto defect = ReadDefect(*node, file_name);
+    if (!defect) return Error(defect.error());
+    defects.push_back(std::move(*defect));
+  }
+  return defects;
+}
+
+const std::vector<KnownDefect>& CorosyncDefects() {
+  static const std::vector<KnownDefect> defects =
+      Embedded(LoadKnownDefects(kKnownDefectTexts.front().text, kKnownDefectTexts.front().name));
+  return defects;
+}
+
+const KnownDefect* FindKnownDefect(const std::vector<KnownDefect>& defects, std::string_view id,
+                                   std::string_view version) {
+  const auto found = std::ranges::find_if(defects, [&](const KnownDefect& defect) {
+    return std::ranges::count(defect.ids, id) != 0 &&
+           (defect.mended.empty() || !IsAtLeast(version, defect.mended));
+  });
+  return found == defects.end() ? nullptr : &*found;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

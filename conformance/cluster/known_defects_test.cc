@@ -1,0 +1,48 @@
+#include "conformance/cluster/known_defects.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+
+#include "conformance/cluster/variations.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+ErrorOr<std::vector<KnownDefect>> Loaded(const std::string& fields) {
+  return LoadKnownDefects("defects: [{reason: r, evidence: e, " + fields + "}]", "a.yaml");
+}
+
+TEST(KnownDefects, AreFoundByTheirWholeIdUntilTheyAreMended) {
+  const auto defects =
+      Loaded("id: group.leave, also: group.gap/x, versions: 3.1.0..3.1.5, mended: 3.1.6").value();
+  for (const char* const version : {"3.1.5", "3.0.4", ""}) {
+    EXPECT_NE(FindKnownDefect(defects, "group.leave", version), nullptr) << version;
+  }
+  EXPECT_NE(FindKnownDefect(defects, "group.gap/x", "3.1.5"), nullptr);
+  EXPECT_EQ(FindKnownDefect(defects, "group.leave", "3.1.10"), nullptr);
+  EXPECT_EQ(FindKnownDefect(defects, "group.leave/settled", "3.1.5"), nullptr);
+}
+
+TEST(KnownDefects, HaveIdsAndVersions) {
+  EXPECT_FALSE(Loaded("id: 'group.*', versions: 3.1.7"));
+  EXPECT_FALSE(Loaded("id: group.leave, versions: new"));
+  EXPECT_FALSE(Loaded("id: group.leave, versions: 3.1.7, mended: soon"));
+  EXPECT_FALSE(Loaded("id: group.leave"));
+}
+
+// tools/tests/cluster runs these plans.
+TEST(KnownDefects, HaveAFixedPlanThatNamesTheirId) {
+  for (const KnownDefect& defect : CorosyncDefects()) {
+    EXPECT_TRUE(std::ranges::any_of(kCheckedClusters, [&](const EmbeddedText& plan) {
+      return defect.evidence == "fixtures/clusters/findings/" + std::string(plan.name) &&
+             FirstComment(plan.text).starts_with(defect.ids.front() + ":");
+    })) << defect.evidence;
+  }
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

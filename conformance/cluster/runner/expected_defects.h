@@ -1,0 +1,34 @@
+// Which findings of a search are known defects of corosync, and which of those do not count.
+//
+//   const ExpectedDefects expected(search, "3.1.7");
+//   expected.Mark(cause);     // sets `known`, `is_expected` and `fixed_plans`
+#pragma once
+
+#include <string>
+
+#include "conformance/cluster/runner/cluster_search.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+class ExpectedDefects {
+ public:
+  // `sought`: an id that counts though it is known.
+  ExpectedDefects(const ClusterSearch& search, std::string version, std::string sought = {})
+      : search_(search), version_(std::move(version)), sought_(std::move(sought)) {}
+
+  [[nodiscard]] const std::string& version() const { return version_; }
+  void Mark(ClusterCause& cause) const;
+  [[nodiscard]] bool Counts(ClusterCause cause) const {
+    Mark(cause);
+    return !cause.is_expected;
+  }
+
+ private:
+  const ClusterSearch& search_;
+  std::string version_;
+  std::string sought_;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim
