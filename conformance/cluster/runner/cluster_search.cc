@@ -94,6 +94,7 @@ class Searcher {
       return results_.runs > 0 || unjudged_ < kEnough;
     }
     ++results_.runs;
+    search_.NoteRun(index * settings_.shards + settings_.shard, results_);
     const std::vector<std::string> left_out = trace->unjudged();
     results_.partial += std::ranges::any_of(left_out, &IsAboutEnd) ? 1 : 0;
     if (MissesWhatWasAsked(settings_.clause, *trace)) {

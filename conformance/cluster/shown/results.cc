@@ -59,6 +59,18 @@ void AddClause(const ClusterResults& results, const std::string& clause, Json& t
                                   {"outcomes", Json::object()}});
 }
 
+Json JsonOfId(const ClusterCause& cause) {
+  const auto runs = [](const Repeats& repeats) {
+    return Json{{"runs", repeats.runs}, {"showing", repeats.showing}};
+  };
+  return {{"id", cause.id},
+          {"known", cause.known.empty() ? Json() : Json(cause.known)},
+          {"expected", cause.is_expected},
+          {"fixed_plans", cause.fixed_plans},
+          {"repeats", runs(cause.repeats)},
+          {"on_baseline", runs(cause.on_baseline)}};
+}
+
 }  // namespace
 
 int64_t ClusterResults::findings() const {
@@ -104,7 +116,7 @@ std::string FormatClusterJson(const ClusterResults& results) {
         {"kernel", fmt::format("{} {} {}", machine.sysname, machine.release, machine.machine)},
         {"command", results.command},
         {"files", Json::array({file})}}}};
-  for (const char* const list : {"results", "situations", "causes", "plans", "lacking"}) {
+  for (const char* const list : {"results", "situations", "causes", "plans", "lacking", "ids"}) {
     target[list] = Json::array();
   }
   for (const std::string& clause : results.clauses) AddClause(results, clause, target);
@@ -122,7 +134,16 @@ std::string FormatClusterJson(const ClusterResults& results) {
                                {"replay", cause.replay},
                                {"trace", LinesOf(cause.trace)},
                                {"c_program", nullptr}});
+    target["ids"].push_back(JsonOfId(cause));
   }
+  for (const auto& [id, repeats] : results.absent) {
+    ClusterCause cause;
+    cause.id = id;
+    cause.repeats = repeats;
+    target["ids"].push_back(JsonOfId(cause));
+  }
+  target["fixed_plans"] = results.fixed_plans;
+  if (!results.baseline_sha256.empty()) target["baseline_sha256"] = results.baseline_sha256;
   return Json::array({target}).dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

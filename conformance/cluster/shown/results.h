@@ -11,6 +11,12 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// Further runs of a finding's plan, with other delays.
+struct Repeats {
+  int64_t runs = 0;
+  int64_t showing = 0;
+};
+
 // All runs with one id.
 struct ClusterCause : Finding {
   std::string plan;  // its text
@@ -20,6 +26,8 @@ struct ClusterCause : Finding {
   std::vector<int64_t> numbers;          // of the runs, from 0
   std::vector<std::string> fixed_plans;  // among them
   bool is_expected = false;              // it is known, and does not count
+  Repeats repeats;
+  Repeats on_baseline;
 };
 
 struct ClusterResults {
@@ -36,7 +44,9 @@ struct ClusterResults {
   int64_t partial = 0;                          // runs whose end was not judged
   std::string trouble = {};                     // why it is not complete
   int status = 0;
-  std::vector<std::string> fixed_plans = {};  // that have run
+  std::vector<std::string> fixed_plans = {};   // that have run
+  std::map<std::string, Repeats> absent = {};  // ids that only the baseline has
+  std::string baseline_sha256 = {};            // of the daemon of `on_baseline`
 
   // The causes that are not expected.
   [[nodiscard]] int64_t findings() const;

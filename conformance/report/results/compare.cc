@@ -3,10 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <string_view>
 #include <utility>
 
+#include "conformance/report/results/compare_ids.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -342,7 +344,11 @@ Comparison Compare(const std::vector<RecordedTarget>& before,
     whole = whole && target.trouble.empty();
     comparison.trouble = whole ? "" : "the new check is not complete";
     NoteDifferences(*old, target, comparison);
-    Pair(*old, target, comparison).Run();
+    if (IsOfClusters(target)) {
+      std::ranges::move(CompareIds(*old, target), std::back_inserter(comparison.changes));
+    } else {
+      Pair(*old, target, comparison).Run();
+    }
     CompareTraces(*old, target, comparison.traces);
   }
   for (const RecordedTarget& target : before) {

@@ -7,7 +7,7 @@
 //
 // Targets are matched by name, their results by clause and situation. If one of the two has no
 // situations, because an earlier version wrote it, they are matched by clause alone, and a note
-// says so.
+// says so. Searches of clusters are matched by the ids of their findings (compare_ids.h).
 //
 // Two checks with different seeds draw different cases. So a rare defect can show in one check and
 // not in the other. A difference counts only if the draw does not explain it: for equal builds, the

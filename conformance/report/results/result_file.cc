@@ -125,6 +125,20 @@ void Fields(auto& field, ShownPlan& plan) {
   field("c_program", OrNull{plan.c_program});
 }
 
+void Fields(auto& field, RecordedRuns& runs) {
+  field("runs", runs.runs);
+  field("showing", runs.showing);
+}
+
+void Fields(auto& field, RecordedId& id) {
+  field("id", id.id);
+  field("known", OrNull{id.known});
+  field("expected", id.is_expected);
+  field("fixed_plans", id.fixed_plans);
+  field("repeats", id.repeats);
+  field("on_baseline", id.on_baseline);
+}
+
 void Fields(auto& field, RecordedTarget& report) {
   field("format", report.format, Key::kSpare);
   const bool whole = report.format > 0;
@@ -163,6 +177,9 @@ void Fields(auto& field, RecordedTarget& report) {
   if (!whole) return;
   field("dispatch_modes", report.dispatch_modes, Key::kLater);
   field("plans", report.plans);
+  field("ids", report.ids, Key::kIfSet);
+  field("fixed_plans", report.fixed_plans, Key::kIfSet);
+  field("baseline_sha256", report.baseline_sha256, Key::kIfSet);
   field("counts", CountsOf(report.results, &Result::verdict), Key::kSpare);
   field("compatible_counts", CountsOf(report.results, &Result::compatible), Key::kSpare);
   field("wall",

@@ -27,6 +27,22 @@ inline namespace report {
 // change it.
 inline constexpr int64_t kResultFormat = 1;
 
+// Further runs of a finding's plan, with other delays.
+struct RecordedRuns {
+  int64_t runs = 0;
+  int64_t showing = 0;
+};
+
+// What a search of clusters knows of an id, beside its cause. It has none if no run showed it.
+struct RecordedId {
+  std::string id;
+  std::string known;  // the reason of a known defect
+  bool is_expected = false;
+  std::vector<std::string> fixed_plans;  // that showed it
+  RecordedRuns repeats;
+  RecordedRuns on_baseline;
+};
+
 // A target's report, with what its file adds. The detail of a result ends with its reason here.
 struct RecordedTarget : TargetReport {
   // 0: an earlier version wrote it. Only its target, results, situations and traces are then read.
@@ -35,6 +51,10 @@ struct RecordedTarget : TargetReport {
   Identity identity = {};
   Outcome outcome = {};
   std::vector<ShownPlan> plans = {};
+  // Of clusters.
+  std::vector<RecordedId> ids = {};
+  std::vector<std::string> fixed_plans = {};  // that have run
+  std::string baseline_sha256 = {};           // of the daemon of `on_baseline`
 
   // Null: the file has no trace of the plan.
   [[nodiscard]] const std::vector<std::string>* TraceOf(const ShownPlan& plan) const;

@@ -1,12 +1,15 @@
 #include "tools/commands/cluster/cluster_search.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/runner/expected_defects.h"
+#include "conformance/cluster/runner/repeats.h"
 #include "conformance/cluster/shown/results.h"
 #include "conformance/report/results/compare.h"
+#include "conformance/report/results/compare_ids.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/text.h"
@@ -154,13 +157,29 @@ ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& b
   if (!baseline) return Error("--baseline: " + baseline.error());
   if (auto ready = CheckOutput("--output", options.output, {options.baseline}); !ready)
     return Error(ready.error());
+  const auto of_clusters = std::ranges::find_if(*baseline, &IsOfClusters);
+  const RecordedTarget* const old = of_clusters == baseline->end() ? nullptr : &*of_clusters;
   const ExpectedDefects expected(search, VersionOf(builds),
                                  settings->stops_at_finding ? options.verdict.clause : "");
-  settings->is_new = [&](const ClusterCause& cause) { return expected.Counts(cause); };
+  settings->is_new = [&](const ClusterCause& cause) {
+    return expected.Counts(cause) && (old == nullptr || FindCauseOfId(*old, cause.id) == nullptr);
+  };
   TakeInterrupt();
   const auto end = RunClusterSearch(*settings, builds, search);
   if (!end) return Error(end.error());
-  return Tell(options, Described(options, builds, search, *end, expected), *baseline);
+  ClusterResults results = Described(options, builds, search, *end, expected);
+  // Only a comparison needs them, now or of the file.
+  if (search.expects_known && (old != nullptr || options.format == "json") && !Interrupted()) {
+    if (auto done = RepeatFindings(results, builds, old, options.jobs); !done) {
+      return Error(done.error());
+    }
+    if (Interrupted()) results.status = kInterruptedStatus;
+  }
+  const auto status = Tell(options, results, *baseline);
+  // The finding at which the search has stopped does not count, and the rest has not run.
+  const bool has_stopped = settings->stops_at_finding && end->begun < search.runs &&
+                           std::ranges::any_of(results.causes, settings->is_new);
+  return has_stopped && status == kConforms ? kTrouble : status;
 }
 
 std::string VersionOf(const Builds& builds) {

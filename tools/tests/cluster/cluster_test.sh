@@ -103,7 +103,7 @@ call 1 "${fuzz[@]}" --jobs=3
 [[ $out == "$first" ]] || fail "$last" 'differs from the search with one job'
 call 0 check --cluster --cases=1 --clause='command.*' --format=json --output="$work/old.json"
 call 1 compare "$work/old.json" "$work/new.json"
-in_order 'newly failing' 'command.expected'
+in_order 'newly failing' 'command.expected/step' 'in 0 of 1 run'
 call 0 report "$work/new.json"
 in_order 'command.expected/step' '<svg'
 

@@ -103,4 +103,9 @@ done
 call 1 fuzz --cluster "$work/plan.yaml" --runs=1 --shrink-runs=0 --output="$work/found" "$(with overflow)"
 in_order 'daemon.sanitizer/undefined-in-defects.c, in 1 run' 'signed integer overflow'
 
+gate=(check --cluster --cases=1 --clause=daemon.exit --shrink-runs=0 --findings="$work/found")
+call 0 "${gate[@]}" --format=json --output="$work/old.json"
+call 1 "${gate[@]}" --baseline="$work/old.json" "$(with exit)"
+says 'before: in 0 of 1 run; its plan shows it in 0 of 8 runs'
+
 finish

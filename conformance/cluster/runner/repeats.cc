@@ -1,0 +1,113 @@
+#include "conformance/cluster/runner/repeats.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <optional>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/in_processes.h"
+#include "conformance/fixed/read_file.h"
+#include "conformance/report/progress.h"
+#include "conformance/report/results/compare_ids.h"
+#include "sim/core/sha256.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr int64_t kRepeats = 8;
+
+// Variation 0 is the plan itself.
+ClusterPlan WithOtherDelays(ClusterPlan plan, int64_t variation) {
+  plan.seed += static_cast<uint64_t>(variation);
+  if (variation != 0 && plan.jitter == 0) {
+    plan.jitter = plan.latency / 2;
+    plan.ordered = true;
+  }
+  return plan;
+}
+
+class Repeater {
+ public:
+  explicit Repeater(int jobs) : jobs_(jobs) {}
+
+  // The plan itself and its variations, until one shows the id.
+  Repeats Seek(const std::string& id, const std::string& plan, const Builds& builds) {
+    return Repeat(id, plan, builds, /*seeks=*/true);
+  }
+  // All variations of a plan that has shown the id.
+  Repeats Vary(const std::string& id, const std::string& plan, const Builds& builds) {
+    return Repeat(id, plan, builds, /*seeks=*/false);
+  }
+  [[nodiscard]] const ErrorOr<void>& done() const { return done_; }
+
+ private:
+  Repeats Repeat(const std::string& id, const std::string& text, const Builds& builds, bool seeks) {
+    Repeats repeats;
+    const auto plan = ParseClusterPlan(
+        text, id,
+        [](const std::string&) -> ErrorOr<std::vector<std::string>> { return Error(""); });
+    if (!plan || !done_) return repeats;
+    const auto run_one = [&](int64_t i) -> std::string {
+      const auto run = RunCluster(WithOtherDelays(*plan, seeks ? i : i + 1), builds);
+      if (run && std::ranges::count(run->trace.findings(), id, &ClusterFinding::id) != 0) {
+        return "shows";
+      }
+      return run && !run->trouble ? "clean" : "not judged";
+    };
+    progress_.Begin("repeating");
+    done_ = InProcesses(kRepeats, jobs_, run_one, [&](int64_t i, const std::string& result) {
+      repeats.runs += result == "shows" || result == "clean" ? 1 : 0;
+      repeats.showing += result == "shows" ? 1 : 0;
+      progress_.Update(i + 1, kRepeats);
+      return !seeks || repeats.showing == 0;
+    });
+    progress_.End();
+    return repeats;
+  }
+
+  const int jobs_;
+  Progress progress_{stderr};
+  ErrorOr<void> done_;
+};
+
+// Nothing: the daemon is gone, or has been built again. Such a program is never started.
+std::optional<Builds> BuildsOf(const RecordedTarget& baseline) {
+  const auto bytes = ReadFile(baseline.target.library);
+  if (!bytes || Sha256Hex(*bytes) != baseline.target.library_sha256) return std::nullopt;
+  const auto builds = FindBuilds({baseline.target.library});
+  return builds ? std::optional(*builds) : std::nullopt;
+}
+
+}  // namespace
+
+ErrorOr<void> RepeatFindings(ClusterResults& results, const Builds& builds,
+                             const RecordedTarget* baseline, int jobs) {
+  Repeater repeater(jobs);
+  const std::optional<Builds> old_builds = baseline ? BuildsOf(*baseline) : std::nullopt;
+  for (ClusterCause& cause : results.causes) {
+    if (baseline != nullptr && FindCauseOfId(*baseline, cause.id) != nullptr) continue;
+    const bool is_fixed = !cause.fixed_plans.empty();
+    // Only a fixed plan can show that a known defect is back.
+    if (cause.is_expected && !(is_fixed && old_builds)) continue;
+    if (cause.is_expected || (!is_fixed && cause.runs < kCommonRuns)) {
+      cause.repeats = repeater.Vary(cause.id, cause.plan, builds);
+    }
+    if (!old_builds) continue;
+    cause.on_baseline = repeater.Seek(cause.id, cause.plan, *old_builds);
+    results.baseline_sha256 = old_builds->sha256;
+  }
+  if (baseline == nullptr) return repeater.done();
+  for (const ShownPlan& plan : baseline->plans) {
+    for (const std::string& id : plan.clauses) {
+      const bool is_judged = std::ranges::count(results.clauses, ClauseOfId(id)) != 0;
+      if (!is_judged || std::ranges::count(results.causes, id, &ClusterCause::id) != 0) continue;
+      results.absent[id] = repeater.Seek(id, plan.text, builds);
+    }
+  }
+  return repeater.done();
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
