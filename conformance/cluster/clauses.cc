@@ -21,6 +21,12 @@ std::span<const ClusterClause> ClusterClauses() {
       {"quorum.votes", kAlways,
        "Each membership is quorate if votequorum(5) says that it must be, and is not if the page "
        "forbids it."},
+      {"quorum.stale", kOnGoodLinks,
+       "On good links, no node calls itself quorate for long without a working membership."},
+      {"members.prompt", kOnGoodLinks,
+       "On good links, a death is noticed within `token` and `consensus`, and a leave at once."},
+      {"members.stable", kOnGoodLinks,
+       "On good links, no membership ends without a reason, and new ones do not come without end."},
       {"members.return", kAtEnd,
        "After the trouble, all nodes that reach each other are members, and no others."},
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},

@@ -1,6 +1,7 @@
 // What a cluster promises. docs/cluster.md has the same clauses.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -12,7 +13,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-enum class JudgedWhen : bool { kAlways, kAtEnd };
+enum class JudgedWhen : uint8_t { kAlways, kOnGoodLinks, kAtEnd };
 
 struct ClusterClause {
   std::string_view id;

@@ -16,6 +16,7 @@ ClusterJudge::ClusterJudge(ClusterCase judged)
   judges_.push_back(MakeCommandJudge(case_, verdicts_));
   judges_.push_back(MakeMembersJudge(case_, trace_, verdicts_));
   judges_.push_back(MakeVotesJudge(case_, trace_, verdicts_));
+  judges_.push_back(MakeTimeJudge(case_, trace_, verdicts_));
 }
 
 void ClusterJudge::Read(std::string_view lines) {

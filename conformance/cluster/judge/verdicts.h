@@ -89,6 +89,10 @@ class EventJudge {
 [[nodiscard]] std::unique_ptr<EventJudge> MakeVotesJudge(const ClusterCase& judged,
                                                          const ClusterTrace& trace,
                                                          Verdicts& verdicts);
+// When memberships change, and how soon (time/time_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeTimeJudge(const ClusterCase& judged,
+                                                        const ClusterTrace& trace,
+                                                        Verdicts& verdicts);
 // What the daemons log and refuse, and how they end (daemon_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged,
                                                           Verdicts& verdicts);

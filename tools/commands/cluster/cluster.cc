@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/outages.h"
 #include "conformance/cluster/story.h"
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_search.h"
@@ -67,6 +68,8 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   }
   const std::vector<ClusterFinding> findings = Counting(options.verdict.clause, trace);
   const bool found = !findings.empty();
+  if (const std::string outages = FormatOutages(trace); !outages.empty())
+    Inform("cmapsim: " + outages);
   SayKnown(findings, builds);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";

@@ -28,6 +28,7 @@ steps:
 cluster 0 "$plan" --world-log="$work/idle"
 in_order 'gamma not quorate: gamma' 'freeze: alpha' 'gamma quorate: beta gamma' \
   'gamma quorate: alpha gamma' 'beta | up' 'beta quorate: alpha beta gamma' 'max_messages (u32) = 9'
+says 'longest time without a working membership: '
 first=$out
 while :; do :; done &
 busy=$!

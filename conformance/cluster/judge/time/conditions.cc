@@ -1,0 +1,107 @@
+#include "conformance/cluster/judge/time/conditions.h"
+
+#include <algorithm>
+#include <bit>
+
+#include "conformance/cluster/settings.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// Larger clusters spend a notable time on their own work.
+constexpr int kMostTimedNodes = 8;
+
+// Whether the setting leaves the times as `token` and `consensus` make them.
+bool KeepsTimes(const Setting& setting) {
+  constexpr std::string_view kHarmless[] = {
+      "version",     "cluster_name",      "transport",       "config_version",       "secauth",
+      "crypto_hash", "crypto_cipher",     "crypto_model",    "ip_version",           "linknumber",
+      "token",       "token_coefficient", "consensus",       "max_messages",         "window_size",
+      "keyfile",     "link_mode",         "fail_recv_const", "seqno_unchanged_const"};
+  const std::string_view name = NameOfSetting(setting.key);
+  const int number = ParseNumber<int>(setting.value).value_or(0);
+  if (!setting.key.starts_with("totem.")) return true;
+  if (name == "join") return number <= 100;
+  if (name == "token_retransmits_before_loss_const") return number >= 4;
+  return std::ranges::count(kHarmless, name) != 0;
+}
+
+}  // namespace
+
+Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) : plan_(plan) {
+  Read(configuration);
+  token_ = TokenOfFile();
+  is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
+              std::popcount(plan.members()) <= kMostTimedNodes;
+  Heal();
+}
+
+void Conditions::Read(std::string_view sections) {
+  for (const Setting& setting : SettingsIn(sections)) {
+    const int64_t number = ParseNumber<int32_t>(setting.value).value_or(0);
+    if (setting.key == "totem.token") token_ms_ = number;
+    if (setting.key == "totem.token_coefficient") coefficient_ms_ = number;
+    if (setting.key == "totem.transport") udpu_ = setting.value == "udpu";
+    is_known_ = is_known_ && KeepsTimes(setting);
+  }
+  is_known_ = is_known_ && TokenOfFile() >= std::max(kSecond, 20 * turn());
+}
+
+Nanos Conditions::TokenOfFile() const {
+  const int more = std::max(std::popcount(plan_.members()) - 2, 0);
+  return (token_ms_ + more * coefficient_ms_) * kMillisecond;
+}
+
+Nanos Conditions::turn() const {
+  return (plan_.latency + plan_.jitter) * std::popcount(plan_.members());
+}
+
+// The token is sent again. knet, however, gives a link up if two of its pings are lost.
+bool Conditions::IsLittle(int64_t loss) const {
+  constexpr int64_t kOnePercent = 10'000;
+  return loss == 0 || (udpu_ && loss <= kOnePercent);
+}
+
+void Conditions::Heal() {
+  spoiled_ = !IsLittle(plan_.loss);
+  uneven_ = false;
+  loses_ = plan_.loss != 0;
+}
+
+bool Conditions::Take(const ClusterStep& step) {
+  const bool is_on_all = step.nodes == 0 && step.others == 0 && step.ring < 0;
+  switch (step.verb) {
+    case Verb::kHeal:
+      uneven_ = true;
+      if (is_on_all) Heal();
+      return true;
+    case Verb::kCut:
+      uneven_ = !step.is_partition() || step.ring >= 0;
+      return true;
+    case Verb::kLoss:
+      loses_ = true;
+      spoiled_ = spoiled_ || !IsLittle(step.value);
+      return !IsLittle(step.value);
+    case Verb::kLatency:
+    case Verb::kJitter:
+      longest_delay_ += step.value;
+      [[fallthrough]];
+    case Verb::kMtu:
+    case Verb::kRate:
+    case Verb::kDown:
+      spoiled_ = true;
+      return true;
+    case Verb::kReload:
+      Read(step.text);
+      token_ = std::min(token_, TokenOfFile());
+      is_known_ = is_known_ && step.text.find("nodelist") == std::string::npos;
+      return false;
+    default:
+      return false;
+  }
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

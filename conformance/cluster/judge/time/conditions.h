@@ -1,0 +1,57 @@
+// Whether corosync's timeouts alone decide what happens in a cluster at present: its links are
+// good or fully cut, and its settings are those whose effect on time is known.
+//
+//   Conditions conditions(plan, text_of_corosync_conf);
+//   conditions.Take(step);
+//   if (conditions.are_good()) ...
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+class Conditions {
+ public:
+  Conditions(const ClusterPlan& plan, std::string_view configuration);
+
+  // Returns whether the step is a reason for a new membership.
+  bool Take(const ClusterStep& step);
+  // All daemons have read the file of the last reload.
+  void TakeReloaded() { token_ = TokenOfFile(); }
+
+  // They may lose a little.
+  [[nodiscard]] bool are_good() const { return is_known_ && !spoiled_ && !uneven_; }
+  [[nodiscard]] bool loses() const { return loses_; }
+  // The token's turn through all nodes.
+  [[nodiscard]] Nanos turn() const;
+  // The shortest timeout of the token that a daemon may have.
+  [[nodiscard]] Nanos token() const { return token_; }
+  // A standstill of this length lets no timeout expire.
+  [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token_ / 2 : 0; }
+  // What the links have delayed arrives within this time.
+  [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
+
+ private:
+  void Read(std::string_view sections);
+  [[nodiscard]] Nanos TokenOfFile() const;
+  [[nodiscard]] bool IsLittle(int64_t loss) const;
+  void Heal();
+
+  const ClusterPlan& plan_;
+  int64_t token_ms_ = 3000;
+  int64_t coefficient_ms_ = 650;
+  Nanos token_ = 0;
+  Nanos longest_delay_ = 0;
+  bool udpu_ = false;
+  bool is_known_ = true;
+  bool spoiled_ = false;  // until all links are healed
+  bool uneven_ = false;   // or until a new partition
+  bool loses_ = false;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim

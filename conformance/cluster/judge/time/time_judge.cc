@@ -1,0 +1,295 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <optional>
+#include <utility>
+
+#include "conformance/cluster/judge/daemon_log.h"
+#include "conformance/cluster/judge/time/conditions.h"
+#include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/outages.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// So many memberships without a reason have no end in sight.
+constexpr int kManyRings = 8;
+
+struct TimedNode {
+  NodeSet reach = 0;
+  NodeSet members = 0;
+  bool quorate = false;
+  bool is_synchronising = false;
+  Nanos held_until = 0;
+  std::optional<Nanos> stalled_at = {};  // since then it has no working membership
+  int rings = 0;                         // since the last reason
+};
+
+// The nodes of `owing` must have a membership without those of `lost` in time.
+struct Notice {
+  bool is_leave = false;
+  NodeSet lost = 0;
+  NodeSet owing = 0;
+  std::optional<Nanos> since = {};  // nothing: a daemon that leaves has not ended yet
+};
+
+class TimeJudge : public EventJudge {
+ public:
+  TimeJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
+      : plan_(judged.plan),
+        timing_(judged.rules.timing),
+        trace_(trace),
+        verdicts_(verdicts),
+        conditions_(plan_, judged.files.empty() ? "" : judged.files.front()),
+        is_judged_(judged.rules.must_merge) {}
+
+  void Take(const ClusterEvent& event) override {
+    if (std::exchange(now_, event.at) != event.at) Pass();
+    if (event.kind == EventKind::kFormed) {
+      formed_ = now_;
+      for (TimedNode& node : nodes_) node.rings = 0;
+    }
+    if (event.kind == EventKind::kStep)
+      OnStep(plan_.steps.at(static_cast<size_t>(event.number(0))));
+    // A command can do anything to a daemon.
+    if (event.kind == EventKind::kRuns) is_judged_ = false;
+    if (event.node != kNoNode) OfNode(event, At(event.node));
+  }
+
+  void Finish(Nanos now, bool /*whole*/) override {
+    now_ = now;
+    RemarkOnRings();
+    for (int i = 0; i < plan_.size(); ++i) EndStall(i);
+  }
+
+ private:
+  TimedNode& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
+  [[nodiscard]] bool is_good() const { return formed_ && is_judged_ && conditions_.are_good(); }
+  [[nodiscard]] Nanos undisturbed() const {
+    return now_ - reason_at_.value_or(formed_.value_or(0));
+  }
+
+  // Whatever has happened before has had its effect.
+  bool IsCalm() {
+    // After trouble, a token that was lost shows only when its timeout is over.
+    const Nanos quiet = reason_at_ ? timing_.token * 6 / 5 : conditions_.token() / 10;
+    if (!is_good() || stopping_ != 0 || now_ < last_phase_ + quiet ||
+        (reason_at_ && undisturbed() < timing_.detect)) {
+      return false;
+    }
+    for (int i = 0; i < plan_.size(); ++i) {
+      const TimedNode& node = At(i);
+      if (Has(running_, i) && (node.stalled_at || node.members != (node.reach & running_))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  // Something is a reason for new memberships, until this instant.
+  void Disturb(Nanos until) {
+    if (!formed_) return;
+    RemarkOnRings();
+    reason_at_ = std::max(reason_at_.value_or(0), until);
+    for (TimedNode& node : nodes_) node.rings = 0;
+  }
+
+  void OnStep(const ClusterStep& step) {
+    const bool was_calm = IsCalm();
+    const bool was_good = conditions_.are_good();
+    if (step.verb == Verb::kRun) is_judged_ = false;
+    if (step.verb == Verb::kReload) unread_ = running_;
+    if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
+    if (step.verb == Verb::kFreeze || step.verb == Verb::kPause) {
+      const bool is_harmless = was_calm && step.value <= conditions_.harmless_hold() &&
+                               (held_until_ == 0 || now_ >= held_until_ + timing_.token);
+      held_until_ = std::max(held_until_, now_ + step.value);
+      if (!is_harmless) Disturb(held_until_);
+    }
+    if (step.verb == Verb::kClock || step.verb == Verb::kSay || step.verb == Verb::kRejoin) return;
+    notice_.reset();
+    const bool parts = step.is_partition() || step.verb == Verb::kKill || step.verb == Verb::kStop;
+    if (was_calm && parts && now_ >= held_until_ && !conditions_.loses()) {
+      notice_ = {.is_leave = step.verb == Verb::kStop};
+      is_new_notice_ = true;
+    }
+  }
+
+  void OfNode(const ClusterEvent& event, TimedNode& node) {
+    const NodeSet self = Only(event.node);
+    switch (event.kind) {
+      case EventKind::kStart:
+        running_ |= self;
+        notice_.reset();
+        return Disturb(now_);
+      case EventKind::kStop:
+        stopping_ |= self;
+        return Disturb(now_);
+      case EventKind::kEnd:
+      case EventKind::kKill:
+        return OnEnd(event, node);
+      case EventKind::kReach:
+        node.reach = static_cast<NodeSet>(event.number(0));
+        return;
+      case EventKind::kHeld:
+        node.held_until = std::max(node.held_until, event.number(0));
+        return;
+      case EventKind::kBlind:
+      case EventKind::kQuorum:
+        // The probe may tell the new membership before the log does.
+        if (event.kind == EventKind::kQuorum && node.is_synchronising) EndStall(event.node);
+        node.quorate = event.number(0) != 0;
+        node.members = static_cast<NodeSet>(event.number(1));
+        return;
+      case EventKind::kPhase:
+        return OnPhase(event, node);
+      case EventKind::kLog:
+        if (!Has(unread_, event.node) || !TellsReload(event.text)) return;
+        unread_ &= ~self;
+        if (unread_ == 0) reread_at_ = now_;
+        return;
+      default:
+        return;
+    }
+  }
+
+  void OnEnd(const ClusterEvent& event, TimedNode& node) {
+    const NodeSet self = Only(event.node);
+    if (event.kind == EventKind::kEnd && !Has(stopping_, event.node)) notice_.reset();
+    EndStall(event.node);
+    node = {.reach = node.reach, .held_until = node.held_until};
+    running_ &= ~self;
+    stopping_ &= ~self;
+    Disturb(now_);
+    if (notice_ && notice_->is_leave && stopping_ == 0) notice_->since = now_;
+  }
+
+  void OnPhase(const ClusterEvent& event, TimedNode& node) {
+    const auto phase = static_cast<Phase>(event.number(0));
+    if (phase == Phase::kGather && IsCalm()) {
+      verdicts_.Find(event, "members.stable/no-reason",
+                     "gives its membership up, though no node or link has failed");
+    }
+    last_phase_ = now_;
+    node.is_synchronising = phase >= Phase::kMembership;
+    if (phase == Phase::kReady) return EndStall(event.node);
+    if (phase == Phase::kGather && !node.stalled_at) node.stalled_at = now_;
+    if (phase != Phase::kMembership) return;
+    ++node.rings;
+    if (notice_) notice_->owing &= ~Only(event.node);
+    if (node.rings >= kManyRings && IsOverdue()) {
+      verdicts_.Find(event, "members.stable/endless", RingsOf(node));
+    }
+  }
+
+  // The clock has moved, so all events of the last step are known.
+  void Pass() {
+    if (reread_at_ && unread_ == 0 && now_ >= *reread_at_ + conditions_.token()) {
+      conditions_.TakeReloaded();
+      reread_at_.reset();
+    }
+    if (std::exchange(is_new_notice_, false) && notice_) BeginNotice();
+    if (notice_ && notice_->since) JudgeNotice();
+    if (!IsOverdue()) return;
+    for (int i = 0; i < plan_.size(); ++i) {
+      const TimedNode& node = At(i);
+      if (!node.quorate || !node.stalled_at || now_ < *node.stalled_at + timing_.patience / 2) {
+        continue;
+      }
+      verdicts_.Find({now_, i}, "quorum.stale", StallOf(node) + ", though its links are good");
+    }
+  }
+
+  [[nodiscard]] bool IsOverdue() const {
+    return is_good() && !conditions_.loses() && undisturbed() > timing_.patience / 2;
+  }
+
+  void BeginNotice() {
+    const NodeSet staying = running_ & ~stopping_;
+    for (int i = 0; i < plan_.size(); ++i) {
+      if (!Has(staying, i)) continue;
+      const NodeSet now = At(i).reach & staying;
+      // Nodes that meet begin the count of `consensus` again.
+      if ((now & ~At(i).members) != 0) return notice_.reset();
+      if (now == At(i).members) continue;
+      notice_->owing |= Only(i);
+      notice_->lost |= At(i).members & ~now;
+    }
+    if (!notice_->is_leave) notice_->since = reason_at_;
+  }
+
+  void JudgeNotice() {
+    // Forming takes a few turns of the token, and a join message may have to be sent again.
+    const Nanos forming = 300 * kMillisecond + 10 * conditions_.turn();
+    const Nanos bound = (notice_->is_leave ? 0 : timing_.detect) + forming;
+    if (now_ <= *notice_->since + bound) return;
+    const Notice notice = *std::exchange(notice_, std::nullopt);
+    if (notice.owing == 0 || !is_good()) return;
+    const int node = std::countr_zero(notice.owing);
+    verdicts_.Find({*notice.since + bound, node},
+                   notice.is_leave ? "members.prompt/leave" : "members.prompt/death",
+                   fmt::format("has no new membership {} after it has lost {}{}",
+                               FormatTenths(bound), trace_.NamesOf(notice.lost & At(node).members),
+                               notice.is_leave ? ", which has left in good order" : ""),
+                   notice.owing);
+  }
+
+  [[nodiscard]] std::string StallOf(const TimedNode& node) const {
+    return fmt::format("has called itself quorate for {} without a working membership",
+                       FormatTenths(now_ - std::max(*node.stalled_at, node.held_until)));
+  }
+  [[nodiscard]] std::string RingsOf(const TimedNode& node) const {
+    return fmt::format("has had {} memberships in {}, in which no node or link has changed",
+                       node.rings, FormatTenths(undisturbed()));
+  }
+
+  // On bad links corosync promises nothing, but an administrator wants to know.
+  void EndStall(int index) {
+    TimedNode& node = At(index);
+    if (node.stalled_at && node.quorate && !verdicts_.HasClause("quorum.stale") &&
+        now_ > std::max(*node.stalled_at, node.held_until) + 4 * timing_.detect) {
+      verdicts_.Remark({now_, index}, StallOf(node));
+    }
+    node.stalled_at.reset();
+  }
+
+  void RemarkOnRings() {
+    const auto most = std::ranges::max_element(nodes_, {}, &TimedNode::rings);
+    if (!formed_ || most->rings < kManyRings || undisturbed() < 4 * timing_.detect ||
+        verdicts_.HasClause("members.stable")) {
+      return;
+    }
+    verdicts_.Remark({now_, static_cast<int>(most - nodes_.begin())}, RingsOf(*most));
+  }
+
+  const ClusterPlan& plan_;
+  const Timing& timing_;
+  const ClusterTrace& trace_;
+  Verdicts& verdicts_;
+  Conditions conditions_;
+  bool is_judged_;
+  std::vector<TimedNode> nodes_ = std::vector<TimedNode>(plan_.nodes.size());
+  NodeSet running_ = 0;
+  NodeSet stopping_ = 0;
+  NodeSet unread_ = 0;  // of the last reload
+  Nanos now_ = 0;
+  Nanos last_phase_ = 0;
+  Nanos held_until_ = 0;
+  std::optional<Nanos> formed_;
+  std::optional<Nanos> reason_at_;
+  std::optional<Nanos> reread_at_;
+  std::optional<Notice> notice_;
+  bool is_new_notice_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeTimeJudge(const ClusterCase& judged, const ClusterTrace& trace,
+                                          Verdicts& verdicts) {
+  return std::make_unique<TimeJudge>(judged, trace, verdicts);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,105 @@
+// Each rule on time, with a made-up daemon that keeps it and one that does not.
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "conformance/cluster/judge/cluster_for_test.h"
+#include "conformance/cluster/outages.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// So a death is noticed within 2.2 s, and the cluster has a minute to come back.
+const std::string kQuick = "totem.transport: udpu, totem.token: 1000, totem.token_coefficient: 1";
+
+MadeUpCluster Three(const std::string& more = "") { return {3, kQuick, more}; }
+
+std::string Remarks(const MadeUpCluster& cluster, double end) {
+  std::string remarks;
+  for (const ClusterEvent& event : cluster.Judged(end).events) {
+    if (event.kind == EventKind::kRemark && event.node != kNoNode) remarks += event.text;
+  }
+  return remarks;
+}
+
+TEST(TimeJudge, WantsADeathNoticedWithinTheTimeouts) {
+  EXPECT_EQ(Three().Kill(1, "c").Ring(3.2, "ab", true).Ids("members."), "");
+  EXPECT_EQ(Three().Kill(1, "c").Ring(3.8, "ab", true).Ids("members."), "members.prompt/death");
+  const MadeUpCluster cut = Three().Step(1, "cut: c").Reach(1, "ab").Reach(1, "c");
+  EXPECT_EQ(MadeUpCluster(cut).Ring(3, "ab", true).Ring(3, "c", false).Ids("members."), "");
+  EXPECT_EQ(MadeUpCluster(cut).Ring(3, "ab", true).Ids("members."), "members.prompt/death");
+  EXPECT_EQ(Three().Kill(1, "c").Step(2, "freeze: a, for: 3s").Ring(7, "ab", true).Ids("members."),
+            "");
+  EXPECT_EQ(Three("jitter: 1ms").Kill(1, "c").Ring(9, "ab", true).Ids("members."), "");
+}
+
+TEST(TimeJudge, WantsALeaveNoticedAtOnce) {
+  const MadeUpCluster left =
+      Three().Step(1, "stop: c").Event(1, "c", EventKind::kStop).Event(2, "c", EventKind::kEnd);
+  EXPECT_EQ(MadeUpCluster(left).Ring(2.1, "ab", true).Ids("members."), "");
+  EXPECT_EQ(MadeUpCluster(left).Ring(3, "ab", true).Ids("members."), "members.prompt/leave");
+}
+
+TEST(TimeJudge, WantsAReasonForANewMembership) {
+  const auto after = [](const std::string& step) {
+    return Three().Step(1, step).Ring(2, "abc", true).Ids("members.");
+  };
+  for (const std::string step :
+       {"loss: 1%", "clock: a, by: 1h", "freeze: a, for: 500ms", "reload: {totem.token: 2000}"}) {
+    EXPECT_EQ(after(step), "members.stable/no-reason") << step;
+  }
+  for (const std::string step : {"loss: 2%", "freeze: a, for: 900ms", "cut: a, from: b", "mtu: 600",
+                                 "run: date", "reload: {totem.hold: 900}"}) {
+    EXPECT_EQ(after(step), "") << step;
+  }
+  EXPECT_EQ(MadeUpCluster(3, "").Step(1, "loss: 1%").Ring(5, "abc", true).Ids("members."), "");
+}
+
+TEST(TimeJudge, TakesTheTokenOfAReload) {
+  const auto frozen = [](const std::string& readers) {
+    return Three()
+        .Step(1, "reload: {totem.token: 8000}")
+        .Event(1, readers, EventKind::kLog, {}, "Config reload requested by node 1")
+        .Step(3, "freeze: b, for: 4s")
+        .Ring(7, "abc", true)
+        .Ids("members.");
+  };
+  EXPECT_EQ(frozen("abc"), "members.stable/no-reason");
+  EXPECT_EQ(frozen("ab"), "");
+}
+
+TEST(TimeJudge, TellsMembershipsWithoutEnd) {
+  const auto restless = [](const std::string& step) {
+    MadeUpCluster cluster = Three().Step(1, step);
+    for (int second = 2; second <= 41; ++second) cluster.Ring(second, "abc", true);
+    return cluster;
+  };
+  EXPECT_EQ(restless("heal: all").Ids("members."), "members.stable/endless");
+  EXPECT_EQ(restless("cut: a, and: b").Ids("members."), "");
+  EXPECT_EQ(Remarks(restless("cut: a, and: b"), 41),
+            "has had 40 memberships in 40.0 s, in which no node or link has changed");
+}
+
+TEST(TimeJudge, TellsAQuorumWithoutAWorkingMembership) {
+  const auto stalled = [](const std::string& step) {
+    return Three().Step(1, step).Enter(2, "a", Phase::kGather);
+  };
+  EXPECT_EQ(stalled("heal: all").Ids("quorum.", 20), "");
+  EXPECT_EQ(stalled("heal: all").Ids("quorum.", 40), "quorum.stale");
+  EXPECT_EQ(stalled("cut: a, from: b").Ids("quorum.", 40), "");
+  EXPECT_EQ(Remarks(stalled("cut: a, from: b").Ring(40, "a", false), 50),
+            "has called itself quorate for 38.0 s without a working membership");
+}
+
+TEST(Outages, AreTheLongestOfEachNode) {
+  EXPECT_EQ(FormatOutages(Three().Judged(9)), "");
+  const MadeUpCluster cluster =
+      Three().Enter(1, "abc", Phase::kGather).Ring(2.5, "ab", true).Ring(4, "ab", true);
+  EXPECT_EQ(FormatOutages(cluster.Judged(9)),
+            "longest time without a working membership: c 8.0 s, a b 1.5 s");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim
