@@ -127,6 +127,13 @@ else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
 fi
 
+# --- the fixed plans of promises
+
+for plan in fixtures/clusters/promises/*.yaml; do
+  call 0 cluster "$plan"
+  [[ $err != *'not judged'* ]] || fail "$last" 'expected all of it to be judged' "$err"
+done
+
 # --- examples that need more than corosync
 
 for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_resource:pacemaker; do
