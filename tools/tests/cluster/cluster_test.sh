@@ -145,6 +145,12 @@ for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_reso
   fi
 done
 
+if [[ $(corosync -v) == *"'3.1.7'"* ]] && command -v corosync-qnetd >/dev/null &&
+  command -v corosync-qdevice >/dev/null; then
+  call 1 cluster fixtures/clusters/findings/device/old-vote.yaml
+  in_order 'beta not quorate: beta' 'beta quorate: beta' '! quorum.split:'
+fi
+
 # --- clusters that never form
 
 cluster 2 "nodes: [a, {name: b, later: true}]
