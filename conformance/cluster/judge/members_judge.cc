@@ -97,9 +97,15 @@ class MembersJudge : public EventJudge {
                                   " is on several nodes: " + trace_.NamesOf(nodes),
                               nodes);
       }
-      case EventKind::kStorm:
-        return verdicts_.Find(event, "daemon.storm",
+      case EventKind::kStorm: {
+        // The known storm is one of join messages.
+        const bool forms = std::ranges::any_of(nodes_, [&](const NodeState& node) {
+          return node.runs &&
+                 (node.phase < Phase::kMembership || event.at - node.phase_at < kSecond);
+        });
+        return verdicts_.Find(event, forms ? "daemon.storm" : "daemon.storm/settled",
                               fmt::format("{} datagrams in one second", event.number(0)));
+      }
       case EventKind::kUnjudged:
         return verdicts_.LeaveOut(event, kEndOfRun, event.text);
       case EventKind::kRestless:
