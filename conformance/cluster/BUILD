@@ -4,14 +4,30 @@ load("//tools/bazel:room.bzl", "cc_room", "cc_room_tests")
 exports_files(["defs.bzl"])
 
 embed_texts(
+    name = "votequorum_texts",
+    srcs = ["//conformance/spec:votequorum.yaml"],
+    symbol = "kVotequorumTexts",
+)
+
+embed_texts(
     name = "checked_texts",
     srcs = ["//fixtures/clusters:checked"],
     symbol = "kCheckedClusters",
 )
 
+embed_texts(
+    name = "known_defect_texts",
+    srcs = ["//fixtures/expectations:corosync_cluster.yaml"],
+    symbol = "kKnownDefectTexts",
+)
+
 cc_room(
     name = "cluster",
-    srcs = [":checked_texts"],
+    srcs = [
+        ":checked_texts",
+        ":known_defect_texts",
+        ":votequorum_texts",
+    ],
     deps = [
         "//conformance/search",
         "@system//:fmt",
@@ -19,4 +35,10 @@ cc_room(
     ],
 )
 
-cc_room_tests(deps = [":cluster"])
+cc_room_tests(
+    data = [
+        "//conformance/spec:sentences.py",
+        "@system//:votequorum_man_page",
+    ],
+    deps = [":cluster"],
+)

@@ -1,17 +1,19 @@
 // What a cluster promises. docs/cluster.md has the same clauses.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/spec/clause.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-enum class JudgedWhen : bool { kAlways, kAtEnd };
+enum class JudgedWhen : uint8_t { kAlways, kOnGoodLinks, kAtEnd };
 
 struct ClusterClause {
   std::string_view id;
@@ -24,6 +26,11 @@ struct ClusterClause {
 [[nodiscard]] inline std::string_view ClauseOfId(std::string_view id) {
   return id.substr(0, id.find('/'));
 }
+// The sentences of votequorum(5). They have a register of their own, because no check of CMAP
+// judges them.
+[[nodiscard]] const ClauseRegister& VotequorumClauses();
+// What a manual page says of an id such as "quorum.votes/two_node". Null: it has no such sentence.
+[[nodiscard]] const Clause* SentenceOfId(std::string_view id);
 // Whether the glob matches the id, or its clause.
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
 // The clauses whose findings a right glob can match.

@@ -94,6 +94,7 @@ class Searcher {
       return results_.runs > 0 || unjudged_ < kEnough;
     }
     ++results_.runs;
+    search_.NoteRun(index * settings_.shards + settings_.shard, results_);
     const std::vector<std::string> left_out = trace->unjudged();
     results_.partial += std::ranges::any_of(left_out, &IsAboutEnd) ? 1 : 0;
     if (MissesWhatWasAsked(settings_.clause, *trace)) {
@@ -107,6 +108,7 @@ class Searcher {
         ++results_.failing[std::string(ClauseOfId(finding.id))];
       }
       Found& found = found_[finding.id];
+      found.numbers.push_back(index * settings_.shards + settings_.shard);
       const ClusterPlan plan = PlanOf(index);
       if (!found.AddRuns(1, plan.steps.size() * plan.nodes.size())) continue;
       if (found.runs == 1) {
@@ -117,13 +119,15 @@ class Searcher {
       found.trace = result;
       found.smallest = plan;
     }
-    return !settings_.stops_at_finding || found_.empty();
+    return !settings_.stops_at_finding ||
+           std::ranges::none_of(found_, [&](auto& one) { return settings_.is_new(one.second); });
   }
 
   ErrorOr<void> ShrinkAll() {
     if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
     std::vector<Found*> all;
     for (auto& [id, found] : found_) all.push_back(&found);
+    std::erase_if(all, [&](const Found* found) { return !settings_.is_new(*found); });
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
       const Found& found = *all[static_cast<size_t>(i)];

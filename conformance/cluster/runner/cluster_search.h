@@ -28,6 +28,14 @@ struct ClusterSearch {
   int64_t runs = 0;
   PlanSource source = {};  // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
+  std::vector<std::string> fixed_plans = {};  // the names of the first plans, which are not drawn
+  bool expects_known = false;                 // known defects do not count
+
+  // The run with this number has been judged.
+  void NoteRun(int64_t number, ClusterResults& results) const {
+    if (number >= std::ssize(fixed_plans)) return;
+    results.fixed_plans.push_back(fixed_plans[static_cast<size_t>(number)]);
+  }
 };
 
 struct ClusterSearchSettings {
@@ -39,6 +47,8 @@ struct ClusterSearchSettings {
   int64_t shards = 1;
   std::optional<Nanos> duration_ns = {};  // of real time
   std::string folder = {};                // for the findings
+  // Only such a finding is shrunk, and stops a search.
+  std::function<bool(const ClusterCause&)> is_new = [](const ClusterCause&) { return true; };
 };
 
 struct ClusterSearchEnd {

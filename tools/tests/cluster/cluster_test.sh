@@ -28,6 +28,7 @@ steps:
 cluster 0 "$plan" --world-log="$work/idle"
 in_order 'gamma not quorate: gamma' 'freeze: alpha' 'gamma quorate: beta gamma' \
   'gamma quorate: alpha gamma' 'beta | up' 'beta quorate: alpha beta gamma' 'max_messages (u32) = 9'
+says 'longest time without a working membership: '
 first=$out
 while :; do :; done &
 busy=$!
@@ -103,7 +104,7 @@ call 1 "${fuzz[@]}" --jobs=3
 [[ $out == "$first" ]] || fail "$last" 'differs from the search with one job'
 call 0 check --cluster --cases=1 --clause='command.*' --format=json --output="$work/old.json"
 call 1 compare "$work/old.json" "$work/new.json"
-in_order 'newly failing' 'command.expected'
+in_order 'newly failing' 'command.expected/step' 'in 0 of 1 run'
 call 0 report "$work/new.json"
 in_order 'command.expected/step' '<svg'
 
@@ -116,6 +117,7 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
     IFS='`' read -r _ command _ id _ <<<"$row"
     eval "call 1 ${command#cmapsim }"
     prints "! $id:"
+    says "$id is a known defect"
   done
   for plan in fixtures/clusters/findings/*.yaml; do
     [[ ${rows[*]} == *"$plan\` | \`$(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan")\`"* ]] ||
@@ -124,6 +126,13 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
 else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
 fi
+
+# --- the fixed plans of promises
+
+for plan in fixtures/clusters/promises/*.yaml; do
+  call 0 cluster "$plan"
+  [[ $err != *'not judged'* ]] || fail "$last" 'expected all of it to be judged' "$err"
+done
 
 # --- examples that need more than corosync
 
@@ -135,6 +144,12 @@ for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_reso
     echo "SKIPPED ${example#*:}.yaml: needs ${programs/+/ and }"
   fi
 done
+
+if [[ $(corosync -v) == *"'3.1.7'"* ]] && command -v corosync-qnetd >/dev/null &&
+  command -v corosync-qdevice >/dev/null; then
+  call 1 cluster fixtures/clusters/findings/device/old-vote.yaml
+  in_order 'beta not quorate: beta' 'beta quorate: beta' '! quorum.split:'
+fi
 
 # --- clusters that never form
 
