@@ -24,6 +24,7 @@
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/calls/shortcuts.h"
+#include "sim/kernel/checkpoint/checkpoint.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
@@ -178,8 +179,8 @@ void MapWorld() {
   for (;;) Syscall(SYS_exit_group, 2);
 }
 
-// The first process of a world has no thread yet.
-void BeginWorld(int pid) {
+// What all processes of a world inherit from the first one.
+void EnterMachine() {
   // A switch of threads on one processor is much faster than one between two.
   uint64_t processor = 0;
   unsigned number = 0;
@@ -193,6 +194,11 @@ void BeginWorld(int pid) {
   Syscall(SYS_setsid);
   RememberOutside();
   OpenWakeups();
+}
+
+// The first process of a world has no thread yet.
+void BeginWorld(int pid) {
+  EnterMachine();
   RememberMachineLimits();
   MakeFirstNode();
   for (int node = 0; node < TheNodes().count; ++node) MakeDirectoriesOf(node);
@@ -254,6 +260,11 @@ extern "C" [[gnu::used]] long CmapsimVisit(Visit visit, const char* vdso) {
 
 extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   MapWorld();
+  if (TheCheckpoint().restores) {
+    EnterMachine();
+    ConfineChanges();
+    RestoreCheckpoint();
+  }
   if (TheScheduler().top == 0 && TheConfig().needs_keeper) KeepWorld();
   const auto pid = static_cast<int>(Syscall(SYS_getpid));
   if (TheScheduler().top == 0) BeginWorld(pid);

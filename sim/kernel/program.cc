@@ -201,26 +201,12 @@ size_t Count(char** texts) {
   return count;
 }
 
-// /proc/PID/cmdline then has the program's words, also after it has changed its title. Linux may
-// lack this call, and it takes no single address without privileges.
-void ShowWords(uint64_t arguments, uint64_t variables, uint64_t end, uint64_t stack) {
-  const auto heap = static_cast<uint64_t>(Syscall(SYS_brk, 0));
-  const prctl_mm_map map = {.start_code = kKernelAddress,
-                            .end_code = kKernelAddress + kPage,
-                            .start_data = kKernelAddress,
-                            .end_data = kKernelAddress,
-                            .start_brk = heap,
-                            .brk = heap,
-                            .start_stack = stack,
-                            .arg_start = arguments,
-                            .arg_end = variables,
-                            .env_start = variables,
-                            .env_end = end,
-                            .auxv = nullptr,
-                            .auxv_size = 0,
-                            .exe_fd = ~0U};
-  Syscall(SYS_prctl, PR_SET_MM, PR_SET_MM_MAP, &map, sizeof map, 0);
-}
+// Where /proc/PID/cmdline and environ find the program's words, also after it has changed its title.
+struct {
+  uint64_t arguments = 0;
+  uint64_t variables = 0;
+  uint64_t end = 0;
+} shown;
 
 bool IsSameForAll(uint64_t type) {
   constexpr uint64_t kMinimalSignalStack = 51;
@@ -234,6 +220,26 @@ bool IsSameForAll(uint64_t type) {
 Text<128>& Preloaded() {
   static Text<128> libraries;
   return libraries;
+}
+
+// Linux takes no single address without privileges.
+bool ShowWords() {
+  const auto heap = static_cast<uint64_t>(Syscall(SYS_brk, 0));
+  const prctl_mm_map map = {.start_code = kKernelAddress,
+                            .end_code = kKernelAddress + kPage,
+                            .start_data = kKernelAddress,
+                            .end_data = kKernelAddress,
+                            .start_brk = heap,
+                            .brk = heap,
+                            .start_stack = reinterpret_cast<uint64_t>(&heap),
+                            .arg_start = shown.arguments,
+                            .arg_end = shown.variables,
+                            .env_start = shown.variables,
+                            .env_end = shown.end,
+                            .auxv = nullptr,
+                            .auxv_size = 0,
+                            .exe_fd = ~0U};
+  return Syscall(SYS_prctl, PR_SET_MM, PR_SET_MM_MAP, &map, sizeof map, 0) == 0;
 }
 
 bool StopsAtMain() { return stops_at_main; }
@@ -256,8 +262,8 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   const uint64_t name = stack.Put(start.name);
   // Programs that change their title rely on this order: arguments, then variables, without a gap.
   uint64_t text = stack.Take(SizeOf(start.arguments) + SizeOf(start.variables));
-  ShowWords(text, text + SizeOf(start.arguments), name,
-            reinterpret_cast<uint64_t>(start.arguments));
+  shown = {text, text + SizeOf(start.arguments), name};
+  ShowWords();
   const uint64_t random = stack.Put(kRandomBytes.data(), sizeof kRandomBytes);
   const uint64_t platform = stack.Put("x86_64");
   constexpr size_t kMostOthers = 64;

@@ -27,6 +27,8 @@ struct LoadedProgram {
 
 // Ends the process if the file is no program.
 [[nodiscard]] LoadedProgram LoadProgram(const ProgramStart& start);
+// Tells Linux where the words of the loaded program are, for /proc. False: it lacks that call.
+bool ShowWords();
 // False: this process runs a program in which cmapsim has no code (snapshot/gate.h).
 [[nodiscard]] bool StopsAtMain();
 

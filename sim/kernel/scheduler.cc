@@ -15,6 +15,7 @@
 #include <memory>
 #include <utility>
 
+#include "sim/kernel/checkpoint/checkpoint.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/closing.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
@@ -290,7 +291,9 @@ void Sleep(void (*before)()) {
   uint64_t calls = 0;
   Nanos since = 0;
   for (uint32_t go = 0; (go = me.go) != kHasTurn;) {
-    if (go != 0) {
+    if (go >= kFirstCheckpointRequest) {
+      JoinCheckpoint();
+    } else if (go != 0) {
       HandleRequest(go);
     } else if (Syscall(SYS_futex, &me.go, FUTEX_WAIT, 0, timeout) == -ETIMEDOUT && me.go == 0) {
       if (TakeFromTheDead()) break;

@@ -83,11 +83,6 @@ using Path = Text<4096>;
   return path << static_cast<uint64_t>(pid) << "/" << name;
 }
 
-// One number for a file. It is never 0.
-[[nodiscard]] inline uint64_t IdentityOf(uint64_t device, uint64_t inode) {
-  return inode ^ (device << 40) ^ (uint64_t{1} << 63);
-}
-
 // A file without a name, with these bytes. Returns its descriptor, or -errno.
 [[nodiscard]] long FileOf(std::string_view bytes);
 

@@ -85,6 +85,7 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
   if (has_keeper() && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError("cannot make a socket pair");
   }
+  if (end_ >= 0) close(end_);  // of the world before
   end_ = AboveWorld(ends[0]);
   const auto child = SpawnFirst(first, ends[1], has_keeper());
   if (has_keeper()) close(ends[1]);

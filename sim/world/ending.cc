@@ -83,6 +83,7 @@ ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls,
                    std::strerror(world.end.detail) +
                    "; expected prctl's syscall user dispatch (Linux 5.11) or seccomp");
     case WorldEnd::kGivenUp:
+    case WorldEnd::kCheckpoint:
     case WorldEnd::kNone:
       break;
   }

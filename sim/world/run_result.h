@@ -37,6 +37,9 @@ struct RunResult {
   // The world has paused for its snapshot, and nothing else is set. If not, `obstacle` says why.
   bool paused = false;
   Obstacle obstacle = {};
+  // The world has ended in saving or restoring a checkpoint, and nothing else is set.
+  bool saved = false;
+  std::string checkpoint_obstacle;  // why either has failed
 };
 
 // Explains why execve(2) failed for a file that exists and may be executed.

@@ -17,6 +17,7 @@
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/real_machine.h"
 #include "sim/kernel/shared/record.h"
+#include "sim/world/checkpoint.h"
 #include "sim/world/configure.h"
 #include "sim/world/kernel_image.h"
 #include "sim/world/read_result.h"
@@ -85,7 +86,7 @@ ErrorOr<std::unique_ptr<World>> World::Start(std::shared_ptr<WorldHost> host, co
           .and_then([&] { return adopts ? MapKernel(facts.files.kernel) : ErrorOr<void>(); })
           .and_then([&] { return world->host_->Prepare(); })
           .and_then([&] { return world->MakeMemory(); })
-          .and_then([&] { return Configure(spec, facts, *world->memory_); })
+          .and_then([&] { return world->Fill(); })
           .and_then([&] { return std::visit(load, scenario); })
           .and_then([&] { return world->host_->Start(world->FirstProcess()); });
   if (!started) return Error(started.error());
@@ -97,9 +98,11 @@ ErrorOr<void> World::MakeMemory() {
   const std::string& preload = host_->facts().files.preload;
   preload_fd_ = AboveWorld(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
   if (preload_fd_ < 0) return SystemError("opening " + preload);
-  memory_fd_ = AboveWorld(memfd_create("cmapsim-world", MFD_CLOEXEC));
+  const int into = spec_.checkpoint.into;
+  memory_fd_ = AboveWorld(into >= 0 ? fcntl(into, F_DUPFD_CLOEXEC, 0)
+                                    : memfd_create("cmapsim-world", MFD_CLOEXEC));
   void* const memory =
-      memory_fd_ < 0 || ftruncate(memory_fd_, kWorldSize) != 0
+      memory_fd_ < 0 || ftruncate(memory_fd_, 0) != 0 || ftruncate(memory_fd_, kWorldSize) != 0
           ? MAP_FAILED
           : mmap(nullptr, kWorldSize, PROT_READ | PROT_WRITE, MAP_SHARED, memory_fd_, 0);
   if (memory == MAP_FAILED) {
@@ -108,6 +111,14 @@ ErrorOr<void> World::MakeMemory() {
   memory_ = static_cast<WorldMemory*>(memory);
   if (spec_.recording.logs) log_ = std::make_unique<MemoryFile>("cmapsim-log");
   return {};
+}
+
+ErrorOr<void> World::Fill() {
+  const CheckpointSpec& checkpoint = spec_.checkpoint;
+  auto filled = checkpoint.from >= 0 ? LoadCheckpoint(checkpoint.from, host_->facts(), *memory_)
+                                     : Configure(spec_, host_->facts(), *memory_);
+  memory_->checkpoint.wanted = checkpoint.into >= 0 ? checkpoint.place + 1 : 0;
+  return filled;
 }
 
 // All in which runs from one snapshot can differ.
@@ -131,10 +142,7 @@ ErrorOr<void> World::Load(const Plan& plan) {
 }
 
 ErrorOr<void> World::Load(const ClusterScenario& cluster) {
-  // Any number would do. With this one the plans of fixtures/clusters/findings keep their seeds.
-  constexpr uint64_t kNetworkStream = 98;
-  memory_->scheduler.random = cluster.plan.seed;
-  memory_->network.random = cluster.plan.seed + kNetworkStream;
+  if (!memory_->checkpoint.restores) SeedCluster(cluster.plan.forming_seed(), *memory_);
   return PutScenario(EncodeScenario(cluster), cluster.plan.seed, *memory_);
 }
 
@@ -168,6 +176,8 @@ IsolatedStart World::FirstProcess() const {
   if (spec_.output >= 0) first.descriptors.emplace_back(spec_.output, STDOUT_FILENO);
   if (spec_.errors >= 0) first.descriptors.emplace_back(spec_.errors, STDERR_FILENO);
   for (const auto& descriptor : Descriptors()) first.descriptors.push_back(descriptor);
+  if (spec_.checkpoint.from >= 0)
+    first.descriptors.emplace_back(spec_.checkpoint.from, kCheckpointFd);
   return first;
 }
 
@@ -206,7 +216,8 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
     }
     lives_ = !host_->Ended(end, tells ? 0 : kLookMs);
     late = late || (limit_ns != 0 && RealNow() - begin_ns > limit_ns) ||
-           (follows && !follows(TraceOf(memory))) || (lives_ && guard && !guard->Check());
+           (follows && !memory.checkpoint.restores && !follows(TraceOf(memory))) ||
+           (lives_ && guard && !guard->Check());
     if (lives_ && (late || memory.end.how != WorldEnd::kNone || HasLostChild())) host_->Kill();
   }
   if (!lives_) snapshot_.reset();
@@ -237,6 +248,17 @@ std::string World::WhyNotBegun() const {
                         : "the service did not start, and so the program did not";
 }
 
+RunResult World::AtCheckpoint() {
+  const CheckpointState& state = memory_->checkpoint;
+  const auto saved = state.saved ? FinishCheckpoint(host_->facts().directory, *memory_, memory_fd_)
+                     : state.obstacle.empty() ? Error("a process has ended")
+                                              : Error(state.obstacle.c_str());
+  RunResult result;
+  result.saved = saved.has_value();
+  if (!saved) result.checkpoint_obstacle = saved.error();
+  return result;
+}
+
 ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   const WorldMemory& memory = *memory_;
   const HostFacts& host = host_->facts();
@@ -249,6 +271,7 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   if (end.execution_error != 0) {
     return Error("cannot start " + host.files.kernel + ": " + std::strerror(end.execution_error));
   }
+  if (memory.end.how == WorldEnd::kCheckpoint || memory.checkpoint.restores) return AtCheckpoint();
   if (memory.end.reason[0] != '\0') return Error(memory.end.reason.data());
   const bool by_itself = memory.end.how == WorldEnd::kNone;
   if (std::holds_alternative<OwnInitEntry>(spec_.entry)) {

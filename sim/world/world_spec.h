@@ -67,6 +67,13 @@ struct SnapshotSpec {
   std::string function = {};
 };
 
+// sim/kernel/checkpoint/checkpoint.h. The descriptors are of files in memory.
+struct CheckpointSpec {
+  int from = -1;  // the world goes on from this one; all but its plan is then as it was there
+  int into = -1;  // the world saves itself there, and ends
+  int place = 0;  // for that; its first process knows what this means
+};
+
 struct WorldSpec {
   std::variant<ExecEntry, AdoptEntry, ClusterEntry, OwnInitEntry> entry;
   std::vector<std::string> variables = {};     // the whole environment of the first process
@@ -75,6 +82,7 @@ struct WorldSpec {
   RunBounds bounds = {};
   Recording recording = {};
   SnapshotSpec snapshot = {};
+  CheckpointSpec checkpoint = {};
   bool real_time = false;  // virtual time passes no faster than real time
   int output = -1;         // descriptors for standard output and error; -1: this process's
   int errors = -1;

@@ -12,6 +12,8 @@
 
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
+#include "sim/kernel/checkpoint/borrowed.h"
+#include "sim/kernel/checkpoint/checkpoint.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/changes.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
@@ -165,6 +167,10 @@ long OwnCall(Call& call) {
     LoseUnsynced();
     return 0;
   }
+  if (request == kTakeCheckpoint) {
+    TakeCheckpoint(call.Pointer<const int>(1));
+    return 0;
+  }
   if (request == kSwitch) {
     SwitchTo(call.Int(1));
     return 0;
@@ -217,6 +223,7 @@ long Execute(Call& call) {
   long result = TranslateNames(call, row.paths);
   if (result == 0) {
     NoteReaction(call);
+    CopyBorrowedFor(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
     const bool makes_events = Own().makes_events = !OnlyLooks(call.number, socket != nullptr);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);

@@ -9,6 +9,7 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/zeros.h"
+#include "sim/kernel/checkpoint/borrowed.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -117,6 +118,7 @@ long SetHeapEnd(Call& call) {
     const int advice = TheConfig().lazy_zeros ? MADV_NOHUGEPAGE : MADV_HUGEPAGE;
     if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, advice);
   } else if (end < old_end) {
+    CopyBorrowed(end, old_end - end, /*keeps_bytes=*/false);
     Syscall(SYS_munmap, end, old_end - end);
   }
   // What the heap gets again must be zeros.

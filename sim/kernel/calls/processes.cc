@@ -412,14 +412,14 @@ long WaitForChild(Call& call) {
     if (int* const status = call.Pointer<int>(1)) *status = W_STOPCODE(SIGSTOP);
     return number;
   }
-  int pid = number;
-  if (number > 0 || number < -1) {
-    const int known = PidOf(number < 0 ? -number : number);
-    if (known == 0) return -ECHILD;
-    pid = number < 0 ? -known : known;
-  }
   const int options = call.Int(2);
   for (;;) {
+    int pid = number;  // Linux's is another one after a checkpoint
+    if (number > 0 || number < -1) {
+      const int known = PidOf(number < 0 ? -number : number);
+      if (known == 0) return -ECHILD;
+      pid = number < 0 ? -known : known;
+    }
     if (const int parked = WaitForParked(number, call.Pointer<int>(1))) return parked;
     const long result =
         Syscall(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
@@ -433,15 +433,15 @@ long WaitForChild(Call& call) {
 }
 
 long WaitForId(Call& call) {
-  int pid = call.Int(1);
-  if ((call.Int(0) == P_PID || (call.Int(0) == P_PGID && pid != 0)) && (pid = PidOf(pid)) == 0) {
-    return -ECHILD;
-  }
   siginfo_t own = {};
   auto* const given = call.Pointer<siginfo_t>(2);
   siginfo_t& information = given == nullptr ? own : *given;
   const int options = call.Int(3);
   for (;;) {
+    int pid = call.Int(1);
+    if ((call.Int(0) == P_PID || (call.Int(0) == P_PGID && pid != 0)) && (pid = PidOf(pid)) == 0) {
+      return -ECHILD;
+    }
     information.si_pid = 0;
     const long result =
         Syscall(call.number, call.Int(0), pid, &information, options | WNOHANG, call.arguments[4]);

@@ -44,6 +44,7 @@ long WithWorldsNumbers(const Call& call, long result) {
 
 long OnSharedObject(Call& call) {
   NeedNamespace(call);
+  TheCheckpoint().has_ipc_objects = true;
   const long result = WithWorldsNumbers(call, call.Pass());
   Wake(kData | kRoom);
   return result;

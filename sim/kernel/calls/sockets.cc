@@ -1,4 +1,6 @@
 // Calls on sockets.
+#include "sim/kernel/checkpoint/sockets.h"
+
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -207,6 +209,7 @@ long GetSocketOption(Call& call) {
     ucred credentials = {};
     const size_t size = std::min<size_t>(*call.Pointer<socklen_t>(4), sizeof credentials);
     std::memcpy(&credentials, call.Pointer<void>(3), size);
+    CorrectPeer(call.Int(0), credentials);
     ForProgram(credentials);
     std::memcpy(call.Pointer<void>(3), &credentials, size);
   }

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "sim/kernel/calls/memory.h"
+#include "sim/kernel/checkpoint/borrowed.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/syscall.h"
 
@@ -64,6 +65,7 @@ bool IsClearedOften(uint64_t address) {
 // Returns whether the pages are zeros now.
 bool GiveBack(uint64_t begin, uint64_t size) {
   const auto advise = [&](int advice) { return Syscall(SYS_madvise, begin, size, advice) == 0; };
+  CopyBorrowed(begin, size, /*keeps_bytes=*/true);
   if (IsInHeap(begin)) return advise(MADV_DONTNEED);
   // Linux takes MADV_REMOVE only for a shared file, and MADV_FREE only for private memory without a
   // file. Only there does MADV_DONTNEED give zeros.

@@ -59,6 +59,16 @@ void NoteCopy(const char* copy, const struct stat& original) {
   SlotOfCopy(status) = SlotOfOriginal(original) = static_cast<uint16_t>(files.origin_top);
 }
 
+void IndexCopiesAgain() {
+  FileState& files = TheFiles();
+  if (files.origin_top != 0) files.by_copy = {};
+  struct stat copy = {};
+  for (uint32_t i = 0; i < files.origin_top; ++i) {
+    copy.st_ino = files.origins[i].copy;
+    SlotOfCopy(copy) = static_cast<uint16_t>(i + 1);
+  }
+}
+
 void MergeIdentity(const FileEntry& entry, struct stat& status) {
   if (const Origin* const origin = OriginOf(status)) {
     status.st_dev = origin->device;

@@ -14,6 +14,8 @@ inline namespace kernel {
 
 // `copy` is the name in a layer of a new copy, which is no directory.
 void NoteCopy(const char* copy, const struct stat& original);
+// After the copies have got other inodes, as from a checkpoint.
+void IndexCopiesAgain();
 
 // For a status from a layer: gives it the device and inode that programs see.
 void MergeIdentity(const FileEntry& entry, struct stat& status);

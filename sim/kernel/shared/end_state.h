@@ -23,6 +23,7 @@ enum class WorldEnd : uint32_t {
   kUnknownCall,  // `detail`: the number of the system call
   kRefused,      // Linux refuses what a world needs; `detail`: errno
   kGivenUp,      // the run cannot be judged; `reason` says why
+  kCheckpoint,   // it has been saved, or CheckpointState has the obstacle
 };
 
 // With this signal a process flushes what it has buffered.

@@ -18,6 +18,7 @@
 #include "sim/core/time.h"
 #include "sim/kernel/shared/adopted_process.h"
 #include "sim/kernel/shared/capacity.h"
+#include "sim/kernel/shared/checkpoint_state.h"
 #include "sim/kernel/shared/config.h"
 #include "sim/kernel/shared/end_state.h"
 #include "sim/kernel/shared/network_state.h"
@@ -124,6 +125,11 @@ struct ProcessTable {
   std::array<ProcessName, kRememberedProcesses> names;  // the last ones
 };
 
+// One number for a file. It is never 0.
+[[nodiscard]] inline uint64_t IdentityOf(uint64_t device, uint64_t inode) {
+  return inode ^ (device << 40) ^ (uint64_t{1} << 63);
+}
+
 struct FileState {
   std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
   uint64_t written;                 // bytes, other than to sockets
@@ -173,6 +179,7 @@ struct WorldMemory {
   NetworkState network;                   // network.cc; the first process changes its links
   LogState log;                           // log.cc
   SnapshotState snapshot;                 // snapshot/
+  CheckpointState checkpoint;             // checkpoint/
   AdoptedProcess adopted;                 // adoption.cc
   ProgramState program;                   // the library that counts the program's calls
   std::array<uint64_t, 1 << 14> service;  // the first process; the kernel does not look into it
@@ -205,6 +212,7 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline NetworkState& TheNetwork() { return TheMemory().network; }
 [[nodiscard]] inline LogState& TheLog() { return TheMemory().log; }
 [[nodiscard]] inline SnapshotState& TheSnapshot() { return TheMemory().snapshot; }
+[[nodiscard]] inline CheckpointState& TheCheckpoint() { return TheMemory().checkpoint; }
 [[nodiscard]] inline AdoptedProcess& TheAdopted() { return TheMemory().adopted; }
 [[nodiscard]] inline ProgramState& TheProgram() { return TheMemory().program; }
 

@@ -50,7 +50,8 @@ enum OwnRequest : uint64_t {
   kAwaitGate,               // these three: snapshot/gate.h
   kPassGate,
   kOpenGate,
-  kLoseUnsynced,  // of the calling thread's node (files/syncs.h)
+  kLoseUnsynced,    // of the calling thread's node (files/syncs.h)
+  kTakeCheckpoint,  // checkpoint/checkpoint.h
 };
 inline void CallKernel(OwnRequest request, long argument = 0) {
   long result = kOwnCall;

@@ -31,6 +31,13 @@ std::string_view ScenarioOf(const WorldMemory& world) {
   return {MemoryAt(world, kPlanAt), world.scenario.plan_size};
 }
 
+void SeedCluster(uint64_t seed, WorldMemory& world) {
+  // Any number would do. With this one the plans of fixtures/clusters/findings keep their seeds.
+  constexpr uint64_t kNetworkStream = 98;
+  world.scheduler.random = seed;
+  world.network.random = seed + kNetworkStream;
+}
+
 ErrorOr<void> PutPlan(const Plan& plan, WorldMemory& world) {
   std::string bytes;
   EncodePlan(plan, bytes);

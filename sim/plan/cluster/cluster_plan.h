@@ -147,6 +147,10 @@ struct PlannedKey {
 
 inline constexpr Nanos kUsualLatency = 200 * kMicrosecond;
 
+// The last nine digits of a seed decide how the cluster forms, and the whole seed decides the rest.
+// So runs with different seeds can go on from one formed cluster.
+inline constexpr uint64_t kFormingSeeds = 1'000'000'000;
+
 struct ClusterPlan {
   std::vector<PlannedNode> nodes;
   std::string configuration;  // a path; empty: cmapsim writes one
@@ -170,7 +174,14 @@ struct ClusterPlan {
   Nanos until = 0;
 
   [[nodiscard]] int size() const { return static_cast<int>(nodes.size()); }
+  [[nodiscard]] uint64_t forming_seed() const { return seed % kFormingSeeds; }
   [[nodiscard]] NodeSet all() const { return nodes.empty() ? 0 : (Only(size() - 1) << 1) - 1; }
+  // For how long at least the formed cluster is left alone.
+  [[nodiscard]] Nanos rest_after_forming() const {
+    if (steps.empty()) return until;
+    const ClusterStep& first = steps.front();
+    return first.after == 0 && first.when == Phase::kNone ? first.wait : first.after;
+  }
   // Those with a corosync.
   [[nodiscard]] NodeSet members() const {
     NodeSet found = 0;

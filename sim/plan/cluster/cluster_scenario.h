@@ -13,6 +13,9 @@
 namespace cmapsim {
 inline namespace plan {
 
+// Between two looks of the first process at what wakes nobody: the probes, and the files of `once`.
+inline constexpr Nanos kClusterTick = 50 * kMillisecond;
+
 // What follows from the timeouts in corosync.conf.
 struct Timing {
   Nanos token = 0;     // after so long a node notices that the token is lost

@@ -1,0 +1,190 @@
+#include "sim/kernel/checkpoint/checkpoint.h"
+
+#include <linux/futex.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cerrno>
+
+#include "sim/kernel/calls/processes.h"
+#include "sim/kernel/checkpoint/descriptors.h"
+#include "sim/kernel/checkpoint/files.h"
+#include "sim/kernel/checkpoint/image.h"
+#include "sim/kernel/checkpoint/memory.h"
+#include "sim/kernel/checkpoint/processes.h"
+#include "sim/kernel/checkpoint/sockets.h"
+#include "sim/kernel/checkpoint/threads.h"
+#include "sim/kernel/clock.h"
+#include "sim/kernel/descriptors/known.h"
+#include "sim/kernel/descriptors/wakeups.h"
+#include "sim/kernel/files/copies.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// In this order. Each thread gets the first, and the first thread of each process the others.
+enum Request : uint32_t {
+  kSaveThread = kFirstCheckpointRequest,
+  kSaveDescriptors,
+  kIntroduceSockets,
+  kPairSockets,
+  kSaveMemory,
+};
+
+void CarryOut(uint32_t request) {
+  SavedProcess& process = *SavedProcessOf(Me().pid);
+  if (request == kSaveDescriptors) {
+    // After a change of its user, a process can read its own files of /proc only with this.
+    Syscall(SYS_prctl, PR_SET_DUMPABLE, 1);
+    SaveProcessFacts(process);
+    SaveDescriptors(process);
+  }
+  if (request == kIntroduceSockets) IntroduceSockets(process);
+  if (request == kPairSockets) PairSockets(process);
+  if (request == kSaveMemory) SaveMemory(process);
+}
+
+[[noreturn]] void ServeRequests() {
+  std::atomic<uint32_t>& go = Me().go;
+  for (;;) {
+    go = 0;
+    Syscall(SYS_futex, &go, FUTEX_WAKE, 1);
+    while (go == 0) Syscall(SYS_futex, &go, FUTEX_WAIT, 0, nullptr);
+    CarryOut(go);
+  }
+}
+
+// Returns when the thread has done it.
+void Ask(Thread& thread, uint32_t request) {
+  if (&thread == &Me()) return CarryOut(request);
+  thread.go = request;
+  Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
+  const timespec patience = TimeOf(100 * kMillisecond);
+  while (thread.go != 0) {
+    if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
+        IsOver(thread.pid, thread.tid)) {
+      Refuse("a process has ended");
+    }
+  }
+}
+
+// Other calls keep Linux's names or numbers on the stack while they wait.
+bool CanGoOnElsewhere(const Thread& thread) {
+  constexpr auto kCalls = std::to_array<long>(
+      {SYS_read,     SYS_readv,      SYS_recvfrom,      SYS_recvmsg,         SYS_recvmmsg,
+       SYS_accept,   SYS_accept4,    SYS_poll,          SYS_ppoll,           SYS_select,
+       SYS_pselect6, SYS_epoll_wait, SYS_epoll_pwait,   SYS_epoll_pwait2,    SYS_futex,
+       SYS_wait4,    SYS_waitid,     SYS_rt_sigsuspend, SYS_rt_sigtimedwait, SYS_pause});
+  if (thread.stopped || thread.gets_io_signals || thread.borrows) return false;
+  return thread.state != State::kWaits || (thread.awaits & ~(kSignal | kBusy)) == 0 ||
+         (thread.awaits & kBusy) != 0 || std::ranges::count(kCalls, thread.call) != 0;
+}
+
+void ListProcesses() {
+  if (TheCheckpoint().has_ipc_objects) Refuse("a program has used objects of System V, or queues");
+  for (int i = 0; i < TheScheduler().top; ++i) {
+    const Thread& thread = ThreadAt(i);
+    if (thread.state == State::kFree) continue;
+    if (!CanGoOnElsewhere(thread)) Refuse("a thread is stopped, or in a call that cannot be saved");
+    if (LivingThread(thread.pid)->tid != thread.pid) Refuse("a process has lost its first thread");
+    if (thread.tid != thread.pid) continue;
+    SavedProcess& process = TheImage().processes.Add();
+    process.thread = i;
+    process.pid = thread.pid;
+  }
+}
+
+[[noreturn]] void SaveWorld() {
+  for (Thread& thread : UsedThreads()) {
+    if (thread.state != State::kFree && &thread != &Me()) Ask(thread, kSaveThread);
+  }
+  for (uint32_t request = kSaveDescriptors; request <= kSaveMemory; ++request) {
+    for (const SavedProcess& process : TheImage().processes.All()) {
+      Ask(ThreadAt(process.thread), request);
+    }
+    CheckProcessTree();
+  }
+  TheCheckpoint().saved = true;
+  EndWorld(WorldEnd::kCheckpoint, 0);
+}
+
+// Returns in a restored world, when this thread has its new numbers.
+void SaveOwnThread(void (*save)()) {
+  const auto index = static_cast<size_t>(Own().index);
+  SaveThread(TheImage().threads[index], save);
+  Thread& me = Me();
+  me.pid = static_cast<int>(Syscall(SYS_getpid));
+  me.tid = static_cast<int>(Syscall(SYS_gettid));
+  if (me.tid != me.pid) return;
+  ForgetAllDescriptors();
+  ListenAgain(*SavedProcessOf(TheImage().threads[index].pid));
+}
+
+void AwaitRestoredThreads() {
+  const auto others =
+      static_cast<uint32_t>(std::ranges::count_if(
+          UsedThreads(), [](const Thread& thread) { return thread.state != State::kFree; })) -
+      1;
+  std::atomic<uint32_t>& restored = TheCheckpoint().restored_threads;
+  const timespec patience = TimeOf(60 * kSecond);
+  for (uint32_t count = 0; (count = restored) != others;) {
+    if (Syscall(SYS_futex, &restored, FUTEX_WAIT, count, &patience) == -ETIMEDOUT) {
+      Refuse("a process has ended");
+    }
+  }
+  restored = 0;
+}
+
+}  // namespace
+
+void TakeCheckpoint(const int* given) {
+  if (Own().index != 0) Refuse("only the first thread of a world takes a checkpoint");
+  MakeImage();
+  ListProcesses();
+  SaveGivenFiles(given);
+  SaveOwnThread(&SaveWorld);
+  AwaitRestoredThreads();
+  RenumberProcesses();
+  ForgetWakeups();
+  IndexCopiesAgain();
+  UnmapImage();
+  TheCheckpoint().restores = false;
+}
+
+void JoinCheckpoint() {
+  MapImage();
+  SaveOwnThread(&ServeRequests);
+  if (Me().tid == Me().pid) UnmapImage();
+  ++TheCheckpoint().restored_threads;
+  Syscall(SYS_futex, &TheCheckpoint().restored_threads, FUTEX_WAKE, 1);
+}
+
+void RestoreCheckpoint() {
+  const SignalMask all = ~SignalMask{0};
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, kMaskSize);
+  // The outside, and other threads of this process, watch the one that has the turn.
+  ThreadAt(0).pid = ThreadAt(0).tid = static_cast<int>(Syscall(SYS_getpid));
+  // This process has the descriptors of all for a moment.
+  rlimit descriptors = {};
+  Syscall(SYS_getrlimit, RLIMIT_NOFILE, &descriptors);
+  descriptors.rlim_cur = descriptors.rlim_max;
+  Syscall(SYS_setrlimit, RLIMIT_NOFILE, &descriptors);
+  // All inherit these two: the second only if it is a filter.
+  Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
+  TheProcesses().filtered = false;
+  Must(CatchCalls(), "catching calls");
+  MapImageToRestore();
+  RestoreFiles();
+  RestoreOpenFiles();
+  RestoreProcesses();
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

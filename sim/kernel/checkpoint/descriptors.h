@@ -1,0 +1,18 @@
+// The descriptors of a checkpoint (checkpoint.h). The first process of a restored world makes all
+// that they lead to, and each other process inherits that and keeps what is its own.
+#pragma once
+
+#include "sim/kernel/checkpoint/image.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+void SaveDescriptors(SavedProcess& process);
+
+// In the first process, after RestoreFiles and before it begins the others.
+void RestoreOpenFiles();
+// Closes all others but the world's own.
+void RestoreDescriptors(const SavedProcess& process);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,200 @@
+// The image of a checkpoint (checkpoint.h): tables, and behind them the bytes of pages. Processes
+// map the tables at one address when they save and when they restore, so these have pointers.
+//
+//   const size_t first = TheImage().regions.size;
+//   TheImage().regions.Add() = ...;
+//   process.regions = TheImage().regions.From(first);
+#pragma once
+
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/epoll.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "sim/kernel/names.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/signals.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Ends the world, and tells the outside of the obstacle.
+[[noreturn]] void Refuse(std::string_view obstacle);
+// Returns the result of a system call, unless it is an error.
+long Must(long result, std::string_view call);
+
+template <typename Row, size_t kMost>
+struct ImageTable {
+  size_t size;
+  std::array<Row, kMost> rows;
+
+  Row& Add() {
+    if (size == kMost) Refuse("the world is too large");
+    return rows[size++];
+  }
+  [[nodiscard]] std::span<Row> From(size_t first) { return {rows.data() + first, size - first}; }
+  [[nodiscard]] std::span<Row> All() { return From(0); }
+};
+
+// Of an Extent. One of this size that repeats the one before has the same place in the checkpoint.
+inline constexpr uint64_t kLargestExtent = uint64_t{1} << 20;
+
+// Bytes of memory or of a file.
+struct Extent {
+  uint64_t place;  // their address, or their offset in the file
+  uint64_t size;
+  uint64_t at;  // in the checkpoint
+};
+
+// A file that is open or mapped.
+struct SavedFile {
+  enum Kind : uint8_t {
+    kNamed,     // of the machine or of the world's directory
+    kNameless,  // the image has its bytes
+    kGiven,     // each world is started with one
+  };
+  Kind kind;
+  uint64_t identity;
+  char* name;
+  int64_t size;
+  timespec changed;  // of a file of the machine, which must still be the same
+  std::span<Extent> extents;
+  int fd;  // of a file without a name, while the world is restored
+};
+
+// What one or more descriptors lead to: an open file description.
+struct OpenFile {
+  enum Kind : uint8_t { kFile, kPipe, kSocket, kEpoll, kCounter, kSemaphore, kTimer, kSignals };
+  Kind kind;
+  int flags;  // of F_GETFL
+  uint64_t identity;
+  // The offset of a file, the size of a pipe, the new inode of a socket, the count, the interval
+  // of a timer, or the signals.
+  uint64_t value;
+  SavedFile* file;
+  struct SavedSocket* socket;
+  int fd;  // while the world is restored
+};
+
+struct SavedSocket {
+  struct Option {
+    socklen_t size;
+    timeval value;
+  };
+  int type;
+  bool listens;
+  bool is_connected;
+  OpenFile* other_end;  // null: it is connected by name, if at all
+  SocketName name;      // its size is 0 if it need not be bound
+  SocketName peer_name;
+  ucred peer;
+  std::array<Option, 5> options;
+};
+
+struct SavedDescriptor {
+  int number;
+  bool closes_at_exec;
+  OpenFile* open;
+};
+
+struct SavedWatch {
+  int epoll;
+  int fd;
+  epoll_event event;
+};
+
+struct SavedLock {
+  int fd;
+  int command;  // F_SETLK, F_OFD_SETLK, or 0 for flock(2)
+  struct flock range;
+};
+
+struct SavedRegion {
+  uint64_t begin;
+  uint64_t end;
+  uint64_t offset;
+  int rights;
+  bool shared;
+  SavedFile* file;            // null: it is anonymous
+  std::span<Extent> extents;  // what differs from the file, or from zeros
+};
+
+struct SavedProcess {
+  int thread;  // the index of its first one
+  int pid;     // this and the next three are Linux's numbers in the world that was saved
+  int parent;
+  int session;
+  int group;
+  int is_subreaper;
+  long umask;
+  char* directory;
+  std::array<LinuxAction, kMostSignals + 1> actions;
+  std::array<rlimit, RLIM_NLIMITS> limits;
+  std::span<SavedDescriptor> descriptors;
+  std::span<SavedWatch> watches;
+  std::span<SavedLock> locks;
+  std::span<SavedRegion> regions;
+};
+
+// Its registers, and all else that Linux knows of it, are on its stack (threads.h).
+struct SavedThread {
+  int pid;  // 0: there is no such thread
+  int tid;
+  uint64_t stack;
+};
+
+struct Image {
+  FixedText<16> directory;  // of the world that was saved
+  uint64_t end;             // of the checkpoint's file
+  int first_spare;          // descriptors from here on are free in all processes
+  int fd;                   // of the checkpoint, in the process that reads this
+  std::array<SavedThread, kMostThreads> threads;
+  ImageTable<SavedProcess, kMostThreads> processes;
+  ImageTable<SavedFile, 1 << 15> files;
+  ImageTable<OpenFile, 1 << 15> opened;
+  ImageTable<SavedSocket, 1 << 14> sockets;
+  ImageTable<SavedDescriptor, 1 << 16> descriptors;
+  ImageTable<SavedWatch, 1 << 16> watches;
+  ImageTable<SavedLock, 1 << 12> locks;
+  ImageTable<SavedRegion, 1 << 18> regions;
+  ImageTable<Extent, 1 << 19> extents;
+  ImageTable<char, 8 << 20> names;
+  alignas(kPage) std::array<char, 4 << 20> room;  // for the process that saves itself
+};
+
+inline constexpr uint64_t kImageAddress = 0x7e8400000000;
+[[nodiscard]] inline Image& TheImage() { return *reinterpret_cast<Image*>(kImageAddress); }
+
+// Before the first MapImage of a world that saves itself.
+void MakeImage();
+void MapImage();
+// The changes of this process and its children to the tables do not reach the checkpoint.
+void MapImageToRestore();
+void UnmapImage();
+
+[[nodiscard]] char* AddName(std::string_view name);
+// Puts the name of this world in place of that of the saved one, in paths and names of sockets.
+void RenameWorld(std::span<char> names);
+
+// Adds a page to the extents from `first` on. FinishExtents writes them.
+void AddPage(size_t first, uint64_t place);
+// The bytes of a `place` are at that address plus `shift`.
+[[nodiscard]] std::span<Extent> FinishExtents(size_t first, uint64_t shift);
+void ReadExtent(const Extent& extent, uint64_t address);
+[[nodiscard]] bool IsZeroPage(uint64_t address);
+
+// The whole text of a file of /proc, in Image::room.
+[[nodiscard]] std::string_view ReadIntoRoom(const char* path);
+// Removes blanks, the number behind them, and the character that ends it.
+uint64_t TakeNumber(std::string_view& text, uint64_t base);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,24 @@
+// The outside's part of a checkpoint (sim/kernel/checkpoint/checkpoint.h): the shared memory and
+// the world's directory. All of it is in one file, which was the memory of the world that it saves.
+//
+//   FinishCheckpoint(directory, memory, fd);     // when the world has saved itself, and is gone
+//   LoadCheckpoint(fd, host, new_memory);        // in place of Configure
+#pragma once
+
+#include <string>
+
+#include "sim/core/error_or.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/world/world_host.h"
+
+namespace cmapsim {
+inline namespace world {
+
+[[nodiscard]] ErrorOr<void> FinishCheckpoint(const std::string& directory, WorldMemory& memory,
+                                             int checkpoint);
+// The memory and the host's directory are empty.
+[[nodiscard]] ErrorOr<void> LoadCheckpoint(int checkpoint, const HostFacts& host,
+                                           WorldMemory& memory);
+
+}  // namespace world
+}  // namespace cmapsim
