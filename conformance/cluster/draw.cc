@@ -34,7 +34,8 @@ enum class Episode : uint8_t {
 // Each draw is a statement of its own: C++ leaves the order of arguments open.
 class Drawer {
  public:
-  Drawer(uint64_t seed, const DrawOptions& options) : random_(seed), options_(options) {}
+  Drawer(uint64_t seed, const DrawOptions& options)
+      : random_(options.base ? options.base_seed : seed), seed_(seed), options_(options) {}
 
   ClusterPlan Draw() {
     if (options_.base) {
@@ -51,15 +52,22 @@ class Drawer {
     const bool has_own_jitter = plan_.jitter != 0;
     // Without any, daemons can get into cycles that no real network would keep up.
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
+    if (options_.base) {
+      DrawOrder(has_own_jitter);
+      random_ = Random(seed_);
+    }
     for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) Play(DrawEpisode());
     if (Chance(85)) Add({.verb = Verb::kHeal});
     if (dead_ != 0 && Chance(50)) Start(dead_);
-    // Few real links reorder, and on those a cluster need not come back.
-    if (!has_own_jitter && Chance(85)) plan_.ordered = true;
+    if (!options_.base) DrawOrder(has_own_jitter);
     return std::move(plan_);
   }
 
  private:
+  // Few real links reorder, and on those a cluster need not come back.
+  void DrawOrder(bool has_own_jitter) {
+    if (!has_own_jitter && Chance(85)) plan_.ordered = true;
+  }
   // Many short runs find more than few long ones.
   [[nodiscard]] bool IsLong() const {
     return (plan_.steps.size() - given_) * plan_.nodes.size() > 40;
@@ -402,6 +410,7 @@ class Drawer {
   }
 
   Random random_;
+  uint64_t seed_;
   const DrawOptions& options_;
   ClusterPlan plan_;
   Timing timing_;

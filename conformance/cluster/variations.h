@@ -16,12 +16,17 @@ inline namespace cluster {
 // The plans of fixtures/clusters that `check --cluster` runs before it draws others.
 extern const EmbeddedTexts kCheckedClusters;
 
+// So many runs of one plan begin alike (runner/common_start.h). The next ones begin otherwise, since
+// defects may show while a cluster forms.
+inline constexpr int64_t kRunsOfOneStart = 8;
+
 struct DrawOptions {
   bool has_udpu = true;    // the builds have that transport
   bool has_other = false;  // there is a second build
   // The user's plan, after whose steps the drawn ones come. Nothing: the cluster is drawn, too.
   std::optional<ClusterPlan> base = {};
-  Timing timing = {};  // of `base`
+  Timing timing = {};      // of `base`
+  uint64_t base_seed = 0;  // plans with the same one are the same up to the end of its steps
 };
 
 // The same seed and options give the same plan.

@@ -1,4 +1,4 @@
-load("//tools/bazel:room.bzl", "cc_room")
+load("//tools/bazel:room.bzl", "NO_SANITIZER", "cc_room", "cc_room_tests")
 
 cc_room(
     name = "runner",
@@ -7,4 +7,17 @@ cc_room(
         "//conformance/report",
         "//sim/world/sandboxed",
     ],
+)
+
+cc_room_tests(
+    data = [
+        "holds_state.py",
+        "//conformance/targets:service_shim.so",
+        "//sim/init:first_process",
+        "//sim/kernel",
+        "//sim/process:libcmapsim_preload.so",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+    deps = [":runner"],
 )

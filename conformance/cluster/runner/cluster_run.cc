@@ -20,7 +20,6 @@
 #include "sim/world/environment.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/files/writable.h"
-#include "sim/world/sandboxed/sandbox_host.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -157,7 +156,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   size_t read = 0;
   const auto follow = [&](std::string_view events) {
     const std::string_view lines = events.substr(0, events.rfind('\n') + 1);
-    judge.Read(lines.substr(std::exchange(read, lines.size())));
+    // A run begins again if it has failed after a checkpoint.
+    if (lines.size() > read) judge.Read(lines.substr(std::exchange(read, lines.size())));
     if (options.follows) options.follows(judge.trace());
     return !judge.trouble() && !WasInterrupted();
   };
@@ -179,7 +179,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   for (PlannedNode& node : scenario.plan.nodes)
     loaded = loaded.and_then([&] { return LoadFiles(node.files, spec); });
   if (!loaded) return Error(loaded.error());
-  const auto world = RunWorld(spec, std::cref(scenario), follow);
+  StartTaken start;
+  const auto world = RunFromCommonStart(options.start, plan, spec, scenario, follow, start);
   if (WasInterrupted()) judge.GiveUp("interrupted");
   if (!world && !judge.trouble()) return Error(world.error());
   if (world) follow(world->trace);
@@ -190,7 +191,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   }
   judge.Finish(ending);
   if (options.follows) options.follows(judge.trace());
-  ClusterRun run = {judge.trace(), judge.trouble(), world ? world->log : ""};
+  ClusterRun run = {judge.trace(), judge.trouble(), world ? world->log : "", start};
   std::ranges::stable_sort(run.trace.events, {}, &ClusterEvent::at);
   return run;
 }

@@ -10,6 +10,7 @@
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/runner/common_start.h"
 #include "conformance/cluster/settings.h"
 #include "sim/core/error_or.h"
 #include "sim/corosync/build.h"
@@ -41,12 +42,14 @@ struct ClusterRunOptions {
   bool is_single = false;  // and not of a search: /tmp and the working directory are the machine's
   // Gets the trace whenever it may have grown. Its verdicts are not yet in the order of time.
   std::function<void(const ClusterTrace&)> follows = {};
+  CommonStart start = {};
 };
 
 struct ClusterRun {
   ClusterTrace trace;
   std::optional<ClusterTrouble> trouble;
   std::string log = {};
+  StartTaken start = {};
 };
 
 // After Ctrl-C, the run has what is known.

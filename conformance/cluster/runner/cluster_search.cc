@@ -48,9 +48,17 @@ class Searcher {
     ClusterPlan smallest;  // of the runs that have shown it
   };
 
+  [[nodiscard]] bool HasNews(const ClusterRun& run) const {
+    const auto is_new = [&](const ClusterFinding& finding) { return !found_.contains(finding.id); };
+    return run.trouble || std::ranges::any_of(Counting(settings_.clause, run.trace), is_new);
+  }
+
   // A trace, or why there is none.
-  [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan) const {
-    const auto run = RunCluster(plan, builds_, {search_.source});
+  [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan,
+                                        const CommonStart& start = {}) const {
+    const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
+    // People repeat a run from nothing, so that is how it counts.
+    if (run && run->start.place && HasNews(*run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
     if (run->trouble && Counting(settings_.clause, run->trace).empty()) {
       return run->trouble->line + "\n" + run->trouble->details;
@@ -67,16 +75,21 @@ class Searcher {
         (search_.runs - settings_.shard + settings_.shards - 1) / settings_.shards;
     const bool endless = settings_.duration_ns && !search_.runs_option.empty();
     progress_.Begin("clusters");
-    auto done = InProcesses(
-        count, settings_.jobs, [&](int64_t i) { return ResultOfRun(PlanOf(i)); },
-        [&](int64_t i, const std::string& result) {
-          const bool goes_on = Take(i, result);
-          last_ = i * settings_.shards + settings_.shard;
-          progress_.Update(i + 1, endless ? i + 1 : count);
-          if (RealNow() < deadline_) return goes_on;
-          if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
-          return false;
-        });
+    CheckpointStore store;
+    const auto run = [&](int64_t i) {
+      const ClusterPlan plan = PlanOf(i);
+      const int64_t later = i + settings_.jobs;  // those between may have begun already
+      return ResultOfRun(plan,
+                         {&store, later < count ? CommonPlace(plan, PlanOf(later)) : std::nullopt});
+    };
+    auto done = InProcesses(count, settings_.jobs, run, [&](int64_t i, const std::string& result) {
+      const bool goes_on = Take(i, result);
+      last_ = i * settings_.shards + settings_.shard;
+      progress_.Update(i + 1, endless ? i + 1 : count);
+      if (RealNow() < deadline_) return goes_on;
+      if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
+      return false;
+    });
     progress_.End();
     return done;
   }
@@ -209,12 +222,22 @@ bool MissesWhatWasAsked(const std::string& clause, const ClusterTrace& trace) {
 
 ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Builds& builds,
                       int runs) {
-  return ShrinkClusterPlan(plan, runs, [&](const ClusterPlan& smaller) {
-    if (WasInterrupted()) return false;
-    const auto run = RunCluster(smaller, builds);
+  const auto shows = [&](const ErrorOr<ClusterRun>& run) {
     return run && !WasInterrupted() &&
            std::ranges::count(run->trace.findings(), id, &ClusterFinding::id) > 0;
+  };
+  CheckpointStore store;
+  ClusterPlan best = plan;
+  ClusterPlan sure = plan;  // the last that has shown it from nothing, as people will run it
+  best = ShrinkClusterPlan(plan, runs, [&](const ClusterPlan& smaller) {
+    if (WasInterrupted()) return false;
+    const auto run = RunCluster(smaller, builds, {.start = {&store, CommonPlace(smaller, best)}});
+    if (!shows(run)) return false;
+    best = smaller;
+    if (!run->start.place) sure = smaller;
+    return true;
   });
+  return best == sure || WasInterrupted() || shows(RunCluster(best, builds)) ? best : sure;
 }
 
 ErrorOr<ClusterSearchEnd> RunClusterSearch(const ClusterSearchSettings& settings,

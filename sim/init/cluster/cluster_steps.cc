@@ -28,8 +28,6 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// Between two looks at what wakes nobody: the probe_states of the probes, and the files of `once`.
-constexpr Nanos kTick = 50 * kMillisecond;
 // Linux writes data to the disk when it is so old (dirty_expire_centisecs).
 constexpr Nanos kWriteBack = 30 * kSecond;
 // Datagrams of a node in one second. A busy cluster has a tenth of it.
@@ -48,7 +46,16 @@ class ClusterSteps {
     formed_ = TheClock().now;
     Note(kNoNode, EventKind::kFormed);
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
-    for (size_t i = 0; i < plan_.steps.size(); ++i) Take(plan_.steps[i], static_cast<int>(i));
+    if (plan_.rest_after_forming() >= kClusterTick) {
+      Pass(next_tick_);
+      ReachPlace(0);
+    }
+    if (TheScenario().seed >= kFormingSeeds) SeedCluster(TheScenario().seed, TheMemory());
+    for (int i = 0; i < std::ssize(plan_.steps); ++i) {
+      AwaitMoment(StepAt(i), i);
+      ReachPlace(i + 1);
+      Take(StepAt(i), i);
+    }
     Pass(formed_ + plan_.until);
     for (const NodeSteps& node : nodes_) Pass(node.held_until());
     End();
@@ -56,6 +63,19 @@ class ClusterSteps {
 
  private:
   NodeSteps& At(int node) { return nodes_[static_cast<size_t>(node)]; }
+  const ClusterStep& StepAt(int number) { return plan_.steps[static_cast<size_t>(number)]; }
+
+  // A world that goes on from a checkpoint here has another plan, which is the same up to here
+  // (conformance/cluster/runner/common_start.h).
+  void ReachPlace(int place) {
+    if (TheCheckpoint().wanted != place + 1) return;
+    CallKernel(kTakeCheckpoint);
+    ClusterPlan other = DecodeScenario(ScenarioOf(TheMemory())).plan;
+    ClusterPlan& own = scenario_.plan;
+    own.steps = std::move(other.steps);
+    own.oracles = std::move(other.oracles);
+    own.until = other.until;
+  }
 
   void PutFiles() {
     for (const Node& node : machines_) {
@@ -140,7 +160,7 @@ class ClusterSteps {
       next_write_back_ += kWriteBack;
       for (const Node& node : machines_) node.WriteBack();
     }
-    next_tick_ = (TheClock().now / kTick + 1) * kTick;
+    next_tick_ = (TheClock().now / kClusterTick + 1) * kClusterTick;
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       const NodeSet with = Where(
           [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
@@ -184,7 +204,7 @@ class ClusterSteps {
     return true;
   }
 
-  void Take(const ClusterStep& step, int number) {
+  void AwaitMoment(const ClusterStep& step, int number) {
     Pass(formed_ + step.after);
     if (step.when != Phase::kNone) {
       awaited_ = &step;
@@ -194,7 +214,11 @@ class ClusterSteps {
       }
       awaited_ = nullptr;
     }
-    Pass(TheClock().now + step.wait);
+    const bool follows_forming = number == 0 && step.after == 0 && step.when == Phase::kNone;
+    Pass((follows_forming ? formed_ : TheClock().now) + step.wait);
+  }
+
+  void Take(const ClusterStep& step, int number) {
     Note(kNoNode, EventKind::kStep, {number});
     if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
@@ -285,7 +309,7 @@ class ClusterSteps {
     AwaitCommands();
   }
 
-  const ClusterScenario scenario_;
+  ClusterScenario scenario_;
   const ClusterPlan& plan_;
   const Timing& timing_;
   std::deque<Node> machines_ = AllNodes();

@@ -10,6 +10,7 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/story.h"
+#include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"
@@ -102,18 +103,39 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   return Conclude(options, *run, builds);
 }
 
+// Runs that follow each other form their cluster alike, and so go on from one checkpoint. A plan
+// that acts at once has none.
+ClusterPlan NthRun(ClusterPlan plan, int64_t run) {
+  const int64_t alike = plan.rest_after_forming() >= kClusterTick ? kRunsOfOneStart : 1;
+  plan.seed +=
+      static_cast<uint64_t>(run / alike) + static_cast<uint64_t>(run % alike) * kFormingSeeds;
+  return plan;
+}
+
 // Shows only a run with a finding or a trouble.
-ErrorOr<int> RunSeveral(const ClusterOptions& options, ClusterPlanFile file, const Builds& builds) {
+ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& file,
+                        const Builds& builds) {
   int64_t partial = 0;
   int64_t missed = 0;
   std::string left_out;
-  for (int64_t number = 1; number <= options.runs; ++number, ++file.plan.seed) {
-    const auto run = RunCluster(file.plan, builds, {file.source, !options.log.empty()});
+  CheckpointStore store;
+  for (int64_t number = 1; number <= options.runs; ++number) {
+    const ClusterPlan plan = NthRun(file.plan, number - 1);
+    const std::optional<int> common =
+        number < options.runs ? CommonPlace(plan, NthRun(file.plan, number)) : std::nullopt;
+    auto run = RunCluster(
+        plan, builds,
+        {.source = file.source, .logs = !options.log.empty(), .start = {&store, common}});
+    // People repeat a run from nothing, so that is how it counts.
+    if (run && run->start.place &&
+        (run->trouble || !Counting(options.verdict.clause, run->trace).empty())) {
+      run = RunCluster(plan, builds, {file.source});
+    }
     if (!run) return Error(run.error());
     const bool found = !Counting(options.verdict.clause, run->trace).empty();
     if (found || run->trouble) {
       Inform(std::string("cmapsim: ") + (found ? "found" : "stopped") + " in run " +
-             std::to_string(number) + "; --seed=" + std::to_string(file.plan.seed) + " repeats it");
+             std::to_string(number) + "; --seed=" + std::to_string(plan.seed) + " repeats it");
       const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run->trace);
       if (auto written = WriteOutput({}, story); !written) return Error(written.error());
       return Conclude(options, *run, builds);
@@ -162,7 +184,7 @@ Command AddCluster(CommandLine& line) {
       .TypeName("N");
   cluster
       .AddOption("--runs", options->runs,
-                 "Run so many times, each with the next seed, until something is found")
+                 "Run so many times, each with another seed, until something is found")
       .InRange(int64_t{1}, int64_t{1'000'000'000})
       .TypeName("N");
   cluster.AddOption("--trace", options->trace, "Write the events to PATH, for `cmapsim report`")

@@ -39,8 +39,12 @@ struct SearchLine {
 };
 
 // Neighbouring seeds share no plan.
-ClusterPlan NthDrawn(uint64_t seed, int64_t run, const DrawOptions& options) {
-  return DrawClusterPlan(Random(Random(seed).Next() + static_cast<uint64_t>(run)).Next(), options);
+ClusterPlan NthDrawn(uint64_t seed, int64_t run, DrawOptions options) {
+  const auto seed_of = [seed](int64_t nth) {
+    return Random(Random(seed).Next() + static_cast<uint64_t>(nth)).Next();
+  };
+  options.base_seed = seed_of(-1 - run / kRunsOfOneStart);
+  return DrawClusterPlan(seed_of(run), options);
 }
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchLine& line, const Builds& builds) {

@@ -1,0 +1,64 @@
+// Keeps the last few checkpoints of worlds in memory, for this process and for those that it forks.
+//
+//   if (const auto kept = store.Find(key)) ... kept->fd() ...
+//   if (auto place = store.Reserve(key)) place->Keep();      // when it has been written
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <string_view>
+
+#include "sim/core/machine/memory_file.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+class CheckpointStore {
+ public:
+  // While this lives, the file is not given to another checkpoint.
+  class Lease {
+   public:
+    Lease(CheckpointStore& store, size_t index) : store_(store), index_(index) {}
+    ~Lease();
+    Lease(const Lease&) = delete;
+    Lease& operator=(const Lease&) = delete;
+
+    [[nodiscard]] int fd() const { return store_.files_[index_].fd(); }
+    // Others can find it from now on.
+    void Keep();
+    // It does not work. Nobody finds it, and nobody tries to make it again.
+    void Reject();
+
+   private:
+    CheckpointStore& store_;
+    size_t index_;
+  };
+
+  CheckpointStore();
+
+  // Null: there is none.
+  [[nodiscard]] std::unique_ptr<Lease> Find(std::string_view key);
+  // An empty file. Null: there is such a checkpoint, another process is making it, it has been
+  // rejected, or all files are in use.
+  [[nodiscard]] std::unique_ptr<Lease> Reserve(std::string_view key);
+
+ private:
+  static constexpr size_t kFiles = 8;
+  struct Table;
+
+  // Locks end with their process, so one that is killed leaves none behind.
+  bool Lock(size_t index, int type, int command) const;
+  [[nodiscard]] bool TakeIfUnused(size_t index) const;
+  void Shed();
+
+  MemoryFile table_file_{"cmapsim-checkpoints"};
+  Table* table_;  // null: the store keeps nothing
+  std::deque<MemoryFile> files_;
+  std::array<bool, kFiles> leased_ = {};  // by this process
+};
+
+}  // namespace cluster
+}  // namespace cmapsim

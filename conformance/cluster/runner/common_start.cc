@@ -1,0 +1,87 @@
+#include "conformance/cluster/runner/common_start.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "conformance/cluster/plan_text.h"
+#include "conformance/targets/interruption.h"
+#include "sim/world/files/writable.h"
+#include "sim/world/sandboxed/sandbox_host.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// All that a run depends on up to the place.
+ClusterPlan PlanUpTo(int place, ClusterPlan plan) {
+  plan.steps.resize(static_cast<size_t>(place));
+  plan.oracles.clear();
+  plan.allow.clear();
+  plan.until = 0;
+  if (place == 0) plan.seed = plan.forming_seed();
+  return plan;
+}
+
+// A step that waits for a phase, or not at all, acts while the nodes are at work.
+bool IsAtRest(int place, const ClusterPlan& plan) {
+  if (place == 0) return plan.rest_after_forming() >= kClusterTick;
+  const ClusterStep& step = plan.steps[static_cast<size_t>(place - 1)];
+  return step.wait > 0 || (step.when == Phase::kNone && step.after > 0);
+}
+
+// A checkpoint has neither the log of calls, nor what was synced, nor the machine's files.
+bool CanHaveCheckpoints(const WorldSpec& spec) {
+  return spec.files.changes == FileSpec::kPrivate && WritableDirectories().empty() &&
+         !spec.files.tracks_syncs && !spec.recording.logs;
+}
+
+}  // namespace
+
+std::optional<int> CommonPlace(const ClusterPlan& plan, const ClusterPlan& other) {
+  const auto differs = std::ranges::mismatch(plan.steps, other.steps).in1;
+  for (auto place = static_cast<int>(differs - plan.steps.begin()); place >= 0; --place) {
+    if (IsAtRest(place, plan) && IsAtRest(place, other) &&
+        PlanUpTo(place, plan) == PlanUpTo(place, other))
+      return place;
+  }
+  return std::nullopt;
+}
+
+ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPlan& plan,
+                                      WorldSpec spec, const ClusterScenario& scenario,
+                                      const World::Follower& follows, StartTaken& taken) {
+  if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
+    return RunWorld(spec, std::cref(scenario), follows);
+  }
+  const auto key = [&](int place) { return FormatClusterPlan(PlanUpTo(place, plan)); };
+  std::unique_ptr<CheckpointStore::Lease> from;
+  for (auto place = static_cast<int>(plan.steps.size()); place >= 0 && from == nullptr; --place) {
+    if (IsAtRest(place, plan) && (from = start.store->Find(key(place)))) taken.place = place;
+  }
+  if (auto into = start.place > taken.place ? start.store->Reserve(key(*start.place)) : nullptr) {
+    spec.checkpoint = {.from = from ? from->fd() : -1, .into = into->fd(), .place = *start.place};
+    const auto saving =
+        RunWorld(spec, std::cref(scenario), [](std::string_view) { return !WasInterrupted(); });
+    if (saving && saving->saved) {
+      into->Keep();
+      from = std::move(into);
+      taken.place = start.place;
+    } else {
+      into->Reject();
+      taken.obstacle = saving ? saving->checkpoint_obstacle : saving.error();
+    }
+  }
+  if (from != nullptr) {
+    spec.checkpoint = {.from = from->fd()};
+    auto run = RunWorld(spec, std::cref(scenario), follows);
+    if (run && run->checkpoint_obstacle.empty()) return run;
+    from->Reject();
+    taken = {.obstacle = run ? run->checkpoint_obstacle : run.error()};
+  }
+  spec.checkpoint = {};
+  return RunWorld(spec, std::cref(scenario), follows);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,44 @@
+// Plans that begin alike are run once up to there. The world is saved as a checkpoint
+// (sim/kernel/checkpoint/checkpoint.h), and each run goes on from that with the trace that it would
+// have from nothing.
+//
+// A *place* is where that can be. At the place 0 the cluster has formed. At the place n the nth step
+// has waited for its moment, and is about to act.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "conformance/cluster/runner/checkpoint_store.h"
+#include "sim/core/error_or.h"
+#include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/world/world.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// The last place up to which two plans are the same, and at which a cluster is mostly at rest.
+[[nodiscard]] std::optional<int> CommonPlace(const ClusterPlan& plan, const ClusterPlan& other);
+
+// All plans of a store have the same builds.
+struct CommonStart {
+  CheckpointStore* store = nullptr;  // null: the run begins from nothing
+  std::optional<int> place = {};     // later runs can use a checkpoint from here
+};
+
+// What became of that in one run.
+struct StartTaken {
+  std::optional<int> place = {};  // from which it went on
+  std::string obstacle = {};      // why a checkpoint could not be saved or restored
+};
+
+// As RunWorld, from the last place for which the store has a checkpoint. `plan` is the scenario's,
+// before its files were read.
+[[nodiscard]] ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start,
+                                                    const ClusterPlan& plan, WorldSpec spec,
+                                                    const ClusterScenario& scenario,
+                                                    const World::Follower& follows,
+                                                    StartTaken& taken);
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,140 @@
+#include "conformance/cluster/runner/common_start.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <sys/resource.h>
+
+#include <optional>
+#include <stdexcept>
+#include <string>
+
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/cluster/variations.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+using testing::HasSubstr;
+
+constexpr char kPair[] =
+    "nodes: [a, b]\njitter: 100us\nordered: true\n"
+    "corosync: {totem.transport: udpu, totem.token: 1000, totem.token_coefficient: 0}\n";
+
+ClusterPlan PlanOf(const std::string& text) {
+  return ParseClusterPlan("cmapsim: 1\n" + text, "plan", {}).value();
+}
+
+int64_t SwitchesOfChildren() {
+  rusage usage = {};
+  getrusage(RUSAGE_CHILDREN, &usage);
+  return usage.ru_nvcsw + usage.ru_nivcsw;
+}
+
+class CommonStartTest : public testing::Test {
+ protected:
+  struct Outcome {
+    std::string trace;
+    StartTaken start;
+    int64_t switches;
+  };
+
+  Outcome Run(const ClusterPlan& plan, const CommonStart& start) {
+    const int64_t before = SwitchesOfChildren();
+    const auto run = RunCluster(plan, builds_, {.start = start});
+    if (!run) throw std::runtime_error(run.error());
+    return {FormatClusterTrace(run->trace), run->start, SwitchesOfChildren() - before};
+  }
+
+  // Runs the plan with the store and from nothing.
+  Outcome ExpectTheSame(const ClusterPlan& plan, std::optional<int> saves = std::nullopt) {
+    Outcome outcome = Run(plan, {&store_, saves});
+    EXPECT_EQ(outcome.trace, Run(plan, {}).trace);
+    return outcome;
+  }
+
+  const Builds builds_ = FindBuilds({}).value();
+  CheckpointStore store_;
+};
+
+TEST(CommonPlaceTest, IsTheLastCommonStepBeforeWhichTheClusterRests) {
+  const auto place = [](const std::string& one, const std::string& other) {
+    return CommonPlace(PlanOf(kPair + one), PlanOf(kPair + other));
+  };
+  const std::string steps = "steps: [{after: 1s, cut: a}, {wait: 5s, heal: all}";
+  EXPECT_EQ(place(steps + ", {kill: a}]", steps + ", {kill: b}]"), 2);
+  EXPECT_EQ(place(steps + ", {when: sync, kill: a}]", steps + ", {when: sync, kill: a}]"), 2);
+  EXPECT_EQ(place(steps + "]", "steps: [{after: 1s, cut: b}]"), 0);
+  EXPECT_EQ(place(steps + "]", steps + "]\nseed: 1000000001"), 0);
+  EXPECT_EQ(place(steps + "]", steps + "]\nseed: 2"), std::nullopt);
+  EXPECT_EQ(place(steps + "]", steps + "]\nloss: 1%"), std::nullopt);
+  EXPECT_EQ(place(steps + "]", "steps: [{cut: b}]"), std::nullopt);
+}
+
+TEST_F(CommonStartTest, RunsGoOnFromCommonStepsWithAFractionOfTheWork) {
+  const std::string steps = std::string(kPair) + "steps: [{after: 60s, say: 2}";
+  EXPECT_EQ(ExpectTheSame(PlanOf(steps + "]"), 1).start.place, 1);
+  const ClusterPlan other = PlanOf(steps + ", {wait: 1s, kill: b}, {wait: 1s, start: b}]");
+  const Outcome restored = Run(other, {&store_});
+  const Outcome whole = Run(other, {});
+  EXPECT_EQ(restored.start.place, 1);
+  EXPECT_EQ(restored.trace, whole.trace);
+  EXPECT_LT(restored.switches * 2, whole.switches);
+}
+
+TEST_F(CommonStartTest, AWorldThatWasRestoredCanBeSavedAgain) {
+  const ClusterPlan plan = PlanOf(
+      "nodes: 2\nsteps: [{after: 1s, stop: node2}, {wait: 1s, start: node2}, {wait: 3s, say: 1}]");
+  for (const int place : {0, 2}) EXPECT_EQ(Run(plan, {&store_, place}).start.place, place);
+  EXPECT_EQ(ExpectTheSame(plan, 3).start.place, 3);
+}
+
+TEST_F(CommonStartTest, SeedsThatFormAlikeHaveOtherDelaysAfterwards) {
+  ClusterPlan plan = PlanOf(std::string(kPair) + "steps: [{after: 1s, cut: a}]");
+  const Outcome first = Run(plan, {&store_, 0});
+  plan.seed += kFormingSeeds;
+  const Outcome second = ExpectTheSame(plan);
+  EXPECT_EQ(second.start.place, 0);
+  const auto events = [](const std::string& trace) { return trace.substr(trace.find(" formed")); };
+  EXPECT_NE(events(first.trace), events(second.trace));
+}
+
+TEST_F(CommonStartTest, GeneratedStepsFollowOneStart) {
+  const DrawOptions options = {.base = PlanOf(std::string(kPair) + "steps: [{after: 2s, say: 1}]"),
+                               .timing = {kSecond, 2 * kSecond, 60 * kSecond}};
+  EXPECT_EQ(CommonPlace(DrawClusterPlan(1, options), DrawClusterPlan(2, options)), 1);
+  for (uint64_t seed = 1; seed <= 4; ++seed) {
+    EXPECT_EQ(ExpectTheSame(DrawClusterPlan(seed, options), 1).start.place, 1);
+  }
+}
+
+TEST_F(CommonStartTest, ProgramsKeepWhatTheyHold) {
+  const Outcome outcome = ExpectTheSame(
+      PlanOf(std::string(kPair) + "until: 5s\nsteps:\n"
+                                  "  - {run: python3 conformance/cluster/runner/holds_state.py}\n"
+                                  "  - {after: 2s, say: 1}\n"),
+      2);
+  EXPECT_EQ(outcome.start.place, 2) << outcome.start.obstacle;
+  for (const char* const line :
+       {"threads ([14, 5], 1, b'state.py\\x00')",
+        "sockets ([], [True], b'over tcp', True, b'echo', 0)", "locks 6",
+        "files ([b'23', b'45', b'01'], b'still here', ('0o100640', 2, 2.0, 23))",
+        "memory (1792, b'abc', b'x\\x00', 3145728)", "users 47"}) {
+    EXPECT_THAT(outcome.trace, HasSubstr(line));
+  }
+}
+
+TEST_F(CommonStartTest, AnObstacleCostsOneTryAndChangesNoTrace) {
+  const ClusterPlan plan = PlanOf(std::string(kPair) +
+                                  "steps: [{run: 'echo unread | (sleep 2; cat)', prints: unread},"
+                                  " {after: 1s, say: 1}]");
+  const Outcome first = ExpectTheSame(plan, 2);
+  EXPECT_EQ(first.start.place, std::nullopt);
+  EXPECT_NE(first.start.obstacle, "");
+  EXPECT_EQ(Run(plan, {&store_, 2}).start.obstacle, "");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim
