@@ -313,8 +313,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
 std::optional<std::string> WorkerProcess::AwaitUpkeep() {
   if (!std::exchange(in_upkeep_, false) || pid_ < 0) return std::nullopt;
   const auto message = Receive();
-  if (!message || !(message->starts_with('U') || message->starts_with('Z'))) return std::nullopt;
-  if (message->starts_with('Z')) Bury();  // the worker's last case
+  if (!message || !message->starts_with('U')) return std::nullopt;
   return message->substr(1);
 }
 

@@ -46,23 +46,6 @@ void TakeTurns(int64_t call) {
   if (const auto turn = g_turns.Before(call)) GiveTurnToTask(turn->task, turn->draw);
 }
 
-// A key of the statistics, or a prefix that can cover one.
-bool CanNameStatistic(const Step* step) {
-  constexpr std::string_view kPrefix = "stats.";
-  if (!step->key) return step->op == Op::kIterInit || step->op == Op::kTrackAdd;
-  const std::string_view key = step->key->c_str();  // the library reads up to a NUL
-  return key.starts_with(kPrefix) || kPrefix.starts_with(key);
-}
-
-// Statistics count all that a daemon has done since it began.
-bool ReadsStatistics(const Plan& plan) {
-  const std::vector<const Step*> steps = StepsById(plan);
-  const auto connects = [](const Step* step) {
-    return step->op == Op::kInitializeMap && step->mode == kStatsMap;
-  };
-  return std::ranges::any_of(steps, connects) && std::ranges::any_of(steps, &CanNameStatistic);
-}
-
 }  // namespace
 
 bool RunningCase::OthersPending() const {
@@ -109,10 +92,7 @@ LiveCase::~LiveCase() { KillClient(); }
 ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   case_.repeat = repeat;
   if (auto possible = CheckLiveFaults(plan, !options_.in_world); !possible) return possible;
-  if (std::exchange(daemon_ready_, false) && !daemon_.running()) CountEndedDaemon();
-  if (options_.in_world && ReadsStatistics(plan)) {
-    if (auto begun = BeginWithNewDaemon(plan); !begun) return begun;
-  }
+  static_cast<void>(HasLostDaemon());
   if (auto started = StartDaemon(); !started) return started;
   if (auto prepared = Prepare(plan); !prepared) return prepared;
   if (auto given = GiveOrders(plan); !given) return given;
@@ -121,6 +101,11 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   KillClient();
   if (case_.orders != nullptr) case_.orders->Withdraw();
   return watched;
+}
+
+bool LiveCase::HasLostDaemon() {
+  if (std::exchange(daemon_ready_, false) && !daemon_.running()) CountEndedDaemon();
+  return !daemon_.running();
 }
 
 // If the daemon refuses or does not answer, an earlier case may have broken it, and a new one
@@ -134,16 +119,6 @@ ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
   if (plan.keys && !plan.keys->empty()) return Error(std::string(kUnprepared) + prepared.error());
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
   return peer_.Learn(plan);
-}
-
-ErrorOr<void> LiveCase::BeginWithNewDaemon(const Plan& plan) {
-  peer_.End();
-  daemon_.Kill();
-  daemon_.RemoveLeftovers();
-  ReuseNumbers();
-  BeginAnew(plan.seed);
-  if (auto started = StartDaemon(); !started) return started;
-  return peer_.Start();
 }
 
 // A daemon that starts waits busily for its own timers, so its work must take time.

@@ -43,6 +43,8 @@ class LiveCase {
   // failed. Benchmarks repeat a plan in one client process.
   [[nodiscard]] ErrorOr<void> Run(const Plan& plan, uint32_t repeat = 1);
   [[nodiscard]] ErrorOr<void> CleanUp();
+  // Returns whether the daemon is gone. If it has ended since CleanUp, that counts as upkeep.
+  [[nodiscard]] bool HasLostDaemon();
   // Returns the daemons that were lost since the last call, outside of the clients' runs.
   [[nodiscard]] Upkeep TakeUpkeep() { return std::exchange(upkeep_, {}); }
 
@@ -50,7 +52,6 @@ class LiveCase {
   using Other = RunningCase::Other;
 
   [[nodiscard]] ErrorOr<void> Prepare(const Plan& plan);
-  [[nodiscard]] ErrorOr<void> BeginWithNewDaemon(const Plan& plan);
   [[nodiscard]] ErrorOr<void> StartDaemon();
   void StopDaemon(bool by_itself = false);
   [[nodiscard]] ErrorOr<void> ReplaceDaemon();

@@ -6,8 +6,8 @@
 //       [--transport=shm|socket] [--clock=virtual|real] [--job=N]
 //       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N]
 //
-// On the virtual clock it begins a world (sim/init/persistent/persistent_world.h), whose first
-// process is this program again.
+// On the virtual clock it begins worlds (live_worlds.h, sim/init/persistent/persistent_world.h),
+// whose first process is this program again.
 //
 // The library's folder comes first in LD_LIBRARY_PATH, so that its own libqb is found; the daemon
 // and the peer get an environment without it. This program links neither libcmap nor libqb.
@@ -29,12 +29,14 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "conformance/targets/driver/piped_driver.h"
 #include "conformance/targets/live/live_case.h"
 #include "conformance/targets/live/live_faults.h"
 #include "conformance/targets/live/live_peer.h"
+#include "conformance/targets/live/live_worlds.h"
 #include "conformance/targets/live/real_time/real_clock.h"
 #include "conformance/targets/live/world_clock.h"
 #include "conformance/targets/target.h"
@@ -50,7 +52,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/child_host.h"
-#include "sim/world/world.h"
+#include "sim/world/files/writable.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -62,6 +64,7 @@ struct Options {
   int control_fd = -1;
   int trace_fd = -1;
   int peer_fd = -1;
+  int succession_fd = -1;
   int job = 0;
   std::string library;
   std::string driver;  // a shell command, in place of a library
@@ -91,6 +94,7 @@ bool ParseArgument(const std::string& name, const std::string& value, Options& o
   if (name == "--job") return ParseInt(value, options.job);
   if (name == "--log-fd") return ParseInt(value, options.log_fd);
   if (name == kLivePeerArgument) return ParseInt(value, options.peer_fd);
+  if (name == kSuccessionArgument) return ParseInt(value, options.succession_fd);
   if (name == "--case-timeout-ms") return ParseMilliseconds(value, options.patience.case_timeout);
   if (name == "--grace-ms") return ParseMilliseconds(value, options.patience.grace);
   if (name == "--cpu-limit-ms") return ParseMilliseconds(value, options.patience.cpu_limit);
@@ -178,7 +182,14 @@ class Worker {
     if (auto started = daemon_.Start(); !started) return Error(started.error());
     const Aside aside;
     if (auto started = peer_.Start(); !started) return Error(started.error());
-    information += "\nlacks: ";
+    return information;
+  }
+
+  // The lines of the greeting behind those of Start.
+  std::string Lacks() {
+    const Aside aside;
+    is_new_ = false;
+    std::string information = "\nlacks: ";
     const std::vector<std::string> missing = NotOffered(api_);
     for (const std::string& name : missing) {
       information += (name == missing.front() ? "" : ", ") + name;
@@ -189,28 +200,38 @@ class Worker {
     return information;
   }
 
-  // Answers one request. Returns false if the command has ended.
-  bool Answer(const MessageChannel& control, const std::string& request) {
+  enum class Next : uint8_t { kRequest, kNewWorld, kNewWorldAnswers, kEnd };
+
+  Next Answer(const MessageChannel& control, const std::string& request) {
+    const auto after = [](bool sent, Next next) { return sent ? next : Next::kEnd; };
     RunRequest head{};
-    if (request.size() < sizeof head) return false;
+    if (request.size() < sizeof head) return Next::kEnd;
     memcpy(&head, request.data(), sizeof head);
     auto plan = DecodePlan(std::string_view(request).substr(sizeof head));
     if (!plan) {
-      return control.Send("Ethe plan's bytes are not those of this build of cmapsim") &&
-             control.Send("U");
+      return after(control.Send("Ethe plan's bytes are not those of this build of cmapsim") &&
+                       control.Send("U"),
+                   Next::kRequest);
     }
     NumberSteps(*plan);
+    const bool in_world = options_.run.in_world;
+    // A daemon that has ended by itself is counted, and replaced, in this world.
+    if (!std::exchange(is_new_, false) && in_world && ReadsStatistics(*plan) &&
+        !case_.HasLostDaemon()) {
+      return Next::kNewWorldAnswers;
+    }
     const FreeWork free_work(true);
     const Aside aside;
     const auto done = case_.Run(*plan, std::max(1U, head.repeat));
     // The command judges the trace while this process restores the daemon. The next case notices if
     // that failed.
-    if (!control.Send(done ? "D" : "E" + done.error())) return false;
-    static_cast<void>(case_.CleanUp());
+    if (!control.Send(done ? "D" : "E" + done.error())) return Next::kEnd;
+    const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn());
+    if (!leaves) static_cast<void>(case_.CleanUp());
     const Upkeep upkeep = case_.TakeUpkeep();
-    // After "Z" the command starts a new worker.
-    const char kind = options_.run.in_world && IsWorn() ? 'Z' : 'U';
-    return control.Send(kind + std::string(reinterpret_cast<const char*>(&upkeep), sizeof upkeep));
+    return after(
+        control.Send('U' + std::string(reinterpret_cast<const char*>(&upkeep), sizeof upkeep)),
+        leaves ? Next::kNewWorld : Next::kRequest);
   }
 
  private:
@@ -229,6 +250,7 @@ class Worker {
   std::unique_ptr<CaseClock> clock_;
   LivePeer peer_;
   LiveCase case_;
+  bool is_new_ = true;  // the daemon has had no client but the peer
 };
 
 // Runs inside the sandbox. Returns the exit status.
@@ -243,10 +265,21 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   }
   Worker worker(options, *static_cast<SharedState*>(trace), *new (state) LiveState, log_fd);
   const auto ready = worker.Start();
-  if (!control.Send(ready ? "R" + *ready : "E" + ready.error()) || !ready) return 1;
-  std::string request;
-  while (control.Receive(request)) {
-    if (!worker.Answer(control, request)) return 1;
+  if (!ready) {
+    static_cast<void>(control.Send("E" + ready.error()));
+    return 1;
+  }
+  const WorldSuccession worlds(options.succession_fd);
+  const std::optional<std::string> left =
+      options.run.in_world ? worlds.Arrive({options.trace_fd, options.log_fd}) : std::nullopt;
+  if (!left && !control.Send("R" + *ready + worker.Lacks())) return 1;
+  for (std::string request = left.value_or(""); !request.empty() || control.Receive(request);
+       request.clear()) {
+    const Worker::Next next = worker.Answer(control, request);
+    if (next == Worker::Next::kEnd) return 1;
+    if (next != Worker::Next::kRequest) {
+      return worlds.Leave(next == Worker::Next::kNewWorld ? "" : request);
+    }
   }
   return 0;
 }
@@ -283,16 +316,15 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
       .variables = OwnVariables(),
       .files = {.changes = FileSpec::kPrivate, .daemons = {options.daemon.binary}},
       .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond}};
-  const Plan none;
-  const auto world = World::Start(ChildHost::InSandbox(files, options.control_fd, options.job),
-                                  spec, std::cref(none));
-  const auto ended = world ? (*world)->Run() : Error(world.error());
-  if (!ended) {
-    static_cast<void>(control.Send("E" + ended.error()));
+  // A checkpoint would not repeat what a start does to the machine's files.
+  const auto status = RunLiveWorlds(ChildHost::InSandbox(files, options.control_fd, options.job),
+                                    spec, /*can_copy=*/WritableDirectories().empty());
+  if (!status) {
+    static_cast<void>(control.Send("E" + status.error()));
     return 1;
   }
-  if (WIFSIGNALED(ended->status)) raise(WTERMSIG(ended->status));
-  return WEXITSTATUS(ended->status);
+  if (WIFSIGNALED(*status)) raise(WTERMSIG(*status));
+  return WEXITSTATUS(*status);
 }
 
 // The world knows the standard input as what leads outside.

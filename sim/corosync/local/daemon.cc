@@ -83,9 +83,12 @@ bool GrantsKnetsBuffers() {
 }
 
 // Knet takes 100 MB when the daemon starts. It writes a third of that, which is quicker in pages of
-// 2 MB. The rest are buffers of 64 KiB, which calloc need not clear if each is a new mapping.
-void UseLargePages() {
-  setenv("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=32768", 1);
+// 2 MB. The rest are buffers of 64 KiB, which calloc need not clear if each is a new mapping. But
+// each mapping costs again whenever the daemon is restored from a checkpoint.
+void UseLargePages(bool may_be_saved) {
+  const std::string threshold = may_be_saved ? "131072" : "32768";
+  setenv("GLIBC_TUNABLES",
+         ("glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=" + threshold).c_str(), 1);
 }
 
 }  // namespace
@@ -131,6 +134,7 @@ ErrorOr<void> Daemon::Start() {
     auto started = StartOnce();
     if (started) {
       LearnedCrypto(options_.binary) = crypto_;
+      has_started_ = true;
       return started;
     }
     const bool refused = !running() && RefusesCrypto();
@@ -231,7 +235,7 @@ void Daemon::RunDaemon(int failure_pipe, int log) const {
   dup2(log, STDOUT_FILENO);
   dup2(log, STDERR_FILENO);
   if (IsCorosync()) {
-    UseLargePages();
+    UseLargePages(/*may_be_saved=*/options_.in_world && !has_started_);
     ExecuteDaemon(options_.binary, options_.folder + "/corosync.conf", environ);
   } else {
     ExecuteServiceCommand(options_.command, options_.transport);

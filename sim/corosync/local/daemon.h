@@ -107,6 +107,7 @@ class Daemon {
   size_t crypto_ = 0;  // see kCryptos
   DaemonProcess process_;
   pid_t proc_id_ = -1;
+  bool has_started_ = false;
   bool stopped_ = false;
   std::string ended_by_;
   off_t log_start_ = 0;

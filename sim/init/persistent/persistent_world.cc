@@ -144,15 +144,6 @@ void BeginAnew(uint64_t seed) {
   LetOthersFinish();
 }
 
-void ReuseNumbers() {
-  TheProcesses().last_number = kFirstNumber;
-  TheClock().suspended = 0;
-  for (const Thread& thread : UsedThreads()) {
-    if (thread.state != State::kFree)
-      TheProcesses().last_number = std::max(TheProcesses().last_number, thread.number);
-  }
-}
-
 bool IsWorn() {
   constexpr Nanos kTenYears = 3650 * kDay;
   constexpr uint32_t kMostProcesses = 5'000;  // each is looked through to find the daemon

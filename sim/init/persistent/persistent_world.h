@@ -81,8 +81,6 @@ void HideTime(Nanos duration_ns, pid_t suspended);
 
 // From here on random numbers are those of this seed, and it is a whole millisecond.
 void BeginAnew(uint64_t seed);
-// New processes get the lowest numbers that no later one has.
-void ReuseNumbers();
 // Whether time or process numbers are nearly used up.
 [[nodiscard]] bool IsWorn();
 
