@@ -4,6 +4,7 @@
 #include <sys/utsname.h>
 
 #include <algorithm>
+#include <functional>
 #include <nlohmann/json.hpp>
 
 #include "conformance/cluster/clauses.h"
@@ -81,7 +82,7 @@ std::string FormatClusterResults(const ClusterResults& results) {
   std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
   // What counts stands last, beside the outcome.
   std::vector<ClusterCause> causes = results.causes;
-  std::ranges::stable_partition(causes, &ClusterCause::is_expected);
+  std::ranges::stable_sort(causes, std::greater(), &ClusterCause::is_expected);
   for (const ClusterCause& cause : causes) {
     text += fmt::format("\n{}, in {}\n  {}\n", cause.id, Count(cause.runs, "run"), cause.detail);
     if (!cause.known.empty()) text += "  known: " + cause.known + "\n";
