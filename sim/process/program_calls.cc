@@ -15,6 +15,7 @@
 
 #include <cstring>
 #include <deque>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -110,15 +111,27 @@ cs_error_t CountConnections(std::string_view name, Real real) {
   return result;
 }
 
+// The key among the arguments of a call. Null: it has none.
+const char* KeyIn(auto... /*arguments*/) { return nullptr; }
+const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/) { return key; }
+
+// That a key is absent is an answer, unless the thread's last call has got it for the same key.
+bool HasFailed(cs_error_t result, const char* key) {
+  thread_local size_t t_absent = 0;  // a hash
+  const bool is_absent = result == CS_ERR_NOT_EXIST && key != nullptr;
+  const size_t absent = is_absent ? std::hash<std::string_view>()(key) : 0;
+  if (std::exchange(t_absent, absent) == absent && is_absent) return true;
+  return result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
+}
+
 // The kernel takes each request for work (sim/kernel/work.h). But who repeats one that fails waits
 // busily for the service.
 template <typename Real>
-cs_error_t CountCall(std::string_view name, Real real) {
+cs_error_t CountCall(std::string_view name, const char* key, Real real) {
   const Work before = RunningThread().work;
   const cs_error_t result = CountConnections(name, real);
   Work& work = RunningThread().work;
-  const bool failed = result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
-  if (!failed || work.idle <= before.idle) return result;
+  if (!HasFailed(result, key) || work.idle <= before.idle) return result;
   const uint64_t busy = before.busy + (work.idle - before.idle);
   const bool was_work = std::exchange(work.busy, busy) != busy;
   // The kernel looks at this count at the end of a turn, which may always be inside a call.
@@ -129,19 +142,20 @@ cs_error_t CountCall(std::string_view name, Real real) {
 
 // `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
 template <typename Real, typename Inputs, typename Outputs>
-cs_error_t Traced(std::string_view name, Real real, Inputs inputs, Outputs outputs) {
+cs_error_t Traced(std::string_view name, const char* key, Real real, Inputs inputs,
+                  Outputs outputs) {
   if (t_in_library || !InWorld()) return real();
   if (g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
     std::exchange(g_world_client->before_connecting, nullptr)();
   }
-  if (!g_world_client->traces || !RunningThread().of_program) return CountCall(name, real);
+  if (!g_world_client->traces || !RunningThread().of_program) return CountCall(name, key, real);
   const int64_t call = TheProgram().next_call++;
   {
     CallLine line('>', call);
     inputs(line.text().Word(name));
   }
   t_in_library = true;
-  const cs_error_t result = CountCall(name, real);
+  const cs_error_t result = CountCall(name, key, real);
   t_in_library = false;
   CallLine line('<', call);
   line.text().Word(CsErrorName(result));
@@ -236,13 +250,13 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
   if (real == nullptr) return CS_ERR_LIBRARY
 
 // TRACED(cmap_..., its parameters, what the line of the call has, and that of a return with CS_OK)
-#define TRACED(name, parameters, inputs, outputs)              \
-  CMAPSIM_DEFINE(cmap_##name, parameters) {                    \
-    REAL(cmap_##name);                                         \
-    return Traced(                                             \
-        #name, [&] { return real parameters; },                \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },   \
-        [&]([[maybe_unused]] TraceWriter& line) { outputs; }); \
+#define TRACED(name, parameters, inputs, outputs)                 \
+  CMAPSIM_DEFINE(cmap_##name, parameters) {                       \
+    REAL(cmap_##name);                                            \
+    return Traced(                                                \
+        #name, KeyIn parameters, [&] { return real parameters; }, \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });    \
   }
 #define HANDLE line.Named("handle", "h", g_handles.Of(handle))
 #define HANDLE_AND_KEY HANDLE.Field("key", KeyText(key))
@@ -299,7 +313,7 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
                               : real(handle, key, track_type, &OnNotify, tracked, track);
   };
   return Traced(
-      "track_add", call,
+      "track_add", key, call,
       [&](TraceWriter& line) {
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;

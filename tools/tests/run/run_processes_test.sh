@@ -56,7 +56,10 @@ prints_just '60 minutes'
 printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, from: 1}]\n' >"$work/busy.yaml"
 run 0 --plan="$work/busy.yaml" -- python3 -c "$requests" 300000
 prints_just '60 minutes'
-# So are many calls between two readings of the clock, as when libqb looks for a free timer.
+# So is asking for one absent key again and again.
+run 0 -- python3 -c "${requests/totem.version/absent}" 400000
+prints_just '60 minutes'
+# Many calls between two readings of the clock are work, as when libqb looks for a free timer.
 run 0 -- python3 -c 'import os, time
 begin = time.monotonic()
 for _ in range(1500):
