@@ -59,7 +59,11 @@ TESTS = {
         "//fixtures/drivers:sources",
         "//fixtures/wrong:all_stops_after_one.so",
     ],
-    "program_costs_test": ["//fixtures/programs/wrong"],
+    "program_costs_test": [
+        "sweep/count_page_faults.py",
+        "//fixtures/programs:joins_threads",
+        "//fixtures/programs/wrong",
+    ],
     "program_coverage_test": ["//fixtures/programs:others"],
     "program_defects_test": ["//fixtures/programs/wrong"],
     "program_expectations_test": ["//fixtures/programs/wrong"],

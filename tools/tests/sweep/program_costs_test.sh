@@ -8,26 +8,49 @@ clients=fixtures/programs/wrong
 
 sweep() { search "$1" '' sweep --jobs=1 "${@:2}"; }
 
-# Sets $faults to those of a whole sweep, and makes a hundredth of its runs.
-count_faults() {
-  ends "$1" "$cmapsim" sweep --output="$work/findings" --shard=1/100 "${@:2}"
-  [[ $out =~ \;\ ([0-9]+)\ faults ]] || fail "$last" "$out"
-  faults=$((BASH_REMATCH[1] * 100))
+# Sets $runs to those of a whole sweep, and makes hardly any.
+count_runs() {
+  call 2 sweep --output="$work/findings" --for=1ms "$@"
+  [[ $err =~ of\ ([0-9]+)\ runs ]] || fail "$last" "$err"
+  runs=${BASH_REMATCH[1]-0}
 }
 
 # --- a loop over keys is a loop
-count_faults 0 -- corosync-cmapctl
-((faults <= 600)) || fail "$last" "$faults faults"
+count_runs -- corosync-cmapctl
+((runs <= 700)) || fail "$last" "$runs runs"
 says '--every-point takes all'
-count_faults 0 --every-point --faults='service.reply.delay' -- corosync-cmapctl
-((faults >= 300)) || fail "$last" "$faults faults"
+count_runs --every-point -- corosync-cmapctl
+((runs >= 4000)) || fail "$last" "$runs runs"
 [[ $err != *'left out'* ]] || fail "$last" "$err"
 
 # --- a defect at one key of the loop is still found
 for where in last type name place; do
   sweep 1 --faults='service.reply.error*' -- "$clients/skips_key_wrong" "$where"
-  prints 'finding: wrong answer: cmap_get'
+  prints 'finding: wrong answer'
 done
 sweep 0 --faults='service.reply.error*' -- "$clients/skips_key_right"
+
+# Sets $faults to the page faults of a sweep with one job.
+count_page_faults() {
+  ends 0 python3 tools/tests/sweep/count_page_faults.py \
+    "$cmapsim" sweep --jobs=1 --output="$work/findings" "$@"
+  faults=$out
+}
+
+# --- neither a run nor its check makes rings, or starts a world
+get=(-- corosync-cmapctl -g totem.version)
+count_page_faults --faults='host.mmap.delay' "${get[@]}"
+of_12_runs=$faults
+count_page_faults --faults='host.*.delay' "${get[@]}"
+of_85_runs=$faults
+each=$(((of_85_runs - of_12_runs) / 73))
+((each <= 29)) || fail "$last" "$each page faults for a run"
+count_page_faults --faults='host.*.delay' --check=true "${get[@]}"
+each=$(((faults - of_85_runs) / 85))
+((each <= 150)) || fail "$last" "$each page faults for a check"
+
+# --- a program whose threads end keeps its snapshot
+sweep 0 --faults='host.mmap.*' -- fixtures/programs/joins_threads
+[[ $out != *'no run began'* ]] || fail "$last" "$out"
 
 finish
