@@ -7,6 +7,7 @@ cc_binary(
         "*.h",
     ]),
     data = LIVE + [
+        "//fixtures/clusters",
         "//fixtures/drivers:driver.py",
         "//tools:cmapsim",
     ],

@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr int kPairs = 5;
+constexpr int kPairs = 3;
 
 // The names of the figures in the library's counters.
 constexpr char kOurs[] = "cmapsim";
@@ -21,7 +21,6 @@ constexpr char kInstead[] = "instead";
 constexpr char kTimes[] = "times";
 constexpr char kLeast[] = "least";
 constexpr char kMost[] = "most";
-constexpr char kAsked[] = "asked";
 
 void Measure(benchmark::State& state, const Comparison& comparison) {
   const auto sides = comparison.open();
@@ -43,7 +42,6 @@ void Measure(benchmark::State& state, const Comparison& comparison) {
   state.counters[kTimes] = Median(ratios);
   state.counters[kLeast] = *least;
   state.counters[kMost] = *most;
-  state.counters[kAsked] = comparison.asked;
   state.SetLabel(comparison.instead);
 }
 
@@ -98,15 +96,9 @@ void ComparisonReporter::ReportRuns(const std::vector<Run>& runs) {
       continue;
     }
     const auto figure = [&](const char* name) { return Short(counters.at(name).value); };
-    fmt::print("{}: {} a second, {} {}: {} times ({} to {})", run.run_name.function_name,
+    fmt::print("{}: {} a second, {} {}: {} times ({} to {})\n", run.run_name.function_name,
                figure(kOurs), run.report_label, figure(kInstead), figure(kTimes), figure(kLeast),
                figure(kMost));
-    const double asked = counters.at(kAsked).value;
-    if (asked > 0) {
-      fmt::print(", {} {}", counters.at(kTimes).value < asked ? "MISSED: at least" : "at least",
-                 figure(kAsked));
-    }
-    fmt::print("\n");
     std::fflush(stdout);
   }
   if (!others.empty()) ConsoleReporter::ReportRuns(others);

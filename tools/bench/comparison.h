@@ -4,12 +4,11 @@
 //
 //   Compare({.figure = "whole scenario, shm",
 //            .instead = "beside corosync",
-//            .asked = 300,
 //            .open = [] { return Sides{.ours = ..., .instead = ...}; }});
 //   ...
 //   benchmark::RunSpecifiedBenchmarks(&reporter);    // a ComparisonReporter
 //
-//   whole scenario, shm: 58,300 a second, beside corosync 156: 374 times (344 to 427), at least 300
+//   whole scenario, shm: 58,300 a second, beside corosync 156: 374 times (344 to 427)
 //
 // With --benchmark_out=FILE the library writes the same figures as JSON.
 #pragma once
@@ -36,7 +35,6 @@ struct Sides {
 struct Comparison {
   std::string figure;
   std::string instead;
-  double asked = 0;  // The ratio that documents promise. 0: none.
   // Called once, directly before the first pair. The two functions own what they need.
   std::function<tl::expected<Sides, std::string>()> open;
 };

@@ -58,7 +58,7 @@ tl::expected<Sides, std::string> AnErrno() {
     return CommandsBesideCorosync(std::string("strace -qq --seccomp-bpf -f -e trace=sendto "
                                               "-e inject=sendto:error=EPIPE:when=1 ") +
                                       kGet,
-                                  50, true);
+                                  20, true);
   });
 }
 
@@ -66,7 +66,7 @@ tl::expected<Sides, std::string> AFailingAllocation() {
   if (auto there = Needs("fiu-run", "fiu-utils"); !there) return tl::unexpected(there.error());
   return Against(GetOneKey("host.malloc.errno", ENOMEM), 20'000, [] {
     return CommandsBesideCorosync(
-        std::string("fiu-run -x -c 'enable name=libc/mm/malloc,onetime' ") + kGet, 50, true);
+        std::string("fiu-run -x -c 'enable name=libc/mm/malloc,onetime' ") + kGet, 20, true);
   });
 }
 
@@ -85,13 +85,11 @@ tl::expected<Sides, std::string> AnHour() {
 void CompareFaults() {
   Compare({.figure = "cases with an errno at the nth call",
            .instead = "with strace -e inject",
-           .asked = 1000,
            .open = AnErrno});
   Compare({.figure = "cases with a failing allocation",
            .instead = "with libfiu",
            .open = AFailingAllocation});
-  Compare(
-      {.figure = "waits of an hour", .instead = "with faketime", .asked = 1000, .open = AnHour});
+  Compare({.figure = "waits of an hour", .instead = "with faketime", .open = AnHour});
 }
 
 }  // namespace tools

@@ -6,11 +6,13 @@ inline namespace tools {
 
 // Registered, and measured with the others. ------------------------------------------------------
 
+// Whole commands: checks, sweeps, clusters, and clusters by their nodes.
+void RegisterWaits();
 // Calls of libcmap: whole scenarios, sets, pending events.
 void CompareScenarios();
 // An errno, a failing allocation, an hour's wait.
 void CompareFaults();
-// Whole programs, and whole checks.
+// Runs of a program: one by one, and in a sweep.
 void ComparePrograms();
 // Requests to cmapsim's own service, and requests as steps of a live plan.
 void CompareRequests();

@@ -1,4 +1,5 @@
-// //tools:bench compares cmapsim's speed with that of the tools that one would use instead.
+// //tools:bench measures the commands that users wait for, and compares cmapsim's speed with that of
+// the tools that one would use instead. It takes less than three minutes on two quiet cores.
 //
 //   bazel run //tools:bench
 //   bazel run //tools:bench -- --benchmark_filter='whole scenarios'
@@ -31,6 +32,7 @@ int main(int argc, char** argv) {
   benchmark::Initialize(&argc, argv);
   if (benchmark::ReportUnrecognizedArguments(argc, argv)) return 2;
   GoToData();
+  cmapsim::RegisterWaits();
   cmapsim::CompareScenarios();
   cmapsim::CompareFaults();
   cmapsim::ComparePrograms();

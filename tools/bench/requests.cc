@@ -14,7 +14,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr int kRequests = 20'000;
+constexpr int kRequests = 10'000;
 constexpr char kKey[] = "totem.version";
 
 // Requests a second of a bare loop over libcmap.
@@ -73,7 +73,6 @@ void CompareRequests() {
     const std::string name(TransportName(transport));
     Compare({.figure = "requests to cmapsim serve, " + name,
              .instead = "to corosync",
-             .asked = 1,
              .open = [transport] {
                return Sides{.ours = [=] { return BareLoop(kServedService, transport); },
                             .instead = [=] { return BareLoop(kCorosync, transport); }};

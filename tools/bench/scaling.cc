@@ -17,6 +17,8 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
+constexpr double kShortestSeconds = 0.1;  // of each measurement
+
 using MakePlan = Plan (*)(int count);
 
 std::string Key(int number) { return "test." + std::to_string(number); }
@@ -161,18 +163,21 @@ void RegisterScaling() {
     const char* what;
     MakePlan make;
     int64_t least;
+    int64_t middle;
     int64_t most;
   };
   const Row rows[] = {
-      {"steps", Steps, 1000, 100'000},        {"pending events", PendingEvents, 10, 1000},
-      {"trackers", Trackers, 10, 1000},       {"keys", Keys, 1000, 1'000'000},
-      {"connections", Connections, 10, 1000}, {"tasks", Tasks, 1, 64},
+      {"steps", Steps, 1000, 10'000, 100'000},     {"pending events", PendingEvents, 10, 100, 1000},
+      {"trackers", Trackers, 10, 100, 1000},       {"keys", Keys, 1000, 100'000, 1'000'000},
+      {"connections", Connections, 10, 100, 1000}, {"tasks", Tasks, 1, 16, 64},
   };
   for (const Row& row : rows) {
     const auto add = [&row](const std::string& name, auto run) {
       benchmark::RegisterBenchmark(name.c_str(), run, row.make)
-          ->RangeMultiplier(row.most / row.least > 100 ? 10 : 4)
-          ->Range(row.least, row.most)
+          ->Arg(row.least)
+          ->Arg(row.middle)
+          ->Arg(row.most)
+          ->MinTime(kShortestSeconds)
           ->Complexity(benchmark::oN)
           ->UseRealTime()
           ->Unit(benchmark::kMillisecond);

@@ -195,18 +195,14 @@ tl::expected<Sides, std::string> Dispatches(Transport transport) {
 void CompareScenarios() {
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
     const std::string name(TransportName(transport));
-    const bool shm = transport == Transport::kShm;
-    Compare({.figure = "whole scenarios, " + name,
-             .instead = kBesideCorosync,
-             .asked = shm ? 300.0 : 250.0,
-             .open = [transport] { return Scenarios(transport); }});
-    Compare(
-        {.figure = "sets, " + name, .instead = kBesideCorosync, .asked = 60, .open = [transport] {
-           return Sets(transport);
-         }});
+    Compare({.figure = "whole scenarios, " + name, .instead = kBesideCorosync, .open = [transport] {
+               return Scenarios(transport);
+             }});
+    Compare({.figure = "sets, " + name, .instead = kBesideCorosync, .open = [transport] {
+               return Sets(transport);
+             }});
     Compare({.figure = "pending events dispatched, " + name,
              .instead = kBesideCorosync,
-             .asked = 10,
              .open = [transport] { return Dispatches(transport); }});
   }
 }

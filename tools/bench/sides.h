@@ -44,6 +44,9 @@ inline constexpr char kServedService[] = "sim/server/corosync";
 // The same without a sandbox.
 [[nodiscard]] Rate Commands(const std::string& command, int times, bool any_status = false);
 
+// Runs a second of `cmapsim sweep WORDS`, from its start to its last line.
+[[nodiscard]] Rate RunsOfSweep(const std::string& words);
+
 // Returns an error if a program that a comparison needs is not installed.
 [[nodiscard]] tl::expected<void, std::string> Needs(const std::string& program,
                                                     const std::string& package);
