@@ -1,5 +1,5 @@
-// //tools:bench measures the commands that users wait for, and compares cmapsim's speed with that of
-// the tools that one would use instead. It takes less than three minutes on two quiet cores.
+// //tools:bench measures the commands that users wait for, and compares cmapsim's speed with that
+// of the tools that one would use instead. It takes about three minutes on two quiet cores.
 //
 //   bazel run //tools:bench
 //   bazel run //tools:bench -- --benchmark_filter='whole scenarios'

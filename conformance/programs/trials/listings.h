@@ -2,7 +2,7 @@
 // code takes them.
 //
 //   const std::vector<LoopRole> roles = LoopRolesIn(trace);
-//   roles[n] == LoopRole::kAlike     // the nth call of libcmap, and what follows up to the next one
+//   roles[n] == LoopRole::kAlike     // the nth call of libcmap, and what follows it
 //
 // A loop has the calls of cmap_iter_next, and the first call of each function for each listed key.
 // Two of them are alike if function, result, type of the value and interposed calls are equal. Only
