@@ -8,6 +8,7 @@
 #include <map>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "sim/world/files/archive.h"
 
@@ -18,9 +19,16 @@ namespace {
 // The world's tables know files by their inodes.
 void Renumber(const NewInodes& inodes, uint64_t device, WorldMemory& memory) {
   std::map<uint64_t, uint64_t> identities;
+  std::vector<RestoredFile> files;
+  CheckpointState& state = memory.checkpoint;
   for (const auto& [before, now] : inodes) {
     identities[IdentityOf(device, before)] = IdentityOf(device, now);
+    files.push_back(
+        {IdentityOf(device, now), state.FirstInodeOf(IdentityOf(device, before), before)});
   }
+  std::ranges::sort(files, {}, &RestoredFile::identity);
+  std::ranges::copy(files, state.files.begin());
+  state.file_count = static_cast<uint32_t>(files.size());
   const auto renumber = [](const std::map<uint64_t, uint64_t>& numbers, uint64_t& number) {
     if (const auto found = numbers.find(number); found != numbers.end()) number = found->second;
   };
@@ -58,6 +66,7 @@ ErrorOr<void> LoadCheckpoint(int checkpoint, const HostFacts& host, WorldMemory&
   const auto inodes =
       ReadArchive(checkpoint, static_cast<off_t>(memory.checkpoint.directory_at), host.directory);
   if (!inodes) return Error(inodes.error());
+  if (inodes->size() > memory.checkpoint.files.size()) return Error("the world has too many files");
   struct stat directory = {};
   stat(host.directory.c_str(), &directory);
   Renumber(*inodes, directory.st_dev, memory);

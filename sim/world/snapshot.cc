@@ -42,7 +42,7 @@ std::vector<std::span<char>> PartsOf(WorldMemory& world) {
                            behind(world.network.blocks, world.network.block_top),
                            behind(world.files.origins, world.files.origin_top),
                            behind(world.log.records, 0),
-                           behind(world.checkpoint.peers, 0),
+                           {at(&world.checkpoint), at(&world.checkpoint + 1)},
                            behind(world.program.notes, 0)};
   std::ranges::sort(gaps);
   std::vector<std::span<char>> parts;

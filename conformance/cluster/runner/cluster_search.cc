@@ -48,8 +48,14 @@ class Searcher {
     ClusterPlan smallest;  // of the runs that have shown it
   };
 
-  [[nodiscard]] bool HasNews(const ClusterRun& run) const {
-    const auto is_new = [&](const ClusterFinding& finding) { return !found_.contains(finding.id); };
+  static size_t RankOf(const ClusterPlan& plan) { return plan.steps.size() * plan.nodes.size(); }
+
+  // Whether the run may become the example of a finding.
+  [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
+    const auto is_new = [&](const ClusterFinding& finding) {
+      const auto known = found_.find(finding.id);
+      return known == found_.end() || RankOf(plan) < RankOf(known->second.smallest);
+    };
     return run.trouble || std::ranges::any_of(Counting(settings_.clause, run.trace), is_new);
   }
 
@@ -58,7 +64,7 @@ class Searcher {
                                         const CommonStart& start = {}) const {
     const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
     // People repeat a run from nothing, so that is how it counts.
-    if (run && run->start.place && HasNews(*run)) return ResultOfRun(plan);
+    if (run && run->start.place && HasNews(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
     if (run->trouble && Counting(settings_.clause, run->trace).empty()) {
       return run->trouble->line + "\n" + run->trouble->details;
@@ -123,7 +129,7 @@ class Searcher {
       Found& found = found_[finding.id];
       found.numbers.push_back(index * settings_.shards + settings_.shard);
       const ClusterPlan plan = PlanOf(index);
-      if (!found.AddRuns(1, plan.steps.size() * plan.nodes.size())) continue;
+      if (!found.AddRuns(1, RankOf(plan))) continue;
       if (found.runs == 1) {
         progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id);
       }

@@ -54,7 +54,11 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
     return RunWorld(spec, std::cref(scenario), follows);
   }
-  const auto key = [&](int place) { return FormatClusterPlan(PlanUpTo(place, plan)); };
+  // The timing follows from all steps: a later one may change a timeout.
+  const std::string timing = std::to_string(scenario.timing.token) + " " +
+                             std::to_string(scenario.timing.detect) + " " +
+                             std::to_string(scenario.timing.patience) + "\n";
+  const auto key = [&](int place) { return timing + FormatClusterPlan(PlanUpTo(place, plan)); };
   std::unique_ptr<CheckpointStore::Lease> from;
   for (auto place = static_cast<int>(plan.steps.size()); place >= 0 && from == nullptr; --place) {
     if (IsAtRest(place, plan) && (from = start.store->Find(key(place)))) taken.place = place;

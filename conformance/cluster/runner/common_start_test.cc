@@ -118,21 +118,32 @@ TEST_F(CommonStartTest, ProgramsKeepWhatTheyHold) {
   EXPECT_EQ(outcome.start.place, 2) << outcome.start.obstacle;
   for (const char* const line :
        {"threads ([14, 5], 1, b'state.py\\x00')",
-        "sockets ([], [True], b'over tcp', True, b'echo', 0)", "locks 6",
-        "files ([b'23', b'45', b'01'], b'still here', ('0o100640', 2, 2.0, 23))",
+        "sockets ([], [True], b'over tcp', True, (b'echo', '/run/held.socket', 0), "
+        "[True, True, False])",
+        "locks 6", "files ([b'23', b'45', b'01'], b'still here', ('0o100640', 2, 2.0, 23), True)",
         "memory (1792, b'abc', b'x\\x00', 3145728)", "users 47"}) {
     EXPECT_THAT(outcome.trace, HasSubstr(line));
   }
 }
 
+TEST_F(CommonStartTest, ALaterChangeOfTheTokenHasItsOwnCheckpoint) {
+  const std::string steps = std::string(kPair) + "steps: [{after: 1s, say: 1}";
+  EXPECT_EQ(Run(PlanOf(steps + "]"), {&store_, 1}).start.place, 1);
+  ExpectTheSame(PlanOf(steps + ", {wait: 1s, reload: {totem.token: 2000}}]"));
+}
+
 TEST_F(CommonStartTest, AnObstacleCostsOneTryAndChangesNoTrace) {
-  const ClusterPlan plan = PlanOf(std::string(kPair) +
-                                  "steps: [{run: 'echo unread | (sleep 2; cat)', prints: unread},"
-                                  " {after: 1s, say: 1}]");
-  const Outcome first = ExpectTheSame(plan, 2);
-  EXPECT_EQ(first.start.place, std::nullopt);
-  EXPECT_NE(first.start.obstacle, "");
-  EXPECT_EQ(Run(plan, {&store_, 2}).start.obstacle, "");
+  for (const std::string command : {"echo unread | (sleep 2; cat)", "exec 3<>/dev/ptmx; sleep 2",
+                                    "exec 3>/run/gone; rm /run/gone; sleep 2",
+                                    "python3 -c \"import socket, time; "
+                                    "socket.socket(1).setsockopt(1, 18, 2); time.sleep(2)\""}) {
+    const ClusterPlan plan = PlanOf(std::string(kPair) + "steps: [{status: 0, run: '" + command +
+                                    "'}, {after: 1s, say: 1}]");
+    const Outcome first = ExpectTheSame(plan, 2);
+    EXPECT_EQ(first.start.place, std::nullopt) << command;
+    EXPECT_NE(first.start.obstacle, "");
+    EXPECT_EQ(Run(plan, {&store_, 2}).start.obstacle, "");
+  }
 }
 
 }  // namespace

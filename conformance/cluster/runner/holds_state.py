@@ -21,7 +21,7 @@ WAIT = 3
 
 
 def files() -> Holder:
-    """Offsets that descriptors share, a file without a name, links, modes and times."""
+    """Offsets that descriptors share, a file without a name, links, modes, times and inodes."""
     Path("/var/held").write_text("0123456789")
     os.link("/var/held", "/var/linked")
     Path("/var/pointer").symlink_to("held")
@@ -31,9 +31,13 @@ def files() -> Holder:
     second = os.dup(first)
     other = os.open("/var/held", os.O_RDONLY)
     os.read(first, 2)
-    nameless = os.open("/var/gone", os.O_RDWR | os.O_CREAT)
+    nameless = os.memfd_create("held")
     os.write(nameless, b"still here")
-    Path("/var/gone").unlink()
+    Path("/run/own").touch()
+    with Path("/etc/passwd").open("a") as copied:
+        copied.write("\n")
+    names = ("/var/held", "/run/own", "/etc/passwd")
+    inodes = [Path(name).stat().st_ino for name in names]
     os.chdir("/var")
     os.umask(0o027)
     yield None
@@ -42,6 +46,7 @@ def files() -> Holder:
         [os.read(fd, 2) for fd in (first, second, other)],
         os.pread(nameless, 20, 0),
         (oct(status.st_mode), status.st_nlink, status.st_mtime, os.umask(0)),
+        [Path(name).stat().st_ino for name in names] == inodes,
     )
 
 
@@ -84,7 +89,7 @@ def sockets() -> Holder:
     """A listener in a file, a connection with its peer, TCP, and an edge that was taken."""
     listener = socket.socket(socket.AF_UNIX)
     listener.bind("/run/held.socket")
-    listener.listen()
+    listener.listen(1)
     child = os.fork()
     if child == 0:
         client = socket.socket(socket.AF_UNIX)
@@ -105,8 +110,10 @@ def sockets() -> Holder:
     ready = [fd == far.fileno() for fd, _ in watcher.poll(1)]
     peer = struct.unpack("3i", accepted.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0]
     accepted.send(b"echo")
-    socket.socket(socket.AF_UNIX).connect("/run/held.socket")
-    yield quiet, ready, far.recv(9), peer == child, accepted.recv(9), os.waitpid(child, 0)[1]
+    others = [socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK) for _ in "abc"]
+    queued = [other.connect_ex("/run/held.socket") == 0 for other in others]
+    echo = accepted.recv(9), accepted.getsockname(), os.waitpid(child, 0)[1]
+    yield quiet, ready, far.recv(9), peer == child, echo, queued
 
 
 def threads() -> Holder:

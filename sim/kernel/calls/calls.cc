@@ -14,6 +14,7 @@
 #include "sim/kernel/calls/socket_buffers.h"
 #include "sim/kernel/checkpoint/borrowed.h"
 #include "sim/kernel/checkpoint/checkpoint.h"
+#include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/changes.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
@@ -228,6 +229,7 @@ long Execute(Call& call) {
     const bool makes_events = Own().makes_events = !OnlyLooks(call.number, socket != nullptr);
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
+    if (socket == nullptr && result >= 0) NoteForCheckpoint(call);
     if (result < 0) GiveUpIfShort(call, -result);
     result = AnswerForSystemLog(call, result);
     if (makes_events) NoteEvent();

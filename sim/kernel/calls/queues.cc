@@ -11,6 +11,7 @@
 
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/memory.h"
+#include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
@@ -44,7 +45,7 @@ long WithWorldsNumbers(const Call& call, long result) {
 
 long OnSharedObject(Call& call) {
   NeedNamespace(call);
-  TheCheckpoint().has_ipc_objects = true;
+  NoteLastingObstacle("a program has used objects of System V, or queues");
   const long result = WithWorldsNumbers(call, call.Pass());
   Wake(kData | kRoom);
   return result;

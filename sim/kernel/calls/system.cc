@@ -49,6 +49,14 @@ void MergeWithMachines(const Call& call, struct stat& status) {
     MergeStatus(entry, status);
 }
 
+// As MergeWithMachines, and a file that a checkpoint has restored keeps its inode.
+void KeepIdentity(const Call& call, struct stat& status) {
+  const uint64_t inode = status.st_ino;
+  const uint64_t first = TheCheckpoint().FirstInodeOf(IdentityOf(status.st_dev, inode), inode);
+  MergeWithMachines(call, status);
+  if ((status.st_ino & ~kInodeOfLayer) == inode) status.st_ino ^= inode ^ first;
+}
+
 long PassStat(const Call& call) {
   const bool has_name =
       call.number != SYS_fstat && call.files[0].name != nullptr && call.files[0].name[0] != '\0';
@@ -93,7 +101,7 @@ long Stat(Call& call) {
   for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
     *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
   }
-  MergeWithMachines(call, status);
+  KeepIdentity(call, status);
   SimulateOwner(status.st_uid, status.st_gid);
   return 0;
 }
@@ -113,7 +121,7 @@ long StatExtended(Call& call) {
   merged.st_mode = status.stx_mode;
   merged.st_uid = status.stx_uid;
   merged.st_gid = status.stx_gid;
-  MergeWithMachines(call, merged);
+  KeepIdentity(call, merged);
   status.stx_dev_major = major(merged.st_dev);
   status.stx_dev_minor = minor(merged.st_dev);
   status.stx_ino = merged.st_ino;

@@ -88,7 +88,7 @@ bool CanGoOnElsewhere(const Thread& thread) {
 }
 
 void ListProcesses() {
-  if (TheCheckpoint().has_ipc_objects) Refuse("a program has used objects of System V, or queues");
+  if (!TheCheckpoint().lasting_obstacle.empty()) Refuse(TheCheckpoint().lasting_obstacle.view());
   for (int i = 0; i < TheScheduler().top; ++i) {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree) continue;

@@ -111,8 +111,12 @@ SavedFile& SaveOpenFile(int fd, std::string_view name) {
   Syscall(SYS_fstat, fd, &status);
   const uint64_t identity = IdentityOf(status.st_dev, status.st_ino);
   if (SavedFile* const known = FindFile(identity)) return *known;
+  // Another terminal may have the name of this one by the time of a restore. Only null, zero, full
+  // and random have this major number.
+  constexpr uint64_t kOfMemory = 1;
+  if (S_ISCHR(status.st_mode) && status.st_rdev >> 8 != kOfMemory) Refuse("a terminal is open");
   if (!name.ends_with(kDeleted)) return AddNamedFile(identity, name);
-  if (!S_ISREG(status.st_mode) || status.st_nlink != 0) Refuse("an open file has been removed");
+  if (!name.starts_with("/memfd:")) Refuse("an open file has been removed");
   const auto readable =
       static_cast<int>(Must(Syscall(SYS_open, NameOfDescriptor(fd).c_str(), O_RDONLY), "open"));
   const uint64_t address = MapWhole(readable, status.st_size, PROT_READ);

@@ -91,10 +91,11 @@ struct SavedSocket {
   };
   int type;
   bool listens;
+  int backlog;
   bool is_connected;
-  OpenFile* other_end;  // null: it is connected by name, if at all
-  SocketName name;      // its size is 0 if it need not be bound
-  SocketName peer_name;
+  OpenFile* other_end;   // null: it is connected by name, if at all
+  SocketName name;       // its size is 0 if it has none; that of an accepted one is its listener's
+  SocketName peer_name;  // of a socket for datagrams
   ucred peer;
   std::array<Option, 5> options;
 };

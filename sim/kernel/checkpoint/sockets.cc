@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstring>
 
 #include "sim/kernel/checkpoint/files.h"
+#include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/files/resolve.h"
 #include "sim/kernel/syscall.h"
 
@@ -17,8 +19,6 @@ namespace {
 
 constexpr std::array kOptions = {SO_SNDBUF, SO_RCVBUF, SO_PASSCRED, SO_RCVTIMEO, SO_SNDTIMEO};
 static_assert(kOptions.size() == std::tuple_size_v<decltype(SavedSocket::options)>);
-// Linux does not tell the length of a listener's queue. This is the largest one.
-constexpr int kBacklog = 4096;
 constexpr socklen_t kNoName = offsetof(sockaddr_un, sun_path);
 
 template <typename Value>
@@ -50,17 +50,49 @@ bool IsPaired(const SavedDescriptor& descriptor) {
   return socket != nullptr && socket->is_connected && socket->peer_name.size == 0;
 }
 
+// Whether others reach it by its name.
+bool HoldsName(const SavedSocket& socket) {
+  return socket.name.size != 0 && (!socket.is_connected || socket.type == SOCK_DGRAM);
+}
+
+int NewSocketLike(const SavedSocket& socket) {
+  return MoveToSpare(Must(Syscall(SYS_socket, AF_UNIX, socket.type, 0), "socket"));
+}
+
+// An accepted socket has its name from a listener, so there is one for a moment.
+void AcceptAgain(OpenFile& accepted, OpenFile& client) {
+  SocketName& name = accepted.socket->name;
+  const char* const path = PathOf(name);
+  Text<128> aside(path);
+  aside << ".cmapsim";
+  const bool has_file = *path != '\0' && Syscall(SYS_rename, path, aside.c_str()) == 0;
+  const int listener = NewSocketLike(*accepted.socket);
+  client.fd = NewSocketLike(*client.socket);
+  Must(Syscall(SYS_bind, listener, &name.address, name.size), "bind");
+  Syscall(SYS_listen, listener, 1);
+  Must(Syscall(SYS_connect, client.fd, &name.address, name.size), "connect");
+  accepted.fd = MoveToSpare(Must(Syscall(SYS_accept, listener, nullptr, nullptr), "accept"));
+  Syscall(SYS_close, listener);
+  if (*path != '\0')
+    Syscall(has_file ? SYS_rename : SYS_unlink, has_file ? aside.c_str() : path, path);
+}
+
 void MakeSocket(OpenFile& open) {
-  SavedSocket& socket = *open.socket;
+  const SavedSocket& socket = *open.socket;
   if (!socket.is_connected || socket.peer_name.size != 0) {
-    open.fd = MoveToSpare(Must(Syscall(SYS_socket, AF_UNIX, socket.type, 0), "socket"));
+    open.fd = NewSocketLike(socket);
     return;
   }
   if (socket.other_end == nullptr) Refuse("a connection leads out of the world");
+  OpenFile& other = *socket.other_end;
+  if (socket.type != SOCK_DGRAM && (socket.name.size != 0 || other.socket->name.size != 0)) {
+    if (socket.name.size != 0 && other.socket->name.size != 0) Refuse("a client has a name");
+    return socket.name.size != 0 ? AcceptAgain(open, other) : AcceptAgain(other, open);
+  }
   std::array<int, 2> ends = {};
   Must(Syscall(SYS_socketpair, AF_UNIX, socket.type, 0, ends.data()), "socketpair");
   open.fd = MoveToSpare(ends[0]);
-  socket.other_end->fd = MoveToSpare(ends[1]);
+  other.fd = MoveToSpare(ends[1]);
 }
 
 void SetOptions(const OpenFile& open) {
@@ -113,12 +145,18 @@ void ForEachSocket(Visit visit) {
 
 }  // namespace
 
+bool IsSavedOption(int level, int option) {
+  return level == SOL_SOCKET && (std::ranges::count(kOptions, option) != 0 ||
+                                 option == SO_SNDBUFFORCE || option == SO_RCVBUFFORCE);
+}
+
 void SaveSocket(int fd, OpenFile& open) {
   SavedSocket& socket = TheImage().sockets.Add();
   open.socket = &socket;
   if (OptionOfSocket<int>(fd, SO_DOMAIN) != AF_UNIX) Refuse("a socket is not of the world");
   socket.type = OptionOfSocket<int>(fd, SO_TYPE);
   socket.listens = OptionOfSocket<int>(fd, SO_ACCEPTCONN) != 0;
+  if (socket.listens) socket.backlog = BacklogOf(open.identity);
   socket.peer = OptionOfSocket<ucred>(fd, SO_PEERCRED);
   CorrectPeer(fd, socket.peer);
   for (size_t i = 0; i < kOptions.size(); ++i) {
@@ -128,9 +166,16 @@ void SaveSocket(int fd, OpenFile& open) {
   }
   AskName(SYS_getsockname, fd, socket.name);
   socket.is_connected = AskName(SYS_getpeername, fd, socket.peer_name);
-  // The name of an accepted socket is its listener's.
-  if (socket.is_connected && socket.type != SOCK_DGRAM)
-    socket.name.size = socket.peer_name.size = 0;
+  if (socket.type != SOCK_DGRAM) socket.peer_name.size = 0;
+  // Linux draws five digits as the name of a client that sends credentials.
+  constexpr socklen_t kDrawnName = kNoName + 6;
+  if (socket.name.size == kDrawnName && *PathOf(socket.name) == '\0') socket.name.size = 0;
+  for (SavedSocket& other : TheImage().sockets.All()) {
+    if (&other != &socket && HoldsName(socket) && HoldsName(other) &&
+        std::memcmp(&other.name.address, &socket.name.address, sizeof other.name.address) == 0) {
+      Refuse("a socket has taken the file of another one");
+    }
+  }
   const std::string_view path = socket.name.size == 0 ? "" : PathOf(socket.name);
   if (!path.empty() && (!IsOfWorld(path) || path.ends_with("/.socket"))) {
     Refuse("a socket has a relative or long name");
@@ -156,21 +201,26 @@ void PairSockets(const SavedProcess& process) {
 }
 
 void RestoreSockets() {
-  ForEachSocket([](OpenFile& open, SavedSocket& socket) {
+  ForEachSocket([](const OpenFile& /*open*/, SavedSocket& socket) {
+    for (SocketName* const name : {&socket.name, &socket.peer_name}) {
+      if (name->size != 0) RenameWorld({PathOf(*name), name->size - kNoName});
+    }
+  });
+  ForEachSocket([](OpenFile& open, const SavedSocket& /*socket*/) {
     if (open.fd == 0) MakeSocket(open);
+  });
+  ForEachSocket([](OpenFile& open, SavedSocket& socket) {
     SetOptions(open);
     open.value = StatusOfSocket(open.fd).st_ino;
     RenumberSocket(open.identity, open.value);
-    if (socket.name.size == 0) return;
-    RenameWorld({PathOf(socket.name), socket.name.size - kNoName});
-    BindAgain(open.fd, socket.name);
-    if (socket.listens) Must(Syscall(SYS_listen, open.fd, kBacklog), "listen");
+    if (HoldsName(socket)) BindAgain(open.fd, socket.name);
+    if (!socket.listens) return;
+    Must(Syscall(SYS_listen, open.fd, socket.backlog), "listen");
+    NoteBacklog(open.value, socket.backlog);
   });
-  ForEachSocket([](const OpenFile& open, SavedSocket& socket) {
-    SocketName& name = socket.peer_name;
-    if (name.size == 0) return;
-    RenameWorld({PathOf(name), name.size - kNoName});
-    Must(Syscall(SYS_connect, open.fd, &name.address, name.size), "connect");
+  ForEachSocket([](const OpenFile& open, const SavedSocket& socket) {
+    const SocketName& name = socket.peer_name;
+    if (name.size != 0) Must(Syscall(SYS_connect, open.fd, &name.address, name.size), "connect");
   });
 }
 
@@ -179,7 +229,7 @@ void ListenAgain(const SavedProcess& process) {
     const SavedSocket* const socket = one.open->socket;
     if (socket != nullptr && socket->listens && socket->peer.pid == process.pid &&
         socket->peer.uid == Syscall(SYS_geteuid)) {
-      Must(Syscall(SYS_listen, one.number, kBacklog), "listen");
+      Must(Syscall(SYS_listen, one.number, socket->backlog), "listen");
     }
   }
 }

@@ -1,5 +1,5 @@
 // The sockets of a checkpoint (checkpoint.h). For Linux all are Unix sockets, also those of the
-// world's network. A connection comes back as a pair without names.
+// world's network.
 #pragma once
 
 #include <sys/socket.h>
@@ -9,6 +9,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// Whether a checkpoint keeps this option of setsockopt(2).
+[[nodiscard]] bool IsSavedOption(int level, int option);
 void SaveSocket(int fd, OpenFile& open);
 // Linux does not tell the other end of a connection. So each end sends which it is, when all
 // descriptors are saved, and then each reads that.

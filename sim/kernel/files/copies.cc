@@ -76,7 +76,6 @@ void MergeIdentity(const FileEntry& entry, struct stat& status) {
     return;
   }
   // A new file is on the device of the machine's directory above it, with an inode that this lacks.
-  constexpr uint64_t kOfLayer = uint64_t{1} << 52;
   struct stat above = {};
   Path name(entry.path.view());
   do {
@@ -84,7 +83,7 @@ void MergeIdentity(const FileEntry& entry, struct stat& status) {
   } while (Syscall(SYS_stat, name.size() == 0 ? "/" : name.c_str(), &above) != 0 &&
            name.size() > 0);
   status.st_dev = above.st_dev;
-  status.st_ino |= kOfLayer;
+  status.st_ino |= kInodeOfLayer;
 }
 
 long OpenOtherSide(int fd, const FileEntry& entry) {

@@ -4,6 +4,7 @@
 
 #include <sys/stat.h>
 
+#include <cstdint>
 #include <optional>
 
 #include "sim/kernel/calls/calls.h"
@@ -11,6 +12,9 @@
 
 namespace cmapsim {
 inline namespace kernel {
+
+// A bit that the inode of each new file of a layer shows.
+inline constexpr uint64_t kInodeOfLayer = uint64_t{1} << 52;
 
 // `copy` is the name in a layer of a new copy, which is no directory.
 void NoteCopy(const char* copy, const struct stat& original);

@@ -3,6 +3,7 @@
 
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cstdint>
@@ -25,6 +26,17 @@ struct RestoredPeer {
   ucred peer;
 };
 
+struct Listener {
+  uint64_t file;  // the socket's inode
+  int backlog;
+};
+
+// Programs such as SQLite take a file with another inode for another file.
+struct RestoredFile {
+  uint64_t identity;     // now
+  uint64_t first_inode;  // before the first checkpoint
+};
+
 struct CheckpointState {
   // Set by the outside.
   int wanted;             // the place at which the first process takes one, plus 1; 0: none
@@ -33,11 +45,25 @@ struct CheckpointState {
 
   bool saved;
   FixedText<128> obstacle;  // why it could not be saved or restored; the world has ended then
-  bool has_ipc_objects;     // of System V, or message queues: a checkpoint would lack them
+
+  // What Linux does not tell later (checkpoint/notes.h).
+  FixedText<64> lasting_obstacle;
+  uint32_t listener_count;
+  std::array<Listener, 1024> listeners;  // the last ones
 
   std::atomic<uint32_t> restored_threads;  // a futex
   uint32_t peer_count;
   std::array<RestoredPeer, 8192> peers;
+  // Set by the outside, in the order of their identities.
+  uint32_t file_count;
+  std::array<RestoredFile, 1 << 14> files;
+
+  [[nodiscard]] uint64_t FirstInodeOf(uint64_t identity, uint64_t inode) const {
+    const auto* const end = files.begin() + file_count;
+    const auto* const found =
+        std::ranges::lower_bound(files.begin(), end, identity, {}, &RestoredFile::identity);
+    return found != end && found->identity == identity ? found->first_inode : inode;
+  }
 };
 
 }  // namespace kernel
