@@ -201,7 +201,8 @@ size_t Count(char** texts) {
   return count;
 }
 
-// Where /proc/PID/cmdline and environ find the program's words, also after it has changed its title.
+// Where /proc/PID/cmdline and environ find the program's words, also after it has changed its
+// title.
 struct {
   uint64_t arguments = 0;
   uint64_t variables = 0;

@@ -142,7 +142,7 @@ ErrorOr<void> World::Load(const Plan& plan) {
 }
 
 ErrorOr<void> World::Load(const ClusterScenario& cluster) {
-  if (!memory_->checkpoint.restores) SeedCluster(cluster.plan.forming_seed(), *memory_);
+  if (!memory_->checkpoint.restores) SeedWorld(cluster.plan.forming_seed(), *memory_);
   return PutScenario(EncodeScenario(cluster), cluster.plan.seed, *memory_);
 }
 

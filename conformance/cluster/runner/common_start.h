@@ -2,8 +2,8 @@
 // (sim/kernel/checkpoint/checkpoint.h), and each run goes on from that with the trace that it would
 // have from nothing.
 //
-// A *place* is where that can be. At the place 0 the cluster has formed. At the place n the nth step
-// has waited for its moment, and is about to act.
+// A *place* is where that can be. At the place 0 the cluster has formed. At the place n the nth
+// step has waited for its moment, and is about to act.
 #pragma once
 
 #include <optional>

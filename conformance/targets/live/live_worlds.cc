@@ -1,7 +1,6 @@
 #include "conformance/targets/live/live_worlds.h"
 
 #include <fcntl.h>
-#include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -11,9 +10,8 @@
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
-#include "sim/init/persistent/persistent_world.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/world/world.h"
+#include "sim/init/persistent/persistent_world.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -63,17 +61,8 @@ ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spe
 
 std::optional<std::string> WorldSuccession::Arrive(std::vector<int> given) const {
   fcntl(fd_, F_SETFD, FD_CLOEXEC);
-  // A checkpoint needs a world at rest, without a pending signal.
-  LetOthersFinish();
-  sigset_t of_children;
-  sigemptyset(&of_children);
-  sigaddset(&of_children, SIGCHLD);
-  const timespec at_once = {};
-  sigtimedwait(&of_children, nullptr, &at_once);
-  std::erase(given, -1);
-  given.insert(given.end(), {fd_, -1});
-  if (TheCheckpoint().wanted != 0)
-    CallKernel(kTakeCheckpoint, reinterpret_cast<long>(given.data()));
+  given.push_back(fd_);
+  OfferCheckpoint(std::move(given));
   lseek(fd_, 0, SEEK_SET);
   const std::string left = ReadAll(fd_).value_or("");
   return left.empty() ? std::nullopt : std::optional(left.substr(1));

@@ -50,7 +50,7 @@ class ClusterSteps {
       Pass(next_tick_);
       ReachPlace(0);
     }
-    if (TheScenario().seed >= kFormingSeeds) SeedCluster(TheScenario().seed, TheMemory());
+    if (TheScenario().seed >= kFormingSeeds) SeedWorld(TheScenario().seed, TheMemory());
     for (int i = 0; i < std::ssize(plan_.steps); ++i) {
       AwaitMoment(StepAt(i), i);
       ReachPlace(i + 1);

@@ -2,6 +2,7 @@
 
 #include <sys/auxv.h>
 #include <unistd.h>
+#include <signal.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -142,6 +143,20 @@ void BeginAnew(uint64_t seed) {
   TheScheduler().random = seed;
   TheClock().now += (kMillisecond - TheClock().now % kMillisecond) % kMillisecond;
   LetOthersFinish();
+}
+
+void OfferCheckpoint(std::vector<int> given) {
+  // It needs a world at rest, without a pending signal.
+  LetOthersFinish();
+  sigset_t of_children;
+  sigemptyset(&of_children);
+  sigaddset(&of_children, SIGCHLD);
+  const timespec at_once = {};
+  sigtimedwait(&of_children, nullptr, &at_once);
+  if (TheCheckpoint().wanted == 0) return;
+  std::erase(given, -1);
+  given.push_back(-1);
+  CallKernel(kTakeCheckpoint, reinterpret_cast<long>(given.data()));
 }
 
 bool IsWorn() {

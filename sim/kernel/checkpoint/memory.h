@@ -8,7 +8,8 @@ namespace cmapsim {
 inline namespace kernel {
 
 void SaveMemory(SavedProcess& process);
-// In a process that has only the kernel. Afterwards the kernel's variables are those that were saved.
+// In a process that has only the kernel. Afterwards the kernel's variables are those that were
+// saved.
 void RestoreMemory(const SavedProcess& process);
 
 }  // namespace kernel

@@ -1,4 +1,5 @@
-// What a world that will be saved (checkpoint.h) notes of calls, because Linux does not tell it later.
+// What a world that will be saved (checkpoint.h) notes of calls, because Linux does not tell it
+// later.
 #pragma once
 
 #include <cstdint>

@@ -18,7 +18,8 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// A process that had ended keeps a number that Linux never gives, so that no new one is taken for it.
+// A process that had ended keeps a number that Linux never gives, so that no new one is taken for
+// it.
 constexpr int kBeyondLinux = 1 << 22;
 
 int NewNumber(int tid) {

@@ -31,8 +31,8 @@ std::string_view ScenarioOf(const WorldMemory& world) {
   return {MemoryAt(world, kPlanAt), world.scenario.plan_size};
 }
 
-void SeedCluster(uint64_t seed, WorldMemory& world) {
-  // Any number would do. With this one the plans of fixtures/clusters/findings keep their seeds.
+void SeedWorld(uint64_t seed, WorldMemory& world) {
+  // Any number would do. With this one the plans of the shipped findings keep their seeds.
   constexpr uint64_t kNetworkStream = 98;
   world.scheduler.random = seed;
   world.network.random = seed + kNetworkStream;

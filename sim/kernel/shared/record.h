@@ -19,8 +19,8 @@ inline namespace kernel {
 // Puts the encoded scenario there, of whatever kind it is.
 [[nodiscard]] ErrorOr<void> PutScenario(std::string_view bytes, uint64_t seed, WorldMemory& world);
 [[nodiscard]] std::string_view ScenarioOf(const WorldMemory& world);
-// From here on the random numbers of a cluster's scheduler and network are those of this seed.
-void SeedCluster(uint64_t seed, WorldMemory& world);
+// From here on the random numbers of the scheduler and the network are those of this seed.
+void SeedWorld(uint64_t seed, WorldMemory& world);
 [[nodiscard]] ErrorOr<void> PutPlan(const Plan& plan, WorldMemory& world);
 // What each process of the program reads of a plan: its seed, faults and schedule.
 [[nodiscard]] ErrorOr<void> PutFaults(const Plan& plan, WorldMemory& world);
