@@ -35,6 +35,7 @@ sh_test(
         "//fixtures/drivers:sources",
         "//fixtures/example_project",
         "//fixtures/expectations:corosync.yaml",
+        "//fixtures/expectations:corosync_cluster.yaml",
         "//fixtures/expectations:corosync_sweep.yaml",
         "//fixtures/expectations:corosync_sweep_ends.yaml",
         "//fixtures/plans",
