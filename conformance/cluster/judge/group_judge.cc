@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -33,6 +34,17 @@ struct Stretch {
   std::set<Process> left = {};
 };
 
+// A message that somebody got.
+struct Delivered {
+  Nanos at;      // first
+  size_t index;  // among all of them
+};
+
+struct Receipt {
+  const ClusterEvent* event;
+  size_t message;  // Delivered::index
+};
+
 // One process of the group, from its start to its end.
 struct Hearer {
   Process self = 0;
@@ -42,7 +54,7 @@ struct Hearer {
   // The last message of each member, and when somebody first got it. 0: it has just joined.
   std::map<Process, std::pair<int64_t, Nanos>> last = {};
   std::map<Process, int64_t> highest = {};
-  std::vector<const ClusterEvent*> got = {};
+  std::vector<Receipt> got = {};
   std::vector<Stretch> stretches = {};
   NodeSet members = 0;                 // as quorum tells it
   int64_t last_said = 0;               // at the last look
@@ -60,7 +72,9 @@ class GroupJudge {
     bool has_formed = false;
     for (const ClusterEvent& event : trace.events) {
       if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
-      if (event.kind == EventKind::kGot) delivered_.emplace(MessageIn(event), event.at);
+      if (event.kind == EventKind::kGot) {
+        delivered_.try_emplace(MessageIn(event), Delivered{event.at, delivered_.size()});
+      }
       const auto phase = static_cast<Phase>(event.number(0));
       if (event.kind == EventKind::kPhase && phase >= Phase::kMembership)
         synchronised[event.node] = phase;
@@ -85,8 +99,9 @@ class GroupJudge {
   void Run() {
     for (const ClusterEvent& event : trace_.events) Hear(event);
     for (size_t i = 0; i < hearers_.size(); ++i) {
+      const Places places = PlacesAt(hearers_[i]);
       for (size_t j = i + 1; j < hearers_.size(); ++j) {
-        CompareOrders(hearers_[i], hearers_[j]);
+        CompareOrders(hearers_[i], places, hearers_[j]);
         // A gap makes them differ, too.
         if (!verdicts_.HasClause("group.gap")) CompareStretches(hearers_[i], hearers_[j]);
       }
@@ -94,6 +109,9 @@ class GroupJudge {
   }
 
  private:
+  // By Delivered::index: as which one a process got the message, from 1. 0: it did not.
+  using Places = std::vector<size_t>;
+
   [[nodiscard]] std::string NameOf(Process process) const {
     return trace_.NameOf(NodeOfProcess(process));
   }
@@ -229,7 +247,8 @@ class GroupJudge {
           sender);
     }
     highest = number;
-    hearer.got.push_back(&event);
+    const Delivered& delivered = delivered_.at({sender, number});
+    hearer.got.push_back({&event, delivered.index});
     if (!hearer.stretches.empty()) hearer.stretches.back().got.emplace_back(sender, number);
     if (!hearer.view.contains(sender)) return;
     const auto last = hearer.last.find(sender);
@@ -245,18 +264,20 @@ class GroupJudge {
                       NameOf(sender)),
           sender);
     }
-    hearer.last[sender] = {number, delivered_.at({sender, number})};
+    hearer.last[sender] = {number, delivered.at};
   }
 
-  void CompareOrders(const Hearer& one, const Hearer& other) {
-    std::map<Message, size_t> places;
-    for (const ClusterEvent* const event : one.got)
-      places.emplace(MessageIn(*event), places.size());
+  [[nodiscard]] Places PlacesAt(const Hearer& hearer) const {
+    Places places(delivered_.size());
+    for (size_t i = 0; i < hearer.got.size(); ++i) places[hearer.got[i].message] = i + 1;
+    return places;
+  }
+
+  void CompareOrders(const Hearer& one, const Places& places, const Hearer& other) {
     size_t reached = 0;
-    for (const ClusterEvent* const event : other.got) {
-      const auto place = places.find(MessageIn(*event));
-      if (place == places.end()) continue;
-      if (place->second < std::exchange(reached, place->second)) {
+    for (const auto& [event, message] : other.got) {
+      const size_t place = places[message];
+      if (place != 0 && place < std::exchange(reached, place)) {
         return Find(*event, "group.order",
                     "gets messages in another order than " + NameOf(one.self), one.self);
       }
@@ -299,13 +320,13 @@ class GroupJudge {
             theirs.left.contains(one.self)) {
           continue;
         }
-        const auto since = [](const Stretch& stretch, size_t first) {
-          return std::set(stretch.got.begin() + static_cast<ptrdiff_t>(first), stretch.got.end());
-        };
-        const std::set<Message> my_messages = since(mine, begin->first);
+        const auto my_part = std::span(mine.got).subspan(begin->first);
+        const auto their_part = std::span(theirs.got).subspan(begin->second);
+        if (std::ranges::equal(my_part, their_part)) continue;
+        const std::set<Message> my_messages(my_part.begin(), my_part.end());
+        const std::set<Message> their_messages(their_part.begin(), their_part.end());
         std::vector<Message> odd;
-        std::ranges::set_symmetric_difference(my_messages, since(theirs, begin->second),
-                                              std::back_inserter(odd));
+        std::ranges::set_symmetric_difference(my_messages, their_messages, std::back_inserter(odd));
         for (const Message& message : odd) {
           const Hearer& with = my_messages.contains(message) ? one : other;
           const Hearer& without = my_messages.contains(message) ? other : one;
@@ -364,7 +385,7 @@ class GroupJudge {
 
   const ClusterTrace& trace_;
   Verdicts& verdicts_;
-  std::map<Message, Nanos> delivered_;                 // when somebody first got it
+  std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
   std::set<std::pair<int, std::string>> after_abort_;  // rings that ended one in cpg's part
   std::map<Process, Nanos> ended_;
