@@ -61,9 +61,30 @@ struct Head {
 
 // Each byte depends on sender, number and place: parts of two messages never make a whole one.
 std::string MessageOf(const Head& head, uint32_t pid) {
-  std::string message(head.size, '\0');
+  // The bytes are the highest of a linear congruential generator. Its states are computed a row at
+  // a time, because those of a row do not wait for each other.
+  constexpr uint32_t kFactor = 1664525;
+  constexpr uint32_t kAddend = 1013904223;
+  constexpr size_t kRow = 32;
+  std::array<uint32_t, kRow> states;
   uint32_t state = head.number * 2654435761U + pid;
-  for (char& byte : message) byte = static_cast<char>((state = state * 1664525 + 1013904223) >> 24);
+  uint32_t row_factor = 1;
+  uint32_t row_addend = 0;
+  for (uint32_t& one : states) {
+    one = state = state * kFactor + kAddend;
+    row_factor *= kFactor;
+    row_addend = row_addend * kFactor + kAddend;
+  }
+  std::string message(head.size + kRow, '\0');
+  for (size_t at = 0; at < head.size; at += kRow) {
+    std::array<char, kRow> row;
+    for (size_t i = 0; i < kRow; ++i) {
+      row[i] = static_cast<char>(states[i] >> 24);
+      states[i] = states[i] * row_factor + row_addend;
+    }
+    std::memcpy(message.data() + at, row.data(), kRow);
+  }
+  message.resize(head.size);
   std::memcpy(message.data(), &head, sizeof head);
   return message;
 }
