@@ -9,6 +9,10 @@
 #include <unistd.h>
 
 #include <cstdio>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
 
 #include "sim/core/time.h"
 
@@ -28,12 +32,19 @@ class CorosyncLibrary {
   }
   template <typename... Arguments>
   cs_error_t Call(const char* name, Arguments... arguments) const {
-    const auto function = reinterpret_cast<cs_error_t (*)(Arguments...)>(dlsym(library_, name));
+    const auto function = reinterpret_cast<cs_error_t (*)(Arguments...)>(Find(name));
     return function == nullptr ? CS_ERR_LIBRARY : function(arguments...);
   }
 
  private:
+  void* Find(std::string_view name) const {
+    if (const auto known = functions_.find(name); known != functions_.end()) return known->second;
+    const std::string key(name);
+    return functions_[key] = dlsym(library_, key.c_str());
+  }
+
   void* library_;
+  mutable std::map<std::string, void*, std::less<>> functions_;
 };
 
 }  // namespace init
