@@ -7,14 +7,33 @@ namespace {
 // Keeps the compiler from making a loop of memmove into a call of memmove.
 [[gnu::always_inline]] inline void KeepLoop() { asm volatile(""); }
 
+// Copies at least kSize bytes, forwards. The last piece may overlap the one before it.
+template <size_t kSize>
+[[gnu::always_inline]] inline void CopyInPieces(char* to, const char* from, size_t size) {
+  using Bytes [[gnu::vector_size(kSize), gnu::aligned(1), gnu::may_alias]] = char;
+  const Bytes last = *reinterpret_cast<const Bytes*>(from + size - kSize);
+  for (size_t at = 0; at + kSize < size; at += kSize, KeepLoop()) {
+    *reinterpret_cast<Bytes*>(to + at) = *reinterpret_cast<const Bytes*>(from + at);
+  }
+  *reinterpret_cast<Bytes*>(to + size - kSize) = last;
+}
+
 }  // namespace
 
 // What the compiler calls by itself.
 extern "C" {
 
 void* memcpy(void* to, const void* from, size_t size) {
-  void* const begin = to;
-  asm volatile("rep movsb" : "+D"(to), "+S"(from), "+c"(size) : : "memory");
+  // The processor's own loop takes long to begin.
+  constexpr size_t kLong = 2048;
+  char* const begin = static_cast<char*>(to);
+  if (size >= 16 && size < kLong) {
+    CopyInPieces<16>(begin, static_cast<const char*>(from), size);
+  } else if (size >= 4 && size < kLong) {
+    CopyInPieces<4>(begin, static_cast<const char*>(from), size);
+  } else {
+    asm volatile("rep movsb" : "+D"(to), "+S"(from), "+c"(size) : : "memory");
+  }
   return begin;
 }
 
@@ -37,7 +56,14 @@ void* memmove(void* to, const void* from, size_t size) {
 int memcmp(const void* left, const void* right, size_t size) {
   const auto* const a = static_cast<const unsigned char*>(left);
   const auto* const b = static_cast<const unsigned char*>(right);
-  for (size_t i = 0; i < size; ++i) {
+  const auto word_at = [](const unsigned char* at) {
+    uint32_t word = 0;
+    __builtin_memcpy(&word, at, sizeof word);
+    return word;
+  };
+  size_t i = 0;
+  while (i + sizeof(uint32_t) <= size && word_at(a + i) == word_at(b + i)) i += sizeof(uint32_t);
+  for (; i < size; ++i) {
     if (a[i] != b[i]) return a[i] - b[i];
   }
   return 0;
