@@ -99,5 +99,18 @@ long OfProcess(Call& call) {
   return changes && IsProtected(call.Int(0)) ? -EPERM : call.Pass();
 }
 
+// SCHED_BATCH is the world's own choice (entry.cc), and programs do not see it.
+long GetPolicy(Call& call) {
+  const long result = OfProcess(call);
+  if (call.number == SYS_sched_getscheduler) return result == SCHED_BATCH ? SCHED_OTHER : result;
+  struct Attributes {
+    uint32_t size;
+    uint32_t policy;
+  };
+  auto* const attributes = call.Pointer<Attributes>(1);
+  if (result == 0 && attributes->policy == SCHED_BATCH) attributes->policy = SCHED_OTHER;
+  return result;
+}
+
 }  // namespace kernel
 }  // namespace cmapsim
