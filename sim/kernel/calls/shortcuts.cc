@@ -14,7 +14,8 @@
 #include "sim/kernel/scheduler.h"
 
 // R11 has the place of the program's `syscall`. The registers are pushed as in a gregset_t. The
-// kernel is built for SSE2, so fxsave keeps all others that it may change.
+// kernel is built for SSE2, so it changes no others than XMM0 to XMM15. The control words of the
+// floating-point units are for a thread that goes on from a snapshot or a checkpoint.
 asm(R"(
 .text
 1:
@@ -30,11 +31,19 @@ CmapsimShortcut:
   push %\name
   .endr
   mov %rsp, %rdi
-  sub $512, %rsp
-  fxsave64 (%rsp)
+  sub $272, %rsp
+  .irp n, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15
+  movaps %xmm\n, 16 * \n(%rsp)
+  .endr
+  stmxcsr 256(%rsp)
+  fnstcw 260(%rsp)
   call CmapsimOnShortcut
-  fxrstor64 (%rsp)
-  add $512, %rsp
+  fldcw 260(%rsp)
+  ldmxcsr 256(%rsp)
+  .irp n, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15
+  movaps 16 * \n(%rsp), %xmm\n
+  .endr
+  add $272, %rsp
   .irp name, r8, r9, r10, r11, r12, r13, r14, r15, rdi, rsi, rbp, rbx, rdx, rax, rcx
   pop %\name
   .endr
