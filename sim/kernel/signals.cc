@@ -17,6 +17,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/command_events.h"
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/snapshot/snapshot.h"
@@ -260,8 +261,8 @@ bool FlushAtExit(int signal, ucontext_t& context) {
 bool NeedsNoMask(const Call& call) {
   // A program may get signals from outside, and Linux itself sends SIGIO.
   const Thread& me = Me();
-  if (me.of_program || me.runs_init || me.raises != 0 || TheScheduler().has_io_signals ||
-      !HasSeenAllSignals()) {
+  const bool is_known_outside = me.of_program || (me.runs_init && !IsHelper(me));
+  if (is_known_outside || me.raises != 0 || TheScheduler().has_io_signals || !HasSeenAllSignals()) {
     return false;
   }
   switch (call.number) {

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 
 // R11 has the place of the program's `syscall`. The registers are pushed as in a gregset_t. The
@@ -87,6 +88,8 @@ struct Unfinished {
 std::optional<Unfinished> unfinished;
 
 bool NeedsFrame(long number) {
+  // A helper's handlers do next to nothing, so they can run on the stack for shortcuts.
+  if (number == SYS_ppoll && IsHelper(Me())) return false;
   constexpr std::array kCalls = {SYS_clone,        SYS_fork,          SYS_vfork,
                                  SYS_ppoll,        SYS_pselect6,      SYS_epoll_pwait,
                                  SYS_epoll_pwait2, SYS_rt_sigsuspend, SYS_rt_sigtimedwait};

@@ -20,6 +20,13 @@ inline namespace kernel {
   return thread.runs_init && !thread.of_program;
 }
 
+// Whether it is of a child of a cluster's first process that runs the same program, as a probe
+// does. The outside does not know such a process.
+[[nodiscard]] inline bool IsHelper(const Thread& thread) {
+  return thread.of_init && !thread.of_program && thread.process != kFirstNumber &&
+         TheNodes().count > 1;
+}
+
 // Enters a new process or thread. `parent`: the number of the process that has started it.
 void NameProcess(const Thread& thread, int parent);
 // This process runs OwnProgram() now.
