@@ -44,6 +44,7 @@
 
 #include <ucontext.h>
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -51,6 +52,12 @@
 
 namespace cmapsim {
 inline namespace kernel {
+
+// All that is ready in an epoll instance, in Linux's order: indices of NetworkState::watches.
+struct ReadyWatches {
+  uint16_t count;
+  std::array<uint16_t, 3> indices;
+};
 
 // What the kernel knows of a thread of its own process. The register GS leads to it.
 struct OwnThread {
@@ -71,8 +78,9 @@ struct OwnThread {
   uint64_t handler_stack_size;
   uint64_t left_stack;  // where it is while the thread sleeps
   bool makes_events;    // its call may make a descriptor ready (descriptors/wakeups.h)
-  int idle_epoll;       // the instance that had nothing when StampOfEvents was `idle_stamp`
-  uint64_t idle_stamp;
+  int last_epoll;       // the instance that had `last_ready` when StampOfEvents was `last_stamp`
+  uint64_t last_stamp;
+  ReadyWatches last_ready;
   bool lets_signals_in;  // it is in a call, and has not yet blocked them (signals.h)
   uint64_t blocked;      // by the program, once it has
 };

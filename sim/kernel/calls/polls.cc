@@ -128,16 +128,20 @@ long SelectUntil(const Call& call, Nanos deadline) {
   return result;
 }
 
-// libqb looks again and again through the last millisecond of a timer, and mostly nothing has
-// happened since.
+// libqb looks again and again through the last millisecond of a timer, and before each priority of
+// its jobs. Mostly nothing has happened since.
 TakenEvents TakeEventsIfAny(const Call& call, int really_ms) {
   OwnThread& own = Own();
   const int epoll = call.Int(0);
   const uint64_t stamp = (epoll_awaits & kOutside) != 0 || call.Int(2) <= 0 ? 0 : StampOfEvents();
-  if (stamp != 0 && stamp == own.idle_stamp && epoll == own.idle_epoll) return {0, true};
-  const TakenEvents taken = TakeEvents(epoll, call.Pointer<epoll_event>(1), call.Int(2), really_ms);
-  own.idle_stamp = taken.is_idle ? stamp : 0;
-  own.idle_epoll = epoll;
+  auto* const events = call.Pointer<epoll_event>(1);
+  if (stamp != 0 && stamp == own.last_stamp && epoll == own.last_epoll) {
+    if (const auto same = RepeatEvents(own.last_ready, events, call.Int(2))) return *same;
+  }
+  const TakenEvents taken = TakeEvents(epoll, events, call.Int(2), really_ms);
+  own.last_stamp = taken.lasting ? stamp : 0;
+  own.last_epoll = epoll;
+  own.last_ready = taken.lasting.value_or(ReadyWatches());
   return taken;
 }
 

@@ -8,6 +8,8 @@
 
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/descriptors/known.h"
+#include "sim/kernel/network.h"
+#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
@@ -45,6 +47,11 @@ bool Register(const pollfd& polled) {
   return true;
 }
 
+// An epoll instance has no type.
+bool MayBeOfNetwork(const pollfd& polled) {
+  return polled.fd >= 0 && (FactsOf(polled.fd).type == 0 || FindSocket(polled.fd) != nullptr);
+}
+
 void TakeWakeups() {
   TheWakeups().asked_at = TheWakeups().events;
   std::array<epoll_event, 64> events;
@@ -74,6 +81,7 @@ void ForgetWakeups() {
 void ExpectWakeup(std::span<const pollfd> polled) {
   Thread& me = Me();
   if (!HasWakeups() || me.of_program || !std::ranges::all_of(polled, &Register)) return;
+  if (IsHelper(me) && std::ranges::any_of(polled, &MayBeOfNetwork)) return;
   me.wakeup = Wakeup::kNoneYet;
   me.signals = TheScheduler().signals;
 }
@@ -87,8 +95,17 @@ void NoteAddedToEpoll(int fd) {
 
 bool IsStillIdle(Thread& thread) {
   if (thread.wakeup != Wakeup::kNoneYet || !HasWakeups()) return false;
-  if (LastEventOn(thread.node) > TheWakeups().asked_at) TakeWakeups();
+  // A helper expects no wakeup from the network.
+  const uint64_t last = IsHelper(thread) ? TheWakeups().anywhere_at : LastEventOn(thread.node);
+  if (last > TheWakeups().asked_at) TakeWakeups();
   return thread.wakeup == Wakeup::kNoneYet && HasWakeups();
+}
+
+void NoteReadyEpoll(int node, int process, int epoll) {
+  TheScheduler().waits.ForEachOnNode(node, TheScheduler().top, [&](int index) {
+    Thread& thread = ThreadAt(index);
+    if (thread.process == process && thread.epoll == epoll + 1) thread.wakeup = Wakeup::kHasCome;
+  });
 }
 
 void NoteEventOn(int node) {

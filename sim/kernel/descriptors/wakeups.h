@@ -39,7 +39,10 @@ void NoteAddedToEpoll(int fd);
 // Whether none of them has become ready since. False where that is not sure.
 [[nodiscard]] bool IsStillIdle(Thread& thread);
 
-// An event, for descriptors of this node or of any.
+// This instance of a process on this node has become ready.
+void NoteReadyEpoll(int node, int process, int epoll);
+
+// An event, for the network's sockets on this node, or for any descriptor.
 void NoteEventOn(int node);
 void NoteEvent();
 // It stays the same for as long as no descriptor of this thread can become ready. 0: that is not

@@ -75,6 +75,10 @@ long TellLinux(int operation, const SocketWatch& watch, size_t index) {
   return Syscall(SYS_epoll_ctl, watch.epoll, operation, watch.fd, &event);
 }
 
+epoll_event EventOf(const SocketWatch& watch, const NetworkSocket& socket) {
+  return {EventsOf(socket) & (watch.events | kAlwaysTold), {.u64 = watch.data}};
+}
+
 // Returns whether the program gets the event.
 bool CorrectEvent(int epoll, epoll_event& event) {
   const uint64_t index = event.data.u64 - kWatchMark;
@@ -82,7 +86,7 @@ bool CorrectEvent(int epoll, epoll_event& event) {
   SocketWatch watch = UsedWatches()[index];
   NetworkSocket* const socket = SocketOf(watch);
   if (socket == nullptr) return false;
-  event = {EventsOf(*socket) & (watch.events | kAlwaysTold), {.u64 = watch.data}};
+  event = EventOf(watch, *socket);
   if (socket->tokens > (NeedsToken(*socket) ? 1 : 0) && FindSocket(watch.fd) == socket) {
     SettleTokens(watch.fd, *socket);
   }
@@ -93,11 +97,43 @@ bool CorrectEvent(int epoll, epoll_event& event) {
   return event.events != 0;
 }
 
+// Whether Linux tells of this watch at each look, because of a token that its socket needs.
+bool StaysReady(uint64_t index) {
+  if (index >= UsedWatches().size()) return false;
+  const SocketWatch& watch = UsedWatches()[index];
+  const NetworkSocket* const socket = SocketOf(watch);
+  return socket != nullptr && watch.events == (watch.events & (EPOLLIN | kAlwaysTold)) &&
+         socket->tokens == 1 && EventOf(watch, *socket).events != 0;
+}
+
+std::optional<ReadyWatches> LastingOf(std::span<const epoll_event> events) {
+  ReadyWatches ready = {};
+  static_assert(kMostNetworkSockets <= UINT16_MAX);
+  if (events.size() > ready.indices.size()) return std::nullopt;
+  for (const epoll_event& event : events) {
+    const uint64_t index = event.data.u64 - kWatchMark;
+    if (!StaysReady(index)) return std::nullopt;
+    ready.indices[ready.count++] = static_cast<uint16_t>(index);
+  }
+  return ready;
+}
+
+// The socket has got a token. Linux need not be asked whether that wakes those who watch it.
+void WakeWatchers(const NetworkSocket& socket) {
+  for (const SocketWatch& watch : UsedWatches()) {
+    if (watch.socket_id != socket.id || (watch.events & kEpollFlags) != 0) continue;
+    NoteReadyEpoll(socket.node, watch.process, watch.epoll);
+  }
+}
+
 }  // namespace
 
 void Notify(NetworkSocket& socket) {
   if (!HasDescriptor(socket)) return;
-  if (socket.has_edges || (socket.tokens == 0 && NeedsToken(socket))) SendToken(socket);
+  if (socket.has_edges || (socket.tokens == 0 && NeedsToken(socket))) {
+    SendToken(socket);
+    WakeWatchers(socket);
+  }
   WakeOn(socket.node, socket.type == SOCK_STREAM ? kData | kRoom : kData);
 }
 
@@ -173,14 +209,29 @@ TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms) 
   // Linux takes turns among what is ready, so others may stand behind events that do not count.
   for (long dropped = 0;;) {
     const long found = Syscall(SYS_epoll_wait, epoll, events, room, really_ms);
-    if (found <= 0) return {found, found == 0 && dropped == 0};
+    if (found == 0 && dropped == 0) return {0, true, ReadyWatches()};
+    if (found <= 0) return {found, false};
+    const auto lasting = found < room && dropped == 0
+                             ? LastingOf({events, static_cast<size_t>(found)})
+                             : std::nullopt;
     long kept = 0;
     for (long i = 0; i < found; ++i) {
       if (CorrectEvent(epoll, events[i])) events[kept++] = events[i];
     }
     dropped += found - kept;
-    if (kept > 0 || found < room || dropped > TheNetwork().watch_top) return {kept, false};
+    if (kept > 0 || found < room || dropped > TheNetwork().watch_top) return {kept, false, lasting};
   }
+}
+
+std::optional<TakenEvents> RepeatEvents(const ReadyWatches& ready, epoll_event* events, int room) {
+  const auto indices = std::span(ready.indices).first(ready.count);
+  if (ready.count > room || !std::ranges::all_of(indices, &StaysReady)) return std::nullopt;
+  if (ready.count != 0 && events == nullptr) return std::nullopt;
+  for (const uint16_t index : indices) {
+    const SocketWatch& watch = UsedWatches()[index];
+    *events++ = EventOf(watch, *SocketOf(watch));
+  }
+  return TakenEvents{ready.count, ready.count == 0, ready};
 }
 
 }  // namespace kernel

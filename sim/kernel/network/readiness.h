@@ -11,9 +11,11 @@
 #include <sys/select.h>
 
 #include <array>
+#include <optional>
 #include <span>
 
 #include "sim/kernel/calls/calls.h"
+#include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -34,8 +36,13 @@ void SettleTokens(int fd, NetworkSocket& socket);
 struct TakenEvents {
   long count;
   bool is_idle;  // Linux had none either
+  // If Linux would give the same answer again, for as long as no event comes and no token goes.
+  std::optional<ReadyWatches> lasting = {};
 };
 [[nodiscard]] TakenEvents TakeEvents(int epoll, epoll_event* events, int room, int really_ms);
+// That answer, without asking Linux. Nothing: a token has gone, or there is no room.
+[[nodiscard]] std::optional<TakenEvents> RepeatEvents(const ReadyWatches& ready,
+                                                      epoll_event* events, int room);
 
 }  // namespace kernel
 }  // namespace cmapsim
