@@ -33,6 +33,9 @@ cc_binary(
     copts = consumer_copts() + [
         "-O2",
         "-U_FORTIFY_SOURCE",
+        # kernel.lds sorts them.
+        "-fdata-sections",
+        "-ffunction-sections",
         "-fno-asynchronous-unwind-tables",
         "-fno-exceptions",
         "-fno-profile-arcs",
