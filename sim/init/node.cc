@@ -47,7 +47,8 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  setsid();
+  // Linux schedules each session as a group, and a switch between two groups is dearer.
+  TheNodes().count > 1 ? setpgid(0, 0) : setsid();
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   dup2(start.log, STDOUT_FILENO);
   dup2(start.log, STDERR_FILENO);
