@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 
 #include <algorithm>
 #include <cstring>
@@ -10,6 +11,7 @@
 
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/syscall.h"
 
@@ -20,6 +22,8 @@ namespace {
 constexpr int kBoth = PROT_READ | PROT_WRITE;
 // Reading the page map of more takes longer than a start.
 constexpr uint64_t kMostWritable = uint64_t{4} << 30;
+// To read the page map for so many pages between two regions is cheaper than another call.
+constexpr uint64_t kWidestGap = 32;
 
 uint64_t TakeHex(std::string_view& text) {
   uint64_t number = 0;
@@ -42,6 +46,10 @@ bool Differ(const uint64_t* one, const uint64_t* other, size_t words) {
 }
 
 long OpenToRead(const char* path) { return Syscall(SYS_open, path, O_RDONLY | O_CLOEXEC); }
+
+// Whether a page becomes this process's own only by a fault that Linux counts for it. That is not
+// so with the child of a vfork, nor where Linux joins small pages to a large one.
+bool FaultsTellOfWrites() { return !Me().of_program && !TheConfig().large_pages; }
 
 }  // namespace
 
@@ -90,8 +98,8 @@ bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
   return true;
 }
 
-// A line of /proc/self/maps.
-Obstacle SavedPages::Add(std::string_view line) {
+// A line of /proc/self/maps. `last_source`: the line before, without its addresses.
+Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
   Region region = {};
   region.begin = TakeHex(line);
   region.end = TakeHex(line);
@@ -101,8 +109,15 @@ Obstacle SavedPages::Add(std::string_view line) {
   const bool is_ours = region.begin >= kWorldAddress && region.begin < kFirstMapping;
   if (is_ours || line.ends_with("[stack]")) return Obstacle::kNone;
   if (region_count_ == regions_.size()) return Obstacle::kMemory;
+  if (std::exchange(last_source, line) == line && region.shared) {
+    const Region& last = regions_[region_count_ - 1];
+    region.repeats = last.end - last.begin == region.end - region.begin;
+  }
   regions_[region_count_++] = region;
-  if (!region.shared || (region.rights & PROT_WRITE) == 0) return Obstacle::kNone;
+  if (region.IsPrivateData() && FaultsTellOfWrites()) {
+    Syscall(SYS_madvise, region.begin, region.end - region.begin, MADV_NOHUGEPAGE);
+  }
+  if (!region.shared || region.repeats || (region.rights & PROT_WRITE) == 0) return Obstacle::kNone;
   if (!IsOfWorld(line.substr(std::min(line.find('/'), line.size())))) {
     return Obstacle::kFiles;
   }
@@ -130,9 +145,10 @@ Obstacle SavedPages::Save() {
   }
   Syscall(SYS_close, fd);
   if (size == kRoom) return Obstacle::kMemory;
+  std::string_view last_source;
   for (std::string_view rest(text, size); !rest.empty();) {
     const size_t end = rest.find('\n');
-    if (const auto obstacle = Add(rest.substr(0, end)); obstacle != Obstacle::kNone) {
+    if (const auto obstacle = Add(rest.substr(0, end), last_source); obstacle != Obstacle::kNone) {
       return obstacle;
     }
     rest.remove_prefix(end + 1);
@@ -201,24 +217,50 @@ bool SavedPages::PutPageBack(uint64_t address, bool shared) {
   return true;
 }
 
-bool SavedPages::PutWrittenBack(uint64_t begin, uint64_t end) {
+template <typename Visit>
+bool SavedPages::ForEachWritten(std::span<const Region> regions, Visit visit) {
   constexpr uint64_t kSwappedOut = uint64_t{1} << 62;
   constexpr uint64_t kOfFile = uint64_t{1} << 61;
   constexpr uint64_t kOwn = uint64_t{1} << 56;
-  for (uint64_t at = begin; at < end;) {
-    const uint64_t count = std::min((end - at) / kPage, entries_.size());
-    const auto size = static_cast<long>(count * sizeof(uint64_t));
-    if (Syscall(SYS_pread64, page_map_, entries_.data(), size, at / kPage * sizeof(uint64_t)) !=
-        size) {
-      return false;
-    }
-    for (const uint64_t entry : std::span(entries_.data(), count)) {
+  if (page_map_ < 0) page_map_ = OpenToRead("/proc/self/pagemap");
+  uint64_t first = 0;  // `entries_` has the pages between these addresses
+  uint64_t last = 0;
+  for (; !regions.empty(); regions = regions.subspan(1)) {
+    const Region& region = regions.front();
+    for (uint64_t at = region.begin; at < region.end && region.IsPrivateData(); at += kPage) {
+      if (at >= last) {
+        first = at;
+        last = region.end;
+        for (const Region& later : regions.subspan(1)) {
+          if (later.begin > last + kWidestGap * kPage) break;
+          if (later.IsPrivateData()) last = later.end;
+        }
+        last = std::min(last, first + entries_.size() * kPage);
+        const auto size = static_cast<long>((last - first) / kPage * sizeof(uint64_t));
+        const uint64_t offset = first / kPage * sizeof(uint64_t);
+        if (Syscall(SYS_pread64, page_map_, entries_.data(), size, offset) != size) return false;
+      }
+      const uint64_t entry = entries_[(at - first) / kPage];
       const bool written = (entry & kSwappedOut) != 0 || (entry & (kOwn | kOfFile)) == kOwn;
-      if (written && !PutPageBack(at, false)) return false;
-      at += kPage;
+      if (written && !visit(at)) return false;
     }
   }
   return true;
+}
+
+bool SavedPages::FindWritten() {
+  if (FaultsTellOfWrites()) {
+    rusage usage = {};
+    Syscall(SYS_getrusage, RUSAGE_SELF, &usage);
+    const long faults = usage.ru_minflt + usage.ru_majflt;
+    if (std::exchange(faults_, faults) == faults && faults != 0) return true;
+  }
+  written_count_ = 0;
+  return ForEachWritten({regions_.data(), region_count_}, [this](uint64_t address) {
+    if (written_count_ == written_.size()) return false;
+    written_[written_count_++] = address;
+    return true;
+  });
 }
 
 bool SavedPages::Undo(const Change& change) {
@@ -236,8 +278,10 @@ bool SavedPages::Undo(const Change& change) {
         if (page == nullptr) return false;
         if (page != pages_.data()) *reinterpret_cast<Page*>(at) = *page;
       }
-    } else if (Syscall(SYS_mprotect, begin, end - begin, kBoth) != 0 ||
-               !PutWrittenBack(begin, end)) {
+    } else if (const Region part = {begin, end, kBoth, false, false};
+               Syscall(SYS_mprotect, begin, end - begin, kBoth) != 0 ||
+               !ForEachWritten({&part, 1},
+                               [this](uint64_t at) { return PutPageBack(at, false); })) {
       return false;
     }
     Syscall(SYS_mprotect, begin, end - begin, region.rights);
@@ -247,8 +291,7 @@ bool SavedPages::Undo(const Change& change) {
 
 bool SavedPages::PutBack(int twin) {
   twin_ = twin;
-  twins_memory_ = -1;
-  page_map_ = OpenToRead("/proc/self/pagemap");
+  twins_memory_ = page_map_ = -1;
   if (NextAddress() > first_new_) Syscall(SYS_munmap, first_new_, NextAddress() - first_new_);
   heap_now_ = heap_end_;
   bool whole = true;
@@ -259,13 +302,16 @@ bool SavedPages::PutBack(int twin) {
     }
   }
   change_count_ = 0;
-  for (const Region& region : std::span(regions_.data(), region_count_)) {
-    if ((region.rights & PROT_WRITE) == 0 || !whole) continue;
-    whole = region.shared ? ForEachPageWithBytes(
-                                region, [this](uint64_t at) { return PutPageBack(at, true); })
-                          : PutWrittenBack(region.begin, region.end);
+  whole = whole && FindWritten();
+  for (const uint64_t address : std::span(written_.data(), written_count_)) {
+    whole = whole && PutPageBack(address, false);
   }
-  Syscall(SYS_close, page_map_);
+  for (const Region& region : std::span(regions_.data(), region_count_)) {
+    if (!region.shared || region.repeats || (region.rights & PROT_WRITE) == 0) continue;
+    whole = whole &&
+            ForEachPageWithBytes(region, [this](uint64_t at) { return PutPageBack(at, true); });
+  }
+  if (page_map_ >= 0) Syscall(SYS_close, page_map_);
   if (twins_memory_ >= 0) Syscall(SYS_close, twins_memory_);
   return whole;
 }

@@ -2,12 +2,16 @@
 //
 // The process shares its pages with its twin until it writes to them. Linux's page map says
 // which pages are no longer shared: only those are compared, and get the twin's bytes. They stay
-// the process's own, so later runs pay no page fault for them.
+// the process's own, so later runs pay no page fault for them. So a process that has had no fault
+// need not read the map again.
 #pragma once
+
+#include <sys/mman.h>
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string_view>
 
 #include "sim/kernel/shared/snapshot_state.h"
@@ -39,6 +43,9 @@ class SavedPages {
     uint64_t end;
     int rights;
     bool shared;
+    bool repeats;  // it has the bytes of the one before, as in libqb's rings
+
+    [[nodiscard]] bool IsPrivateData() const { return !shared && (rights & PROT_WRITE) != 0; }
   };
   struct Change {
     uint64_t begin;
@@ -50,14 +57,17 @@ class SavedPages {
     uint32_t page;     // 0 stands for all that have only zeros
   };
 
-  [[nodiscard]] Obstacle Add(std::string_view line);
+  [[nodiscard]] Obstacle Add(std::string_view line, std::string_view& last_source);
   [[nodiscard]] bool Note(uint64_t begin, uint64_t size, bool replaces);
   // Where the bytes of the snapshot are. Null: there is no more room.
   [[nodiscard]] Slot* SlotOf(uint64_t address, bool& is_new);
   [[nodiscard]] const Page* PageOf(uint64_t address, bool shared);
   [[nodiscard]] Page* NewPage(Slot& slot);
   [[nodiscard]] bool PutPageBack(uint64_t address, bool shared);
-  [[nodiscard]] bool PutWrittenBack(uint64_t begin, uint64_t end);
+  // Visits the written pages of the regions that have private data. They are in order.
+  template <typename Visit>
+  [[nodiscard]] bool ForEachWritten(std::span<const Region> regions, Visit visit);
+  [[nodiscard]] bool FindWritten();
   template <typename Visit>
   [[nodiscard]] bool ForEachPageWithBytes(const Region& shared, Visit visit);
   [[nodiscard]] bool Undo(const Change& change);
@@ -72,10 +82,13 @@ class SavedPages {
   size_t change_count_;
   size_t slot_count_;
   uint32_t last_page_;
+  long faults_;  // of the process, when `written_` was filled
+  size_t written_count_;
   std::array<Region, 4096> regions_;
   std::array<Change, 1024> changes_;
   std::array<uint64_t, 4096> entries_;  // of the page map
   std::array<Slot, 2 * kMostPages> slots_;
+  std::array<uint64_t, 2 * kMostPages> written_;  // addresses of pages
   alignas(kPage) std::array<Page, kMostPages> pages_;
 };
 
