@@ -13,6 +13,7 @@
 
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -34,6 +35,12 @@ bool OpenAs(const char* path, long flags, int number) {
   Syscall(SYS_dup2, fd, number);
   Syscall(SYS_close, fd);
   return true;
+}
+
+// A child shares the flags of its descriptors with its parent.
+bool MayChangeFlags(long number) {
+  return number == SYS_fcntl || number == SYS_ioctl || number == SYS_close_range ||
+         number == SYS_clone || number == SYS_clone3 || number == SYS_fork || number == SYS_vfork;
 }
 
 }  // namespace
@@ -117,6 +124,7 @@ bool SavedDescriptors::NoteClosed(uint64_t first, uint64_t last) {
 }
 
 bool SavedDescriptors::CanUndo(long number, const std::array<uint64_t, 6>& arguments) {
+  may_have_other_flags_ = may_have_other_flags_ || MayChangeFlags(number);
   switch (number) {
     case SYS_close:
       return NoteClosed(arguments[0], arguments[0]);
@@ -162,15 +170,19 @@ void SavedDescriptors::CloseNew() const {
 
 bool SavedDescriptors::PutBack(int twin) {
   CloseNew();
+  // The vfork of a program may never have returned.
+  const bool sets_flags = std::exchange(may_have_other_flags_, false) || Me().of_program;
   for (Descriptor& one : All()) {
     if (IsOwnDescriptor(one.number)) continue;
-    if (std::exchange(one.closed, false) &&
-        !OpenAs(LinkOf(twin, one.number).c_str(), (one.flags & ~O_NOFOLLOW) | O_NONBLOCK,
-                one.number)) {
+    const bool was_closed = std::exchange(one.closed, false);
+    if (was_closed && !OpenAs(LinkOf(twin, one.number).c_str(),
+                              (one.flags & ~O_NOFOLLOW) | O_NONBLOCK, one.number)) {
       return false;
     }
-    Syscall(SYS_fcntl, one.number, F_SETFL, one.flags);
-    Syscall(SYS_fcntl, one.number, F_SETFD, one.closes_at_exec);
+    if (sets_flags || was_closed) {
+      Syscall(SYS_fcntl, one.number, F_SETFL, one.flags);
+      Syscall(SYS_fcntl, one.number, F_SETFD, one.closes_at_exec);
+    }
     if (one.offset >= 0) Syscall(SYS_lseek, one.number, one.offset, SEEK_SET);
   }
   constexpr int kMostReads = 4096;

@@ -48,6 +48,7 @@ class SavedDescriptors {
   // Whether something can be read from one that is no file. `polled_` says from which.
   [[nodiscard]] bool HasUnread();
 
+  bool may_have_other_flags_;
   size_t count_;
   std::array<Descriptor, kMost> all_;  // by number
   std::array<pollfd, kMost> polled_;
