@@ -44,6 +44,14 @@ bool LeadsOutOfProc(std::string_view path) {
          path.substr(0, path.rfind('/')).ends_with("/fd");
 }
 
+// "/dev/shm" or kSpareDirectory if the path is below it, or else nothing.
+std::string_view RingDirectoryAbove(std::string_view path) {
+  for (const std::string_view directory : {std::string_view("/dev/shm"), kSpareDirectory}) {
+    if (path.size() > directory.size() && IsBelow(path, directory)) return directory;
+  }
+  return {};
+}
+
 class Walk {
  public:
   Walk(const char* name, bool follows, FileEntry& entry)
@@ -62,6 +70,7 @@ class Walk {
     }
     if (path_.size() + given_.size() > kLongestPath) return -ENAMETOOLONG;
     left_ << given_;
+    SkipRingDirectory();
     for (std::string_view part; !(part = TakePart()).empty();) {
       if (const long error = Step(part); error != 0) return error;
     }
@@ -73,6 +82,18 @@ class Walk {
   }
 
  private:
+  // Each connection uses many names there. No link is on the way to them as long as the world has
+  // touched nothing but what is below.
+  void SkipRingDirectory() {
+    const std::string_view directory = RingDirectoryAbove(given_);
+    const uint32_t used = TheSnapshot().used_folders | TheSnapshot().used_before;
+    if (directory.empty() || (used & kUsedOtherFolders) != 0 || TheFiles().changed_layer) return;
+    if (!MountOf(TheConfig().mounts, directory).is_own()) return;
+    path_ << directory;
+    at_ = directory.size();
+    differs_ = true;
+  }
+
   std::string_view TakePart() {
     const std::string_view left = left_.view();
     const size_t begin = std::min(left.find_first_not_of('/', at_), left.size());
@@ -214,8 +235,7 @@ class Walk {
     entry_.ends_with_dot = given_ == "." || given_.ends_with("/.");
     const bool is_in_world = mount_->is_own() || entry_.place == FileEntry::kWorld;
     if (mount_->is_own()) {
-      const bool is_of_rings =
-          IsBelow(path_.view(), "/dev/shm") || IsBelow(path_.view(), kSpareDirectory);
+      const bool is_of_rings = !RingDirectoryAbove(path_.view()).empty();
       TheSnapshot().used_folders |= is_of_rings ? kUsedSharedMemory : kUsedOtherFolders;
     }
     if (mount_->kind == Mount::kHidden || entry_.place == FileEntry::kRemoved) {
