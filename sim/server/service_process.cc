@@ -61,7 +61,8 @@ ServiceProcess::ServiceProcess(ServerOptions options) : options_(std::move(optio
   void* const memory = mmap(nullptr, sizeof(LastingState), PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED) throw std::bad_alloc();
-  state_ = new (memory) LastingState;
+  // It is all zeros at first. Pages that nobody has touched need not go back to a snapshot.
+  state_ = static_cast<LastingState*>(memory);
   options_.state = state_;
 }
 
