@@ -107,6 +107,8 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string folder,
     entry.size = static_cast<off_t>(file.file_size(error));
     if (entry.size <= kLargestCopied) entry.bytes = ReadWhole(file.path()).value_or("");
   }
+  // The first name of a spare file is enough to look at it.
+  for (const auto& [path, kept] : spare_files_) entries_[kept] = {.mode = S_IFREG, .bytes = {}};
   for (const int fd : outputs) {
     struct stat status = {};
     if (fd >= 0 && fstat(fd, &status) == 0) outputs_.emplace_back(fd, status.st_size);
@@ -120,7 +122,7 @@ void WorldSnapshot::KeepSpareFiles() {
   for (const auto& file : std::filesystem::recursive_directory_iterator(SpareFolder(), error)) {
     const std::string kept = folder_ + "/spare-" + std::to_string(spare_files_.size());
     if (file.is_regular_file(error) && link(file.path().c_str(), kept.c_str()) == 0)
-      spare_files_.emplace_back(kept, file.path());
+      spare_files_.emplace(file.path(), kept);
   }
 }
 
@@ -128,13 +130,12 @@ std::string WorldSnapshot::SpareFolder() const {
   return folder_ + "/0" + std::string(kSpareDirectory);
 }
 
-void WorldSnapshot::PutSpareFilesBack() const {
-  for (const auto& [kept, path] : spare_files_) {
-    if (link(kept.c_str(), path.c_str()) == 0 || errno != ENOENT) continue;
-    std::error_code error;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
-    std::filesystem::create_hard_link(kept, path, error);
-  }
+bool WorldSnapshot::PutSpareFileBack(const std::string& path) const {
+  const auto kept = spare_files_.find(path);
+  if (kept == spare_files_.end()) return false;
+  std::error_code error;
+  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
+  return link(kept->second.c_str(), path.c_str()) == 0;
 }
 
 bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
@@ -169,11 +170,14 @@ void WorldSnapshot::RemoveNew(const std::string& folder) const {
 }
 
 bool WorldSnapshot::PutFilesBack(bool all) const {
-  return std::ranges::all_of(entries_, [all](const auto& named) {
+  // Backwards, so that a spare file brings its folder back before that is looked at.
+  return std::all_of(entries_.rbegin(), entries_.rend(), [&](const auto& named) {
     const auto& [path, entry] = named;
     if (!all && entry.size < 0) return true;
     struct stat status = {};
-    if (lstat(path.c_str(), &status) != 0 || status.st_size < entry.size) return false;
+    const auto is_there = [&] { return lstat(named.first.c_str(), &status) == 0; };
+    if (!is_there() && !(PutSpareFileBack(path) && is_there())) return false;
+    if (status.st_size < entry.size) return false;
     if ((status.st_mode & S_IFMT) != (entry.mode & S_IFMT)) return false;
     if (entry.size < 0) return true;
     if (status.st_size > entry.size && truncate(path.c_str(), entry.size) != 0) return false;
@@ -192,7 +196,6 @@ bool WorldSnapshot::PutBack(const std::string& earlier) {
     RemoveNew(folder_ + "/" + std::to_string(node) + "/dev/shm");
   }
   if (used == kUsedSharedMemory) RemoveNew(SpareFolder());
-  if (used != 0) PutSpareFilesBack();
   for (const std::span<char> part : parts_) {
     ForEachUsed(part, [this](std::span<char> piece) {
       if (!pages_.contains(piece.data())) std::memset(piece.data(), 0, piece.size());

@@ -29,6 +29,8 @@ class WorldSnapshot {
   // False: a run has done to the folder what cannot be undone. `earlier`: as in FileSpec, for the
   // next run.
   [[nodiscard]] bool PutBack(const std::string& earlier);
+  // The one on which all processes of the world run.
+  [[nodiscard]] int processor() const { return world_.scheduler.processor - 1; }
 
  private:
   struct Entry {
@@ -39,16 +41,16 @@ class WorldSnapshot {
 
   [[nodiscard]] std::string SpareFolder() const;
   void KeepSpareFiles();
-  void PutSpareFilesBack() const;
+  [[nodiscard]] bool PutSpareFileBack(const std::string& path) const;
   [[nodiscard]] bool PutFilesBack(bool all) const;
   void RemoveNew(const std::string& folder) const;
 
   WorldMemory& world_;
   std::string folder_;
-  std::vector<std::span<char>> parts_;    // of the memory, that runs change
-  std::map<char*, std::string> pages_;    // their bytes; other pages are zeros
-  std::map<std::string, Entry> entries_;  // by path
-  std::vector<std::pair<std::string, std::string>> spare_files_;  // a second name, and the first
+  std::vector<std::span<char>> parts_;              // of the memory, that runs change
+  std::map<char*, std::string> pages_;              // their bytes; other pages are zeros
+  std::map<std::string, Entry> entries_;            // by path
+  std::map<std::string, std::string> spare_files_;  // a second name, by the first
   std::vector<std::pair<int, off_t>> outputs_;
   Nanos elapsed_;
   PointCounts points_;

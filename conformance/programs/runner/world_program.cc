@@ -91,11 +91,14 @@ std::string RiskOf(const Plan& plan) {
   return std::accumulate(parts.begin(), parts.end(), std::string());
 }
 
-// Whether the nth run from a snapshot is compared with one in a new world.
-bool IsSample(int64_t nth) {
-  constexpr int64_t kFirst = 16;
-  constexpr int64_t kEach = 512;
-  return nth == kFirst || nth % kEach == 0;
+// This thread and the world take turns. On one processor they wake each other more cheaply.
+void StayOn(int processor) {
+  thread_local int t_processor = -1;
+  if (std::exchange(t_processor, processor) == processor && sched_getcpu() == processor) return;
+  cpu_set_t only;
+  CPU_ZERO(&only);
+  CPU_SET(processor, &only);
+  sched_setaffinity(0, sizeof only, &only);
 }
 
 std::string TextOf(Obstacle obstacle, const std::string& function) {
@@ -168,12 +171,24 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
       WorldProgram::Begin& begin = program.begins_[i];
       begin.place = static_cast<SnapshotPlace>(i);
       if (begin.place == SnapshotPlace::kFunction && snapshot == "main") continue;
+      // A host costs as much as several runs. These two seldom take turns.
+      if (begin.place == SnapshotPlace::kService) {
+        begin.host = program.begins_.front().host;
+        continue;
+      }
       auto host = SandboxHost::Make(jobs > 1 ? job : -1);
       if (!host) return Error(host.error());
       begin.host = std::move(*host);
     }
   }
   return programs;
+}
+
+bool WorldProgram::IsSample(const Begin& begin) {
+  constexpr int64_t kEarly = 16;
+  constexpr int64_t kEach = 512;
+  std::atomic<bool>& has_early = jobs_->has_early_sample[static_cast<size_t>(begin.place)];
+  return (begin.runs == kEarly && !has_early.exchange(true)) || begin.runs % kEach == 0;
 }
 
 bool WorldProgram::FitsFunction(const Plan& plan) {
@@ -195,14 +210,20 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   if (asked_.size() > kMostAsked) asked_.clear();
   const int64_t asked = ++asked_[common];
   if (common == common_) return true;
-  if (asked < asked_[common_] + kWorthwhile) return false;
+  // A job that begins follows the others, and so may need no snapshot at main.
+  const size_t hash = std::hash<std::string>()(common);
+  const bool follows = common_.empty() && jobs_->common == hash;
+  if (!follows && asked < asked_[common_] + kWorthwhile) return false;
+  jobs_->common = hash;
   common_ = std::move(common);
   begins_.back().world.reset();
   return true;
 }
 
 ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
-  begin.world.reset();
+  for (Begin& each : begins_) {
+    if (each.host == begin.host) each.world.reset();
+  }
   if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
   WorldSpec& spec = prepared_.spec;
   spec.bounds.until_ns = plan.horizon_ns;
@@ -251,6 +272,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
     if (auto taken = TakeSnapshot(plan, begin); !taken) return Error(taken.error());
   }
   if (begin.snapshot() == nullptr || !begin.snapshot()->IsEarlyFor(plan)) return std::nullopt;
+  StayOn(begin.snapshot()->processor());
   const auto restored = begin.world->Restore(plan);
   if (!restored) return Error(restored.error());
   std::optional<RunResult> ended;
@@ -276,8 +298,7 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     if (!*ended) continue;
     ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begins_[i]);
     // A bound of real time ends a run anywhere.
-    if (!IsSample(begins_[i].runs) || outcome.ending == "hang" ||
-        outcome.ending.starts_with("limit")) {
+    if (!IsSample(begins_[i]) || outcome.ending == "hang" || outcome.ending.starts_with("limit")) {
       return outcome;
     }
     auto fresh = RunAfresh(plan);

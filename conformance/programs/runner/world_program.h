@@ -16,6 +16,8 @@
 // Each run changes the machine's files only in a layer of its own, so runs can go side by side.
 #pragma once
 
+#include <sched.h>
+
 #include <array>
 #include <atomic>
 #include <cstdint>
@@ -84,11 +86,20 @@ class WorldProgram : public ProgramRunner {
 
   // What the programs of all jobs share.
   struct Jobs {
+    // Threads stay with their worlds. The command's gets its processors back in the end.
+    Jobs() { sched_getaffinity(0, sizeof processors, &processors); }
+    ~Jobs() { sched_setaffinity(0, sizeof processors, &processors); }
+
+    cpu_set_t processors = {};
     std::atomic<bool> afresh = false;
+    std::array<std::atomic<bool>, 4> has_early_sample = {};  // by SnapshotPlace
+    std::atomic<size_t> common = 0;                          // a hash of the latest `common_`
     std::once_flag has_usual;
     std::set<std::string> usual;  // the files that the first run writes
   };
 
+  // Whether the latest run from there is compared with one in a new world.
+  [[nodiscard]] bool IsSample(const Begin& begin);
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
