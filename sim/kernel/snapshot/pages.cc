@@ -35,11 +35,12 @@ uint64_t TakeHex(std::string_view& text) {
   return number;
 }
 
+constexpr size_t kWordsAtOnce = 32;
+
 bool Differ(const uint64_t* one, const uint64_t* other, size_t words) {
-  constexpr size_t kAtOnce = 32;
-  for (size_t i = 0; i < words; i += kAtOnce) {
+  for (size_t i = 0; i < words; i += kWordsAtOnce) {
     uint64_t bits = 0;
-    for (size_t j = i; j < i + kAtOnce; ++j) bits |= one[j] ^ other[j];
+    for (size_t j = i; j < i + kWordsAtOnce; ++j) bits |= one[j] ^ other[j];
     if (bits != 0) return true;
   }
   return false;
@@ -213,7 +214,10 @@ bool SavedPages::PutPageBack(uint64_t address, bool shared) {
   if (page == nullptr) return false;
   // A page that a fork has protected costs a fault if it is written.
   auto& now = *reinterpret_cast<Page*>(address);
-  if (Differ(now.data(), page->data(), now.size())) now = *page;
+  for (size_t i = 0; i < now.size(); i += kWordsAtOnce) {
+    if (!Differ(&now[i], &(*page)[i], kWordsAtOnce)) continue;
+    for (size_t j = i; j < i + kWordsAtOnce; ++j) now[j] = (*page)[j];
+  }
   return true;
 }
 

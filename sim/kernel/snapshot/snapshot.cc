@@ -168,6 +168,24 @@ void TakeSnapshot() {
   Me().go = kHasTurn;
 }
 
+// Each thread wakes the next. Children come before their parents, to which they send signals, so
+// the first process is the last one. `last`: the thread that is back, if any is.
+void PassOnGoingBack(const Thread* last) {
+  const auto threads = UsedThreads();
+  for (const bool first : {false, true}) {
+    for (size_t i = threads.size(); i-- > 0;) {
+      Thread& thread = threads[i];
+      if (!thread.saved || (thread.tid == thread.pid) != first) continue;
+      if (last == nullptr) {
+        thread.go = kGoBack;
+        Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
+        return;
+      }
+      if (last == &thread) last = nullptr;
+    }
+  }
+}
+
 void GoBack() {
   const auto threads = UsedThreads();
   const auto is_new_process = [](const Thread& thread) {
@@ -184,12 +202,20 @@ void GoBack() {
       SendRequest(thread, kEndThread);
     }
   }
-  // Children come before their parents, to which they send signals.
-  for (const bool first : {false, true}) {
-    for (size_t i = threads.size(); i-- > 0;) {
-      Thread& thread = threads[i];
-      if (thread.saved && (thread.tid == thread.pid) == first) SendRequest(thread, kGoBack);
-    }
+  PassOnGoingBack(nullptr);
+  const timespec patience = TimeOf(100 * kMillisecond);
+  const auto is_killed = [](const Thread& each) {
+    return each.saved && IsOver(each.pid, each.tid);
+  };
+  bool is_broken = false;
+  while (Me().go != kGoBack && !is_broken) {
+    is_broken = Syscall(SYS_futex, &Me().go, FUTEX_WAIT, 0, &patience) == -ETIMEDOUT &&
+                std::ranges::any_of(threads, is_killed);
+  }
+  if (is_broken) {
+    Snapshot().lost = true;
+  } else {
+    HandleRequest(kGoBack);
   }
   Tell(Snapshot().lost ? SnapshotNews::kLost : SnapshotNews::kBack);
   if (Snapshot().lost) Syscall(SYS_exit_group, 0);
@@ -223,6 +249,8 @@ void HandleRequest(uint32_t request) {
       Syscall(SYS_rt_sigtimedwait, &pending, nullptr, &at_once, kMaskSize);
     }
     if (me.tid == me.pid && !PutProcessBack()) Snapshot().lost = true;
+    me.go = 0;
+    return PassOnGoingBack(&me);
   }
   if (me.go.exchange(0) != 0) Syscall(SYS_futex, &me.go, FUTEX_WAKE, 1);
   if (request == kEndThread) Syscall(SYS_exit, 0);
