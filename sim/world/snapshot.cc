@@ -59,7 +59,8 @@ void ForEachUsed(std::span<char> part, Visit visit) {
   char* const first = part.data() - reinterpret_cast<uintptr_t>(part.data()) % kPage;
   char* const end = part.data() + part.size();
   std::vector<unsigned char> used((static_cast<size_t>(end - first) + kPage - 1) / kPage, 1);
-  mincore(first, static_cast<size_t>(end - first), used.data());
+  constexpr size_t kFewPages = 2;  // to visit them is cheaper than to ask
+  if (used.size() > kFewPages) mincore(first, static_cast<size_t>(end - first), used.data());
   for (size_t i = 0; i < used.size(); ++i) {
     char* const page = first + i * kPage;
     if ((used[i] & 1) != 0)
