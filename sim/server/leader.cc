@@ -402,8 +402,9 @@ void Leader::Arm(int user, const Plan& plan) {
 }
 
 void Leader::TellLastKeys() {
+  static_cast<void>(service_.Look());
   if (!service_.alive()) return;
-  service_.Continue();
+  if (service_.stopped()) service_.Continue();
   service_.Ask("L");
   // The answers to older questions come first.
   for (size_t left = asked_.size() + 1; left > 0; --left) {
