@@ -110,9 +110,7 @@ tl::expected<RingFiles, int> CreateRingFiles(const ChannelOptions& options) {
   RingFiles files;
   size_t count = 0;
   for (const std::string& name : NamesOfRings(options)) {
-    // Only the ring of requests has the word for flow control.
-    const size_t header_size = wire::kRingHeaderSize - (count == 0 ? 0 : sizeof(int32_t));
-    auto header = SharedFile::Create(name + "-header", header_size, 1, options.owner);
+    auto header = SharedFile::Create(name + "-header", wire::kRingHeaderSize, 1, options.owner);
     if (!header) return tl::unexpected(header.error());
     auto data = SharedFile::Create(name + "-data", wire::RingDataSize(options.max_message), 2,
                                    options.owner);

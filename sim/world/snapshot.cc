@@ -178,10 +178,11 @@ bool WorldSnapshot::PutFilesBack(bool all) const {
     struct stat status = {};
     const auto is_there = [&] { return lstat(named.first.c_str(), &status) == 0; };
     if (!is_there() && !(PutSpareFileBack(path) && is_there())) return false;
-    if (status.st_size < entry.size) return false;
+    // A client of libqb cuts the word for flow control off two of the rings' headers.
+    if (status.st_size < entry.size && !spare_files_.contains(path)) return false;
     if ((status.st_mode & S_IFMT) != (entry.mode & S_IFMT)) return false;
     if (entry.size < 0) return true;
-    if (status.st_size > entry.size && truncate(path.c_str(), entry.size) != 0) return false;
+    if (status.st_size != entry.size && truncate(path.c_str(), entry.size) != 0) return false;
     if (!all || entry.bytes.empty() || ReadWhole(path) == entry.bytes) return true;
     return (std::ofstream(path, std::ios::binary | std::ios::in) << entry.bytes).good();
   });
