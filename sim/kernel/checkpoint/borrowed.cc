@@ -28,15 +28,15 @@ void CopyExtent(uint64_t address) {
 }  // namespace
 
 void CopyBorrowed(uint64_t begin, uint64_t size, bool keeps_bytes) {
-  const auto others =
-      std::ranges::remove_if(std::span(borrowed).first(borrowed_count), [&](uint64_t address) {
+  const uint64_t* const end =
+      std::remove_if(borrowed.data(), borrowed.data() + borrowed_count, [&](uint64_t address) {
         if (address >= begin + size || address + kLargestExtent <= begin) return false;
         if (keeps_bytes || address < begin || address + kLargestExtent > begin + size) {
           CopyExtent(address);
         }
         return true;
       });
-  borrowed_count -= others.size();
+  borrowed_count = static_cast<size_t>(end - borrowed.data());
 }
 
 bool CanBorrowFrom(const SavedRegion& region) {
