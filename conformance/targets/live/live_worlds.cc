@@ -10,8 +10,8 @@
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
-#include "sim/world/world.h"
 #include "sim/init/persistent/persistent_world.h"
+#include "sim/world/world.h"
 
 namespace cmapsim {
 inline namespace targets {

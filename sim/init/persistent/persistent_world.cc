@@ -1,8 +1,8 @@
 #include "sim/init/persistent/persistent_world.h"
 
+#include <signal.h>
 #include <sys/auxv.h>
 #include <unistd.h>
-#include <signal.h>
 
 #include <algorithm>
 #include <cerrno>

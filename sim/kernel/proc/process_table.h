@@ -20,8 +20,8 @@ inline namespace kernel {
   return thread.runs_init && !thread.of_program;
 }
 
-// Whether it is of a child of a cluster's first process that runs the same program, as a probe
-// does. The outside does not know such a process.
+// Whether it is of a child of the first process that runs the same program, in a world of several
+// nodes. The outside does not know such a process.
 [[nodiscard]] inline bool IsHelper(const Thread& thread) {
   return thread.of_init && !thread.of_program && thread.process != kFirstNumber &&
          TheNodes().count > 1;
