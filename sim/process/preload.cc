@@ -2,6 +2,7 @@
 // counted (world_program.h). Calls that their libraries made while they were loaded were not.
 #include "sim/calls/c_library.h"
 #include "sim/calls/counted/world_client.h"
+#include "sim/process/facts/call_stack.h"
 #include "sim/process/program_end.h"
 #include "sim/process/world_program.h"
 
@@ -13,7 +14,9 @@ int (*g_main)(int, char**, char**) = nullptr;
 
 int CountedMain(int argc, char** argv, char** environment) {
   if (IsCountedInWorld()) CountCalls();
+  OmitCallersOf(__builtin_frame_address(0));
   const int status = g_main(argc, argv, environment);
+  OmitCallersOf(nullptr);
   NoteExit();
   return status;
 }

@@ -15,11 +15,14 @@ namespace {
 
 constexpr int kFramesMax = 48;
 
+uintptr_t g_frame_of_main = 0;
+
 struct Writer {
   char* at;
   char* const end;
   const void* const own;  // where this library is loaded
   int frames = 0;
+  uintptr_t outermost = 0;  // the latest place outside of main
 
   void Text(std::string_view text) {
     if (static_cast<size_t>(end - at) < text.size()) return;
@@ -66,11 +69,19 @@ void WriteFrame(Writer& out, uintptr_t address) {
 _Unwind_Reason_Code Visit(_Unwind_Context* context, void* data) {
   Writer& out = *static_cast<Writer*>(data);
   if (out.frames >= kFramesMax) return _URC_END_OF_STACK;
-  if (const uintptr_t address = _Unwind_GetIP(context)) WriteFrame(out, address);
+  const uintptr_t address = _Unwind_GetIP(context);
+  if (address == 0) return _URC_NO_REASON;
+  if (g_frame_of_main != 0 && _Unwind_GetCFA(context) > g_frame_of_main) {
+    out.outermost = address;
+  } else {
+    WriteFrame(out, address);
+  }
   return _URC_NO_REASON;
 }
 
 }  // namespace
+
+void OmitCallersOf(const void* frame) { g_frame_of_main = reinterpret_cast<uintptr_t>(frame); }
 
 void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) {
   constexpr size_t kMost = 1024;
@@ -80,6 +91,7 @@ void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) 
   dladdr(reinterpret_cast<const void*>(&NoteCallStack), &own);
   Writer out = {.at = frames, .end = frames + kMost, .own = own.dli_fbase};
   _Unwind_Backtrace(&Visit, &out);
+  if (out.outermost != 0) WriteFrame(out, out.outermost);
   *out.at++ = '\n';
   write({line, out.at});
 }

@@ -13,6 +13,11 @@
 namespace cmapsim {
 inline namespace process {
 
+// Of the frames above this one, which calls main, stacks then have only the program's entry. The
+// others are the C library's, and a search among its thousands of symbols takes long. Null: main
+// has returned.
+void OmitCallersOf(const void* frame);
+
 // Calls `write` once, with the whole line.
 void NoteCallStack(std::string_view word, void (*write)(std::string_view line));
 
