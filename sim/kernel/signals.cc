@@ -259,9 +259,11 @@ bool FlushAtExit(int signal, ucontext_t& context) {
 }
 
 bool NeedsNoMask(const Call& call) {
-  // A program may get signals from outside, and Linux itself sends SIGIO.
+  // A program may get signals from outside, unless its world is one for a snapshot. Linux itself
+  // sends SIGIO.
   const Thread& me = Me();
-  const bool is_known_outside = me.of_program || (me.runs_init && !IsHelper(me));
+  const bool is_known_outside = TheSnapshot().place == SnapshotPlace::kNone &&
+                                (me.of_program || (me.runs_init && !IsHelper(me)));
   if (is_known_outside || me.raises != 0 || TheScheduler().has_io_signals || !HasSeenAllSignals()) {
     return false;
   }
@@ -279,7 +281,13 @@ bool NeedsNoMask(const Call& call) {
     case SYS_recvmmsg:
     case SYS_futex:
     case SYS_getpid:
+    case SYS_mmap:
+    case SYS_munmap:
+    case SYS_openat:
+    case SYS_setsockopt:
       return true;
+    case SYS_fcntl:
+      return call.Int(1) <= F_SETFL;
     default:
       return false;
   }
