@@ -251,6 +251,10 @@ bool WouldChangeMachine(int fd, uint64_t request) {
 
 // mkdir, mknod and symlink
 long MakeEntry(Call& call) {
+  // Names of rings are resolved without a look for links (resolve.cc).
+  if (call.number == SYS_symlink || call.number == SYS_symlinkat) {
+    TheSnapshot().used_folders |= kUsedOtherFolders;
+  }
   const long result = MakeInWorld(call);
   if (result == 0) NoteEntryChange(call.files[0], /*is_new=*/true);
   return result;

@@ -83,14 +83,19 @@ class Walk {
 
  private:
   // Each connection uses many names there. No link is on the way to them as long as the world has
-  // touched nothing but what is below.
+  // touched nothing but what is below, and has made no link.
   void SkipRingDirectory() {
     const std::string_view directory = RingDirectoryAbove(given_);
     const uint32_t used = TheSnapshot().used_folders | TheSnapshot().used_before;
     if (directory.empty() || (used & kUsedOtherFolders) != 0 || TheFiles().changed_layer) return;
-    if (!MountOf(TheConfig().mounts, directory).is_own()) return;
-    path_ << directory;
-    at_ = directory.size();
+    const Mount& mount = MountOf(TheConfig().mounts, directory);
+    if (!mount.is_own()) return;
+    const std::string_view parent = given_.substr(0, given_.rfind('/'));
+    const bool is_plain = !given_.ends_with('/') && given_.find("/.") == given_.npos &&
+                          given_.find("//") == given_.npos &&
+                          &MountOf(TheConfig().mounts, parent) == &mount;
+    path_ << (is_plain ? parent : directory);
+    at_ = path_.size();
     differs_ = true;
   }
 
