@@ -91,6 +91,8 @@ std::string RiskOf(const Plan& plan) {
   return std::accumulate(parts.begin(), parts.end(), std::string());
 }
 
+constexpr int64_t kEarlySample = 16;  // the number of a run from one snapshot
+
 // This thread and the world take turns. On one processor they wake each other more cheaply.
 void StayOn(int processor) {
   thread_local int t_processor = -1;
@@ -185,10 +187,9 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
 }
 
 bool WorldProgram::IsSample(const Begin& begin) {
-  constexpr int64_t kEarly = 16;
   constexpr int64_t kEach = 512;
   std::atomic<bool>& has_early = jobs_->has_early_sample[static_cast<size_t>(begin.place)];
-  return (begin.runs == kEarly && !has_early.exchange(true)) || begin.runs % kEach == 0;
+  return (begin.runs == kEarlySample && !has_early.exchange(true)) || begin.runs % kEach == 0;
 }
 
 bool WorldProgram::FitsFunction(const Plan& plan) {
@@ -301,11 +302,23 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     if (!IsSample(begins_[i]) || outcome.ending == "hang" || outcome.ending.starts_with("limit")) {
       return outcome;
     }
-    auto fresh = RunAfresh(plan);
-    if (fresh && fresh->trace != outcome.trace) jobs_->afresh = true;
-    return fresh;
+    return Compared(std::move(outcome), plan, begins_[i]);
   }
   return RunAfresh(plan);
+}
+
+ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan& plan,
+                                               const Begin& begin) {
+  // The baseline has just compared a run from main with one in a new world.
+  Begin& main = begins_[static_cast<size_t>(SnapshotPlace::kMain)];
+  if (begin.place > main.place && begin.runs == kEarlySample && main.snapshot() != nullptr) {
+    const auto ended = RunFrom(plan, main);
+    if (!ended) return Error(ended.error());
+    if (*ended && (*ended)->trace == sample.trace) return sample;
+  }
+  auto fresh = RunAfresh(plan);
+  if (fresh && fresh->trace != sample.trace) jobs_->afresh = true;
+  return fresh;
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {

@@ -98,8 +98,10 @@ class WorldProgram : public ProgramRunner {
     std::set<std::string> usual;  // the files that the first run writes
   };
 
-  // Whether the latest run from there is compared with one in a new world.
+  // Whether the latest run from there is compared with one that begins earlier.
   [[nodiscard]] bool IsSample(const Begin& begin);
+  [[nodiscard]] ErrorOr<ProgramOutcome> Compared(ProgramOutcome sample, const Plan& plan,
+                                                 const Begin& begin);
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
