@@ -523,8 +523,12 @@ void AwaitStopOf(int pid) {
   for (int i = 0; i < TheScheduler().top; ++i) {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
-    for (char state = 0; state != 'T' && state != 'X' && state != 'Z';) {
+    // A traced thread is in state 't' when it is stopped, but also for a moment at each call.
+    constexpr int kLooksAtTraced = 1000;
+    int traced = 0;
+    for (char state = 0; state != 'T' && state != 'X' && state != 'Z' && traced < kLooksAtTraced;) {
       state = StateOf(pid, thread.tid);
+      traced = state == 't' ? traced + 1 : 0;
       Syscall(SYS_sched_yield);
     }
   }
