@@ -9,10 +9,8 @@
 #include <unistd.h>
 
 #include <cstdio>
-#include <functional>
-#include <map>
-#include <string>
-#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "sim/core/time.h"
 
@@ -37,14 +35,16 @@ class CorosyncLibrary {
   }
 
  private:
-  void* Find(std::string_view name) const {
-    if (const auto known = functions_.find(name); known != functions_.end()) return known->second;
-    const std::string key(name);
-    return functions_[key] = dlsym(library_, key.c_str());
+  // Names are literals, so their addresses tell them apart.
+  void* Find(const char* name) const {
+    for (const auto& [known, function] : functions_) {
+      if (known == name) return function;
+    }
+    return functions_.emplace_back(name, dlsym(library_, name)).second;
   }
 
   void* library_;
-  mutable std::map<std::string, void*, std::less<>> functions_;
+  mutable std::vector<std::pair<const char*, void*>> functions_;
 };
 
 }  // namespace init

@@ -180,8 +180,10 @@ class Probe {
 
   [[noreturn]] void Run() {
     Connect();
-    for (;;) {
-      Insist(quorum_, "quorum_dispatch", quorum_handle_, kDispatchAll);
+    for (bool is_first = true;; is_first = false) {
+      if (is_first || polled_[0].revents != 0) {
+        Insist(quorum_, "quorum_dispatch", quorum_handle_, kDispatchAll);
+      }
       if (talks_) Insist(cpg_, "cpg_dispatch", cpg_handle_, kDispatchAll);
       if (state_.answered != state_.look) Answer();
       Await(Speak());
