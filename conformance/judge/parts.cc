@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <unordered_map>
 #include <utility>
 
 #include "conformance/spec/part_words.h"
@@ -242,7 +243,7 @@ struct Entry {
   std::vector<const Dimension*> dimensions;
 };
 
-using Entries = std::map<std::string_view, Entry, std::less<>>;
+using Entries = std::unordered_map<std::string_view, Entry>;
 const Entries& Get() {
   static const Entries table = [] {
     Entries made;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
@@ -77,7 +78,7 @@ std::string WhyNotOffered(const TargetInfo& target, std::string_view clause) {
 }
 
 void SortByClause(std::vector<Result>& results) {
-  std::map<std::string_view, size_t> order;
+  std::unordered_map<std::string_view, size_t> order;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     order.emplace(clause.id, order.size());
   }

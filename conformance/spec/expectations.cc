@@ -153,15 +153,15 @@ bool Expectation::IsMendedIn(const TestedVersions& build) const {
 }
 
 void Expectations::Add(Expectation expectation) {
-  by_clause_[expectation.clause].push_back(list_.size());
+  by_clause_[std::hash<std::string_view>()(expectation.clause)].push_back(list_.size());
   list_.push_back(std::move(expectation));
 }
 
 const Expectation* Expectations::Find(std::string_view clause, const Situation& situation) const {
-  const auto of_clause = by_clause_.find(clause);
+  const auto of_clause = by_clause_.find(std::hash<std::string_view>()(clause));
   if (of_clause == by_clause_.end()) return nullptr;
   for (const size_t i : of_clause->second) {
-    if (list_[i].situation == situation) return &list_[i];
+    if (list_[i].situation == situation && list_[i].clause == clause) return &list_[i];
   }
   return nullptr;
 }

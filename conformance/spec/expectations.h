@@ -32,6 +32,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "conformance/spec/situations.h"
@@ -79,7 +80,7 @@ struct Expectations {
 
  private:
   std::vector<Expectation> list_;
-  std::map<std::string, std::vector<size_t>, std::less<>> by_clause_;  // indexes into list_
+  std::unordered_map<size_t, std::vector<size_t>> by_clause_;  // by its hash: indexes into list_
 };
 
 // An error names the file, line and column. Clauses must exist in the register.
