@@ -9,6 +9,10 @@
 #include <cstring>
 #include <string_view>
 
+// The linker's names for the two ends of this library's code.
+// NOLINTNEXTLINE(bugprone-reserved-identifier)
+extern "C" __attribute__((visibility("hidden"))) const char __ehdr_start[], __etext[];
+
 namespace cmapsim {
 inline namespace process {
 namespace {
@@ -20,7 +24,6 @@ uintptr_t g_frame_of_main = 0;
 struct Writer {
   char* at;
   char* const end;
-  const void* const own;  // where this library is loaded
   int frames = 0;
   uintptr_t outermost = 0;  // the latest place outside of main
 
@@ -40,8 +43,9 @@ void WriteFrame(Writer& out, uintptr_t address) {
   Dl_info info = {};
   void* extra = nullptr;
   // The call stands before its return address, which may already be in the next function.
-  const auto* const place = reinterpret_cast<const void*>(address - 1);
-  if (dladdr1(place, &info, &extra, RTLD_DL_SYMENT) == 0 || info.dli_fbase == out.own) return;
+  const auto* const place = reinterpret_cast<const char*>(address - 1);
+  const bool is_own = place >= +__ehdr_start && place < +__etext;
+  if (is_own || dladdr1(place, &info, &extra, RTLD_DL_SYMENT) == 0) return;
   const std::string_view file = FileOf(info.dli_fname);
   const auto* const symbol = static_cast<const ElfW(Sym)*>(extra);
   const auto begin = reinterpret_cast<uintptr_t>(info.dli_saddr);
@@ -87,9 +91,7 @@ void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) 
   constexpr size_t kMost = 1024;
   char line[kMost + 16];
   char* const frames = line + word.copy(line, 15);
-  Dl_info own = {};
-  dladdr(reinterpret_cast<const void*>(&NoteCallStack), &own);
-  Writer out = {.at = frames, .end = frames + kMost, .own = own.dli_fbase};
+  Writer out = {.at = frames, .end = frames + kMost};
   _Unwind_Backtrace(&Visit, &out);
   if (out.outermost != 0) WriteFrame(out, out.outermost);
   *out.at++ = '\n';
