@@ -91,7 +91,7 @@ std::string RiskOf(const Plan& plan) {
   return std::accumulate(parts.begin(), parts.end(), std::string());
 }
 
-constexpr int64_t kEarlySample = 16;  // the number of a run from one snapshot
+constexpr int64_t kEarlySample = 32;  // the number of a run from one snapshot
 
 // This thread and the world take turns. On one processor they wake each other more cheaply.
 void StayOn(int processor) {
@@ -182,6 +182,8 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
       if (!host) return Error(host.error());
       begin.host = std::move(*host);
     }
+    if (job == 0)
+      program.jobs_->first_main = &program.begins_[static_cast<size_t>(SnapshotPlace::kMain)];
   }
   return programs;
 }
@@ -211,17 +213,17 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   if (asked_.size() > kMostAsked) asked_.clear();
   const int64_t asked = ++asked_[common];
   if (common == common_) return true;
-  // A job that begins follows the others, and so may need no snapshot at main.
-  const size_t hash = std::hash<std::string>()(common);
-  const bool follows = common_.empty() && jobs_->common == hash;
-  if (!follows && asked < asked_[common_] + kWorthwhile) return false;
-  jobs_->common = hash;
+  // The later jobs begin when the baseline is made, and so may need no snapshot at main.
+  const bool begins =
+      common_.empty() && &begins_[static_cast<size_t>(SnapshotPlace::kMain)] != jobs_->first_main;
+  if (!begins && asked < asked_[common_] + kWorthwhile) return false;
   common_ = std::move(common);
   begins_.back().world.reset();
   return true;
 }
 
 ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
+  begin.world.reset();
   for (Begin& each : begins_) {
     if (each.host == begin.host) each.world.reset();
   }
@@ -246,11 +248,11 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
   harmless.faults = {NoFault()};
   auto ended = RunNew(harmless, begin);
   if (!ended) return Error(ended.error());
+  if (ended->paused && begin.place == SnapshotPlace::kMain) jobs_->reaches_main = true;
   if (ended->paused) return {};
   // Corosync has started at main. And what runs do to that snapshot, they would do to this one.
   if (begin.place == SnapshotPlace::kFunction && snapshot_ == kFirstCmapCall &&
-      ended->obstacle == Obstacle::kNeverThere && !prepared_.spec.corosync &&
-      begins_[static_cast<size_t>(SnapshotPlace::kMain)].snapshot() != nullptr &&
+      ended->obstacle == Obstacle::kNeverThere && !prepared_.spec.corosync && jobs_->reaches_main &&
       !std::exchange(at_start_, true)) {
     return TakeSnapshot(plan, begin);
   }
@@ -290,29 +292,47 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
   return ended;
 }
 
+WorldProgram::Begin& WorldProgram::BeginAt(SnapshotPlace place,
+                                           std::unique_lock<std::mutex>& lock) {
+  // A snapshot of its own costs a job as much as to wait for so many runs of others.
+  constexpr int64_t kMostShared = 8;
+  Begin& own = begins_[static_cast<size_t>(place)];
+  if (place != SnapshotPlace::kMain) return own;
+  const bool shares =
+      &own == jobs_->first_main || (begins_.back().snapshot() != nullptr &&
+                                    own.snapshot() == nullptr && ++shared_runs_ <= kMostShared);
+  if (!shares) return own;
+  lock = std::unique_lock(jobs_->first_main_mutex);
+  return *jobs_->first_main;
+}
+
 ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
   // The calls of corosync are counted from its spec.
   const bool afresh = jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
-    auto ended = RunFrom(plan, begins_[i]);
+    std::unique_lock<std::mutex> lock;
+    Begin& begin = BeginAt(static_cast<SnapshotPlace>(i), lock);
+    auto ended = RunFrom(plan, begin);
     if (!ended) return Error(ended.error());
     if (!*ended) continue;
-    ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begins_[i]);
+    ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begin);
     // A bound of real time ends a run anywhere.
-    if (!IsSample(begins_[i]) || outcome.ending == "hang" || outcome.ending.starts_with("limit")) {
+    if (!IsSample(begin) || outcome.ending == "hang" || outcome.ending.starts_with("limit")) {
       return outcome;
     }
-    return Compared(std::move(outcome), plan, begins_[i]);
+    // The baseline has just compared a run from main with one in a new world.
+    const bool with_main =
+        begin.place > SnapshotPlace::kMain && begin.runs == kEarlySample && jobs_->reaches_main;
+    return Compared(std::move(outcome), plan, with_main);
   }
   return RunAfresh(plan);
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan& plan,
-                                               const Begin& begin) {
-  // The baseline has just compared a run from main with one in a new world.
-  Begin& main = begins_[static_cast<size_t>(SnapshotPlace::kMain)];
-  if (begin.place > main.place && begin.runs == kEarlySample && main.snapshot() != nullptr) {
-    const auto ended = RunFrom(plan, main);
+                                               bool with_main) {
+  if (with_main) {
+    std::unique_lock<std::mutex> lock;
+    const auto ended = RunFrom(plan, BeginAt(SnapshotPlace::kMain, lock));
     if (!ended) return Error(ended.error());
     if (*ended && (*ended)->trace == sample.trace) return sample;
   }

@@ -93,21 +93,27 @@ class WorldProgram : public ProgramRunner {
     cpu_set_t processors = {};
     std::atomic<bool> afresh = false;
     std::array<std::atomic<bool>, 4> has_early_sample = {};  // by SnapshotPlace
-    std::atomic<size_t> common = 0;                          // a hash of the latest `common_`
+    // Most jobs have only a few runs from main, and the first job's snapshot serves for those.
+    Begin* first_main = nullptr;
+    std::mutex first_main_mutex;
+    std::atomic<bool> reaches_main = false;  // a job has taken a snapshot there
     std::once_flag has_usual;
     std::set<std::string> usual;  // the files that the first run writes
   };
 
   // Whether the latest run from there is compared with one that begins earlier.
   [[nodiscard]] bool IsSample(const Begin& begin);
+  // `with_main`: a run from there will do.
   [[nodiscard]] ErrorOr<ProgramOutcome> Compared(ProgramOutcome sample, const Plan& plan,
-                                                 const Begin& begin);
+                                                 bool with_main);
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
   [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
   // Nothing: the run cannot begin there.
   [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin);
+  // `lock` gets what guards it, if it is shared.
+  [[nodiscard]] Begin& BeginAt(SnapshotPlace place, std::unique_lock<std::mutex>& lock);
   [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin);
 
   PreparedWorld prepared_;
@@ -117,6 +123,7 @@ class WorldProgram : public ProgramRunner {
   std::shared_ptr<Jobs> jobs_;
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often such plans came
+  int64_t shared_runs_ = 0;               // that were tried from Jobs::first_main
   std::unique_ptr<RunCheck> check_;       // null: there is none
 };
 
