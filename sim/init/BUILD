@@ -7,6 +7,13 @@ cc_binary(
         "**/*.cc",
         "**/*.h",
     ]),
+    # Each world loads it, and forks it twice. That is quicker without shared libraries of C++.
+    linkopts = [
+        "-l:libyaml-cpp.a",
+        "-l:libstdc++.a",
+        # Its std::random_device, which nothing calls, would ask for glibc 2.36.
+        "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
+    ],
     visibility = ["//visibility:public"],
     deps = [
         "//sim/corosync",
