@@ -135,8 +135,14 @@ void Server::Run() {
   std::array<epoll_event, 64> events;
   begun_ns_ = stats_ns_ = RealNow();
   if (options_.has_guest) stats_ns_ -= stats_ns_ % cmap::kStatsPeriod;
+  // Without steps only clients change keys. To tell them when the first one leaves, which mostly is
+  // the last one too, spares a world five switches.
+  const bool tells_keys =
+      options_.tells_last_keys && !options_.has_guest && options_.plan->steps.empty();
   while (!ending_) {
     const int count = Wait(events);
+    const bool had_clients = !clients_.empty();
+    if (tells_keys) options_.surroundings->OnKeysHold(false);
     now_ns_ = RealNow();
     TakeNewFaults();
     // Statistics that count with time would keep a plan without a clock from ending.
@@ -158,6 +164,10 @@ void Server::Run() {
       if (service_.StatsUpdateDue()) service_.UpdateStats();
     }
     DisconnectDoomed();
+    if (tells_keys && had_clients && clients_.empty() && last_id_ == 1) {
+      options_.surroundings->OnLastKeys(Keys());
+      options_.surroundings->OnKeysHold(true);
+    }
   }
 }
 

@@ -31,8 +31,10 @@ class Surroundings {
   virtual void OnRefused(std::string_view service) = 0;
   virtual void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) = 0;
   virtual void OnStep(const Step& step, std::string_view result) = 0;
-  // The service is about to be stopped or killed.
+  // The service is about to be stopped or killed, or its last client has left.
   virtual void OnLastKeys(std::vector<FirstKey> keys) = 0;
+  // Whether those keys still hold, so that nobody need ask for them.
+  virtual void OnKeysHold(bool hold) = 0;
   // Beside a guest: the service is about to wait. `waits`: it has events that found no room.
   virtual void OnBacklog(bool waits) = 0;
   // Carries out a signal or an input.

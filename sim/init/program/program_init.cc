@@ -139,7 +139,7 @@ int RunWithProgram(char** words) {
   if (TheConfig().wants_keys) CallKernel(kOpenGate);  // if the program has not come to main
   AwaitOthers();
   if (TheEnd().closing == WorldEnd::kNone) TheEnd().closed_at = TheClock().now;
-  if (!TheConfig().wants_keys) return 0;  // all other processes are killed
+  if (!TheConfig().wants_keys || TheInit().keys_hold) return 0;  // all other processes are killed
   for (Thread& thread : UsedThreads()) thread.stopped = thread.stopped || thread.of_program;
   kill(service, SIGTERM);
   while (waitpid(service, nullptr, 0) < 0 && errno == EINTR) {

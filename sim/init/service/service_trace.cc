@@ -101,6 +101,8 @@ void ServiceTrace::OnStep(const Step& step, std::string_view result) {
 
 void ServiceTrace::OnLastKeys(std::vector<FirstKey> keys) { StoreKeys(std::move(keys)); }
 
+void ServiceTrace::OnKeysHold(bool hold) { TheInit().keys_hold = hold; }
+
 void ServiceTrace::OnBacklog(bool waits) {
   TheAdopted().backlog = waits ? TheScheduler().running : 0;
 }

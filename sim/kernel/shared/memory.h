@@ -64,6 +64,7 @@ struct InitState {
   int status;        // as from wait
   int exec_error;    // errno if it could not be executed
   bool no_service;   // the service did not start, and said why on standard error
+  bool keys_hold;    // the service has stored its keys, and has done nothing since
   size_t keys_size;  // the service's keys at the end, behind the plan
   Nanos program_start;
 };
