@@ -199,12 +199,9 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   constexpr int64_t kWorthwhile = 3;
   // Fuzzing draws many plans that come only once.
   constexpr size_t kMostAsked = 1000;
-  // Without any fault the service does not count its points. Corosync reads its faults once.
+  // Corosync reads its faults once.
   const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };
-  if (plan.faults.empty() ||
-      (prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service))) {
-    return false;
-  }
+  if (prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service)) return false;
   Plan without = plan;
   without.faults.clear();
   without.horizon_ns = 0;
@@ -212,6 +209,8 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   EncodePlan(without, common);
   if (asked_.size() > kMostAsked) asked_.clear();
   const int64_t asked = ++asked_[common];
+  // Without any fault the service does not count its points.
+  if (plan.faults.empty()) return false;
   if (common == common_) return true;
   // The later jobs begin when the baseline is made, and so may need no snapshot at main.
   const bool begins =
@@ -359,7 +358,10 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
   if (ended.crash != 0) outcome.crashed = SignalName(ended.crash);
   outcome.tracked = TrackedIn(outcome.trace);
-  if (ended.keys) outcome.keys = LinesOfKeys(*ended.keys);
+  if (ended.keys) {
+    if (*ended.keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = std::move(*ended.keys));
+    outcome.keys = last_lines_;
+  }
   // A file that the program usually writes counts also where it does not.
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
   std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });

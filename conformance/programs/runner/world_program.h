@@ -123,6 +123,8 @@ class WorldProgram : public ProgramRunner {
   std::shared_ptr<Jobs> jobs_;
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often such plans came
+  std::vector<FirstKey> last_keys_;       // most runs end with the same
+  std::string last_lines_;                // of those keys
   int64_t shared_runs_ = 0;               // that were tried from Jobs::first_main
   std::unique_ptr<RunCheck> check_;       // null: there is none
 };
