@@ -50,6 +50,10 @@ struct Pace {
 };
 constexpr std::array<Pace, 3> kPaces = {{{kHour, 0}, {2 * kSecond, 3}, {kSecond, 20}}};
 constexpr int kBetweenDispatches = 50;
+// Each pass of the token brings each probe a few messages. In a large cluster it reads those of
+// several passes at once, because so many turns would cost nearly as much as the daemons do.
+constexpr int kMostNodesWithoutPause = 16;
+constexpr Nanos kBetweenReads = 10 * kMillisecond;
 // Long enough that some messages take several datagrams.
 constexpr size_t kLongest = 4000;
 
@@ -259,6 +263,10 @@ class Probe {
   }
 
   void Await(Nanos instant) {
+    const bool has_read = std::exchange(got_, state_.got) != state_.got;
+    if (has_read && TheNodes().count > kMostNodesWithoutPause && instant > TheClock().now) {
+      Sleep(std::min(kBetweenReads, instant - TheClock().now));
+    }
     const Nanos left = std::max<Nanos>(instant - TheClock().now, 0);
     const timespec timeout = {left / kSecond, left % kSecond};
     sigset_t none;
@@ -278,6 +286,7 @@ class Probe {
   std::array<pollfd, 2> polled_ = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   uint32_t number_ = 1;
   int64_t owed_ = 0;
+  int64_t got_ = 0;  // messages, at the last wait
   Nanos next_ = 0;
   int said_look_ = 0;
 };
