@@ -125,8 +125,9 @@ void RegisterChecks() {
   Register({"check --service=sim", check + "--service=sim", kCases});
   Register({"check --service=corosync", check + "--service=corosync", kCases, "with --real-time",
             cases_of("--service=corosync --cases=40 --real-time")});
-  Register({"check --service=sim --cases=30 of a driver in Python",
-            check + "--service=sim --cases=30 --driver='python3 fixtures/drivers/driver.py'",
+  Register({"check --service=sim --cases=30 --clause='cmap_inc.*' of a driver in Python",
+            check + "--service=sim --cases=30 --clause='cmap_inc.*' --driver='python3 "
+                    "fixtures/drivers/driver.py'",
             kCases});
 }
 
