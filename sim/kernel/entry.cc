@@ -25,6 +25,7 @@
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/calls/shortcuts.h"
 #include "sim/kernel/checkpoint/checkpoint.h"
+#include "sim/kernel/checkpoint/notes.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
@@ -204,6 +205,7 @@ void EnterMachine() {
 // The first process of a world has no thread yet.
 void BeginWorld(int pid) {
   EnterMachine();
+  NoteInheritedDescriptors();
   RememberMachineLimits();
   MakeFirstNode();
   for (int node = 0; node < TheNodes().count; ++node) MakeDirectoriesOf(node);

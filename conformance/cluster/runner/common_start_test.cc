@@ -1,8 +1,10 @@
 #include "conformance/cluster/runner/common_start.h"
 
+#include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <optional>
 #include <stdexcept>
@@ -11,6 +13,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/cluster/variations.h"
+#include "sim/core/machine/memory_file.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -124,6 +127,15 @@ TEST_F(CommonStartTest, ProgramsKeepWhatTheyHold) {
         "memory (1792, b'abc', b'x\\x00', 3145728)", "users 47"}) {
     EXPECT_THAT(outcome.trace, HasSubstr(line));
   }
+}
+
+TEST_F(CommonStartTest, DescriptorsOfTheUserStayAsTheyAre) {
+  const MemoryFile log("log");
+  ASSERT_EQ(write(log.fd(), "text", 4), 4);
+  ASSERT_EQ(fcntl(log.fd(), F_SETFD, 0), 0);
+  const ClusterPlan plan = PlanOf(std::string(kPair) + "steps: [{after: 1s, say: 1}]");
+  for (const int place : {0, 1}) EXPECT_EQ(Run(plan, {&store_, place}).start.place, place);
+  EXPECT_EQ(lseek(log.fd(), 0, SEEK_CUR), 4);
 }
 
 TEST_F(CommonStartTest, ALaterChangeOfTheTokenHasItsOwnCheckpoint) {

@@ -91,6 +91,10 @@ void SaveGivenFiles(const int* given) {
   for (const uint64_t identity : TheFiles().outside) {
     AddFile(SavedFile::kGiven, identity).fd = number++;
   }
+  const CheckpointState& state = TheCheckpoint();
+  for (const InheritedFile& file : std::span(state.inherited).first(state.inherited_count)) {
+    AddFile(SavedFile::kGiven, file.identity).fd = file.fd;
+  }
   for (; given != nullptr && *given >= 0; ++given) {
     struct stat status = {};
     Must(Syscall(SYS_fstat, *given, &status), "fstat");

@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Before all others: the standard streams of the world, and these descriptors up to -1.
+// Before all others: the descriptors that the world has inherited, and these up to -1.
 void SaveGivenFiles(const int* given);
 // Null: the file is not one of these.
 [[nodiscard]] SavedFile* FindGivenFile(uint64_t identity);

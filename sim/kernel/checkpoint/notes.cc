@@ -1,15 +1,37 @@
 #include "sim/kernel/checkpoint/notes.h"
 
+#include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
+#include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/checkpoint/image.h"
 #include "sim/kernel/checkpoint/sockets.h"
 #include "sim/kernel/descriptors/known.h"
+#include "sim/kernel/files/layer.h"
+#include "sim/kernel/proc/text.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
 inline namespace kernel {
+
+void NoteInheritedDescriptors() {
+  CheckpointState& state = TheCheckpoint();
+  if (state.wanted == 0) return;
+  ForEachEntry("/proc/self/fd", [&state](const dirent64& entry) {
+    const int fd = NumberIn(entry.d_name);
+    if (fd <= STDERR_FILENO || IsOwnDescriptor(fd) || Syscall(SYS_fcntl, fd, F_GETFD) != 0) return;
+    struct stat status = {};
+    Syscall(SYS_fstat, fd, &status);
+    // Those without a type, such as epoll instances, all have one inode.
+    if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
+      return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");
+    }
+    state.inherited[state.inherited_count++] = {fd, IdentityOf(status.st_dev, status.st_ino)};
+  });
+}
 
 void NoteForCheckpoint(const Call& call) {
   if (TheCheckpoint().wanted == 0) return;

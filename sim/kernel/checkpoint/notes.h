@@ -10,6 +10,9 @@
 namespace cmapsim {
 inline namespace kernel {
 
+// In the first process, at its start. What these descriptors lead to is the user's, so a checkpoint
+// neither reads nor marks it.
+void NoteInheritedDescriptors();
 // After a call that has succeeded, and that Linux has carried out.
 void NoteForCheckpoint(const Call& call);
 // A program has made something that a checkpoint would lack.

@@ -37,6 +37,12 @@ struct RestoredFile {
   uint64_t first_inode;  // before the first checkpoint
 };
 
+// A descriptor that the first process was started with.
+struct InheritedFile {
+  int fd;
+  uint64_t identity;
+};
+
 struct CheckpointState {
   // Set by the outside.
   int wanted;             // the place at which the first process takes one, plus 1; 0: none
@@ -48,6 +54,8 @@ struct CheckpointState {
 
   // What Linux does not tell later (checkpoint/notes.h).
   FixedText<64> lasting_obstacle;
+  uint32_t inherited_count;
+  std::array<InheritedFile, 64> inherited;  // beside the standard streams
   uint32_t listener_count;
   std::array<Listener, 1024> listeners;  // the last ones
 
