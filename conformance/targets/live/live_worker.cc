@@ -270,8 +270,7 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
     return 1;
   }
   const WorldSuccession worlds(options.succession_fd);
-  const std::optional<std::string> left =
-      options.run.in_world ? worlds.Arrive({options.trace_fd, options.log_fd}) : std::nullopt;
+  const std::optional<std::string> left = options.run.in_world ? worlds.Arrive() : std::nullopt;
   if (!left && !control.Send("R" + *ready + worker.Lacks())) return 1;
   for (std::string request = left.value_or(""); !request.empty() || control.Receive(request);
        request.clear()) {

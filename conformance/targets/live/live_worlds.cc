@@ -59,10 +59,9 @@ ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spe
   }
 }
 
-std::optional<std::string> WorldSuccession::Arrive(std::vector<int> given) const {
+std::optional<std::string> WorldSuccession::Arrive() const {
   fcntl(fd_, F_SETFD, FD_CLOEXEC);
-  given.push_back(fd_);
-  OfferCheckpoint(std::move(given));
+  OfferCheckpoint();
   lseek(fd_, 0, SEEK_SET);
   const std::string left = ReadAll(fd_).value_or("");
   return left.empty() ? std::nullopt : std::optional(left.substr(1));

@@ -4,7 +4,7 @@
 //
 //   RunLiveWorlds(host, spec, can_copy);                 // outside
 //   const WorldSuccession worlds(fd);                    // inside
-//   if (const auto request = worlds.Arrive({trace_fd})) ...
+//   if (const auto request = worlds.Arrive()) ...
 //   return worlds.Leave(request);
 #pragma once
 
@@ -12,7 +12,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
@@ -33,9 +32,9 @@ class WorldSuccession {
  public:
   explicit WorldSuccession(int fd) : fd_(fd) {}
 
-  // When the daemon has started. `given` are the descriptors that the worker was started with.
+  // When the daemon has started.
   // Returns what the worker before has left, which may be empty. Nothing: this is the first one.
-  [[nodiscard]] std::optional<std::string> Arrive(std::vector<int> given) const;
+  [[nodiscard]] std::optional<std::string> Arrive() const;
   // Returns the exit status after which the next worker begins, and answers `request`.
   [[nodiscard]] int Leave(std::string_view request) const;
 

@@ -145,7 +145,7 @@ void BeginAnew(uint64_t seed) {
   LetOthersFinish();
 }
 
-void OfferCheckpoint(std::vector<int> given) {
+void OfferCheckpoint() {
   // It needs a world at rest, without a pending signal.
   LetOthersFinish();
   sigset_t of_children;
@@ -154,9 +154,7 @@ void OfferCheckpoint(std::vector<int> given) {
   const timespec at_once = {};
   sigtimedwait(&of_children, nullptr, &at_once);
   if (TheCheckpoint().wanted == 0) return;
-  std::erase(given, -1);
-  given.push_back(-1);
-  CallKernel(kTakeCheckpoint, reinterpret_cast<long>(given.data()));
+  CallKernel(kTakeCheckpoint);
 }
 
 bool IsWorn() {

@@ -9,7 +9,6 @@
 #include <sys/types.h>
 
 #include <cstdint>
-#include <vector>
 
 #include "sim/core/time.h"
 
@@ -83,8 +82,7 @@ void HideTime(Nanos duration_ns, pid_t suspended);
 // From here on random numbers are those of this seed, and it is a whole millisecond.
 void BeginAnew(uint64_t seed);
 // Saves the world if the outside wants a checkpoint, and returns in each world that is restored.
-// `given`: the descriptors that this process was started with, beside the standard streams.
-void OfferCheckpoint(std::vector<int> given);
+void OfferCheckpoint();
 // Whether time or process numbers are nearly used up.
 [[nodiscard]] bool IsWorn();
 

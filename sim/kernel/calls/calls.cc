@@ -169,7 +169,7 @@ long OwnCall(Call& call) {
     return 0;
   }
   if (request == kTakeCheckpoint) {
-    TakeCheckpoint(call.Pointer<const int>(1));
+    TakeCheckpoint();
     return 0;
   }
   if (request == kSwitch) {

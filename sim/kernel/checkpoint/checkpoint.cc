@@ -144,11 +144,11 @@ void AwaitRestoredThreads() {
 
 }  // namespace
 
-void TakeCheckpoint(const int* given) {
+void TakeCheckpoint() {
   if (Own().index != 0) Refuse("only the first thread of a world takes a checkpoint");
   MakeImage();
   ListProcesses();
-  SaveGivenFiles(given);
+  SaveGivenFiles();
   SaveOwnThread(&SaveWorld);
   AwaitRestoredThreads();
   RenumberProcesses();

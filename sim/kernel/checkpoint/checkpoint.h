@@ -1,6 +1,6 @@
 // A checkpoint: all processes of a world, saved in a file, from which new worlds go on.
 //
-//   TakeCheckpoint(given);    // returns in each world that is restored
+//   TakeCheckpoint();         // returns in each world that is restored
 //
 // It works as CRIU does, but each process saves and restores itself, so it needs no privilege. A
 // restored world has other real processes and descriptors, and may run beside others from the same
@@ -23,9 +23,8 @@ inline namespace kernel {
 // Values of Thread::go from here on are requests for a checkpoint.
 inline constexpr uint32_t kFirstCheckpointRequest = 16;
 
-// Saves the world. `given` has the numbers of descriptors, beside the standard streams, that the
-// first process of each world is started with, and then -1.
-void TakeCheckpoint(const int* given);
+// Saves the world. Each that is restored must be started with the same descriptors.
+void TakeCheckpoint();
 // For a sleeping thread that has got a request. Returns in each world that is restored.
 void JoinCheckpoint();
 // In a new first process.

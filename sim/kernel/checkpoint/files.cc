@@ -86,7 +86,7 @@ void CheckUnchanged(const SavedFile& file) {
 
 }  // namespace
 
-void SaveGivenFiles(const int* given) {
+void SaveGivenFiles() {
   int number = 0;
   for (const uint64_t identity : TheFiles().outside) {
     AddFile(SavedFile::kGiven, identity).fd = number++;
@@ -94,11 +94,6 @@ void SaveGivenFiles(const int* given) {
   const CheckpointState& state = TheCheckpoint();
   for (const InheritedFile& file : std::span(state.inherited).first(state.inherited_count)) {
     AddFile(SavedFile::kGiven, file.identity).fd = file.fd;
-  }
-  for (; given != nullptr && *given >= 0; ++given) {
-    struct stat status = {};
-    Must(Syscall(SYS_fstat, *given, &status), "fstat");
-    AddFile(SavedFile::kGiven, IdentityOf(status.st_dev, status.st_ino)).fd = *given;
   }
 }
 

@@ -9,8 +9,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Before all others: the descriptors that the world has inherited, and these up to -1.
-void SaveGivenFiles(const int* given);
+// Before all others: the descriptors that the world has inherited.
+void SaveGivenFiles();
 // Null: the file is not one of these.
 [[nodiscard]] SavedFile* FindGivenFile(uint64_t identity);
 // `name` is what /proc has for the descriptor.
