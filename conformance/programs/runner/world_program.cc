@@ -1,6 +1,7 @@
 #include "conformance/programs/runner/world_program.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <mutex>
 #include <numeric>
@@ -291,26 +292,28 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
   return ended;
 }
 
-WorldProgram::Begin& WorldProgram::BeginAt(SnapshotPlace place,
-                                           std::unique_lock<std::mutex>& lock) {
-  // A snapshot of its own costs a job as much as to wait for so many runs of others.
+WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPlace place, SharedLock& lock) {
+  // A new world costs a job as much as to wait so often, or so long, for the runs of others.
   constexpr int64_t kMostShared = 8;
-  Begin& own = begins_[static_cast<size_t>(place)];
+  constexpr std::chrono::milliseconds kLongestWait(20);
+  Begin* const own = &begins_[static_cast<size_t>(place)];
   if (place != SnapshotPlace::kMain) return own;
-  const bool shares =
-      &own == jobs_->first_main || (begins_.back().snapshot() != nullptr &&
-                                    own.snapshot() == nullptr && ++shared_runs_ <= kMostShared);
-  if (!shares) return own;
-  lock = std::unique_lock(jobs_->first_main_mutex);
-  return *jobs_->first_main;
+  const bool is_first = own == jobs_->first_main;
+  const bool shares = is_first || (begins_.back().snapshot() != nullptr &&
+                                   own->snapshot() == nullptr && ++shared_runs_ <= kMostShared);
+  if (shares) lock = SharedLock(jobs_->first_main_mutex, kLongestWait);
+  if (lock) return jobs_->first_main;
+  return is_first ? nullptr : own;
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
   // The calls of corosync are counted from its spec.
   const bool afresh = jobs_->afresh || std::ranges::any_of(plan.faults, &StrikesCorosync);
   for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
-    std::unique_lock<std::mutex> lock;
-    Begin& begin = BeginAt(static_cast<SnapshotPlace>(i), lock);
+    SharedLock lock;
+    Begin* const found = BeginAt(static_cast<SnapshotPlace>(i), lock);
+    if (found == nullptr) continue;
+    Begin& begin = *found;
     auto ended = RunFrom(plan, begin);
     if (!ended) return Error(ended.error());
     if (!*ended) continue;
@@ -329,9 +332,9 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
 
 ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan& plan,
                                                bool with_main) {
-  if (with_main) {
-    std::unique_lock<std::mutex> lock;
-    const auto ended = RunFrom(plan, BeginAt(SnapshotPlace::kMain, lock));
+  if (SharedLock lock;
+      Begin* const main = with_main ? BeginAt(SnapshotPlace::kMain, lock) : nullptr) {
+    const auto ended = RunFrom(plan, *main);
     if (!ended) return Error(ended.error());
     if (*ended && (*ended)->trace == sample.trace) return sample;
   }

@@ -95,7 +95,7 @@ class WorldProgram : public ProgramRunner {
     std::array<std::atomic<bool>, 4> has_early_sample = {};  // by SnapshotPlace
     // Most jobs have only a few runs from main, and the first job's snapshot serves for those.
     Begin* first_main = nullptr;
-    std::mutex first_main_mutex;
+    std::timed_mutex first_main_mutex;
     std::atomic<bool> reaches_main = false;  // a job has taken a snapshot there
     std::once_flag has_usual;
     std::set<std::string> usual;  // the files that the first run writes
@@ -112,8 +112,9 @@ class WorldProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
   // Nothing: the run cannot begin there.
   [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin);
-  // `lock` gets what guards it, if it is shared.
-  [[nodiscard]] Begin& BeginAt(SnapshotPlace place, std::unique_lock<std::mutex>& lock);
+  // `lock` gets what guards it, if it is shared. Null: another job has a long run there.
+  using SharedLock = std::unique_lock<std::timed_mutex>;
+  [[nodiscard]] Begin* BeginAt(SnapshotPlace place, SharedLock& lock);
   [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin);
 
   PreparedWorld prepared_;
