@@ -45,7 +45,7 @@ std::span<const ClusterClause> ClusterClauses() {
       {"daemon.exit", kAlways, "No corosync exits without a reason in the plan."},
       {"daemon.sanitizer", kAlways, "No sanitizer reports an error in a corosync."},
       {"daemon.hang", kAtEnd, "Each corosync answers, and has stopped if it was told to."},
-      {"daemon.spin", kAtEnd, "Each corosync waits when it is idle."},
+      {"daemon.spin", kAlways, "No corosync polls for a second without a wait."},
       {"daemon.storm", kAlways,
        "The nodes send at most some 20,000 datagrams a second each, beyond the token and `say`."},
       {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},

@@ -312,6 +312,8 @@ TEST(ClusterJudge, TellsCrashesAndBounds) {
   EXPECT_EQ(Found("1 0 log : corosync: a.c:7: deliver: Assertion `x' failed.;1 0 end 6"),
             Ids{"daemon.crash/deliver"});
   EXPECT_EQ(Found("1 0 spins 9;2 -1 storm 9"), (Ids{"daemon.spin", "daemon.storm/settled"}));
+  EXPECT_EQ(Found("1 0 spins 9 1;2 1 spins 9 2"),
+            (Ids{"daemon.spin/client-waits", "daemon.spin/no-client"}));
   EXPECT_EQ(Found("1 0 phase 0;2 -1 storm 9"), Ids{"daemon.storm"});
   EXPECT_EQ(Found("", "", "livelock calls"), Ids{"run.ends"});
 }

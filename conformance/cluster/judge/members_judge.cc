@@ -157,9 +157,21 @@ class MembersJudge : public EventJudge {
         node.cmap = static_cast<NodeSet>(event.number(0));
         return;
       case EventKind::kSpins:
-        return verdicts_.Find(event, "daemon.spin", "corosync never waits, though nothing happens");
+        return JudgeSpin(event);
       default:
         return;
+    }
+  }
+
+  void JudgeSpin(const ClusterEvent& event) {
+    const std::string text = "corosync polls for a second without any wait";
+    switch (static_cast<Spin>(event.number(1))) {
+      case Spin::kClientWaits:
+        return verdicts_.Find(event, "daemon.spin/client-waits", text + ", while a client waits");
+      case Spin::kNoClient:
+        return verdicts_.Find(event, "daemon.spin/no-client", text);
+      default:
+        return verdicts_.Find(event, "daemon.spin", "corosync never waits, though nothing happens");
     }
   }
 

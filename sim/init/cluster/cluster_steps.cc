@@ -161,6 +161,7 @@ class ClusterSteps {
       for (const Node& node : machines_) node.WriteBack();
     }
     next_tick_ = (TheClock().now / kClusterTick + 1) * kClusterTick;
+    for (NodeSteps& node : nodes_) node.LookForSpinning();
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       const NodeSet with = Where(
           [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });

@@ -160,6 +160,7 @@ void NodeSteps::SetKeys() {
 }
 
 void NodeSteps::Run(const std::string& command, Source source, int number, bool awaited) {
+  has_commands_ = true;
   if (source != Source::kStep) Note(index_, EventKind::kRuns, {static_cast<int>(source), number});
   if (const pid_t pid = node_.Fork(); pid != 0) {
     if (awaited) awaited_.push_back(pid);
@@ -215,6 +216,20 @@ void NodeSteps::GoOn() {
   if (paused_until_ == 0 || paused_until_ > TheClock().now) return;
   paused_until_ = 0;
   node_.corosync().Apply(ServiceAction::kContinue);
+}
+
+void NodeSteps::LookForSpinning() {
+  const bool spins = held_until() <= TheClock().now && Spinning() >= kClusterTick;
+  spinning_ = spins ? spinning_ + kClusterTick : 0;
+  if (spinning_ != kSecond) return;
+  const Spin spin = MayOweClient() ? Spin::kClientWaits : Spin::kNoClient;
+  Note(index_, EventKind::kSpins, {spinning_, static_cast<int>(spin)});
+}
+
+bool NodeSteps::MayOweClient() const {
+  const bool is_joining = scenario_.plan.talk != Talk::kNone && !Has(state_.group, index_);
+  return has_commands_ || state_.is_owed || state_.members == 0 || is_joining ||
+         state_.answered != state_.look;
 }
 
 Nanos NodeSteps::held_until() const {

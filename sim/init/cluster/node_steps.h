@@ -40,6 +40,8 @@ class NodeSteps {
   void NoteEndOfCorosync();
   // Ends a pause that is over.
   void GoOn();
+  // At each tick: records a daemon that has not waited for a second.
+  void LookForSpinning();
 
   [[nodiscard]] int log() const { return log_; }
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }
@@ -57,6 +59,8 @@ class NodeSteps {
 
  private:
   void Start(const ClusterStep& step);
+  // Whether a client may wait for the daemon to take a request.
+  [[nodiscard]] bool MayOweClient() const;
   void StartProbe();
   void EndProbe();
   void StartPrograms();
@@ -78,6 +82,8 @@ class NodeSteps {
   bool stops_ = false;
   std::optional<ClusterStep> next_start_;  // waits for the end of a daemon that stops
   Nanos paused_until_ = 0;
+  Nanos spinning_ = 0;         // in the ticks at which nothing held the daemon
+  bool has_commands_ = false;  // one has run on this node
 };
 
 }  // namespace init

@@ -98,6 +98,8 @@ struct {
   int node = 0;
   ProbeState* probe_state = nullptr;
   bool has_news = false;  // the group has changed
+  uint32_t pid = 0;
+  uint32_t last_said = 0;  // the number of that message
 } own;
 
 int NodeOfId(uint32_t id) {
@@ -156,6 +158,7 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
     return Note(own.node, EventKind::kBroken, {sender});
   }
   ++own.probe_state->got;
+  if (pid == own.pid && head.number == own.last_said) own.probe_state->is_owed = false;
   Note(own.node, EventKind::kGot, {sender, head.number});
   if (head.look != 0 && head.look == own.probe_state->look)
     own.probe_state->heard |= Only(NodeOfId(node));
@@ -229,7 +232,9 @@ class Probe {
   bool Say(int64_t size, int look) {
     const size_t wanted = size != 0 ? static_cast<size_t>(size) : size_t{number_} * 977 % kLongest;
     const Head head = {number_, static_cast<uint32_t>(std::max(wanted, sizeof(Head))), look};
-    std::string message = MessageOf(head, pid_);
+    std::string message = MessageOf(head, own.pid);
+    own.last_said = number_;
+    state_.is_owed = true;
     const iovec part = {message.data(), message.size()};
     if (cpg_.Call("cpg_mcast_joined", cpg_handle_, kAgreed, &part, 1U) != CS_OK) return false;
     if (look != 0) Note(own.node, EventKind::kLast, {number_});
@@ -279,7 +284,6 @@ class Probe {
   const CorosyncLibrary cpg_{"libcpg.so.4"};
   const bool talks_;
   const Pace pace_;
-  const uint32_t pid_ = static_cast<uint32_t>(getpid());
   ProbeState& state_;
   uint64_t quorum_handle_ = 0;
   uint64_t cpg_handle_ = 0;
@@ -295,6 +299,7 @@ class Probe {
 
 void RunProbe(int node, Talk talk, ProbeState& probe_state) {
   own.node = node;
+  own.pid = static_cast<uint32_t>(getpid());
   own.probe_state = &probe_state;
   signal(kWake, [](int) {});
   signal(SIGPIPE, SIG_IGN);

@@ -20,6 +20,7 @@ struct ProbeState {
   bool quorate;
   NodeSet group;  // nodes with a process in it
   int64_t got;    // messages
+  bool is_owed;   // its last message has not come back to it
   int answered;   // the last look at which it has asked CMAP
   NodeSet heard;  // nodes whose message for this look has come
   // What the first process wants. It then sends kWake.

@@ -35,7 +35,7 @@ enum class EventKind : uint8_t {
   kStatus,    // Source, index, exit status
   kTwice,     // index in `once`, nodes
   kStorm,     // datagrams in one second
-  kSpins,     // for how long the daemon has not waited
+  kSpins,     // for how long the daemon has not waited, Spin
   kLook,      // all probes are asked for their last words
   kCalm,      // the last look was at a cluster that had come back
   kRestless,  // or at one that had not
@@ -86,6 +86,10 @@ inline constexpr int64_t kProcessesOfNode = 1'000'000;
 [[nodiscard]] constexpr int NodeOfProcess(int64_t id) {
   return static_cast<int>(id / kProcessesOfNode);
 }
+
+// When a daemon does not wait: in the end, or before it, with or without a request of a client that
+// it may owe an answer.
+enum class Spin : uint8_t { kAtEnd, kClientWaits, kNoClient };
 
 struct ClusterEvent {
   Nanos at = 0;
