@@ -29,7 +29,9 @@ int64_t Greatest(const AllValues& values, const std::string& key, int64_t least)
 // As corosync.conf(5) says. `first`: what all nodes begin with.
 Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   const auto longest = [&](const std::string& key, int64_t usual) {
-    return Greatest(values, key, Greatest(first, key, 0) > 0 ? 0 : usual);
+    // A `token` of 0 means the default.
+    const bool is_set = key == "totem.token" ? Greatest(first, key, 0) > 0 : first.contains(key);
+    return Greatest(values, key, is_set ? 0 : usual);
   };
   const int64_t token = longest("totem.token", 3000) +
                         std::max(nodes - 2, 0) * longest("totem.token_coefficient", 650);

@@ -147,6 +147,12 @@ steps: [{wait: 1s, cut: node1}, {wait: 2100ms, kill: [node1, node2]}, {heal: all
             "steps:\n  - {wait: 3s, kill: node2}\n");
 }
 
+TEST(RulesOf, TakesACoefficientOfZero) {
+  const ClusterPlan plan = ParseClusterPlan("cmapsim: 1\nnodes: 4", "plan", {}).value();
+  EXPECT_EQ(RulesOf(plan, "").timing.token, 4300 * kMillisecond);
+  EXPECT_EQ(RulesOf(plan, "totem {\ntoken_coefficient: 0\n}\n").timing.token, 3 * kSecond);
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim
