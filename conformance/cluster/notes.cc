@@ -1,6 +1,7 @@
 #include "conformance/cluster/notes.h"
 
 #include <algorithm>
+#include <bit>
 #include <map>
 #include <set>
 #include <tuple>
@@ -98,6 +99,28 @@ std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& 
   std::vector<std::string> notes;
   for (const auto& [step, note] : CutFollower(plan, rings).Notes()) {
     notes.push_back(source.Place(source.steps.at(step)) + note);
+  }
+  return notes;
+}
+
+std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSource& source) {
+  std::vector<std::string> notes;
+  NodeSet unlisted = plan.unlisted();
+  for (size_t i = 0; i < plan.steps.size(); ++i) {
+    const ClusterStep& step = plan.steps[i];
+    const auto note = [&](NodeSet nodes, std::string_view text) {
+      if (nodes == 0) return;
+      const std::string& name = plan.nodes[static_cast<size_t>(std::countr_zero(nodes))].name;
+      notes.push_back(source.Place(source.steps.at(i)).append(name).append(text));
+    };
+    if (step.verb == Verb::kAdd) {
+      note(step.nodes & ~unlisted,
+           " is in the nodelist already; a node with `listed: false` begins outside it");
+    }
+    if (step.verb == Verb::kStart && step.nodes != plan.all()) {
+      note(step.nodes & unlisted, " is not in the nodelist, so it does not start; expected `add`");
+    }
+    unlisted = step.Unlisted(unlisted);
   }
   return notes;
 }

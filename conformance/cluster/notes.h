@@ -19,6 +19,9 @@ inline namespace cluster {
 // `rings`: how many the nodes have.
 [[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
                                                    const PlanSource& source, int rings);
+// On steps that take a node for listed that is not, or the other way round.
+[[nodiscard]] std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan,
+                                                       const PlanSource& source);
 
 }  // namespace cluster
 }  // namespace cmapsim

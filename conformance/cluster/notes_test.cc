@@ -26,11 +26,19 @@ std::string NotesOn(const std::string& text) {
   const ClusterPlan plan = PlanOf(text, &source);
   std::string all;
   const auto is_new = [](const std::string& key) { return key == "totem.newer"; };
-  for (const Lines& notes :
-       {NotesOnSettings(source, is_new), NotesOnCuts(plan, source, plan.rings)}) {
+  for (const Lines& notes : {NotesOnSettings(source, is_new), NotesOnCuts(plan, source, plan.rings),
+                             NotesOnNodelist(plan, source)}) {
     for (const std::string& note : notes) all += note + "\n";
   }
   return all;
+}
+
+TEST(ClusterNotes, NameStepsThatMistakeTheNodelist) {
+  EXPECT_EQ(NotesOn("steps:\n- remove: b\n- start: all\n- add: b\n- start: b"), "");
+  EXPECT_EQ(NotesOn("steps:\n- add: b"),
+            "p:4: b is in the nodelist already; a node with `listed: false` begins outside it\n");
+  EXPECT_EQ(NotesOn("steps:\n- remove: b\n- start: [a, b]"),
+            "p:5: b is not in the nodelist, so it does not start; expected `add`\n");
 }
 
 TEST(ClusterSettings, MayBeTextsMapsOrDotted) {

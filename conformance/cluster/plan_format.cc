@@ -125,6 +125,7 @@ std::string NodesText(const ClusterPlan& plan, bool members) {
     std::string more;
     if (!node.corosync.empty()) more += ", corosync: " + Scalar(node.corosync);
     if (!node.programs.empty()) more += ", programs: " + Scalars(node.programs);
+    if (!node.listed) more += ", listed: false";
     if (node.later) more += ", later: true";
     if (node.build != 0) more += ", build: other";
     // `nodes: [3]` would be refused.

@@ -214,9 +214,9 @@ class ClusterReader {
     if (node.kind != YamlNode::Kind::kMap) {
       return Add(node, {.name = ReadText(node, "a name"), .member = member});
     }
-    static constexpr std::string_view kNames[] = {"name",  "programs", "later",
-                                                  "files", "corosync", "build"};
-    const Map map(node, std::span(kNames).first(member ? 6 : 4), member ? "a node" : "a host");
+    static constexpr std::string_view kNames[] = {"name",     "programs", "later", "files",
+                                                  "corosync", "build",    "listed"};
+    const Map map(node, std::span(kNames).first(member ? 7 : 4), member ? "a node" : "a host");
     PlannedNode planned = {.name = ReadText(map.Needed("name"), "a name"), .member = member};
     planned.programs = ReadTexts(map["programs"], "a command");
     if (const YamlNode* files = map["files"])
@@ -224,6 +224,7 @@ class ClusterReader {
     if (const YamlNode* later = map["later"]) planned.later = ReadBool(*later);
     if (member && map["corosync"] != nullptr) planned.corosync = Sections(*map["corosync"]);
     if (member && map["build"] != nullptr) planned.build = ReadBuild(*map["build"]);
+    if (member && map["listed"] != nullptr) planned.listed = ReadBool(*map["listed"]);
     Add(map.Needed("name"), std::move(planned));
   }
 
@@ -239,8 +240,9 @@ class ClusterReader {
                      names[0].text + "` for so many nodes, or a list of names");
     }
     for (const YamlNode& child : names) ReadNode(child, true);
-    if (std::ranges::all_of(plan_.nodes, &PlannedNode::later)) {
-      Fail(node, "no node starts at once; expected one without `later`");
+    const auto waits = [](const PlannedNode& one) { return one.later || !one.listed; };
+    if (std::ranges::all_of(plan_.nodes, waits)) {
+      Fail(node, "no node starts at once; expected one without `later` that is listed");
     }
   }
 
@@ -405,7 +407,7 @@ class ClusterReader {
   void ReadAction(const YamlNode& value, const Map& map, ClusterStep& step) {
     const Verb verb = step.verb;
     const bool of_daemon = verb == Verb::kStop || verb == Verb::kPause || verb == Verb::kReload ||
-                           verb == Verb::kRejoin || verb == Verb::kSay;
+                           verb == Verb::kRejoin || verb == Verb::kSay || step.changes_nodelist();
     const NodeSet among = of_daemon ? plan_.members() : plan_.all();
     if (FieldsOf(verb).find(" on ") == std::string_view::npos) step.nodes = ReadSet(value, among);
     if (const YamlNode* on = map["on"]) step.nodes = ReadSet(*on, among);

@@ -76,12 +76,13 @@ std::vector<Setting> SettingsIn(std::string_view text) {
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;
   AllValues uneven;  // those that only some nodes have
-  bool by_hand = false;
+  bool by_hand = plan.unlisted() != 0;
   bool edits = false;  // perhaps the nodelist
   AddValues(configuration, values);
   const AllValues first = values;
   for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
   for (const ClusterStep& step : plan.steps) {
+    by_hand = by_hand || step.changes_nodelist();
     if (step.verb == Verb::kRun) {
       by_hand = by_hand || ChangesVotes(step.text);
       edits = edits || NamesConfiguration(step.text);

@@ -33,6 +33,7 @@ void RemoveLastNode(ClusterPlan& plan) {
   if (plan.size() < 3 || !plan.configuration.empty()) return;
   ClusterPlan fewer = plan;
   fewer.nodes.pop_back();
+  if ((fewer.members() & ~fewer.unlisted()) == 0) return;
   for (ClusterStep& step : fewer.steps) {
     for (NodeSet* const set : {&step.nodes, &step.others, &step.at}) {
       if (*set != 0 && (*set &= fewer.all()) == 0) return;

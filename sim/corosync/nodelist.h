@@ -30,5 +30,9 @@ struct ListedNode {
 [[nodiscard]] std::vector<ListedNode> NodesOf(std::string_view configuration);
 [[nodiscard]] std::vector<std::string> NamesInNodelist(std::string_view configuration);
 
+// Makes comments of the sections of the nodes whose positions are bits of `unlisted`, in each
+// nodelist, and takes that back for the others. All lines keep their numbers.
+[[nodiscard]] std::string WithUnlisted(std::string_view configuration, uint64_t unlisted);
+
 }  // namespace corosync
 }  // namespace cmapsim

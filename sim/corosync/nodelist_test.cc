@@ -24,6 +24,16 @@ TEST(Nodelist, ANodeWithOnlyAHostNameGetsAnAddressAnIdAndAName) {
   EXPECT_EQ(nodes[0].id, 0x0a000001);
 }
 
+TEST(Nodelist, LosesANodeInEachListAndGetsItBack) {
+  const std::string whole = ClusterConfigurationOf({"a", "b", "c"}, /*rings=*/1, "");
+  const std::string more = "nodelist {\r\n node{\n }\n # node {\n node {\n  quorum_votes: 3\n }\n}";
+  EXPECT_EQ(NamesInNodelist(WithUnlisted(whole, 0b010)), (std::vector<std::string>{"a", "c"}));
+  const std::string fewer = WithUnlisted(whole + more, 0b010);
+  EXPECT_NE(fewer.find("# not listed:   quorum_votes: 3\n# not listed:  }\n}"), fewer.npos);
+  EXPECT_EQ(WithUnlisted(fewer, 0b010), fewer);
+  EXPECT_EQ(WithUnlisted(fewer, 0), whole + more);
+}
+
 }  // namespace
 }  // namespace corosync
 }  // namespace cmapsim

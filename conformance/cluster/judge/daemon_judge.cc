@@ -104,7 +104,7 @@ class DaemonJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = plan_.steps.at(static_cast<size_t>(event.number(0)));
-    if (step.verb == Verb::kReload) reloads_ = true;
+    if (step.verb == Verb::kReload || step.changes_nodelist()) reloads_ = true;
     if (step.verb == Verb::kRun) {
       has_commands_ = true;
       // What corosync says to a command's own reload is for the step to expect.
@@ -114,6 +114,7 @@ class DaemonJudge : public EventJudge {
     bool has_daemon = false;
     for (int i = 0; i < plan_.size(); ++i) {
       DaemonHome& home = HomeOf(i);
+      home.unproven = home.unproven || step.changes_nodelist();
       if (!step.is_on(i)) continue;
       has_daemon = has_daemon || home.daemon.runs;
       if (step.verb == Verb::kDown) home.down = home.daemon.was_down = true;

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/cluster/judge/daemon_log.h"
 #include "conformance/cluster/judge/verdicts.h"
 
 namespace cmapsim {
@@ -15,6 +16,7 @@ namespace {
 struct NodeState {
   bool runs = false;
   bool stops = false;
+  bool has_old_nodelist = false;
   NodeSet reach = 0;
   Nanos held_until = 0;
   Phase phase = Phase::kNone;
@@ -87,6 +89,10 @@ class MembersJudge : public EventJudge {
     switch (event.kind) {
       case EventKind::kUnformed:
         return TellUnformed();
+      case EventKind::kStep:
+        if (!plan_.steps.at(static_cast<size_t>(event.number(0))).changes_nodelist()) return;
+        for (NodeState& node : nodes_) node.has_old_nodelist = node.runs;
+        return;
       case EventKind::kLook:
         for (NodeState& node : nodes_) node.cmap.reset();
         return;
@@ -153,6 +159,9 @@ class MembersJudge : public EventJudge {
         if (node.members == plan_.members()) node.rings = 0;
         return;
       }
+      case EventKind::kLog:
+        if (TellsReload(event.text)) node.has_old_nodelist = false;
+        return;
       case EventKind::kCmap:
         node.cmap = static_cast<NodeSet>(event.number(0));
         return;
@@ -194,6 +203,12 @@ class MembersJudge : public EventJudge {
   void JudgeUnrest(const ClusterEvent& event) {
     if (!rules_.must_merge) {
       return verdicts_.LeaveOut(event, kEndOfRun, "the nodes have different settings");
+    }
+    const auto is_behind = [](const NodeState& node) {
+      return node.has_old_nodelist && !node.stops;
+    };
+    if (std::ranges::any_of(nodes_, is_behind)) {
+      return verdicts_.LeaveOut(event, kEndOfRun, "a node has missed the reload of the nodelist");
     }
     const NodeSet running = Running();
     const std::string late =

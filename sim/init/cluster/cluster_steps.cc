@@ -185,7 +185,8 @@ class ClusterSteps {
     ChangeLinks(plan_, {.verb = Verb::kHeal});
     for (int i = 0; i < plan_.size(); ++i) {
       const PlannedNode& node = plan_.nodes[static_cast<size_t>(i)];
-      if (!node.later) At(i).Take({.verb = Verb::kStart}, 0);
+      At(i).Unlist(unlisted_);
+      if (!node.later && node.listed) At(i).Take({.verb = Verb::kStart}, 0);
     }
     const NodeSet started = Running();
     const auto has_formed = [&](int i) {
@@ -222,17 +223,39 @@ class ClusterSteps {
   void Take(const ClusterStep& step, int number) {
     Note(kNoNode, EventKind::kStep, {number});
     if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
+    if (step.changes_nodelist()) return ChangeNodelist(step, number);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
     if (step.verb == Verb::kSay) {
       constexpr int64_t kInDatagram = 500;
       asked_ += static_cast<uint64_t>(step.value * (step.size / kInDatagram + 8) * plan_.size());
     }
-    for (int i = 0; i < plan_.size(); ++i) {
-      if (Has(nodes, i)) At(i).Take(step, number);
-    }
+    TakeOn(nodes, step, number);
     if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
       At(std::countr_zero(nodes & Running())).Reload(number);
     }
+  }
+
+  void TakeOn(NodeSet nodes, const ClusterStep& step, int number) {
+    for (int i = 0; i < plan_.size(); ++i) {
+      if (Has(nodes, i)) At(i).Take(step, number);
+    }
+  }
+
+  // In the order of `pcs cluster node add` and `remove`.
+  void ChangeNodelist(const ClusterStep& step, int number) {
+    if (step.verb == Verb::kRemove) {
+      TakeOn(step.nodes, {.verb = Verb::kStop}, number);
+      Await([&] { return (Running() & step.nodes) == 0; }, TheClock().now + timing_.patience);
+    }
+    unlisted_ = step.Unlisted(unlisted_);
+    for (NodeSteps& node : nodes_) node.Unlist(unlisted_);
+    // A reload reaches only the members of the node that is asked.
+    for (NodeSet left = Running() & ~unlisted_; left != 0;) {
+      const int first = std::countr_zero(left);
+      At(first).Reload(number);
+      left &= ~(At(first).probe_state().members | Only(first));
+    }
+    if (step.verb == Verb::kAdd) TakeOn(step.nodes, {.verb = Verb::kStart}, number);
   }
 
   bool IsCalm(Nanos since) {
@@ -316,6 +339,7 @@ class ClusterSteps {
   std::deque<Node> machines_ = AllNodes();
   std::deque<NodeSteps> nodes_;
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
+  NodeSet unlisted_ = plan_.unlisted();
   Nanos formed_ = 0;
   Nanos next_tick_ = 0;
   Nanos next_write_back_ = kWriteBack;

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/core/value.h"
+#include "sim/corosync/nodelist.h"
 #include "sim/init/cluster/command.h"
 #include "sim/init/cluster/links.h"
 #include "sim/init/cluster/recorder.h"
@@ -70,7 +71,13 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
 }
 
 void NodeSteps::Configure(const std::string& sections) const {
-  if (!sections.empty()) node_.Configure(node_.Configuration() + sections);
+  if (sections.empty()) return;
+  node_.Configure(WithUnlisted(node_.Configuration() + sections, unlisted_));
+}
+
+void NodeSteps::Unlist(NodeSet nodes) {
+  if (!planned_.member || std::exchange(unlisted_, nodes) == nodes) return;
+  node_.Configure(WithUnlisted(node_.Configuration(), unlisted_));
 }
 
 void NodeSteps::Start(const ClusterStep& step) {
@@ -79,6 +86,7 @@ void NodeSteps::Start(const ClusterStep& step) {
   if (stops_) next_start_ = step;
   if (runs()) return;
   Configure(step.text);
+  if (Has(unlisted_, index_)) return;
   std::array<int, 2> ends = {};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) _exit(1);
   if (log_ >= 0) close(log_);

@@ -29,6 +29,8 @@ class NodeSteps {
   void Take(const ClusterStep& step, int number);
   // Lets its daemon read corosync.conf again, and so all daemons of its membership.
   void Reload(int number);
+  // Its corosync.conf lacks these nodes from now on. If it lacks this one, no corosync starts here.
+  void Unlist(NodeSet nodes);
   void SetKeys();
   // `awaited`: the run does not end before the command does.
   void Run(const std::string& command, Source source, int number, bool awaited);
@@ -73,6 +75,7 @@ class NodeSteps {
   const int index_ = node_.index();
   ProbeState& state_;
   int build_ = planned_.build;
+  NodeSet unlisted_ = 0;
   int log_ = -1;
   std::string unread_;  // the beginning of a line
   pid_t probe_ = -1;

@@ -40,10 +40,12 @@ enum class Verb : uint8_t {
   kRejoin,
   kSay,
   kRun,
+  kAdd,
+  kRemove,
 };
-inline constexpr std::array<std::string_view, 18> kVerbNames = {
-    "cut",  "heal",  "latency", "jitter", "loss",  "mtu",    "rate",   "down", "kill",
-    "stop", "start", "freeze",  "pause",  "clock", "reload", "rejoin", "say",  "run"};
+inline constexpr std::array<std::string_view, 20> kVerbNames = {
+    "cut",   "heal",   "latency", "jitter", "loss",   "mtu",    "rate", "down", "kill", "stop",
+    "start", "freeze", "pause",   "clock",  "reload", "rejoin", "say",  "run",  "add",  "remove"};
 
 // What a daemon goes through when the membership changes, in this order, and what it logs then.
 enum class Phase : uint8_t {
@@ -112,6 +114,14 @@ struct ClusterStep {
   }
   // A cut from all others, which ends earlier cuts.
   [[nodiscard]] bool is_partition() const { return verb == Verb::kCut && others == 0; }
+  [[nodiscard]] bool changes_nodelist() const {
+    return verb == Verb::kAdd || verb == Verb::kRemove;
+  }
+  // The nodes that the nodelist lacks after this step.
+  [[nodiscard]] NodeSet Unlisted(NodeSet before) const {
+    if (!changes_nodelist()) return before;
+    return verb == Verb::kAdd ? before & ~nodes : before | nodes;
+  }
   [[nodiscard]] bool is_on(int node) const { return nodes == 0 || Has(nodes, node); }
   bool operator==(const ClusterStep&) const = default;
 };
@@ -134,6 +144,7 @@ struct PlannedNode {
   int build = 0;
   bool member = true;  // false: a machine without corosync. These come last.
   std::vector<PlannedFile> files = {};
+  bool listed = true;  // false: the nodelist lacks it until a step adds it
 
   bool operator==(const PlannedNode&) const = default;
 };
@@ -186,6 +197,12 @@ struct ClusterPlan {
   [[nodiscard]] NodeSet members() const {
     NodeSet found = 0;
     for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].member ? Only(i) : 0;
+    return found;
+  }
+  // Those that the nodelist lacks in the beginning.
+  [[nodiscard]] NodeSet unlisted() const {
+    NodeSet found = 0;
+    for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].listed ? 0 : Only(i);
     return found;
   }
   [[nodiscard]] bool loses_unsynced() const {

@@ -49,7 +49,7 @@ class Words {
   void Visit(PlannedKey& key) { (*this)(key.key, key.value); }
   void Visit(PlannedFile& file) { (*this)(file.path, file.content, file.mode); }
   void Visit(PlannedNode& node) {
-    (*this)(node.programs, node.later, node.build, node.member, node.files);
+    (*this)(node.programs, node.later, node.build, node.member, node.files, node.listed);
   }
   void Visit(ClusterStep& step) {
     (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,

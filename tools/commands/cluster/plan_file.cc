@@ -63,6 +63,7 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   say(NotesOnSettings(file.source, build_knows));
   const int rings = std::max({plan.rings, RingsIn(own.settings), RingsIn(file.source.settings)});
   say(NotesOnCuts(plan, file.source, rings));
+  say(NotesOnNodelist(plan, file.source));
   if (NeedsOtherBuild(plan) && !builds.has_other) {
     say({"without --other=BUILD, the other build is the first one"});
   }

@@ -34,7 +34,7 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
   Read(configuration);
   token_ = TokenOfFile();
   is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
-              std::popcount(plan.members()) <= kMostTimedNodes;
+              std::popcount(plan.members()) <= kMostTimedNodes && plan.unlisted() == 0;
   Heal();
 }
 
@@ -98,6 +98,10 @@ bool Conditions::Take(const ClusterStep& step) {
       token_ = std::min(token_, TokenOfFile());
       is_known_ = is_known_ && step.text.find("nodelist") == std::string::npos;
       return false;
+    case Verb::kAdd:
+    case Verb::kRemove:
+      is_known_ = false;
+      return true;
     default:
       return false;
   }

@@ -61,7 +61,8 @@ std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing) {
     if (std::popcount(standing.before) > 2) {
       return Demand{false, "two_node_disabled", "more than two nodes had joined"};
     }
-    if (voting.votes.size() > 2 || votes == 0 || may_wait) return std::nullopt;
+    const auto nodes = std::ssize(voting.votes) - std::popcount(voting.unlisted);
+    if (nodes > 2 || votes == 0 || may_wait) return std::nullopt;
     return Demand{true, "two_node", "two_node makes one vote enough"};
   }
   if (features.tie_breaker && votes >= standing.least / 2) {

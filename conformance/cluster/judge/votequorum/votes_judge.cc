@@ -24,7 +24,7 @@ class VotesJudge : public EventJudge {
         files_(judged.files) {
     if (std::ssize(files_) < nodes_) return;
     files_.resize(static_cast<size_t>(nodes_));
-    voting_ = VotingIn(files_.front(), nodes_);
+    voting_ = VotingOf(files_.front());
     if (voting_) model_.emplace(*voting_, judged.rules.timing.detect);
     const auto is_file = [](const PlannedFile& file) { return NamesConfiguration(file.path); };
     const auto is_key = [](const PlannedKey& key) {
@@ -43,6 +43,10 @@ class VotesJudge : public EventJudge {
   void Take(const ClusterEvent& event) override {
     if (!model_) return;
     if (is_by_hand_) return GiveUp(event, "the plan's files, keys or programs may change votes");
+    // The page does not say what becomes of their settings when nodes come or go.
+    if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {
+      return GiveUp(event, "the nodelist changes beside a tie breaker or a device");
+    }
     model_->Pass(event.at);
     Report();
     if (event.kind == EventKind::kFormed) model_->Form();
@@ -55,6 +59,12 @@ class VotesJudge : public EventJudge {
 
  private:
   std::string& FileOf(int node) { return files_.at(static_cast<size_t>(node)); }
+
+  [[nodiscard]] std::optional<Voting> VotingOf(const std::string& file) const {
+    std::optional<Voting> voting = VotingIn(file, nodes_);
+    if (voting) voting->unlisted = unlisted_;
+    return voting;
+  }
 
   void GiveUp(const ClusterEvent& at, const std::string& why) {
     verdicts_.LeaveOut({at.at}, fmt::format("{}quorum.votes", kPartOfCommand), why);
@@ -84,15 +94,16 @@ class VotesJudge : public EventJudge {
       if (MayVote(step.text)) GiveUp(event, "a command may change votes");
       return;
     }
-    if (step.verb != Verb::kStart && step.verb != Verb::kReload) return;
+    if (step.verb != Verb::kStart && step.verb != Verb::kReload && !step.changes_nodelist()) return;
+    unlisted_ = step.Unlisted(unlisted_);
     for (int i = 0; i < nodes_; ++i) {
       // A daemon that runs does not start, and keeps its file.
       if (step.is_on(i) && (step.verb == Verb::kReload || !Has(stays_, i))) FileOf(i) += step.text;
     }
-    if (step.verb != Verb::kReload) return;
+    if (step.verb == Verb::kStart) return;
     asked_ = plan_.members();
-    const auto voting = VotingIn(files_.front(), nodes_);
-    const auto differs = [&](const std::string& file) { return VotingIn(file, nodes_) != voting; };
+    const auto voting = VotingOf(files_.front());
+    const auto differs = [&](const std::string& file) { return VotingOf(file) != voting; };
     if (!voting || std::ranges::any_of(files_, differs)) return GiveUp(event, kDiffer);
     // The features stay as they are. If a daemon starts with the new ones, the nodes differ.
     const VotingFeatures features = voting_->features;
@@ -105,7 +116,7 @@ class VotesJudge : public EventJudge {
     const int node = event.node;
     switch (event.kind) {
       case EventKind::kStart:
-        if (VotingIn(FileOf(node), nodes_) != voting_) return GiveUp(event, kDiffer);
+        if (VotingOf(FileOf(node)) != voting_) return GiveUp(event, kDiffer);
         stays_ |= Only(node);
         return model_->Start(node);
       case EventKind::kStop:
@@ -155,6 +166,7 @@ class VotesJudge : public EventJudge {
   Verdicts& verdicts_;
   const int nodes_ = std::popcount(plan_.members());
   std::vector<std::string> files_;
+  NodeSet unlisted_ = plan_.unlisted();
   std::optional<Voting> voting_;
   std::optional<QuorumModel> model_;
   NodeSet stays_ = 0;  // their daemons run, and have not been told to stop

@@ -110,6 +110,17 @@ TEST(VotesJudge, FollowsReloads) {
   EXPECT_EQ(Demanded(reloaded(3, "{nodelist.node.3.nodeid: 4}", "abc"), 20, "ab"), "-minority");
 }
 
+TEST(VotesJudge, FollowsTheNodelist) {
+  const std::string reload = "Config reload requested by node 1";
+  MadeUpCluster cluster = MadeUpCluster(4, "").Kill(1, "d").Ring(5, "abc", true);
+  EXPECT_EQ(Demanded(cluster, 30, "ab"), "-minority");
+  cluster.Step(10, "remove: d").Event(10, "abc", EventKind::kLog, {}, reload);
+  EXPECT_EQ(Demanded(cluster, 30, "ab"), "+majority");
+  cluster.Step(30, "add: d").Event(30, "abc", EventKind::kLog, {}, reload);
+  EXPECT_EQ(Demanded(cluster.Event(30, "d", EventKind::kStart).Ring(31, "abcd", true), 50, "ab"),
+            "-minority");
+}
+
 TEST(VotesJudge, SaysThatItDoesNotKnowWhatACommandHasChanged) {
   EXPECT_EQ(Demanded(MadeUpCluster(3, "").Step(1, "run: date"), 5, "a"), "-minority");
   for (const std::string step : {"run: corosync-quorumtool -e 1", "run: vi corosync.conf",

@@ -35,9 +35,10 @@ struct Voting {
   int64_t expected_votes = 0;       // 0: the file has none
   bool two_node = false;
   VotingFeatures features = {};
+  NodeSet unlisted = 0;  // steps have taken them out of the nodelist
 
   [[nodiscard]] int64_t VotesOf(NodeSet nodes) const;
-  [[nodiscard]] int64_t listed() const { return VotesOf(~NodeSet{0}); }
+  [[nodiscard]] int64_t listed() const { return VotesOf(~unlisted); }
   [[nodiscard]] int64_t expected() const { return expected_votes > 0 ? expected_votes : listed(); }
   [[nodiscard]] bool waits_for_all() const { return features.wait_for_all.value_or(two_node); }
   [[nodiscard]] bool has_one_vote_each() const;
