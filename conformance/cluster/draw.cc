@@ -59,7 +59,11 @@ class Drawer {
     for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) Play(DrawEpisode());
     if (Chance(85)) Add({.verb = Verb::kHeal});
     if (dead_ != 0 && Chance(50)) Start(dead_);
-    if (!options_.base) DrawOrder(has_own_jitter);
+    if (options_.base) return std::move(plan_);
+    DrawOrder(has_own_jitter);
+    if (!udpu_ && Chance(35)) DrawEncryption();
+    if (!has_options_ && Chance(20)) DrawVotes();
+    if (!has_options_ && plan_.size() > 2 && !IsLong() && Chance(15)) ChangeNodelist();
     return std::move(plan_);
   }
 
@@ -148,6 +152,22 @@ class Drawer {
     if (Chance(10)) plan_.turns = 20'000;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
     wait_ = Between(0, 2 * kSecond);
+  }
+
+  void DrawEncryption() {
+    const std::string_view cipher = Pick({"none", "aes128", "aes256"});
+    const std::string_view hash = Pick({"sha1", "sha256", "sha512"});
+    plan_.corosync +=
+        fmt::format("totem {{\n  crypto_cipher: {}\n  crypto_hash: {}\n}}\n", cipher, hash);
+  }
+
+  // A later nodelist changes the nodes of the first one.
+  void DrawVotes() {
+    plan_.corosync += "nodelist {\n";
+    for (int i = 0; i < plan_.size(); ++i) {
+      plan_.corosync += fmt::format("  node {{\n    quorum_votes: {}\n  }}\n", Pick({1, 1, 2, 3}));
+    }
+    plan_.corosync += "}\n";
   }
 
   Episode DrawEpisode() {
@@ -372,6 +392,19 @@ class Drawer {
                                    "token_retransmits_before_loss_const: 10"}))});
     if (Chance(50)) return Play(Pick({Episode::kPartition, Episode::kRestart}));
     Wait(Lasting());
+  }
+
+  // It comes last, because the rules on time do not hold afterwards.
+  void ChangeNodelist() {
+    const NodeSet node = One();
+    WaitLong();
+    Add({.verb = Verb::kRemove, .nodes = node});
+    Wait(2 * timing_.detect);
+    if (Chance(70)) Partition();
+    if (Chance(30)) return;
+    Add({.verb = Verb::kAdd, .nodes = node});
+    if (!MaybeStrike(node, 30)) Wait(2 * timing_.detect);
+    if (Chance(50)) Partition();
   }
 
   void Play(Episode episode) {

@@ -22,7 +22,7 @@ ClusterPlan Parsed(const std::string& text) {
 TEST(ClusterPlans, ReadBackAsTheyAreWritten) {
   const ClusterPlan odd = Parsed(R"(
 cmapsim: 1
-nodes: [Alpha, {name: "null", later: true, build: other, programs: "a: 'b', #c"}]
+nodes: [Alpha, {name: "null", later: true, listed: false, build: other, programs: "a: 'b', #c"}, b]
 hosts: [{name: h, programs: [x, "y\n\"z\"\\ \t ä"]}]
 corosync: "  totem {\n\ttoken: 9\n}"
 ordered: true
@@ -35,6 +35,7 @@ steps:
   - {after: 1s, when: cpg, at: Alpha, nth: 2, wait: 1us, rate: 2Mbit, on: Alpha, from: h}
   - {cut: [[Alpha], ["null"], h]}
   - {clock: all, by: -1h}
+  - {add: "null"}
   - {run: "~", prints: "null", status: 3}
 until: 9s)");
   EXPECT_EQ(odd.loss, 2500);
@@ -87,15 +88,21 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
 // A finding is repeated from its text: that must be the plan that ran.
 TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
   std::set<Verb> verbs;
+  std::string settings;
   int ordered = 0;
   for (uint64_t seed = 0; seed < 400; ++seed) {
     const ClusterPlan plan = DrawClusterPlan(seed, {.has_other = seed % 2 == 0});
     ASSERT_EQ(Parsed(FormatClusterPlan(plan)), plan) << FormatClusterPlan(plan);
     const ClusterRules rules = RulesOf(plan, plan.corosync);
     EXPECT_TRUE(rules.must_merge);
-    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2) << plan.corosync;
+    const bool relists = std::ranges::any_of(plan.steps, &ClusterStep::changes_nodelist);
+    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists) << plan.corosync;
+    settings += plan.corosync;
     for (const ClusterStep& step : plan.steps) verbs.insert(step.verb);
     ordered += plan.ordered ? 1 : 0;
+  }
+  for (const char* const setting : {"crypto_cipher: aes256", "quorum_votes: 3"}) {
+    EXPECT_NE(settings.find(setting), std::string::npos) << setting;
   }
   EXPECT_GT(ordered, 300);
   EXPECT_LT(ordered, 400);
