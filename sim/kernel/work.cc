@@ -77,8 +77,12 @@ void NoteWork() {
 
 void CountSystemCall(long result) {
   Thread& me = Me();
-  if (!me.of_program) return CountInSlice(result);
-  if (result > 0 && CarriesBytes(me.call)) NoteWork();
+  const bool has_data = result > 0 && CarriesBytes(me.call);
+  if (!me.of_program) {
+    me.work.idle = has_data ? 0 : me.work.idle + 1;
+    return CountInSlice(result);
+  }
+  if (has_data) NoteWork();
   // Another thread would take the signal that has ended the call.
   const bool in_turn = result == -EINTR;
   if (!in_turn) AwaitService();

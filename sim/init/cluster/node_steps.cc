@@ -227,8 +227,11 @@ void NodeSteps::GoOn() {
 }
 
 void NodeSteps::LookForSpinning() {
-  const bool spins = held_until() <= TheClock().now && Spinning() >= kClusterTick;
-  spinning_ = spins ? spinning_ + kClusterTick : 0;
+  // A daemon that has much to do does not wait either, but it reads or writes every few calls.
+  constexpr uint64_t kIdleCalls = 50;
+  if (held_until() > TheClock().now || Spinning() < kClusterTick) spinning_ = 0;
+  if (held_until() > TheClock().now || Spinning(kIdleCalls) < kClusterTick) return;
+  spinning_ += kClusterTick;
   if (spinning_ != kSecond) return;
   const Spin spin = MayOweClient() ? Spin::kClientWaits : Spin::kNoClient;
   Note(index_, EventKind::kSpins, {spinning_, static_cast<int>(spin)});
@@ -244,12 +247,13 @@ Nanos NodeSteps::held_until() const {
   return std::max(paused_until_, node_.machine().frozen_until);
 }
 
-Nanos NodeSteps::Spinning() const {
+Nanos NodeSteps::Spinning(uint64_t idle_calls) const {
   Nanos longest = 0;
   if (!runs()) return longest;
   for (const Thread* const thread : node_.Threads()) {
     const bool busy = thread->awaits == kNothing || (thread->awaits & kBusy) != 0;
     if (thread->process != node_.corosync().pid() || thread->stopped || !busy) continue;
+    if (thread->work.idle < idle_calls) continue;
     longest = std::max(longest, TheClock().now - thread->waited);
   }
   return longest;

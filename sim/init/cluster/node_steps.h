@@ -54,8 +54,8 @@ class NodeSteps {
   [[nodiscard]] bool has_awaited() const { return !awaited_.empty(); }
   [[nodiscard]] Nanos paused_until() const { return paused_until_; }
   [[nodiscard]] Nanos held_until() const;
-  // For how long a thread of the daemon has not waited.
-  [[nodiscard]] Nanos Spinning() const;
+  // For how long a thread of the daemon has not waited, whose last `idle_calls` had no data.
+  [[nodiscard]] Nanos Spinning(uint64_t idle_calls = 0) const;
   // Whether a command has started a corosync here, which is not the node's own.
   [[nodiscard]] bool HasForeignDaemon() const;
 
@@ -85,7 +85,7 @@ class NodeSteps {
   bool stops_ = false;
   std::optional<ClusterStep> next_start_;  // waits for the end of a daemon that stops
   Nanos paused_until_ = 0;
-  Nanos spinning_ = 0;         // in the ticks at which nothing held the daemon
+  Nanos spinning_ = 0;         // the ticks at which it has spun since its last wait
   bool has_commands_ = false;  // one has run on this node
 };
 

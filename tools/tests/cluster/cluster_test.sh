@@ -127,6 +127,16 @@ else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
 fi
 
+# --- a daemon that has much to do does not spin
+
+cat >"$work/busy.yaml" <<'END'
+cmapsim: 1
+nodes: 1
+corosync: {totem.transport: udpu, totem.token: 1000}
+steps: [{after: 1s, say: 300, size: 20000}]
+END
+call 0 cluster "$work/busy.yaml"
+
 # --- the fixed plans of promises
 
 for plan in fixtures/clusters/promises/*.yaml; do
