@@ -5,6 +5,8 @@
 #include <initializer_list>
 #include <string_view>
 
+#include "sim/plan/cluster/cluster_plan.h"
+
 namespace cmapsim {
 inline namespace cluster {
 
@@ -33,7 +35,7 @@ inline namespace cluster {
 
 // It begins to read its file again.
 [[nodiscard]] inline bool TellsReload(std::string_view line) {
-  return HasAnyOf(line, {"Config reload requested"});
+  return HasAnyOf(line, {kReloadLine});
 }
 
 // Each of these answers a reload with CS_ERR_INVALID_PARAM.

@@ -161,6 +161,7 @@ class ClusterSteps {
       for (const Node& node : machines_) node.WriteBack();
     }
     next_tick_ = (TheClock().now / kClusterTick + 1) * kClusterTick;
+    AskForReload();
     for (NodeSteps& node : nodes_) node.LookForSpinning();
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       const NodeSet with = Where(
@@ -249,13 +250,16 @@ class ClusterSteps {
     }
     unlisted_ = step.Unlisted(unlisted_);
     for (NodeSteps& node : nodes_) node.Unlist(unlisted_);
-    // A reload reaches only the members of the node that is asked.
-    for (NodeSet left = Running() & ~unlisted_; left != 0;) {
-      const int first = std::countr_zero(left);
-      At(first).Reload(number);
-      left &= ~(At(first).probe_state().members | Only(first));
-    }
+    relisting_step_ = number;
+    AskForReload();
     if (step.verb == Verb::kAdd) TakeOn(step.nodes, {.verb = Verb::kStart}, number);
+  }
+
+  // A reload reaches only the members of the node that is asked. So each tick asks one more node,
+  // until all have the new nodelist.
+  void AskForReload() {
+    const auto node = std::ranges::find_if(nodes_, &NodeSteps::NeedsReload);
+    if (node != nodes_.end()) node->Reload(relisting_step_);
   }
 
   bool IsCalm(Nanos since) {
@@ -340,6 +344,7 @@ class ClusterSteps {
   std::deque<NodeSteps> nodes_;
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
   NodeSet unlisted_ = plan_.unlisted();
+  int relisting_step_ = 0;  // the last one that has changed the nodelist
   Nanos formed_ = 0;
   Nanos next_tick_ = 0;
   Nanos next_write_back_ = kWriteBack;

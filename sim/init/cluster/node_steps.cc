@@ -76,8 +76,13 @@ void NodeSteps::Configure(const std::string& sections) const {
 }
 
 void NodeSteps::Unlist(NodeSet nodes) {
+  has_old_nodelist_ = runs();
   if (!planned_.member || std::exchange(unlisted_, nodes) == nodes) return;
   node_.Configure(WithUnlisted(node_.Configuration(), unlisted_));
+}
+
+bool NodeSteps::NeedsReload() const {
+  return has_old_nodelist_ && served_ && !stops_ && held_until() <= TheClock().now;
 }
 
 void NodeSteps::Start(const ClusterStep& step) {
@@ -87,6 +92,7 @@ void NodeSteps::Start(const ClusterStep& step) {
   if (runs()) return;
   Configure(step.text);
   if (Has(unlisted_, index_)) return;
+  has_old_nodelist_ = false;
   std::array<int, 2> ends = {};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) _exit(1);
   if (log_ >= 0) close(log_);
@@ -139,7 +145,9 @@ void NodeSteps::Kill(bool loses_unsynced) {
 }
 
 void NodeSteps::Reload(int number) {
-  if (node_.Fork() != 0) return;
+  has_old_nodelist_ = false;
+  reloader_ = node_.Fork();
+  if (reloader_ != 0) return;
   if (const cs_error_t result = CorosyncClient::Reload(); result != CS_OK) {
     Note(index_, EventKind::kRefused, {static_cast<int>(Source::kStep), number},
          CsErrorName(result));
@@ -193,6 +201,7 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
   for (size_t end = 0; (end = unread_.find('\n')) != unread_.npos; unread_.erase(0, end + 1)) {
     const std::string line = unread_.substr(0, end);
     Note(index_, EventKind::kLog, {}, line);
+    if (line.find(kReloadLine) != line.npos) has_old_nodelist_ = false;
     const auto* const found = std::ranges::find_if(
         kPhaseLines, [&](std::string_view part) { return line.find(part) != line.npos; });
     if (found == kPhaseLines.end() || !runs()) continue;
@@ -208,6 +217,7 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
 void NodeSteps::NoteChild(pid_t pid) {
   std::erase(awaited_, pid);
   if (pid == probe_) probe_ = -1;
+  if (pid == reloader_) reloader_ = -1;
 }
 
 void NodeSteps::NoteEndOfCorosync() {
@@ -239,7 +249,7 @@ void NodeSteps::LookForSpinning() {
 
 bool NodeSteps::MayOweClient() const {
   const bool is_joining = scenario_.plan.talk != Talk::kNone && !Has(state_.group, index_);
-  return has_commands_ || state_.is_owed || state_.members == 0 || is_joining ||
+  return has_commands_ || reloader_ > 0 || state_.is_owed || state_.members == 0 || is_joining ||
          state_.answered != state_.look;
 }
 

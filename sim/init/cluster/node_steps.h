@@ -31,6 +31,8 @@ class NodeSteps {
   void Reload(int number);
   // Its corosync.conf lacks these nodes from now on. If it lacks this one, no corosync starts here.
   void Unlist(NodeSet nodes);
+  // Whether its daemon has not read that file, and can be asked to now.
+  [[nodiscard]] bool NeedsReload() const;
   void SetKeys();
   // `awaited`: the run does not end before the command does.
   void Run(const std::string& command, Source source, int number, bool awaited);
@@ -79,6 +81,8 @@ class NodeSteps {
   int log_ = -1;
   std::string unread_;  // the beginning of a line
   pid_t probe_ = -1;
+  pid_t reloader_ = -1;
+  bool has_old_nodelist_ = false;  // the daemon, until it is asked to reload
   std::vector<pid_t> awaited_;
   Phase phase_ = Phase::kNone;
   bool served_ = false;  // this daemon has been ready

@@ -75,6 +75,8 @@ inline constexpr std::array<std::string_view, 10> kPhaseLines = {
     "Committing synchronization for corosync cluster quorum",
     "Committing synchronization for corosync vote quorum",
     "Completed service synchronization"};
+// What a daemon logs before it reads its file again.
+inline constexpr std::string_view kReloadLine = "Config reload requested";
 
 enum class Talk : uint8_t { kNone, kLittle, kMuch };
 inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};

@@ -127,6 +127,19 @@ else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
 fi
 
+# --- a new nodelist reaches each part
+
+cat >"$work/parted.yaml" <<'END'
+cmapsim: 1
+nodes: [a, b, c, d]
+corosync: {totem.transport: udpu, totem.token: 1000, totem.token_coefficient: 0}
+steps:
+  - {after: 1s, cut: a}
+  - {remove: d}
+  - {wait: 10s, run: corosync-quorumtool -s, on: b, prints: "Expected votes:   3", status: 0}
+END
+call 0 cluster "$work/parted.yaml"
+
 # --- a daemon that has much to do does not spin
 
 cat >"$work/busy.yaml" <<'END'
