@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 
@@ -15,6 +16,7 @@ std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::str
   constexpr size_t kMostStandIns = 8;  // a message to the launcher has room for 16 descriptors
   static const int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
   std::vector<std::pair<int, int>> stand_ins;
+  std::vector<int> files;
   for (int fd = 3; fd <= kHighest && nothing >= 0 && stand_ins.size() < kMostStandIns; ++fd) {
     struct stat status = {};
     const bool is_of_world = fd >= kFirstOwnFd && fd <= kMemoryFd;
@@ -24,8 +26,27 @@ std::vector<std::pair<int, int>> StandInsForInherited(const std::vector<std::str
       return argument.ends_with("/fd/" + std::to_string(fd));
     });
     if (!reads || (S_ISFIFO(status.st_mode) && !is_named)) stand_ins.emplace_back(nothing, fd);
+    if (reads && S_ISREG(status.st_mode)) files.push_back(fd);
+  }
+  for (const int fd : files) {
+    if (stand_ins.size() < kMostStandIns) stand_ins.emplace_back(fd, fd);
   }
   return stand_ins;
+}
+
+ReopenedFiles::ReopenedFiles(std::vector<std::pair<int, int>> stand_ins)
+    : pairs_(std::move(stand_ins)) {
+  for (auto& [fd, number] : pairs_) {
+    if (fd != number) continue;
+    const int own = open(("/proc/self/fd/" + std::to_string(fd)).c_str(), O_RDONLY | O_CLOEXEC);
+    if (own < 0) continue;
+    lseek(own, lseek(fd, 0, SEEK_CUR), SEEK_SET);
+    opened_.push_back(fd = own);
+  }
+}
+
+ReopenedFiles::~ReopenedFiles() {
+  for (const int fd : opened_) close(fd);
 }
 
 }  // namespace programs

@@ -160,7 +160,7 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(const Prep
       if (!host) return Error(host.error());
       program.check_ = std::make_unique<RunCheck>(check, std::move(*host));
     }
-    spec.descriptors = StandInsForInherited(exec.arguments);
+    program.stand_ins_ = StandInsForInherited(exec.arguments);
     spec.bounds.until_by = UntilBy::kPlan;
     spec.bounds.call_limit = 4 * kMostIdleCalls;
     spec.bounds.cpu_limit_ns = bounds.cpu_seconds * kSecond;
@@ -230,6 +230,8 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
   if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
   WorldSpec& spec = prepared_.spec;
   spec.bounds.until_ns = plan.horizon_ns;
+  const ReopenedFiles inherited(stand_ins_);
+  spec.descriptors = inherited.pairs();
   spec.output = begin.output.fd();
   spec.errors = begin.errors.fd();
   const bool is_named = begin.place == SnapshotPlace::kFunction && snapshot_ != kFirstCmapCall;

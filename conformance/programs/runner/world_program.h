@@ -122,6 +122,7 @@ class WorldProgram : public ProgramRunner {
   bool at_start_ = false;        // it never connects itself, and kAtStart stands for that function
   std::array<Begin, 4> begins_;  // by SnapshotPlace
   std::shared_ptr<Jobs> jobs_;
+  std::vector<std::pair<int, int>> stand_ins_;  // inherited.h
   std::string common_;                    // the plan of the snapshot at a function, without faults
   std::map<std::string, int64_t> asked_;  // how often such plans came
   std::vector<FirstKey> last_keys_;       // most runs end with the same

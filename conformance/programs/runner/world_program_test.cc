@@ -1,6 +1,8 @@
 #include "conformance/programs/runner/world_program.h"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <memory>
 #include <string>
@@ -154,6 +156,16 @@ TEST(WorldProgram, RunsInOneProcessDoNotSeeEachOther) {
     EXPECT_TRUE(run.output.starts_with("runs 0, written 0, variable (null), free ")) << run.output;
     EXPECT_EQ(program->RunsFrom(kMain), 4);
   }
+}
+
+TEST(WorldProgram, EachRunReadsAnInheritedFileFromTheSamePlace) {
+  const int file = open("/etc/passwd", O_RDONLY);
+  ASSERT_EQ(lseek(file, 1, SEEK_SET), 1);
+  const auto program =
+      Make("/bin/bash", {"-c", "read -n 3 -u $0; echo $REPLY", std::to_string(file)});
+  EXPECT_EQ(ExpectAsAfresh(*program, PlanOf(""), 3).output, "oot\n");
+  EXPECT_EQ(lseek(file, 0, SEEK_CUR), 1);
+  close(file);
 }
 
 TEST(WorldProgram, AProgramThatCannotGoBackStartsAnew) {
