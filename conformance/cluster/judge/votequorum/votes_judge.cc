@@ -102,6 +102,7 @@ class VotesJudge : public EventJudge {
     }
     if (step.verb == Verb::kStart) return;
     asked_ = plan_.members();
+    asks_again_ = asks_again_ || step.changes_nodelist();
     const auto voting = VotingOf(files_.front());
     const auto differs = [&](const std::string& file) { return VotingOf(file) != voting; };
     if (!voting || std::ranges::any_of(files_, differs)) return GiveUp(event, kDiffer);
@@ -145,7 +146,7 @@ class VotesJudge : public EventJudge {
     if (TellsRefusedReload(event.text)) return GiveUp(event, "a daemon refuses its file");
     if (!TellsReload(event.text)) return;
     if (has_commands_ && !Has(asked_, event.node)) return GiveUp(event, "a command has reloaded");
-    asked_ &= ~Only(event.node);
+    if (!asks_again_) asked_ &= ~Only(event.node);
     model_->Reread(event.node);
   }
 
@@ -169,8 +170,9 @@ class VotesJudge : public EventJudge {
   NodeSet unlisted_ = plan_.unlisted();
   std::optional<Voting> voting_;
   std::optional<QuorumModel> model_;
-  NodeSet stays_ = 0;  // their daemons run, and have not been told to stop
-  NodeSet asked_ = 0;  // by a step, to reload
+  NodeSet stays_ = 0;        // their daemons run, and have not been told to stop
+  NodeSet asked_ = 0;        // by a step, to reload
+  bool asks_again_ = false;  // a new nodelist can cause several reloads of a node
   bool is_by_hand_ = false;
   bool has_commands_ = false;
 };
