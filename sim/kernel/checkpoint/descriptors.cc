@@ -18,6 +18,7 @@
 #include "sim/kernel/checkpoint/sockets.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/proc/text.h"
+#include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
