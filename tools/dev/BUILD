@@ -27,6 +27,16 @@ exports_files([
     "tidy",
 ]]
 
+sh_test(
+    name = "daemons_test",
+    size = "small",
+    srcs = ["wrong_daemons/daemons_test.sh"],
+    data = glob([
+        "wrong_daemons/*.py",
+        "wrong_daemons/*.yaml",
+    ]),
+)
+
 cc_binary(
     name = "baseline",
     srcs = glob([

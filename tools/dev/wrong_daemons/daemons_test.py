@@ -1,0 +1,95 @@
+"""Tests the change of a source, the table, and what is made of results."""
+
+import dataclasses
+import pathlib
+import tempfile
+import unittest
+
+import results
+from table import Daemon, Trouble, changed, read_table
+
+SOURCE = '''\
+static int count (int limit);
+
+static int recount (void)
+{
+	if (count (1)) {
+		return 1;
+	}
+}
+
+static int
+count (
+	int limit) /* a remark */
+{
+	print ("/* no comment");
+/*
+} return 1;
+*/
+	limit++;
+	limit++;
+	return 1;
+}
+
+int last (void) {
+	return 2;
+}
+'''
+WRONG = Daemon('wrong', 'a.c', 'count', 'return 1;', '', 'It is wrong.', commit='0123abcd')
+HARMLESS = Daemon('harmless', 'a.c', 'count', 'no', 'a', 'None.', harmless=True)
+
+
+class ChangeTest(unittest.TestCase):
+    def test_changes_only_the_code_of_the_function(self) -> None:
+        self.assertEqual(changed(SOURCE, 'count', 'return 1;', r'return \1;'),
+                         SOURCE.replace('++;\n\treturn 1;', '++;\n\treturn \\1;'))
+
+    def test_changes_a_string(self) -> None:
+        self.assertEqual(changed(SOURCE, 'count', 'no comment', 'text'),
+                         SOURCE.replace('no comment', 'text'))
+
+    def test_refuses_what_is_not_there_exactly_once(self) -> None:
+        for function, find, said in [('count', 'limit++', '2 times'),
+                                     ('count', 'return 2', '0 times'),
+                                     ('print', 'limit', 'defined 0 times')]:
+            with self.subTest(find), self.assertRaisesRegex(Trouble, said):
+                changed(SOURCE, function, find, '')
+
+
+class TableTest(unittest.TestCase):
+    def test_each_row_changes_a_line_or_less(self) -> None:
+        for daemon in read_table():
+            with self.subTest(daemon.name):
+                self.assertRegex(daemon.find, r'\A.{1,80}\Z')
+                self.assertNotEqual(daemon.find, daemon.replace)
+                self.assertRegex(daemon.commit, r'\A([0-9a-f]{8})?\Z')
+
+
+class ResultsTest(unittest.TestCase):
+    def page(self, *checks: tuple[Daemon, int]) -> str:
+        target = {'cases': 7, 'trouble': None,
+                  'ids': [{'id': 'known', 'expected': True, 'fixed_plans': []},
+                          {'id': 'new', 'expected': False, 'fixed_plans': ['a.yaml']}]}
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'results.jsonl')
+            for daemon, status in checks:
+                results.append(path, results.result_of(daemon, None, status, target))
+            daemons = [WRONG, HARMLESS]
+            return '\n'.join(results.section(daemons, results.latest(path, daemons)))
+
+    def test_the_latest_result_counts(self) -> None:
+        page = self.page((WRONG, 0), (HARMLESS, 0), (WRONG, 1))
+        self.assertIn('detects 1 of 1', page)
+        self.assertIn('detected by `new` in run 7, `a.yaml`', page)
+        self.assertIn('1 of 1 harmless', page)
+
+    def test_only_a_finding_is_a_detection(self) -> None:
+        page = self.page((WRONG, 125), (HARMLESS, 1))
+        self.assertIn('detects 0 of 1', page)
+        self.assertIn('0 of 1 harmless', page)
+
+    def test_the_result_of_another_change_does_not_count(self) -> None:
+        self.assertIn('detects 0 of 1', self.page((dataclasses.replace(WRONG, replace=';'), 1)))
+
+
+unittest.main()

@@ -1,0 +1,77 @@
+"""What the checks of the daemons have found: a line of JSON for each, and a part of a page."""
+
+import dataclasses
+import json
+import pathlib
+
+from table import Daemon
+
+MISSED, DETECTED, NOT_JUDGED = 0, 1, 125
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    name: str
+    change: str  # Daemon.change at the time of the check
+    cases: int | None  # the option of the check
+    status: int
+    id: str | None  # of the first finding that counts
+    run: int  # how many runs the check took; it stops at that finding
+    plan: str | None  # the fixed plan that shows the finding
+    trouble: str | None  # why the check was not judged
+
+    def is_right(self, daemon: Daemon) -> bool:
+        return self.status == (MISSED if daemon.harmless else DETECTED)
+
+    def words(self, daemon: Daemon) -> str:
+        if self.status == NOT_JUDGED:
+            return f'not judged: {self.trouble}'
+        if self.status == MISSED:
+            return f'{"passes" if daemon.harmless else "missed in"} {self.run} runs'
+        return (f'{"blamed" if daemon.harmless else "detected"} by `{self.id}` in run {self.run}'
+                + (f', `{self.plan}`' if self.plan else ''))
+
+
+def result_of(daemon: Daemon, cases: int | None, status: int, target: dict) -> Result:
+    """`target` is from the JSON of `cmapsim check --cluster`."""
+    counting = [found for found in target['ids'] if not found['expected']]
+    first = counting[0] if counting and status == DETECTED else {}
+    return Result(name=daemon.name, change=daemon.change, cases=cases, status=status,
+                  id=first.get('id'), run=target['cases'],
+                  plan=next(iter(first.get('fixed_plans', [])), None), trouble=target['trouble'])
+
+
+def append(path: pathlib.Path, result: Result) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with path.open('a') as file:
+        file.write(json.dumps(dataclasses.asdict(result)) + '\n')
+
+
+def latest(path: pathlib.Path, daemons: list[Daemon]) -> dict[str, Result]:
+    """The latest result by name, of the daemons as the table has them now."""
+    changes = {daemon.name: daemon.change for daemon in daemons}
+    lines = path.read_text().splitlines() if path.exists() else []
+    results = [Result(**json.loads(line)) for line in lines]
+    return {result.name: result for result in results if changes.get(result.name) == result.change}
+
+
+def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
+    """The lines for docs/matrix.md. A daemon that was not run or not judged is not detected."""
+    def right(some: list[Daemon]) -> int:
+        return sum(one.name in results and results[one.name].is_right(one) for one in some)
+
+    wrong = [daemon for daemon in daemons if not daemon.harmless]
+    real = [daemon for daemon in wrong if daemon.commit]
+    harmless = [daemon for daemon in daemons if daemon.harmless]
+    lines = ['## Wrong daemons', '',
+             f'`cmapsim check --cluster` detects {right(wrong)} of {len(wrong)} daemons with one '
+             f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
+             f'Of the {len(real)} that take back a correction of corosync, it detects '
+             f'{right(real)}.',
+             f'{right(harmless)} of {len(harmless)} harmless builds pass.', '',
+             '| daemon | defect | takes back | result |', '|---|---|---|---|']
+    for daemon in daemons:
+        words = results[daemon.name].words(daemon) if daemon.name in results else 'not run'
+        cells = [daemon.name, daemon.effect, daemon.commit, ' '.join(words.split())]
+        lines.append('| ' + ' | '.join(cell.replace('|', r'\|') for cell in cells) + ' |')
+    return lines
