@@ -1,0 +1,38 @@
+// Brings the counters of a daemon that is built with --coverage to its .gcda files.
+//
+//   CoverageOfRun coverage;                  // the daemons write below coverage.directory()
+//   coverage.Save();
+//
+// The daemons do not write to the build themselves. They would read what earlier runs have left
+// there, and so the same plan would not give the same trace.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// The bytes of a .gcda file with the counters of both. If they are of different builds, `added`.
+[[nodiscard]] std::string MergeCounters(std::string_view old, std::string_view added);
+
+class CoverageOfRun {
+ public:
+  CoverageOfRun();
+  ~CoverageOfRun();
+  CoverageOfRun(const CoverageOfRun&) = delete;
+  CoverageOfRun& operator=(const CoverageOfRun&) = delete;
+
+  // For GCOV_PREFIX. Empty: it could not be made.
+  [[nodiscard]] const std::string& directory() const { return directory_; }
+  // Adds each file to the one that the compiler has named, below the caller's GCOV_PREFIX.
+  [[nodiscard]] ErrorOr<void> Save() const;
+
+ private:
+  std::string directory_;
+};
+
+}  // namespace cluster
+}  // namespace cmapsim

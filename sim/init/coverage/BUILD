@@ -1,0 +1,11 @@
+load("@rules_cc//cc:defs.bzl", "cc_binary")
+
+cc_binary(
+    name = "libcmapsim_coverage.so",
+    srcs = ["save_coverage.c"],
+    # Otherwise it has paths of the build.
+    copts = ["-g0"],
+    linkopts = ["-Wl,-soname,libcmapsim_coverage.so"],
+    linkshared = 1,
+    visibility = ["//visibility:public"],
+)
