@@ -30,6 +30,10 @@ std::span<const ClusterClause> ClusterClauses() {
       {"members.return", kAtEnd,
        "After the trouble, all nodes that reach each other are members, and no others."},
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
+      {"members.answers", kAtEnd,
+       "quorum_getquorate and votequorum_getinfo say the same as the callbacks have."},
+      {"reload.keys", kAlways,
+       "After a reload, a corosync has the keys of one that starts with the new file."},
       {"group.ghost", kAlways, "The group has no process that has ended or is on no member."},
       {"group.absent", kAtEnd, "The group has the process of each member."},
       {"group.whole", kAlways, "Each message arrives as it was sent."},
@@ -40,6 +44,8 @@ std::span<const ClusterClause> ClusterClauses() {
       {"group.same", kAlways,
        "Processes that go through the same memberships get the same messages in them."},
       {"group.leave", kAlways, "No process leaves that is not in the group."},
+      {"group.change", kAlways,
+       "The members of the group change by just those processes that are said to join or leave."},
       {"group.flow", kAtEnd, "A message of each member reaches each member."},
       {"daemon.crash", kAlways, "No corosync crashes."},
       {"daemon.exit", kAlways, "No corosync exits without a reason in the plan."},
@@ -58,7 +64,8 @@ std::span<const ClusterClause> ClusterClauses() {
        "No two nodes have one of the files below /run that the plan's `once` names, at looks 50 ms "
        "apart."},
       {"command.expected", kAlways,
-       "Each `run` does what its step says, and corosync accepts each `reload` and first key. The "
+       "Each `run` and `call` does what its step says, and corosync accepts each `reload` and "
+       "first key. The "
        "plan's `oracles` end with 0 when the cluster has come back."},
       {"run.ends", kAlways, "The world reaches none of its bounds."}};
   return kClauses;

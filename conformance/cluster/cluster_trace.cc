@@ -9,6 +9,7 @@
 
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
+#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -70,6 +71,10 @@ std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view 
   if (!event || event->kind != EventKind::kStep) return event;
   ClusterStep step = plan.steps.at(static_cast<size_t>(event->number(0)));
   event->numbers.push_back(AsNumber(step.nodes != 0 ? step.nodes | step.others : plan.all()));
+  if (step.verb == Verb::kCall) {
+    const std::vector<ClientCall> calls = CallsIn(step.text);
+    step.text = calls.at(0).text() + (calls.size() > 1 ? " ..." : "");
+  }
   if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
     step.text = step.text.substr(0, step.text.find('\n')) + " ...";
   }

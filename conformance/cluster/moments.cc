@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "conformance/cluster/variations.h"
+#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -12,7 +13,7 @@ namespace {
 std::vector<ClusterStep> TroublesOf(const ClusterPlan& plan) {
   std::vector<ClusterStep> troubles;
   for (ClusterStep step : plan.steps) {
-    if (step.verb == Verb::kRun) continue;
+    if (step.verb == Verb::kRun || step.verb == Verb::kCall) continue;
     step.after = step.wait = 0;
     step.when = Phase::kNone;
     step.at = 0;
@@ -30,6 +31,7 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   for (ClusterStep& step : calm.steps) {
     step.prints.clear();
     step.status = -1;
+    if (step.verb == Verb::kCall) step.text = WithoutExpectations(step.text);
   }
   const std::vector<ClusterStep> troubles = TroublesOf(plan);
   std::vector<ClusterPlan> plans;

@@ -85,6 +85,7 @@ std::string ValueText(const ClusterStep& step) {
       return std::to_string(step.value);
     case Verb::kReload:
     case Verb::kRun:
+    case Verb::kCall:
       return Scalar(step.text);
     default:
       return {};
@@ -162,6 +163,7 @@ std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step) {
     text += (step.value < 0 ? ", by: -" : ", by: ") + FormatDuration(std::abs(step.value));
   }
   if (step.loses_unsynced) text += ", unsynced: lost";
+  if (step.by_cpg_leave) text += ", by: cpg_leave";
   if (step.size != 0) text += fmt::format(", size: {}", step.size);
   if (step.verb == Verb::kStart && !step.text.empty()) text += ", corosync: " + Scalar(step.text);
   if (step.build >= 0) text += step.build == 0 ? ", build: first" : ", build: other";

@@ -12,6 +12,7 @@
 #include "sim/core/value.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "sim/plan/cluster/client_calls.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
 namespace cmapsim {
@@ -75,6 +76,19 @@ std::vector<std::string> ReadTexts(const YamlNode* node, std::string_view what) 
   std::vector<std::string> texts;
   for (const YamlNode& child : node->children) texts.push_back(ReadText(child, what));
   return texts;
+}
+
+// One text of calls, or a list of them.
+std::string ReadCalls(const YamlNode& node) {
+  std::string calls;
+  const bool is_list = node.kind == YamlNode::Kind::kList && !node.children.empty();
+  for (const YamlNode& one : is_list ? std::span(node.children) : std::span(&node, 1)) {
+    const std::string text = ReadText(one, "a function and its arguments");
+    if (const auto parsed = ParseCalls(text); !parsed) Fail(one, parsed.error());
+    calls += (calls.empty() ? "" : "\n") + text;
+  }
+  if (calls.size() > kLongestText) FailExpected(node, "calls of at most 65536 bytes");
+  return calls;
 }
 
 Nanos ReadTime(const YamlNode& node) {
@@ -364,8 +378,8 @@ class ClusterReader {
     if (verb == Verb::kKill) return " unsynced ";
     if (verb == Verb::kStart) return " corosync build ";
     if (verb == Verb::kFreeze || verb == Verb::kPause) return " for ";
-    if (verb == Verb::kClock) return " by ";
-    if (verb == Verb::kReload) return " on ";
+    if (verb == Verb::kClock || verb == Verb::kRejoin) return " by ";
+    if (verb == Verb::kReload || verb == Verb::kCall) return " on ";
     if (verb == Verb::kSay) return " on size ";
     return verb == Verb::kRun ? " on prints status " : "";
   }
@@ -407,7 +421,8 @@ class ClusterReader {
   void ReadAction(const YamlNode& value, const Map& map, ClusterStep& step) {
     const Verb verb = step.verb;
     const bool of_daemon = verb == Verb::kStop || verb == Verb::kPause || verb == Verb::kReload ||
-                           verb == Verb::kRejoin || verb == Verb::kSay || step.changes_nodelist();
+                           verb == Verb::kRejoin || verb == Verb::kSay || verb == Verb::kCall ||
+                           step.changes_nodelist();
     const NodeSet among = of_daemon ? plan_.members() : plan_.all();
     if (FieldsOf(verb).find(" on ") == std::string_view::npos) step.nodes = ReadSet(value, among);
     if (const YamlNode* on = map["on"]) step.nodes = ReadSet(*on, among);
@@ -420,7 +435,11 @@ class ClusterReader {
     if (verb == Verb::kReload) step.text = Sections(value);
     if (verb == Verb::kSay) step.value = ReadNumber<int>(value, 1, 100'000);
     if (verb == Verb::kRun) step.text = ReadText(value, "a command");
-    if (verb == Verb::kRun && step.nodes == 0) step.nodes = Only(0);
+    if (verb == Verb::kCall) step.text = ReadCalls(value);
+    if ((verb == Verb::kRun || verb == Verb::kCall) && step.nodes == 0) step.nodes = Only(0);
+    static constexpr std::string_view kWays[] = {"kill", "cpg_leave"};
+    if (const YamlNode* way = map["by"]; way != nullptr && verb == Verb::kRejoin)
+      step.by_cpg_leave = ReadChoice(*way, "way", kWays) == 1;
     if ((verb == Verb::kSay || verb == Verb::kRejoin) && plan_.talk == Talk::kNone) {
       Fail(value, "nobody is in the group; expected no `talk: none`");
     }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/core/text.h"
+#include "sim/plan/cluster/client_calls.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -17,6 +18,14 @@ using AllValues = std::multimap<std::string, std::string>;
 
 void AddValues(std::string_view text, AllValues& values) {
   for (const Setting& setting : SettingsIn(text)) values.emplace(setting.key, setting.value);
+}
+
+// Those that calls set.
+void AddTimeouts(std::string_view calls, AllValues& values) {
+  for (const ClientCall& call : CallsIn(calls)) {
+    if (call.function != "cmap_set" || !call.arguments[0].starts_with("totem.")) continue;
+    values.emplace(call.arguments[0], call.arguments[1].substr(call.arguments[1].find(':') + 1));
+  }
 }
 
 int64_t Greatest(const AllValues& values, const std::string& key, int64_t least) {
@@ -45,6 +54,29 @@ bool ChangesVotes(std::string_view command) {
   constexpr std::string_view kSigns[] = {"quorumtool -e", "quorumtool -v", "_votes", "two_node",
                                          "cancel_wait_for_all"};
   return std::ranges::any_of(kSigns, [&](auto sign) { return command.find(sign) != command.npos; });
+}
+
+bool CallsChangeVotes(std::string_view calls) {
+  return std::ranges::any_of(CallsIn(calls), [](const ClientCall& call) {
+    const bool sets_key = call.function == "cmap_set" || call.function == "cmap_delete";
+    const std::string key = sets_key ? call.arguments.at(0) : "";
+    return call.function.starts_with("votequorum_set") || key.starts_with("quorum.") ||
+           call.function.starts_with("votequorum_qdevice_") || key.starts_with("nodelist.");
+  });
+}
+
+bool CallsEndDaemon(std::string_view calls) {
+  return CallsAnyOf(calls, {"corosync_cfg_kill_node", "corosync_cfg_try_shutdown"});
+}
+
+bool CallsSetKeys(std::string_view calls) {
+  return std::ranges::any_of(CallsIn(calls), [](const ClientCall& call) {
+    constexpr std::string_view kSections[] = {"totem",   "quorum",  "nodelist",
+                                              "logging", "runtime", "uidgid"};
+    if (call.function != "cmap_set" && call.function != "cmap_delete") return false;
+    std::string_view key = call.arguments.at(0);
+    return std::ranges::count(kSections, TakeTo(key, ".")) != 0;
+  });
 }
 
 bool NamesConfiguration(std::string_view text) { return text.find("corosync.conf") != text.npos; }
@@ -86,6 +118,9 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
     if (step.verb == Verb::kRun) {
       by_hand = by_hand || ChangesVotes(step.text);
       edits = edits || NamesConfiguration(step.text);
+    } else if (step.verb == Verb::kCall) {
+      by_hand = by_hand || CallsChangeVotes(step.text);
+      AddTimeouts(step.text, values);
     } else {
       AddValues(step.text, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
     }
@@ -111,13 +146,23 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
       has("expected_votes") && (weighs || values.count("quorum.expected_votes") > 1 ||
                                 Greatest(values, "quorum.expected_votes", 0) != nodes);
   const bool device = values.contains("quorum.device.model");
+  const auto model = first.find("quorum.device.model");
+  if (model != first.end() && model->second == "cmapsim") {
+    int64_t timeout = 4000;
+    for (auto [at, end] = values.equal_range("quorum.device.timeout"); at != end; ++at) {
+      timeout = std::clamp<int64_t>(ParseNumber<int32_t>(at->second).value_or(0), 20, timeout);
+    }
+    rules.device_poll = timeout / 2 * kMillisecond;
+  }
   if (has("two_node") && nodes == 2) rules.may_split = "two_node leaves the choice to fencing";
   if (has("last_man_standing") && !has("wait_for_all")) {
     rules.may_split = "votequorum(5) demands wait_for_all beside last_man_standing";
   }
   if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
+  // The nodelist may have nodes that are no machines of the plan.
+  const bool lists_more = std::cmp_greater(values.count("nodelist.node.ring0_addr"), nodes);
   rules.one_verdict = !device && !by_hand;
-  rules.whole_quorate = !device && !by_hand && !expects && !edits;
+  rules.whole_quorate = !device && !by_hand && !expects && !edits && !lists_more;
   rules.by_majority = rules.whole_quorate && !weighs && rules.options.empty() && !has("two_node") &&
                       !has("wait_for_all") && !has("allow_downscale");
   return rules;

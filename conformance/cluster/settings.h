@@ -30,6 +30,10 @@ struct Setting {
 
 // Whether a command looks as if it changed votes or expected votes.
 [[nodiscard]] bool ChangesVotes(std::string_view command);
+// What the calls of a step may do, which the judges cannot follow.
+[[nodiscard]] bool CallsChangeVotes(std::string_view calls);
+[[nodiscard]] bool CallsEndDaemon(std::string_view calls);
+[[nodiscard]] bool CallsSetKeys(std::string_view calls);  // those that corosync reads
 // Whether a command or a path names corosync.conf.
 [[nodiscard]] bool NamesConfiguration(std::string_view text);
 
@@ -43,6 +47,7 @@ struct ClusterRules {
   bool whole_quorate = true;  // all nodes together are quorate
   bool one_verdict = true;    // all members of a part are quorate, or none is
   bool must_merge = true;     // no setting keeps two nodes apart
+  Nanos device_poll = 0;      // how often the device of the model `cmapsim` polls; 0: there is none
 };
 
 // `configuration`: what all nodes begin with, the plan's `corosync` included.

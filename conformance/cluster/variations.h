@@ -21,8 +21,9 @@ extern const EmbeddedTexts kCheckedClusters;
 inline constexpr int64_t kRunsOfOneStart = 8;
 
 struct DrawOptions {
-  bool has_udpu = true;    // the builds have that transport
-  bool has_other = false;  // there is a second build
+  bool has_udpu = true;       // the builds have that transport
+  bool has_other = false;     // there is a second build
+  bool needs_cipher = false;  // a build refuses `crypto_cipher: none`
   // The user's plan, after whose steps the drawn ones come. Nothing: the cluster is drawn, too.
   std::optional<ClusterPlan> base = {};
   Timing timing = {};      // of `base`
@@ -31,6 +32,10 @@ struct DrawOptions {
 
 // The same seed and options give the same plan.
 [[nodiscard]] ClusterPlan DrawClusterPlan(uint64_t seed, const DrawOptions& options);
+
+// The last part of that for a drawn cluster: calls of cfg, cpg and votequorum among its steps, and
+// perhaps a quorum device.
+void DrawCalls(uint64_t seed, ClusterPlan& plan);
 
 // The plan with the trouble of one of its steps once more: for each trouble, and for each phase
 // that a node has entered in `baseline`, the plan's own run.

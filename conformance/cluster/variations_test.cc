@@ -36,6 +36,8 @@ steps:
   - {cut: [[Alpha], ["null"], h]}
   - {clock: all, by: -1h}
   - {add: "null"}
+  - {call: ["cpg_join g -> CS_OK", sleep 1s], on: b}
+  - {rejoin: b, by: cpg_leave}
   - {run: "~", prints: "null", status: 3}
 until: 9s)");
   EXPECT_EQ(odd.loss, 2500);
@@ -68,6 +70,10 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{kill: beta, stop: beta}]", "3:9: has kill, stop; expected a step for each"},
       {"steps: [{cut: [beta, gamma]}]", "3:15: leaves no node on the other side"},
       {"steps: [{when: recover, cut: beta}]", R"(did you mean "recovery"?)"},
+      {"steps: [{call: [cpg_finalize, cpg_jion g]}]", R"(3:31: unknown function "cpg_jion"; did)"},
+      {"steps: [{call: cpg_join}]", "expected cpg_join GROUP"},
+      {"steps: [{call: votequorum_getinfo beta}]", R"("beta" is no NODEID; expected a number)"},
+      {"steps: [{call: cpg_finalize ->}]", "nothing follows ->"},
       {"loss: 0.5", "a share from 0% to 100%"},
       {"corosync: 'totem { token: 1 }'", "each on a line of its own"},
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
@@ -96,17 +102,28 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
     const ClusterRules rules = RulesOf(plan, plan.corosync);
     EXPECT_TRUE(rules.must_merge);
     const bool relists = std::ranges::any_of(plan.steps, &ClusterStep::changes_nodelist);
-    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists) << plan.corosync;
-    settings += plan.corosync;
+    const std::string text = FormatClusterPlan(plan);
+    const bool votes = text.find("votequorum_set") != std::string::npos;
+    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists || votes) << text;
+    settings += text;
     for (const ClusterStep& step : plan.steps) verbs.insert(step.verb);
     ordered += plan.ordered ? 1 : 0;
   }
-  for (const char* const setting : {"crypto_cipher: aes256", "quorum_votes: 3"}) {
+  for (const char* const setting :
+       {"crypto_cipher: aes256", "quorum_votes: 3", "model: cmapsim", "by: cpg_leave",
+        "corosync_cfg_kill_node", "votequorum_setvotes"}) {
     EXPECT_NE(settings.find(setting), std::string::npos) << setting;
   }
   EXPECT_GT(ordered, 300);
   EXPECT_LT(ordered, 400);
   EXPECT_EQ(verbs.size(), kVerbNames.size() - 1);  // all but `run`
+}
+
+TEST(DrawnClusters, HaveACipherIfTheBuildNeedsOne) {
+  for (uint64_t seed = 0; seed < 200; ++seed) {
+    const ClusterPlan plan = DrawClusterPlan(seed, {.has_udpu = false, .needs_cipher = true});
+    EXPECT_EQ(plan.corosync.find("cipher: none"), std::string::npos) << seed;
+  }
 }
 
 TEST(DrawnClusters, KeepTheUsersClusterAndSteps) {

@@ -7,6 +7,7 @@ cc_binary(
         "**/*.cc",
         "**/*.h",
     ]),
+    data = ["//sim/init/coverage:libcmapsim_coverage.so"],
     # Each world loads it, and forks it twice. That is quicker without shared libraries of C++.
     linkopts = [
         "-l:libyaml-cpp.a",

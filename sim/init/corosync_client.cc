@@ -4,7 +4,6 @@
 
 #include <array>
 #include <cstdlib>
-#include <string_view>
 
 #include "sim/init/corosync_library.h"
 #include "sim/init/virtual_time.h"
@@ -52,26 +51,31 @@ bool CorosyncClient::IsQuorate() {
   return result == CS_OK && quorate != 0;
 }
 
-std::vector<uint32_t> CorosyncClient::Members() {
-  static constexpr std::string_view kMembers = "runtime.members.";
-  std::vector<uint32_t> ids;
+std::optional<std::vector<std::string>> CorosyncClient::Keys(const std::string& prefix) {
+  std::vector<std::string> keys;
   const cs_error_t result = Request([&] {
     cmap_iter_handle_t iterator = 0;
-    ids.clear();
-    const cs_error_t begun = iter_init_(handle_, kMembers.data(), &iterator);
+    keys.clear();
+    cs_error_t next = iter_init_(handle_, prefix.c_str(), &iterator);
+    if (next != CS_OK) return next;
     std::array<char, CMAP_KEYNAME_MAXLEN + 1> key = {};
-    while (begun == CS_OK && iter_next_(handle_, iterator, key.data(), nullptr, nullptr) == CS_OK) {
-      if (!std::string_view(key.data()).ends_with(".status")) continue;
-      std::array<char, 64> status = {};
-      size_t size = status.size();
-      static_cast<void>(get_(handle_, key.data(), status.data(), &size, nullptr));
-      if (std::string_view(status.data()) != "joined") continue;
-      ids.push_back(static_cast<uint32_t>(std::strtoul(key.data() + kMembers.size(), nullptr, 10)));
+    while ((next = iter_next_(handle_, iterator, key.data(), nullptr, nullptr)) == CS_OK) {
+      keys.emplace_back(key.data());
     }
-    if (begun == CS_OK) iter_finalize_(handle_, iterator);
-    return begun;
+    iter_finalize_(handle_, iterator);
+    return next;
   });
-  return result == CS_OK ? ids : std::vector<uint32_t>();
+  return result == CS_ERR_NO_SECTIONS ? std::optional(keys) : std::nullopt;
+}
+
+std::vector<uint32_t> CorosyncClient::Members() {
+  const std::string prefix = "runtime.members.";
+  std::vector<uint32_t> ids;
+  for (const std::string& key : Keys(prefix).value_or(std::vector<std::string>())) {
+    if (!key.ends_with(".status") || Get(key) != R"(CS_OK string:"joined")") continue;
+    ids.push_back(static_cast<uint32_t>(std::strtoul(key.c_str() + prefix.size(), nullptr, 10)));
+  }
+  return ids;
 }
 
 void CorosyncClient::Disconnect() {
@@ -103,14 +107,9 @@ cs_error_t CorosyncClient::Request(Operation operation) {
 cs_error_t CorosyncClient::Reload() {
   const CorosyncLibrary cfg("libcfg.so.7");
   uint64_t handle = 0;
-  const auto insist = [&](const char* name, auto... arguments) {
-    cs_error_t result = CS_OK;
-    while ((result = cfg.Call(name, arguments...)) == CS_ERR_TRY_AGAIN) Sleep(kReconnect);
-    return result;
-  };
-  const cs_error_t connected = insist("corosync_cfg_initialize", &handle, nullptr);
+  const cs_error_t connected = cfg.Insist("corosync_cfg_initialize", &handle, nullptr);
   if (connected != CS_OK) return connected;
-  const cs_error_t result = insist("corosync_cfg_reload_config", handle);
+  const cs_error_t result = cfg.Insist("corosync_cfg_reload_config", handle);
   cfg.Call("corosync_cfg_finalize", handle);
   return result;
 }

@@ -9,6 +9,7 @@
 #include <corosync/cmap.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
@@ -23,6 +24,8 @@ class CorosyncClient {
   [[nodiscard]] tl::expected<void, std::string> Load();
   // Whether the daemon takes clients and has quorum.
   [[nodiscard]] bool IsQuorate();
+  // Nothing: the daemon has not listed them all.
+  [[nodiscard]] std::optional<std::vector<std::string>> Keys(const std::string& prefix);
   // The ids of the nodes that `runtime.members` calls joined.
   [[nodiscard]] std::vector<uint32_t> Members();
   // get, set, delete, inc, dec, initialize or finalize. Connects again if the daemon was gone.

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/core/time.h"
+#include "sim/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -32,6 +33,13 @@ class CorosyncLibrary {
   cs_error_t Call(const char* name, Arguments... arguments) const {
     const auto function = reinterpret_cast<cs_error_t (*)(Arguments...)>(Find(name));
     return function == nullptr ? CS_ERR_LIBRARY : function(arguments...);
+  }
+  // A daemon that synchronises says CS_ERR_TRY_AGAIN.
+  template <typename... Arguments>
+  cs_error_t Insist(const char* name, Arguments... arguments) const {
+    cs_error_t result = CS_OK;
+    while ((result = Call(name, arguments...)) == CS_ERR_TRY_AGAIN) Sleep(kReconnect);
+    return result;
   }
 
  private:

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -18,6 +19,7 @@
 #include "sim/core/process/process.h"
 #include "sim/corosync/configuration.h"
 #include "sim/init/service/corosync_state.h"
+#include "sim/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -38,8 +40,13 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
     const char* const given = std::getenv(name.c_str());
     return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
   };
-  variables.insert(variables.end(),
-                   {options("ASAN_OPTIONS", "detect_leaks=0"), options("UBSAN_OPTIONS", "")});
+  std::string usual = "detect_leaks=0";
+  if (!start.coverage_directory.empty()) {
+    variables.insert(variables.end(), {"LD_PRELOAD=" + start.coverage_library,
+                                       "GCOV_PREFIX=" + start.coverage_directory});
+    usual += ":verify_asan_link_order=0";
+  }
+  variables.insert(variables.end(), {options("ASAN_OPTIONS", usual), options("UBSAN_OPTIONS", "")});
   return variables;
 }
 
@@ -93,10 +100,25 @@ void Node::StartCorosync(const CorosyncStart& start) {
   const pid_t pid = Fork();
   if (pid == 0) BecomeDaemon(start);
   corosync_.Adopt(pid);
+  has_coverage_ = !start.coverage_directory.empty();
+}
+
+// The other processes end first, so that none of them sees the daemon go.
+void Node::SaveCoverage() {
+  for (const Thread* const thread : Threads()) {
+    if (thread->state == State::kFree || thread->process == corosync_.pid()) continue;
+    kill(thread->process, SIGKILL);
+  }
+  machine().frozen_until = 0;
+  kill(corosync_.pid(), SIGPWR);
+  corosync_.Apply(ServiceAction::kContinue);
+  const Nanos deadline = Now() + kSecond;
+  while (!corosync_.Await(WNOHANG) && Now() < deadline) Sleep(100 * kMicrosecond);
 }
 
 void Node::PowerOff(bool loses_unsynced) {
   has_power_ = false;
+  if (has_coverage_ && corosync_.running()) SaveCoverage();
   corosync_.Apply(ServiceAction::kKill);
   // A process may start another one between two signals.
   for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);

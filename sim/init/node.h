@@ -37,6 +37,9 @@ struct CorosyncStart {
   std::string libraries;
   int log;                // a descriptor for its standard output and error
   std::string shim = {};  // the library that serves the world's program in it; empty: none
+  // For a build with --coverage (sim/init/coverage). Empty: it is none.
+  std::string coverage_library = {};
+  std::string coverage_directory = {};
 };
 
 class Node {
@@ -69,8 +72,11 @@ class Node {
   [[nodiscard]] const DaemonProcess& corosync() const { return corosync_; }
 
  private:
+  void SaveCoverage();
+
   const int index_;
   bool has_power_ = true;
+  bool has_coverage_ = false;
   DaemonProcess corosync_;
 };
 

@@ -51,6 +51,7 @@ struct FileSpec {
   bool tracks_syncs = false;              // a power failure can lose data
   // The directory of a world whose run is over. This one sees its files over the machine's.
   std::string earlier = {};
+  std::string coverage = {};  // a directory of the machine for the counters of the daemons
 };
 
 struct Recording {

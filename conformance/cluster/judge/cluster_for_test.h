@@ -37,6 +37,7 @@ class MadeUpCluster {
     for (const char node : nodes) Add({Instant(at), node - 'a', kind, numbers, text});
     return *this;
   }
+  MadeUpCluster& OfAll(double at, EventKind kind) { return Add({Instant(at), kNoNode, kind}); }
   MadeUpCluster& Step(double at, const std::string& step) {
     plan_ += "  - {" + step + "}\n";
     return Add({Instant(at), kNoNode, EventKind::kStep, {steps_++}});

@@ -14,6 +14,8 @@ ClusterJudge::ClusterJudge(ClusterCase judged)
     : case_(std::move(judged)), trace_(ReadEvents(case_.plan, {})) {
   judges_.push_back(MakeDaemonJudge(case_, verdicts_));
   judges_.push_back(MakeCommandJudge(case_, verdicts_));
+  judges_.push_back(MakeCallJudge(case_, verdicts_));
+  judges_.push_back(MakeReloadJudge(case_, verdicts_));
   judges_.push_back(MakeMembersJudge(case_, trace_, verdicts_));
   judges_.push_back(MakeVotesJudge(case_, trace_, verdicts_));
   judges_.push_back(MakeTimeJudge(case_, trace_, verdicts_));
@@ -23,10 +25,17 @@ void ClusterJudge::Read(std::string_view lines) {
   while (!lines.empty() && !trouble()) {
     auto event = ReadEvent(case_.plan, TakeTo(lines, "\n"));
     if (!event) continue;
-    now_ = event->at;
-    trace_.events.push_back(std::move(*event));
-    if (trace_.events.back().kind == EventKind::kGot) continue;
-    for (const auto& judge : judges_) judge->Take(trace_.events.back());
+    is_over_ = is_over_ || event->kind == EventKind::kOver;
+    if (event->kind == EventKind::kKeys) {
+      event->at = now_;
+    } else if (is_over_) {
+      continue;
+    } else {
+      now_ = event->at;
+      trace_.events.push_back(*event);
+    }
+    if (event->kind == EventKind::kGot) continue;
+    for (const auto& judge : judges_) judge->Take(*event);
     AddVerdicts();
   }
 }

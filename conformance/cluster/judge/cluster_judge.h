@@ -45,6 +45,7 @@ class ClusterJudge {
   Verdicts verdicts_;
   std::vector<std::unique_ptr<EventJudge>> judges_;
   Nanos now_ = 0;
+  bool is_over_ = false;
 };
 
 }  // namespace cluster

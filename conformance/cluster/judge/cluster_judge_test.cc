@@ -121,14 +121,19 @@ TEST(ClusterJudge, JudgesTheEndOfACalmCluster) {
   EXPECT_EQ(Found(kLook + "90 0 got 2000003 1;90 0 cmap 3;" + kCalm), Ids{"members.cmap"});
   EXPECT_EQ(Found(kLook + "90 0 got 2000003 1;" + kCalm), Ids{"daemon.hang/no-answer"});
   EXPECT_EQ(Found(kLook + "90 0 cmap 7;" + kCalm), Ids{"group.flow/lost"});
-  const std::string joins = "90 0 view 1 1000002 2000003;90 0 cmap 7;";
-  EXPECT_EQ(Found("89 0 view;" + kLook + joins + kCalm), Ids{});
+  const std::string joins =
+      "90 0 meets 1;90 0 meets 1000002;90 0 meets 2000003;90 0 view 1 1000002 2000003;90 0 cmap 7;";
+  EXPECT_EQ(
+      Found("89 0 left 1;89 0 left 1000002;89 0 left 2000003;89 0 view;" + kLook + joins + kCalm),
+      Ids{});
   EXPECT_EQ(Found(kLook + kAnswer + "90 1 quorum 0 7;" + kCalm), Ids{"quorum.agreed"});
   EXPECT_EQ(Found(kLook + kAnswer + "90 0 quorum 0 7;90 1 quorum 0 7;90 2 quorum 0 7;" + kCalm),
             Ids{"quorum.majority"});
-  EXPECT_EQ(Found(kLook + kAnswer + "90 0 view 1 1000002;" + kCalm), Ids{"group.absent"});
-  EXPECT_EQ(Found(kLook + kAnswer + "90 0 view 1 1000002 2000003 2000004;" + kCalm),
-            Ids{"group.ghost/ended"});
+  EXPECT_EQ(Found(kLook + kAnswer + "90 0 left 2000003;90 0 view 1 1000002;" + kCalm),
+            Ids{"group.absent"});
+  EXPECT_EQ(
+      Found(kLook + kAnswer + "90 0 meets 2000004;90 0 view 1 1000002 2000003 2000004;" + kCalm),
+      Ids{"group.ghost/ended"});
   EXPECT_EQ(Found("1 2 blind;1 2 watch 2000004;1 2 quorum 1 7;" + kLook + kAnswer + kCalm).at(0),
             "group.ghost/never-left");
 }
@@ -161,7 +166,11 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
       "1 1 got 1 4;2 0 log : A new membership (1.8) was formed;2 0 got 1 5;3 1 got 1 6";
   EXPECT_EQ(Found(apart), Ids{"group.gap/not-told"});
   EXPECT_EQ(Found("1 0 phase 3;" + apart), Ids{"group.gap/were-apart"});
-  EXPECT_EQ(Found("1 1 got 1 4;2 1 left 1;3 1 view 1 1000002 2000003;4 1 got 1 6"), Ids{});
+  EXPECT_EQ(Found("1 1 got 1 4;2 1 left 1;3 1 meets 1;3 1 view 1 1000002 2000003;4 1 got 1 6"),
+            Ids{});
+  const std::string dropped = "1 1 got 1 4;2 1 log : fragmented continuation 3;3 1 got 1 6";
+  EXPECT_EQ(Found(dropped), Ids{"group.gap/nobody-got-it"});
+  EXPECT_EQ(Found("1 0 blind;" + dropped), Ids{"group.gap/fragments"});
 }
 
 TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
@@ -170,6 +179,13 @@ TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
   EXPECT_EQ(Found("1 0 got 1 1;1 1 got 1 1;" + both), Ids{});
   EXPECT_EQ(Found("1 0 got 1 1;2 1 left 1;" + both), Ids{});
   EXPECT_EQ(Found("1 0 got 1 1;3 0 ring 1 8 7;3 1 ring 2 8 7"), Ids{});
+}
+
+TEST(ClusterJudge, WantsAChangeOfTheGroupToAgreeWithItsLists) {
+  EXPECT_EQ(Found("1 0 view 1 1000002"), Ids{"group.change"});
+  EXPECT_EQ(Found("1 0 view 1 1000002 2000003 2000004"), Ids{"group.change"});
+  EXPECT_EQ(Found("1 0 meets 2000004;1 0 view 1 1000002 2000003"), Ids{"group.change"});
+  EXPECT_EQ(Found("1 0 meets 2000004;1 0 view 1 1000002 2000003 2000004"), Ids{});
 }
 
 TEST(ClusterJudge, FollowsWhoIsInTheGroup) {

@@ -29,6 +29,7 @@ struct DaemonLife {
   bool served = false;  // its services have been ready
   bool stops = false;
   bool has_reason = false;  // to end
+  bool was_asked = false;   // to reload
   bool was_down = false;    // its interface
   std::string assertion = {};
   SanitizerLines sanitizer = {};
@@ -105,6 +106,7 @@ class DaemonJudge : public EventJudge {
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = plan_.steps.at(static_cast<size_t>(event.number(0)));
     if (step.verb == Verb::kReload || step.changes_nodelist()) reloads_ = true;
+    if (step.verb == Verb::kCall && CallsEndDaemon(step.text)) has_commands_ = true;
     if (step.verb == Verb::kRun) {
       has_commands_ = true;
       // What corosync says to a command's own reload is for the step to expect.
@@ -115,6 +117,7 @@ class DaemonJudge : public EventJudge {
     for (int i = 0; i < plan_.size(); ++i) {
       DaemonHome& home = HomeOf(i);
       home.unproven = home.unproven || step.changes_nodelist();
+      if (step.verb == Verb::kReload || step.changes_nodelist()) home.daemon.was_asked = true;
       if (!step.is_on(i)) continue;
       has_daemon = has_daemon || home.daemon.runs;
       if (step.verb == Verb::kDown) home.down = home.daemon.was_down = true;
@@ -176,6 +179,7 @@ class DaemonJudge : public EventJudge {
       const DaemonLife& daemon = HomeOf(event.node).daemon;
       if (!daemon.runs || daemon.stops || daemon.has_reason || !daemon.served) continue;
       if (static_cast<Source>(event.number(0)) == Source::kStep) {
+        if (!daemon.was_asked) continue;  // the request was for the daemon before this one
         verdicts_.Find(event, "command.expected/reload",
                        "corosync refuses the reload with " + event.text);
         continue;

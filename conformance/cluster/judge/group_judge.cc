@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 
@@ -49,6 +50,7 @@ struct Receipt {
 struct Hearer {
   Process self = 0;
   std::set<Process> view = {};
+  std::set<Process> arriving = {};      // the callback that is being read says that they join
   std::map<Process, Nanos> added = {};  // when each last came into the view
   Nanos synchronised_at = 0;
   // The last message of each member, and when somebody first got it. 0: it has just joined.
@@ -71,6 +73,7 @@ class GroupJudge {
     std::map<int, Process> probes;
     bool has_formed = false;
     for (const ClusterEvent& event : trace.events) {
+      recoveries_.Take(event);
       if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
       if (event.kind == EventKind::kGot) {
         delivered_.try_emplace(MessageIn(event), Delivered{event.at, delivered_.size()});
@@ -147,12 +150,11 @@ class GroupJudge {
         return OnRing(hearer, event);
       case EventKind::kJoins:
         return OnJoin(hearer, event);
-      case EventKind::kView:
-        for (const Process process : event.numbers) {
-          if (!hearer.view.contains(process)) hearer.added[process] = event.at;
-        }
-        hearer.view = {event.numbers.begin(), event.numbers.end()};
+      case EventKind::kMeets:
+        hearer.arriving.insert(sender);
         return;
+      case EventKind::kView:
+        return OnView(hearer, event);
       case EventKind::kLeft:
         return OnLeave(hearer, event);
       case EventKind::kGot:
@@ -168,9 +170,29 @@ class GroupJudge {
   static void OnJoin(Hearer& hearer, const ClusterEvent& event) {
     const Process process = event.number(0);
     hearer.last[process] = {0, event.at};
+    hearer.arriving.insert(process);
     if (process == hearer.self) hearer.stretches.push_back({std::nullopt, &event});
     if (hearer.stretches.empty()) return;
     hearer.stretches.back().joins[process] = hearer.stretches.back().got.size();
+  }
+
+  void OnView(Hearer& hearer, const ClusterEvent& event) {
+    std::set<Process> told = std::exchange(hearer.arriving, {});
+    told.insert(hearer.view.begin(), hearer.view.end());
+    const bool is_first = hearer.added.empty();
+    for (const Process process : event.numbers) {
+      if (!hearer.view.contains(process)) hearer.added[process] = event.at;
+    }
+    hearer.view = {event.numbers.begin(), event.numbers.end()};
+    std::vector<Process> odd;
+    std::ranges::set_symmetric_difference(told, hearer.view, std::back_inserter(odd));
+    if (is_first || odd.empty()) return;
+    Find(
+        event, "group.change",
+        fmt::format("a change of the group {} a process of {}, against its lists of those who join "
+                    "and leave",
+                    hearer.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
+        odd.front());
   }
 
   void OnRing(Hearer& hearer, const ClusterEvent& event) {
@@ -227,14 +249,22 @@ class GroupJudge {
 
   // Different defects lose messages in different ways. `node` misses the message.
   std::string HowLost(Message message, int node, int with, Nanos from, Nanos to) {
-    if (!delivered_.contains(message)) return "nobody-got-it";
+    // A sender that lives gets its own messages, whoever else drops them.
+    const bool is_unheard = !delivered_.contains(message);
+    const auto end = ended_.find(message.first);
+    if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
     for (const ClusterEvent& event : trace_.events) {
       if (event.node != node || event.at < from || event.at > to) continue;
       if (event.text.find("fragmented continuation") != std::string::npos) return "fragments";
       if (event.text.find("Unknown node") != std::string::npos) return "unknown-sender";
     }
-    return "together";
+    if (is_unheard) return "nobody-got-it";
+    // A sender that stays in the ring has its messages sent again.
+    const bool has_lost_sender =
+        WereApart(node, NodeOfProcess(message.first), from, to + kLogDelay);
+    return has_lost_sender && recoveries_.HasMissed(node, from, to + kLogDelay) ? "released-early"
+                                                                                : "together";
   }
 
   void OnMessage(Hearer& hearer, const ClusterEvent& event) {
@@ -388,6 +418,7 @@ class GroupJudge {
   std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
   std::set<std::pair<int, std::string>> after_abort_;  // rings that ended one in cpg's part
+  RecoveryLog recoveries_;
   std::map<Process, Nanos> ended_;
   Nanos interrupted_at_ = INT64_MAX;
   std::deque<Hearer> hearers_;

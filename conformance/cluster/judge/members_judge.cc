@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "conformance/cluster/judge/daemon_log.h"
+#include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/judge/verdicts.h"
 
 namespace cmapsim {
@@ -26,7 +27,9 @@ struct NodeState {
   bool quorate = false;
   Nanos since = 0;
   int rings = 0;  // since it was last a member with all nodes
+  // At the last look.
   std::optional<NodeSet> cmap = {};
+  std::optional<ClusterEvent> answers = {};
 };
 
 class MembersJudge : public EventJudge {
@@ -35,6 +38,7 @@ class MembersJudge : public EventJudge {
       : plan_(judged.plan), rules_(judged.rules), trace_(trace), verdicts_(verdicts) {}
 
   void Take(const ClusterEvent& event) override {
+    recoveries_.Take(event);
     LookForSplit(event.at);
     if (event.node == kNoNode) {
       OfCluster(event);
@@ -94,7 +98,11 @@ class MembersJudge : public EventJudge {
         for (NodeState& node : nodes_) node.has_old_nodelist = node.runs;
         return;
       case EventKind::kLook:
-        for (NodeState& node : nodes_) node.cmap.reset();
+        looked_at_ = event.at;
+        for (NodeState& node : nodes_) {
+          node.cmap.reset();
+          node.answers.reset();
+        }
         return;
       case EventKind::kTwice: {
         const auto nodes = static_cast<NodeSet>(event.number(1));
@@ -165,6 +173,9 @@ class MembersJudge : public EventJudge {
       case EventKind::kCmap:
         node.cmap = static_cast<NodeSet>(event.number(0));
         return;
+      case EventKind::kAnswers:
+        node.answers = event;
+        return;
       case EventKind::kSpins:
         return JudgeSpin(event);
       default:
@@ -225,9 +236,10 @@ class MembersJudge : public EventJudge {
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
-          return verdicts_.Find(at,
-                                alone ? "members.return/forming-alone" : "members.return/forming",
-                                late + "still forms memberships");
+          const std::string how = recoveries_.keeps_node_out() ? "failed-list"
+                                  : alone                      ? "forming-alone"
+                                                               : "forming";
+          return verdicts_.Find(at, "members.return/" + how, late + "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
           return verdicts_.Find(at, "members.return/synchronising", late + "still synchronises");
@@ -251,6 +263,7 @@ class MembersJudge : public EventJudge {
           at, "members.cmap",
           "runtime.members has " + trace_.NamesOf(*node.cmap) + ", quorum has " + members);
     }
+    if (node.answers && node.since < looked_at_) JudgeAnswers(*node.answers, node);
     const int first = std::countr_zero(node.members);
     if (rules_.one_verdict && first < plan_.size() && At(first).quorate != node.quorate) {
       return verdicts_.Find(at, WithOptions("quorum.agreed"),
@@ -264,11 +277,36 @@ class MembersJudge : public EventJudge {
     }
   }
 
+  void JudgeAnswers(const ClusterEvent& answers, const NodeState& node) {
+    const auto differs = [&](const std::string& id, const std::string& text) {
+      verdicts_.Find(answers, "members.answers/" + id,
+                     fmt::format("{}, but its clients have heard \"{}quorate: {}\"", text,
+                                 node.quorate ? "" : "not ", trace_.NamesOf(node.members)));
+    };
+    if ((answers.number(0) != 0) != node.quorate) {
+      differs("quorum_getquorate", fmt::format("quorum_getquorate says {}", answers.number(0)));
+    }
+    if ((answers.number(1) != 0) != node.quorate) {
+      differs("flag", node.quorate ? "votequorum_getinfo lacks the flag of quorum"
+                                   : "votequorum_getinfo has the flag of quorum");
+    }
+    if (const auto voters = static_cast<NodeSet>(answers.number(2)); voters != node.members) {
+      return differs("voters", "votequorum_getinfo calls these members: " + trace_.NamesOf(voters));
+    }
+    if (rules_.by_majority && (answers.number(3) != std::popcount(node.members) ||
+                               answers.number(4) != std::popcount(plan_.members()))) {
+      differs("votes", fmt::format("votequorum_getinfo counts {} of {} expected votes",
+                                   answers.number(3), answers.number(4)));
+    }
+  }
+
   const ClusterPlan& plan_;
   const ClusterRules& rules_;
   const ClusterTrace& trace_;
   Verdicts& verdicts_;
   std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
+  RecoveryLog recoveries_;
+  Nanos looked_at_ = 0;
 };
 
 }  // namespace

@@ -99,6 +99,12 @@ class EventJudge {
 // Programs, oracles and `run` (command_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeCommandJudge(const ClusterCase& judged,
                                                            Verdicts& verdicts);
+// The answers that a step `call` expects (call_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeCallJudge(const ClusterCase& judged,
+                                                        Verdicts& verdicts);
+// The keys after a reload (reload_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeReloadJudge(const ClusterCase& judged,
+                                                          Verdicts& verdicts);
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.
 void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts);
 

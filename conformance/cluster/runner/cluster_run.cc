@@ -4,15 +4,18 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "conformance/cluster/judge/cluster_judge.h"
+#include "conformance/cluster/runner/coverage.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/machine/memory_file.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/corosync/build.h"
 #include "sim/corosync/configuration.h"
@@ -24,6 +27,8 @@
 namespace cmapsim {
 inline namespace cluster {
 namespace {
+
+constexpr std::string_view kCoverageLibrary = "sim/init/coverage/libcmapsim_coverage.so";
 
 // The first process follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
 constexpr std::string_view kLogging =
@@ -120,6 +125,8 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
     if (!bytes) return Error(build->daemon + ": " + bytes.error());
     // `corosync -v` prints these words among its features.
     if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
+    if (bytes->find(std::string_view(".gcda\0", 6)) != std::string::npos)
+      builds.has_coverage = true;
     builds.sha256 = Sha256Hex(*bytes);
   }
   const auto word = [](const std::string& build) {
@@ -161,26 +168,36 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (options.follows) options.follows(judge.trace());
     return !judge.trouble() && !WasInterrupted();
   };
-  const WorldSpec spec = {
-      .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers()},
-      .variables = VariablesOfNodes(builds.first),
-      .corosync = *corosync,
-      .files = {.changes = options.is_single ? FileSpec::kNodes : FileSpec::kPrivate,
-                .shared = plan.shared,
-                .daemons = {builds.other.daemon},
-                .tracks_syncs = plan.loses_unsynced()},
-      .bounds = BoundsFor(plan),
-      .recording = {.logs = options.logs}};
+  WorldSpec spec = {.entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers()},
+                    .variables = VariablesOfNodes(builds.first),
+                    .corosync = *corosync,
+                    .files = {.changes = options.is_single ? FileSpec::kNodes : FileSpec::kPrivate,
+                              .shared = plan.shared,
+                              .daemons = {builds.other.daemon},
+                              .tracks_syncs = plan.loses_unsynced()},
+                    .bounds = BoundsFor(plan),
+                    .recording = {.logs = options.logs}};
   ClusterScenario scenario = {.plan = plan,
                               .timing = judged.rules.timing,
                               .daemons = {builds.first.daemon, builds.other.daemon},
-                              .libraries = {builds.first.libraries, builds.other.libraries}};
+                              .libraries = {builds.first.libraries, builds.other.libraries},
+                              .device_poll = judged.rules.device_poll};
+  std::optional<CoverageOfRun> coverage;
+  if (builds.has_coverage) {
+    const auto library = FindPreload(kCoverageLibrary);
+    if (!library) return Error(library.error());
+    spec.files.coverage = scenario.coverage_directory = coverage.emplace().directory();
+    if (spec.files.coverage.empty()) return SystemError("making a directory in /tmp");
+    scenario.coverage_library = *library;
+  }
   auto loaded = LoadFiles(scenario.plan.files, spec);
   for (PlannedNode& node : scenario.plan.nodes)
     loaded = loaded.and_then([&] { return LoadFiles(node.files, spec); });
   if (!loaded) return Error(loaded.error());
   StartTaken start;
   const auto world = RunFromCommonStart(options.start, plan, spec, scenario, follow, start);
+  if (auto saved = coverage ? coverage->Save() : ErrorOr<void>(); !saved)
+    judge.GiveUp(saved.error());
   if (WasInterrupted()) judge.GiveUp("interrupted");
   if (!world && !judge.trouble()) return Error(world.error());
   if (world) follow(world->trace);

@@ -29,8 +29,9 @@ struct Builds {
   bool has_other = false;
   // corosync can be built without these.
   bool has_udpu = true;
-  std::string sha256 = {};  // of the first daemon
-  std::string words = {};   // the options that name them, each after a space
+  bool has_coverage = false;  // one is built with --coverage
+  std::string sha256 = {};    // of the first daemon
+  std::string words = {};     // the options that name them, each after a space
 };
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
 

@@ -138,8 +138,9 @@ class Searcher {
       found.trace = result;
       found.smallest = plan;
     }
-    return !settings_.stops_at_finding ||
-           std::ranges::none_of(found_, [&](auto& one) { return settings_.is_new(one.second); });
+    return !settings_.stops_at_finding || std::ranges::none_of(found_, [&](auto& one) {
+      return settings_.is_new(one.second) && settings_.is_sure(one.second);
+    });
   }
 
   ErrorOr<void> ShrinkAll() {
@@ -221,7 +222,9 @@ bool MissesWhatWasAsked(const std::string& clause, const ClusterTrace& trace) {
       std::ranges::count(asked, JudgedWhen::kAlways, &ClusterClause::when) == 0;
   return std::ranges::any_of(trace.unjudged(), [&](const std::string& unjudged) {
     if (unjudged.starts_with(kRestOfRun)) return true;
-    if (unjudged.starts_with(kPartOfCommand)) return false;
+    if (unjudged.starts_with(kPartOfCommand)) {
+      return asked.size() == 1 && unjudged.substr(kPartOfCommand.size()).starts_with(asked[0].id);
+    }
     return unjudged.starts_with(kEndOfRun) ? asks_only_end : asks_commands;
   });
 }

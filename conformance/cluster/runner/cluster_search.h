@@ -49,6 +49,8 @@ struct ClusterSearchSettings {
   std::string folder = {};                // for the findings
   // Only such a finding is shrunk, and stops a search.
   std::function<bool(const ClusterCause&)> is_new = [](const ClusterCause&) { return true; };
+  // And it stops it only if this holds, too.
+  std::function<bool(const ClusterCause&)> is_sure = is_new;
 };
 
 struct ClusterSearchEnd {

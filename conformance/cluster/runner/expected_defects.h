@@ -23,6 +23,11 @@ class ExpectedDefects {
     Mark(cause);
     return !cause.is_expected;
   }
+  // Whether a finding counts without coming again. Otherwise the timing of this build may have met
+  // a rare defect that every build has.
+  [[nodiscard]] bool IsSure(const ClusterCause& cause) const;
+  // After RepeatFindings: sets `is_by_chance`.
+  void MarkChance(ClusterCause& cause) const;
 
  private:
   const ClusterSearch& search_;

@@ -18,13 +18,15 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 std::string OutcomeLine(const ClusterResults& results) {
-  const int64_t expected = std::ssize(results.causes) - results.findings();
+  const int64_t expected = std::ranges::count(results.causes, true, &ClusterCause::is_expected);
+  const int64_t rare = std::ranges::count(results.causes, true, &ClusterCause::is_by_chance);
   std::string found = Count(results.findings(), "finding");
-  if (results.findings() == 0) found = expected == 0 ? "nothing found" : "nothing new found";
+  if (results.findings() == 0) found = expected + rare == 0 ? "nothing found" : "nothing new found";
   const std::string partial =
       fmt::format("; the end of {} is not judged", Count(results.partial, "run"));
   return found + " in " + Count(results.runs, "run") +
          (expected == 0 ? "" : ", beside " + Count(expected, "known defect")) +
+         (rare == 0 ? "" : "; " + Count(rare, "rare finding") + " did not come again") +
          (results.partial == 0 ? "" : partial) +
          (results.trouble.empty() ? "" : "; not complete: " + results.trouble);
 }
@@ -40,10 +42,10 @@ void AddClause(const ClusterResults& results, const std::string& clause, Json& t
   const bool fails = failing != results.failing.end();
   const ClusterCause* cause = nullptr;
   for (const ClusterCause& one : results.causes) {
-    if (ClauseOfId(one.id) == clause && (cause == nullptr || cause->is_expected)) cause = &one;
+    if (ClauseOfId(one.id) == clause && (cause == nullptr || !cause->counts())) cause = &one;
   }
-  const char* const compatible = fails && !cause->is_expected ? "fail" : "pass";
-  const char* const verdict = fails && cause->is_expected ? "expected fail" : compatible;
+  const char* const compatible = fails && cause->counts() ? "fail" : "pass";
+  const char* const verdict = fails && !cause->counts() ? "expected fail" : compatible;
   target["results"].push_back({{"clause", clause},
                                {"property", "cluster"},
                                {"verdict", verdict},
@@ -75,17 +77,22 @@ Json JsonOfId(const ClusterCause& cause) {
 }  // namespace
 
 int64_t ClusterResults::findings() const {
-  return std::ranges::count(causes, false, &ClusterCause::is_expected);
+  return std::ranges::count_if(causes, &ClusterCause::counts);
 }
 
 std::string FormatClusterResults(const ClusterResults& results) {
   std::string text = fmt::format("corosync {}: {}\n", results.version, results.daemon);
   // What counts stands last, beside the outcome.
   std::vector<ClusterCause> causes = results.causes;
-  std::ranges::stable_sort(causes, std::greater(), &ClusterCause::is_expected);
+  std::ranges::stable_sort(causes, std::less(), &ClusterCause::counts);
   for (const ClusterCause& cause : causes) {
     text += fmt::format("\n{}, in {}\n  {}\n", cause.id, Count(cause.runs, "run"), cause.detail);
     if (!cause.known.empty()) text += "  known: " + cause.known + "\n";
+    if (cause.is_by_chance) {
+      text +=
+          fmt::format("  rare: it does not count, since none of {} with other delays shows it\n",
+                      Count(cause.repeats.runs, "run"));
+    }
     for (const std::string& line : cause.report) text += "  > " + line + "\n";
     text += "  replay: " + cause.replay + "\n";
   }

@@ -28,6 +28,9 @@ struct ClusterCause : Finding {
   bool is_expected = false;              // it is known, and does not count
   Repeats repeats;
   Repeats on_baseline;
+  bool is_by_chance = false;  // it has not come again, and does not count
+
+  [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance; }
 };
 
 struct ClusterResults {
@@ -48,7 +51,7 @@ struct ClusterResults {
   std::map<std::string, Repeats> absent = {};  // ids that only the baseline has
   std::string baseline_sha256 = {};            // of the daemon of `on_baseline`
 
-  // The causes that are not expected.
+  // The causes that count.
   [[nodiscard]] int64_t findings() const;
 };
 

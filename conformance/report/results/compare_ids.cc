@@ -57,6 +57,7 @@ std::string ShareOf(const RecordedTarget& report, const std::string& id, const R
 Change::Kind KindOfNew(const RecordedId& record, const RecordedRuns& on_old, int64_t runs,
                        bool was_clean) {
   using enum Change::Kind;
+  if (was_clean && !record.is_expected) return kNewlyFailing;
   if (on_old.showing > 0) return kByDraw;
   const RecordedRuns& repeats = record.repeats;
   if (record.is_expected) {

@@ -42,7 +42,10 @@ class ClusterSteps {
 
   void Run() {
     PutFiles();
-    if (!Form()) return Note(kNoNode, EventKind::kUnformed);
+    if (!Form()) {
+      Note(kNoNode, EventKind::kUnformed);
+      return SwitchOff();
+    }
     formed_ = TheClock().now;
     Note(kNoNode, EventKind::kFormed);
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
@@ -59,6 +62,7 @@ class ClusterSteps {
     Pass(formed_ + plan_.until);
     for (const NodeSteps& node : nodes_) Pass(node.held_until());
     End();
+    SwitchOff();
   }
 
  private:
@@ -335,6 +339,19 @@ class ClusterSteps {
       }
     }
     AwaitCommands();
+  }
+
+  // The end of the world would do it, but without the daemons' coverage, and without the keys with
+  // which those of a reload are compared.
+  void SwitchOff() {
+    constexpr int kMostRestarts = 8;
+    NodeSet reloaded = Where([&](int i) { return At(i).reloaded_keys().has_reloaded(); });
+    if (reloaded == 0 && scenario_.coverage_directory.empty()) return;
+    Note(kNoNode, EventKind::kOver);
+    for (NodeSteps& node : nodes_) node.SwitchOff();
+    for (int left = kMostRestarts; reloaded != 0 && left > 0; --left, reloaded &= reloaded - 1) {
+      At(std::countr_zero(reloaded)).reloaded_keys().RecordRestarted();
+    }
   }
 
   ClusterScenario scenario_;

@@ -11,11 +11,13 @@
 
 #include "sim/core/value.h"
 #include "sim/corosync/nodelist.h"
+#include "sim/init/cluster/calls/caller.h"
 #include "sim/init/cluster/command.h"
 #include "sim/init/cluster/links.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 #include "sim/init/virtual_time.h"
+#include "sim/plan/cluster/client_calls.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -29,7 +31,8 @@ NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& pr
 
 void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = TheClock().now + step.value;
-  if (step.verb == Verb::kStart || step.verb == Verb::kRun) SetPower(index_, true);
+  if (step.verb == Verb::kStart || step.verb == Verb::kRun || step.verb == Verb::kCall)
+    SetPower(index_, true);
   switch (step.verb) {
     case Verb::kKill:
       return Kill(step.loses_unsynced);
@@ -53,9 +56,15 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       node_.machine().clock_ahead += step.value;
       return;
     case Verb::kReload:
+      reloaded_keys_.Expect();
       return Configure(step.text);
     case Verb::kRejoin:
       if (!served_) return;
+      if (step.by_cpg_leave && has_probe()) {
+        state_.leaves = true;
+        kill(probe_, kWake);
+        return;
+      }
       EndProbe();
       return StartProbe();
     case Verb::kSay:
@@ -65,9 +74,18 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       return;
     case Verb::kRun:
       return Run(step.text, Source::kStep, number, step.status >= 0 || !step.prints.empty());
+    case Verb::kCall:
+      return Call(step, number);
     default:
       return;
   }
+}
+
+void NodeSteps::Call(const ClusterStep& step, int number) {
+  has_commands_ = true;
+  const pid_t pid = node_.Fork();
+  if (pid == 0) BecomeCaller(index_, step.text, number);
+  if (ExpectsAnswers(step.text)) awaited_.push_back(pid);
 }
 
 void NodeSteps::Configure(const std::string& sections) const {
@@ -78,6 +96,7 @@ void NodeSteps::Configure(const std::string& sections) const {
 void NodeSteps::Unlist(NodeSet nodes) {
   has_old_nodelist_ = runs();
   if (!planned_.member || std::exchange(unlisted_, nodes) == nodes) return;
+  if (runs()) reloaded_keys_.Expect();
   node_.Configure(WithUnlisted(node_.Configuration(), unlisted_));
 }
 
@@ -100,9 +119,17 @@ void NodeSteps::Start(const ClusterStep& step) {
   fcntl(log_, F_SETFL, O_NONBLOCK);
   Note(index_, EventKind::kStart);
   if (step.build >= 0) build_ = step.build;
-  const auto build = static_cast<size_t>(build_);
-  node_.StartCorosync({scenario_.daemons[build], scenario_.libraries[build], ends[1]});
+  node_.StartCorosync(StartOfCorosync(ends[1]));
   close(ends[1]);
+}
+
+CorosyncStart NodeSteps::StartOfCorosync(int log) const {
+  const auto build = static_cast<size_t>(build_);
+  return {.daemon = scenario_.daemons[build],
+          .libraries = scenario_.libraries[build],
+          .log = log,
+          .coverage_library = scenario_.coverage_library,
+          .coverage_directory = scenario_.coverage_directory};
 }
 
 void NodeSteps::StartProbe() {
@@ -142,6 +169,11 @@ void NodeSteps::Kill(bool loses_unsynced) {
   served_ = stops_ = false;
   next_start_.reset();
   paused_until_ = 0;
+}
+
+void NodeSteps::SwitchOff() {
+  SetPower(index_, false);
+  node_.PowerOff();
 }
 
 void NodeSteps::Reload(int number) {
@@ -201,7 +233,10 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
   for (size_t end = 0; (end = unread_.find('\n')) != unread_.npos; unread_.erase(0, end + 1)) {
     const std::string line = unread_.substr(0, end);
     Note(index_, EventKind::kLog, {}, line);
-    if (line.find(kReloadLine) != line.npos) has_old_nodelist_ = false;
+    if (line.find(kReloadLine) != line.npos) {
+      has_old_nodelist_ = false;
+      if (runs()) reloaded_keys_.RecordReloaded(StartOfCorosync(-1));
+    }
     const auto* const found = std::ranges::find_if(
         kPhaseLines, [&](std::string_view part) { return line.find(part) != line.npos; });
     if (found == kPhaseLines.end() || !runs()) continue;
@@ -210,14 +245,18 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
     on_phase(phase_);
     if (phase_ != Phase::kReady || std::exchange(served_, true)) continue;
     StartProbe();
+    if (scenario_.device_poll != 0 && node_.Fork() == 0) BecomeDevice(scenario_.device_poll);
     StartPrograms();
   }
 }
 
 void NodeSteps::NoteChild(pid_t pid) {
   std::erase(awaited_, pid);
-  if (pid == probe_) probe_ = -1;
+  reloaded_keys_.NoteChild(pid);
   if (pid == reloader_) reloader_ = -1;
+  if (pid != probe_) return;
+  probe_ = -1;
+  if (state_.leaves && served_) StartProbe();
 }
 
 void NodeSteps::NoteEndOfCorosync() {
@@ -250,7 +289,8 @@ void NodeSteps::LookForSpinning() {
 bool NodeSteps::MayOweClient() const {
   const bool is_joining = scenario_.plan.talk != Talk::kNone && !Has(state_.group, index_);
   return has_commands_ || reloader_ > 0 || state_.is_owed || state_.members == 0 || is_joining ||
-         state_.answered != state_.look;
+         state_.answered != state_.look || state_.leaves || reloaded_keys_.is_reading() ||
+         scenario_.device_poll != 0;
 }
 
 Nanos NodeSteps::held_until() const {

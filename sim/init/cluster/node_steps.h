@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "sim/init/cluster/probe.h"
+#include "sim/init/cluster/reloaded_keys.h"
 #include "sim/init/node.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/trace/cluster/events.h"
@@ -39,6 +40,9 @@ class NodeSteps {
   // Asks the probe what it sees at the end.
   void Look(int look);
 
+  // When the run is over: its power fails, and nothing is recorded of it.
+  void SwitchOff();
+
   void ReadLog(const std::function<void(Phase)>& on_phase);
   void NoteChild(pid_t pid);
   void NoteEndOfCorosync();
@@ -49,11 +53,14 @@ class NodeSteps {
 
   [[nodiscard]] int log() const { return log_; }
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }
+  [[nodiscard]] ReloadedKeys& reloaded_keys() { return reloaded_keys_; }
   [[nodiscard]] bool runs() const { return node_.corosync().running(); }
   [[nodiscard]] bool stops() const { return stops_; }
   [[nodiscard]] bool has_probe() const { return probe_ > 0; }
   [[nodiscard]] bool is_ready() const { return phase_ == Phase::kReady; }
-  [[nodiscard]] bool has_awaited() const { return !awaited_.empty(); }
+  [[nodiscard]] bool has_awaited() const {
+    return !awaited_.empty() || reloaded_keys_.is_reading();
+  }
   [[nodiscard]] Nanos paused_until() const { return paused_until_; }
   [[nodiscard]] Nanos held_until() const;
   // For how long a thread of the daemon has not waited, whose last `idle_calls` had no data.
@@ -63,11 +70,13 @@ class NodeSteps {
 
  private:
   void Start(const ClusterStep& step);
+  [[nodiscard]] CorosyncStart StartOfCorosync(int log) const;
   // Whether a client may wait for the daemon to take a request.
   [[nodiscard]] bool MayOweClient() const;
   void StartProbe();
   void EndProbe();
   void StartPrograms();
+  void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
   void Configure(const std::string& sections) const;
 
@@ -76,6 +85,7 @@ class NodeSteps {
   Node& node_;
   const int index_ = node_.index();
   ProbeState& state_;
+  ReloadedKeys reloaded_keys_{node_};
   int build_ = planned_.build;
   NodeSet unlisted_ = 0;
   int log_ = -1;

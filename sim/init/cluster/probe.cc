@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/init/cluster/corosync_types.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 #include "sim/init/corosync_library.h"
@@ -23,24 +24,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-// As corosync/cpg.h and corosync/quorum.h, which are in packages of their own.
-struct GroupName {
-  uint32_t length;
-  char value[128];
-};
-struct Address {
-  uint32_t node;
-  uint32_t pid;
-  uint32_t reason;
-};
-struct RingId {
-  uint32_t node;
-  uint64_t sequence;
-};
-constexpr uint32_t kByOwnCall = 1;  // CPG_REASON_JOIN
-constexpr int kAgreed = 2;          // one order for all
-constexpr int kDispatchAll = 2;     // what is there
-constexpr uint32_t kTrackCurrentAndChanges = 3;
+constexpr GroupName kGroup = {7, "cmapsim"};
 
 // All probes talk at the same instants, and when the group has changed: each message lets
 // corosync's token go around for a while, which costs more than the message.
@@ -131,7 +115,8 @@ void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* me
     Note(own.node, EventKind::kLeft, {ProcessOf(one)});
   }
   for (const Address& one : std::span(joined, joined_count)) {
-    if (one.reason == kByOwnCall) Note(own.node, EventKind::kJoins, {ProcessOf(one)});
+    const EventKind kind = one.reason == kByOwnCall ? EventKind::kJoins : EventKind::kMeets;
+    Note(own.node, kind, {ProcessOf(one)});
   }
   std::vector<int64_t> view;
   own.probe_state->group = 0;
@@ -170,12 +155,9 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
   _exit(0);
 }
 
-// A daemon that synchronises says CS_ERR_TRY_AGAIN.
 template <typename... Arguments>
 void Insist(const CorosyncLibrary& library, const char* name, Arguments... arguments) {
-  cs_error_t result = CS_OK;
-  while ((result = library.Call(name, arguments...)) == CS_ERR_TRY_AGAIN) Sleep(kReconnect);
-  if (result != CS_OK) End();
+  if (library.Insist(name, arguments...) != CS_OK) End();
 }
 
 class Probe {
@@ -189,9 +171,13 @@ class Probe {
     Connect();
     for (bool is_first = true;; is_first = false) {
       if (is_first || polled_[0].revents != 0) {
-        Insist(quorum_, "quorum_dispatch", quorum_handle_, kDispatchAll);
+        Insist(quorum_, "quorum_dispatch", quorum_handle_, CS_DISPATCH_ALL);
       }
-      if (talks_) Insist(cpg_, "cpg_dispatch", cpg_handle_, kDispatchAll);
+      if (talks_) Insist(cpg_, "cpg_dispatch", cpg_handle_, CS_DISPATCH_ALL);
+      if (state_.leaves && Has(state_.group, own.node)) {
+        Insist(cpg_, "cpg_leave", cpg_handle_, &kGroup);
+        End();
+      }
       if (state_.answered != state_.look) Answer();
       Await(Speak());
     }
@@ -212,9 +198,8 @@ class Probe {
       decltype(&OnRing) ring = &OnRing;
       unsigned flags = 0;
     } model;
-    GroupName name = {7, "cmapsim"};
     Insist(cpg_, "cpg_model_initialize", &cpg_handle_, model.model, &model, nullptr);
-    Insist(cpg_, "cpg_join", cpg_handle_, &name);
+    Insist(cpg_, "cpg_join", cpg_handle_, &kGroup);
     Insist(cpg_, "cpg_fd_get", cpg_handle_, &polled_[1].fd);
   }
 
@@ -224,8 +209,34 @@ class Probe {
     if (!client.Load()) End();
     const NodeSet members = NodesOfIds(client.Members());
     client.Disconnect();
-    if (look == state_.look) Note(own.node, EventKind::kCmap, {AsNumber(members)});
+    std::vector<int64_t> answers = AskForQuorum();
+    if (look == state_.look) {
+      Note(own.node, EventKind::kCmap, {AsNumber(members)});
+      if (!answers.empty()) Note(own.node, EventKind::kAnswers, std::move(answers));
+    }
     state_.answered = look;
+  }
+
+  // The numbers of kAnswers. Empty: the daemon has no votequorum.
+  [[nodiscard]] std::vector<int64_t> AskForQuorum() const {
+    const CorosyncLibrary votes("libvotequorum.so.8");
+    uint64_t handle = 0;
+    std::array<void*, 3> callbacks = {};  // later libraries crash without any
+    if (votes.Insist("votequorum_initialize", &handle, callbacks.data()) != CS_OK) return {};
+    int quorate = 0;
+    Insist(quorum_, "quorum_getquorate", quorum_handle_, &quorate);
+    NodeSet members = 0;
+    VoteInfo mine = {};
+    for (int node = 0; node < TheNodes().count; ++node) {
+      VoteInfo info = {};
+      const uint32_t id = MachineAt(node).id;
+      if (id == 0 || votes.Insist("votequorum_getinfo", handle, id, &info) != CS_OK) continue;
+      if (info.state == kMemberState) members |= Only(node);
+      if (node == own.node) mine = info;
+    }
+    votes.Call("votequorum_finalize", handle);
+    return {quorate, (mine.flags & kQuorateFlag) != 0 ? 1 : 0, AsNumber(members), mine.total,
+            mine.highest_expected};
   }
 
   // Returns false if the daemon takes no message at present.

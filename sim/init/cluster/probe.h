@@ -27,6 +27,7 @@ struct ProbeState {
   int64_t says;  // messages
   int64_t size;  // 0: many sizes
   int look;
+  bool leaves;  // the group, and then it ends
 };
 inline constexpr int kWake = SIGUSR1;
 

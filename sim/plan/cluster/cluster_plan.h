@@ -42,10 +42,12 @@ enum class Verb : uint8_t {
   kRun,
   kAdd,
   kRemove,
+  kCall,
 };
-inline constexpr std::array<std::string_view, 20> kVerbNames = {
-    "cut",   "heal",   "latency", "jitter", "loss",   "mtu",    "rate", "down", "kill", "stop",
-    "start", "freeze", "pause",   "clock",  "reload", "rejoin", "say",  "run",  "add",  "remove"};
+inline constexpr std::array<std::string_view, 21> kVerbNames = {
+    "cut",    "heal",   "latency", "jitter", "loss",   "mtu",    "rate",
+    "down",   "kill",   "stop",    "start",  "freeze", "pause",  "clock",
+    "reload", "rejoin", "say",     "run",    "add",    "remove", "call"};
 
 // What a daemon goes through when the membership changes, in this order, and what it logs then.
 enum class Phase : uint8_t {
@@ -98,11 +100,12 @@ struct ClusterStep {
   int64_t value = 0;      // nanoseconds, a share of a million, bytes, bits a second, or messages
   int64_t size = 0;       // of the messages of kSay; 0: many sizes
   int build = -1;         // of kStart: 0 the first, 1 the other, -1 as before
-  std::string text = {};  // a command, or sections of corosync.conf
+  std::string text = {};  // a command, calls, or sections of corosync.conf
   std::string prints = {};
   int status = -1;  // -1: any
 
   bool loses_unsynced = false;  // of kKill
+  bool by_cpg_leave = false;    // of kRejoin
 
   // For a step that changes links: whether it is about this one.
   [[nodiscard]] bool Concerns(int from, int to) const {

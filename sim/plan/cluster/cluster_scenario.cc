@@ -54,7 +54,7 @@ class Words {
   void Visit(ClusterStep& step) {
     (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,
             step.parts, step.one_way, step.ring, step.value, step.size, step.build, step.text,
-            step.prints, step.status, step.loses_unsynced);
+            step.prints, step.status, step.loses_unsynced, step.by_cpg_leave);
   }
   void Visit(ClusterScenario& scenario) {
     ClusterPlan& plan = scenario.plan;
@@ -63,6 +63,7 @@ class Words {
             plan.ordered);
     (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience);
     (*this)(scenario.daemons[0], scenario.daemons[1], scenario.libraries[0], scenario.libraries[1]);
+    (*this)(scenario.device_poll, scenario.coverage_library, scenario.coverage_directory);
   }
 
   bool reads_ = false;

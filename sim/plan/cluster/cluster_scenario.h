@@ -29,6 +29,10 @@ struct ClusterScenario {
   // The first build, and the other one.
   std::array<std::string, 2> daemons;
   std::array<std::string, 2> libraries;
+  Nanos device_poll = 0;  // how often the device of the model `cmapsim` polls; 0: there is none
+  // For builds with --coverage: the library to preload, and the directory for their counters.
+  std::string coverage_library = {};
+  std::string coverage_directory = {};
 };
 
 [[nodiscard]] std::string EncodeScenario(ClusterScenario scenario);

@@ -10,13 +10,13 @@ inline namespace trace {
 namespace {
 
 constexpr auto kWords = std::to_array<std::string_view>(
-    {"formed", "unformed", "step",   "missed", "reach",   "held",     "start",
-     "stop",   "kill",     "end",    "log",    "phase",   "output",   "status",
-     "twice",  "storm",    "spins",  "look",   "calm",    "restless", "unjudged",
-     "watch",  "blind",    "quorum", "ring",   "left",    "joins",    "view",
-     "got",    "broken",   "last",   "cmap",   "name",    "finding",  "remark",
-     "report", "runs",     "crash",  "signal", "refused", "complaint"});
-static_assert(kWords.size() == static_cast<size_t>(EventKind::kComplaint) + 1);
+    {"formed",    "unformed", "step",    "missed",   "reach",    "held",   "start",  "stop",
+     "kill",      "end",      "log",     "phase",    "output",   "status", "twice",  "storm",
+     "spins",     "look",     "calm",    "restless", "unjudged", "watch",  "blind",  "quorum",
+     "ring",      "left",     "joins",   "view",     "got",      "broken", "last",   "cmap",
+     "name",      "finding",  "remark",  "report",   "runs",     "crash",  "signal", "refused",
+     "complaint", "meets",    "answers", "over",     "keys"});
+static_assert(kWords.size() == static_cast<size_t>(EventKind::kKeys) + 1);
 
 }  // namespace
 

@@ -63,6 +63,12 @@ enum class EventKind : uint8_t {
   kSignal,     // the same: another command sends it a signal
   kRefused,    // Source, index; the error of a reload or a first key
   kComplaint,  // Source, index; an error message that may be about a missing program
+  // Of the probe.
+  kMeets,  // process: it comes into the group with its node
+  kAnswers,  // to the look: quorum_getquorate; of votequorum_getinfo quorate, members, votes, expected
+  // The judge keeps the following to itself.
+  kOver,  // the nodes are switched off; of the later events only kKeys count
+  kKeys,  // which reload of the node, whether a new daemon has them; "KEY VALUE", each before a tab
 };
 
 // The list of the plan that an index is about. A node's own programs follow those of all nodes.

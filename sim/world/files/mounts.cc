@@ -105,6 +105,7 @@ ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& d
   const Mount::Kind usual = files.changes == FileSpec::kMachine ? Mount::kMachine : Mount::kLayer;
   Table table;
   AddOwn(spec, table);
+  if (!files.coverage.empty()) table.AddOfUser(Mount::kMachine, files.coverage);
   if (usual == Mount::kLayer) {
     if (auto checked = CheckWritable(); !checked) return Error(checked.error());
     for (const std::string& path : WritableDirectories()) table.AddOfUser(Mount::kMachine, path);

@@ -69,11 +69,12 @@ ClusterResults Described(const ClusterSearchOptions& options, const Builds& buil
   const std::string& glob = options.verdict.clause;
   if (glob != "*") results.command += " --clause=" + ShellWord(glob);
   for (const ClusterClause& clause : ClausesMatching(glob)) results.clauses.emplace_back(clause.id);
-  results.status = results.findings() > 0    ? kFinding
-                   : results.trouble.empty() ? kConforms
-                                             : kTrouble;
-  if (Interrupted()) results.status = kInterruptedStatus;
   return results;
+}
+
+int StatusOf(const ClusterResults& results) {
+  if (Interrupted()) return kInterruptedStatus;
+  return results.findings() > 0 ? kFinding : results.trouble.empty() ? kConforms : kTrouble;
 }
 
 ErrorOr<int> Tell(const ClusterSearchOptions& options, const ClusterResults& results,
@@ -164,17 +165,18 @@ ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& b
   settings->is_new = [&](const ClusterCause& cause) {
     return expected.Counts(cause) && (old == nullptr || FindCauseOfId(*old, cause.id) == nullptr);
   };
+  settings->is_sure = [&](const ClusterCause& cause) { return expected.IsSure(cause); };
   TakeInterrupt();
   const auto end = RunClusterSearch(*settings, builds, search);
   if (!end) return Error(end.error());
   ClusterResults results = Described(options, builds, search, *end, expected);
-  // Only a comparison needs them, now or of the file.
-  if (search.expects_known && (old != nullptr || options.format == "json") && !Interrupted()) {
+  if (search.expects_known && !Interrupted()) {
     if (auto done = RepeatFindings(results, builds, old, options.jobs); !done) {
       return Error(done.error());
     }
-    if (Interrupted()) results.status = kInterruptedStatus;
+    for (ClusterCause& cause : results.causes) expected.MarkChance(cause);
   }
+  results.status = StatusOf(results);
   const auto status = Tell(options, results, *baseline);
   // The finding at which the search has stopped does not count, and the rest has not run.
   const bool has_stopped = settings->stops_at_finding && end->begun < search.runs &&

@@ -29,6 +29,8 @@ namespace {
 
 constexpr int64_t kMostRuns = 1'000'000'000;
 constexpr int64_t kCheckedRuns = 500;
+// A run with knet costs three times as much.
+constexpr int64_t kCheckedRunsWithoutUdpu = 220;
 
 struct SearchLine {
   ClusterSearchOptions common;
@@ -37,6 +39,12 @@ struct SearchLine {
   int64_t runs = 0;  // 0: not given
   bool cluster = false;
 };
+
+DrawOptions DrawOptionsFor(const Builds& builds) {
+  return {.has_udpu = builds.has_udpu,
+          .has_other = builds.has_other,
+          .needs_cipher = !builds.first.encryption.empty() || !builds.other.encryption.empty()};
+}
 
 // Neighbouring seeds share no plan.
 ClusterPlan NthDrawn(uint64_t seed, int64_t run, DrawOptions options) {
@@ -79,7 +87,7 @@ ErrorOr<ClusterTrace> FirstRun(const SearchLine& line, const ClusterPlanFile& fi
 
 ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
   const uint64_t seed = line.seed.value_or(1);
-  DrawOptions draw = {.has_udpu = builds.has_udpu, .has_other = builds.has_other};
+  DrawOptions draw = DrawOptionsFor(builds);
   std::string words = "fuzz --cluster --seed=" + std::to_string(seed);
   PlanSource source;
   if (!line.plan.empty()) {
@@ -127,7 +135,7 @@ ErrorOr<int> SweepCluster(SearchLine& line, const Builds& builds) {
 
 ErrorOr<int> CheckClusters(SearchLine& line, const Builds& builds) {
   const uint64_t seed = line.seed.value_or(1);
-  const DrawOptions draw = {.has_udpu = builds.has_udpu, .has_other = builds.has_other};
+  const DrawOptions draw = DrawOptionsFor(builds);
   std::vector<ClusterPlan> fixed;
   std::vector<std::string> names;
   for (const EmbeddedText& text : kCheckedClusters) {
@@ -139,7 +147,8 @@ ErrorOr<int> CheckClusters(SearchLine& line, const Builds& builds) {
     return run < std::ssize(fixed) ? fixed[static_cast<size_t>(run)]
                                    : NthDrawn(seed, run - std::ssize(fixed), draw);
   };
-  const int64_t usual = line.common.duration.empty() ? kCheckedRuns : kMostRuns;
+  int64_t usual = builds.has_udpu ? kCheckedRuns : kCheckedRunsWithoutUdpu;
+  if (!line.common.duration.empty()) usual = kMostRuns;
   return SearchClusters(line.common, builds,
                         {.words = "check --cluster --seed=" + std::to_string(seed),
                          .runs_option = "--cases",
@@ -199,7 +208,8 @@ void AddClusterSweep(CommandLine& command, SearchLine& line) {
 }
 
 void AddClusterCheck(CommandLine& command, SearchLine& line) {
-  AddRuns(command, "--cases", line, "How many runs, the fixed plans included (default: 500)");
+  AddRuns(command, "--cases", line,
+          "How many runs, the fixed plans included (default: 500, or 220 without udpu)");
   AddSeed(command, line);
   AddFolder(command, "--findings", line);
   command.AddOption("--output", line.common.output, "Write the results to PATH").TypeName("PATH");

@@ -13,6 +13,9 @@ namespace {
 // Larger clusters spend a notable time on their own work.
 constexpr int kMostTimedNodes = 8;
 
+// After an interface was down, knet may use a link only when it has discovered its MTU again.
+constexpr Nanos kPathDiscovery = 30 * kSecond;
+
 // Whether the setting leaves the times as `token` and `consensus` make them.
 bool KeepsTimes(const Setting& setting) {
   constexpr std::string_view kHarmless[] = {
@@ -32,7 +35,7 @@ bool KeepsTimes(const Setting& setting) {
 
 Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) : plan_(plan) {
   Read(configuration);
-  token_ = TokenOfFile();
+  TakeReloaded();
   is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
               std::popcount(plan.members()) <= kMostTimedNodes && plan.unlisted() == 0;
   Heal();
@@ -43,15 +46,19 @@ void Conditions::Read(std::string_view sections) {
     const int64_t number = ParseNumber<int32_t>(setting.value).value_or(0);
     if (setting.key == "totem.token") token_ms_ = number;
     if (setting.key == "totem.token_coefficient") coefficient_ms_ = number;
+    if (setting.key == "totem.consensus") consensus_ms_ = number;
+    if (setting.key == "nodelist.node.ring0_addr") ++listed_;
     if (setting.key == "totem.transport") udpu_ = setting.value == "udpu";
     is_known_ = is_known_ && KeepsTimes(setting);
   }
-  is_known_ = is_known_ && TokenOfFile() >= std::max(kSecond, 20 * turn());
+  is_known_ = is_known_ && listed_ <= std::popcount(plan_.members()) &&
+              TimeoutsOfFile().token >= std::max(kSecond, 20 * turn());
 }
 
-Nanos Conditions::TokenOfFile() const {
+Conditions::Timeouts Conditions::TimeoutsOfFile() const {
   const int more = std::max(std::popcount(plan_.members()) - 2, 0);
-  return (token_ms_ + more * coefficient_ms_) * kMillisecond;
+  const Nanos token = (token_ms_ + more * coefficient_ms_) * kMillisecond;
+  return {token, consensus_ms_ != 0 ? consensus_ms_ * kMillisecond : token * 6 / 5};
 }
 
 Nanos Conditions::turn() const {
@@ -90,14 +97,20 @@ bool Conditions::Take(const ClusterStep& step) {
       [[fallthrough]];
     case Verb::kMtu:
     case Verb::kRate:
-    case Verb::kDown:
       spoiled_ = true;
       return true;
-    case Verb::kReload:
+    case Verb::kDown:
+      if (!udpu_) longest_delay_ = std::max(longest_delay_, kPathDiscovery);
+      spoiled_ = true;
+      return true;
+    case Verb::kReload: {
       Read(step.text);
-      token_ = std::min(token_, TokenOfFile());
+      const auto [token, consensus] = TimeoutsOfFile();
+      shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
+      longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};
       is_known_ = is_known_ && step.text.find("nodelist") == std::string::npos;
       return false;
+    }
     case Verb::kAdd:
     case Verb::kRemove:
       is_known_ = false;

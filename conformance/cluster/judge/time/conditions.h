@@ -21,7 +21,7 @@ class Conditions {
   // Returns whether the step is a reason for a new membership.
   bool Take(const ClusterStep& step);
   // All daemons have read the file of the last reload.
-  void TakeReloaded() { token_ = TokenOfFile(); }
+  void TakeReloaded() { shortest_ = longest_ = TimeoutsOfFile(); }
 
   // They may lose a little.
   [[nodiscard]] bool are_good() const { return is_known_ && !spoiled_ && !uneven_; }
@@ -29,23 +29,36 @@ class Conditions {
   // The token's turn through all nodes.
   [[nodiscard]] Nanos turn() const;
   // The shortest timeout of the token that a daemon may have.
-  [[nodiscard]] Nanos token() const { return token_; }
+  [[nodiscard]] Nanos token() const { return shortest_.token; }
+  // The bounds of the time from the silence of a node to the membership without it. The token may
+  // have been held, or been under way, for a part of its timeout.
+  [[nodiscard]] Nanos earliest_notice() const { return token() * 2 / 3 + shortest_.consensus; }
+  [[nodiscard]] Nanos latest_notice() const { return longest_.token + longest_.consensus; }
   // A standstill of this length lets no timeout expire.
-  [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token_ / 2 : 0; }
+  [[nodiscard]] Nanos harmless_hold() const { return udpu_ && !loses_ ? token() / 2 : 0; }
   // What the links have delayed arrives within this time.
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 
  private:
+  struct Timeouts {
+    Nanos token = 0;
+    Nanos consensus = 0;
+  };
+
   void Read(std::string_view sections);
-  [[nodiscard]] Nanos TokenOfFile() const;
+  [[nodiscard]] Timeouts TimeoutsOfFile() const;
   [[nodiscard]] bool IsLittle(int64_t loss) const;
   void Heal();
 
   const ClusterPlan& plan_;
   int64_t token_ms_ = 3000;
   int64_t coefficient_ms_ = 650;
-  Nanos token_ = 0;
+  int64_t consensus_ms_ = 0;  // 0: it follows from the token
+  // They differ while a reload is under way.
+  Timeouts shortest_;
+  Timeouts longest_;
   Nanos longest_delay_ = 0;
+  int listed_ = 0;  // nodes, of which some may have no machine
   bool udpu_ = false;
   bool is_known_ = true;
   bool spoiled_ = false;  // until all links are healed

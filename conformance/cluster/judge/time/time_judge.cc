@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "conformance/cluster/judge/daemon_log.h"
+#include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/judge/time/conditions.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/outages.h"
@@ -30,6 +31,9 @@ struct TimedNode {
 // The nodes of `owing` must have a membership without those of `lost` in time.
 struct Notice {
   bool is_leave = false;
+  // After a death, as the timeouts were then.
+  Nanos earliest = 0;  // an instant
+  Nanos longest = 0;
   NodeSet lost = 0;
   NodeSet owing = 0;
   std::optional<Nanos> since = {};  // nothing: a daemon that leaves has not ended yet
@@ -47,6 +51,7 @@ class TimeJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at) Pass();
+    recoveries_.Take(event);
     if (event.kind == EventKind::kFormed) {
       formed_ = now_;
       for (TimedNode& node : nodes_) node.rings = 0;
@@ -99,7 +104,11 @@ class TimeJudge : public EventJudge {
   void OnStep(const ClusterStep& step) {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
-    if (step.verb == Verb::kRun) is_judged_ = false;
+    const bool calls = step.verb == Verb::kCall;
+    if (step.verb == Verb::kRun ||
+        (calls && (CallsEndDaemon(step.text) || CallsSetKeys(step.text)))) {
+      is_judged_ = false;
+    }
     if (step.verb == Verb::kReload) unread_ = running_;
     if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
     if (step.verb == Verb::kFreeze || step.verb == Verb::kPause) {
@@ -108,11 +117,17 @@ class TimeJudge : public EventJudge {
       held_until_ = std::max(held_until_, now_ + step.value);
       if (!is_harmless) Disturb(held_until_);
     }
-    if (step.verb == Verb::kClock || step.verb == Verb::kSay || step.verb == Verb::kRejoin) return;
+    if (step.verb == Verb::kClock || step.verb == Verb::kSay || step.verb == Verb::kRejoin || calls)
+      return;
     notice_.reset();
-    const bool parts = step.is_partition() || step.verb == Verb::kKill || step.verb == Verb::kStop;
+    // The leave of a second node can come while the others form a ring, and they then drop it.
+    const bool leaves = step.verb == Verb::kStop && std::has_single_bit(step.nodes & running_);
+    const bool parts = step.is_partition() || step.verb == Verb::kKill || leaves;
     if (was_calm && parts && now_ >= held_until_ && !conditions_.loses()) {
-      notice_ = {.is_leave = step.verb == Verb::kStop};
+      const bool had_token = held_until_ == 0 || now_ >= held_until_ + timing_.token;
+      notice_ = {.is_leave = step.verb == Verb::kStop,
+                 .earliest = had_token ? now_ + conditions_.earliest_notice() : 0,
+                 .longest = conditions_.latest_notice()};
       is_new_notice_ = true;
     }
   }
@@ -161,6 +176,7 @@ class TimeJudge : public EventJudge {
     EndStall(event.node);
     node = {.reach = node.reach, .held_until = node.held_until};
     running_ &= ~self;
+    if (notice_) notice_->owing &= ~self;
     stopping_ &= ~self;
     Disturb(now_);
     if (notice_ && notice_->is_leave && stopping_ == 0) notice_->since = now_;
@@ -178,9 +194,19 @@ class TimeJudge : public EventJudge {
     if (phase == Phase::kGather && !node.stalled_at) node.stalled_at = now_;
     if (phase != Phase::kMembership) return;
     ++node.rings;
+    if (notice_ && !notice_->is_leave && Has(notice_->owing, event.node) && is_good() &&
+        now_ < notice_->earliest) {
+      verdicts_.Find(
+          event, "members.stable/hasty",
+          fmt::format("gives up {} after {}, before `token` and `consensus` are over",
+                      trace_.NamesOf(notice_->lost & node.members), FormatTenths(undisturbed())));
+    }
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
-      verdicts_.Find(event, "members.stable/endless", RingsOf(node));
+      verdicts_.Find(
+          event,
+          recoveries_.keeps_node_out() ? "members.stable/failed-list" : "members.stable/endless",
+          RingsOf(node));
     }
   }
 
@@ -223,7 +249,7 @@ class TimeJudge : public EventJudge {
   void JudgeNotice() {
     // Forming takes a few turns of the token, and a join message may have to be sent again.
     const Nanos forming = 300 * kMillisecond + 10 * conditions_.turn();
-    const Nanos bound = (notice_->is_leave ? 0 : timing_.detect) + forming;
+    const Nanos bound = (notice_->is_leave ? 0 : notice_->longest) + forming;
     if (now_ <= *notice_->since + bound) return;
     const Notice notice = *std::exchange(notice_, std::nullopt);
     if (notice.owing == 0 || !is_good()) return;
@@ -269,6 +295,7 @@ class TimeJudge : public EventJudge {
   const ClusterTrace& trace_;
   Verdicts& verdicts_;
   Conditions conditions_;
+  RecoveryLog recoveries_;
   bool is_judged_;
   std::vector<TimedNode> nodes_ = std::vector<TimedNode>(plan_.nodes.size());
   NodeSet running_ = 0;

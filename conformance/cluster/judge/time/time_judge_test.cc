@@ -34,11 +34,35 @@ TEST(TimeJudge, WantsADeathNoticedWithinTheTimeouts) {
   EXPECT_EQ(Three("jitter: 1ms").Kill(1, "c").Ring(9, "ab", true).Ids("members."), "");
 }
 
+TEST(TimeJudge, WantsTheTimeoutsToBeAwaited) {
+  EXPECT_EQ(Three().Kill(1, "c").Ring(2.5, "ab", true).Ids("members."), "members.stable/hasty");
+}
+
+TEST(TimeJudge, WantsADeathNoticedSoonerAfterAReload) {
+  const auto noticed = [](double at) {
+    return Three()
+        .Step(1, "reload: {totem.token: 4000}")
+        .Event(1, "abc", EventKind::kLog, {}, "Config reload requested")
+        .Step(9, "reload: {totem.token: 1000}")
+        .Event(9, "abc", EventKind::kLog, {}, "Config reload requested")
+        .Kill(20, "c")
+        .Ring(at, "ab", true)
+        .Ids("members.");
+  };
+  EXPECT_EQ(noticed(22.2), "");
+  EXPECT_EQ(noticed(28), "members.prompt/death");
+}
+
 TEST(TimeJudge, WantsALeaveNoticedAtOnce) {
   const MadeUpCluster left =
       Three().Step(1, "stop: c").Event(1, "c", EventKind::kStop).Event(2, "c", EventKind::kEnd);
   EXPECT_EQ(MadeUpCluster(left).Ring(2.1, "ab", true).Ids("members."), "");
   EXPECT_EQ(MadeUpCluster(left).Ring(3, "ab", true).Ids("members."), "members.prompt/leave");
+}
+
+TEST(TimeJudge, LetsTwoLeavesAtOnceNeedATimeout) {
+  MadeUpCluster left = Three().Step(1, "stop: [b, c]").Event(1, "bc", EventKind::kStop);
+  EXPECT_EQ(left.Event(2, "bc", EventKind::kEnd).Ring(4, "a", false).Ids("members."), "");
 }
 
 TEST(TimeJudge, WantsAReasonForANewMembership) {

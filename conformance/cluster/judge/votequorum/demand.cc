@@ -45,7 +45,8 @@ std::optional<Demand> OnTie(const Voting& voting, const Standing& standing) {
 
 std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing) {
   const VotingFeatures& features = voting.features;
-  const int64_t votes = voting.VotesOf(standing.members);
+  const int64_t votes =
+      voting.VotesOf(standing.members) + (standing.has_device == true ? features.device_votes : 0);
   if (voting.waits_for_all() && standing.is_fresh) {
     return Demand{false, "wait_for_all", "none of these nodes has seen all since its start"};
   }
@@ -54,8 +55,8 @@ std::optional<Demand> DemandOn(const Voting& voting, const Standing& standing) {
   if (2 * votes > standing.most) {
     return may_wait ? std::nullopt : std::optional(ByVotes(voting, true, votes, standing.most));
   }
-  // Whether a device votes for this part is its own affair.
-  if (2 * (votes + features.device_votes) > standing.least) return std::nullopt;
+  if (2 * (votes + (standing.has_device ? 0 : features.device_votes)) > standing.least)
+    return std::nullopt;
   if (voting.two_node && std::popcount(standing.members) <= 2) {
     if (features.tie_breaker) return std::nullopt;
     if (std::popcount(standing.before) > 2) {

@@ -24,6 +24,7 @@ struct Standing {
   // The membership from which all members have come in one change. 0: there is none.
   NodeSet before = 0;
   bool was_quorate = false;
+  std::optional<bool> has_device = {};  // its vote. Nothing: that is its own affair.
 };
 
 struct Demand {

@@ -98,6 +98,14 @@ void QuorumModel::Reread(int node) {
   unread_ &= ~Only(node);
 }
 
+void QuorumModel::JudgeDevice(int favourite) {
+  for (const int node : Each(running_)) {
+    Standing standing = LooseStanding(At(node).members);
+    standing.has_device = Has(standing.members, favourite);
+    Judge(now_, node, DemandOn(voting_, standing));
+  }
+}
+
 void QuorumModel::Touch(int node) {
   touched_ |= Only(node);
   At(node).changed_at = now_;
@@ -212,8 +220,9 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
     if (!features.last_man_standing) standing.least = past.least;
     const int64_t votes = voting_.VotesOf(past.members);
     const bool had_lost = past.before != 0 && past.before != past.members;
-    if (features.last_man_standing && voting_.has_one_vote_each() && had_lost && last->is_quorate &&
-        2 * votes > past.most && last->until.value_or(0) >= last->since + features.window) {
+    if (features.last_man_standing && !features.downscale && voting_.has_one_vote_each() &&
+        had_lost && last->is_quorate && 2 * votes > past.most &&
+        last->until.value_or(0) >= last->since + features.window) {
       standing.most = votes;
     }
   }

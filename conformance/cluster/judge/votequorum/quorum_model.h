@@ -48,6 +48,8 @@ class QuorumModel {
   // All files now say this, and the daemons are asked to read them. It has the same features.
   void Reload(const Voting& voting);
   void Reread(int node);
+  // The device has had time to vote for the membership that has this node, and for no other.
+  void JudgeDevice(int favourite);
 
   [[nodiscard]] std::vector<Breach> TakeBreaches() { return std::exchange(breaches_, {}); }
 

@@ -50,6 +50,7 @@ class VotesJudge : public EventJudge {
     model_->Pass(event.at);
     Report();
     if (event.kind == EventKind::kFormed) model_->Form();
+    if (event.kind == EventKind::kCalm && case_.rules.device_poll != 0) model_->JudgeDevice(0);
     if (event.kind == EventKind::kStep) OnStep(event);
     if (event.kind == EventKind::kRuns) has_commands_ = true;
     if (model_ && event.node != kNoNode && event.node < nodes_) OfNode(event);
@@ -89,6 +90,9 @@ class VotesJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = plan_.steps.at(static_cast<size_t>(event.number(0)));
+    if (step.verb == Verb::kCall && CallsChangeVotes(step.text)) {
+      return GiveUp(event, "a call may change votes");
+    }
     if (step.verb == Verb::kRun) {
       has_commands_ = true;
       if (MayVote(step.text)) GiveUp(event, "a command may change votes");

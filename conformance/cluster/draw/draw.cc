@@ -64,6 +64,7 @@ class Drawer {
     if (!udpu_ && Chance(35)) DrawEncryption();
     if (!has_options_ && Chance(20)) DrawVotes();
     if (!has_options_ && plan_.size() > 2 && !IsLong() && Chance(15)) ChangeNodelist();
+    DrawCalls(random_.Next(), plan_);
     return std::move(plan_);
   }
 
@@ -155,7 +156,8 @@ class Drawer {
   }
 
   void DrawEncryption() {
-    const std::string_view cipher = Pick({"none", "aes128", "aes256"});
+    const std::string_view cipher =
+        Pick({options_.needs_cipher ? "aes192" : "none", "aes128", "aes256"});
     const std::string_view hash = Pick({"sha1", "sha256", "sha512"});
     plan_.corosync +=
         fmt::format("totem {{\n  crypto_cipher: {}\n  crypto_hash: {}\n}}\n", cipher, hash);

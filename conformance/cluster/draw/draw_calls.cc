@@ -1,0 +1,88 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <string>
+#include <utility>
+
+#include "conformance/cluster/variations.h"
+#include "sim/core/random.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// {0} is the id of a node, and {1} the number of nodes.
+constexpr std::array kHarmlessCalls = std::to_array<std::string_view>({
+    "cpg_join app; cpg_dispatch 5s; cpg_mcast_joined 3000; cpg_leave app; cpg_dispatch 5s",
+    "cpg_join app; cpg_mcast_joined 100; sleep 2s; cpg_membership_get app; cpg_finalize",
+    "cpg_join app; cpg_iteration_initialize 3 app; sleep 1s",
+    "cpg_join other; cpg_dispatch 5s; cpg_leave other",
+    "votequorum_trackstart 3; votequorum_getinfo {0}; sleep 3s; votequorum_trackstop",
+    "quorum_trackstart 3; quorum_getquorate; sleep 3s",
+    "corosync_cfg_trackstart; corosync_cfg_node_status_get {0}; corosync_cfg_get_node_addrs {0}",
+});
+// After these the model of votequorum says nothing.
+constexpr std::array kVotingCalls = std::to_array<std::string_view>(
+    {"votequorum_setexpected {1}", "votequorum_setexpected {0}", "votequorum_setvotes {0} 2"});
+
+class CallDrawer {
+ public:
+  CallDrawer(uint64_t seed, ClusterPlan& plan) : random_(seed), plan_(plan) {}
+
+  void Draw() {
+    const bool calls = Chance(30);
+    const bool votes = Chance(4);
+    for (ClusterStep& step : std::exchange(plan_.steps, {})) {
+      if (step.verb == Verb::kRejoin) step.by_cpg_leave = Chance(50);
+      if (calls && std::popcount(step.nodes) == 1 && Chance(30)) EndByCall(step);
+      plan_.steps.push_back(std::move(step));
+      if (calls && Chance(25)) Add(kHarmlessCalls[random_.Below(kHarmlessCalls.size())]);
+      if (votes && Chance(25)) Add(kVotingCalls[random_.Below(kVotingCalls.size())]);
+    }
+    const bool is_plain = plan_.corosync.find("quorum") == std::string::npos &&
+                          std::ranges::none_of(plan_.steps, &ClusterStep::changes_nodelist);
+    if (is_plain && !votes && Chance(20)) AddDevice();
+  }
+
+ private:
+  bool Chance(uint64_t percent) { return random_.Below(100) < percent; }
+  int AnyNode() { return static_cast<int>(random_.Below(plan_.nodes.size())); }
+
+  void Add(std::string_view calls) {
+    const int node = AnyNode();
+    const int id = AnyNode() + 1;
+    plan_.steps.push_back({.verb = Verb::kCall,
+                           .nodes = Only(node),
+                           .text = fmt::format(fmt::runtime(calls), id, plan_.size())});
+  }
+
+  void EndByCall(ClusterStep& step) {
+    if (step.verb == Verb::kStop) {
+      step.text = fmt::format("corosync_cfg_try_shutdown {}", random_.Below(3));
+    } else if (step.verb == Verb::kKill) {
+      step.text = fmt::format("corosync_cfg_kill_node {}", std::countr_zero(step.nodes) + 1);
+      step.nodes = Only(AnyNode());
+    } else {
+      return;
+    }
+    step.verb = Verb::kCall;
+  }
+
+  // One vote suits only an even number of nodes. The default is one less than the nodes have.
+  void AddDevice() {
+    plan_.corosync += fmt::format("quorum {{\n  device {{\n    model: cmapsim\n{}  }}\n}}\n",
+                                  plan_.size() % 2 == 0 ? "    votes: 1\n" : "");
+  }
+
+  Random random_;
+  ClusterPlan& plan_;
+};
+
+}  // namespace
+
+void DrawCalls(uint64_t seed, ClusterPlan& plan) { CallDrawer(seed, plan).Draw(); }
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,112 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "conformance/cluster/judge/verdicts.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+#include "sim/plan/cluster/client_calls.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// `wanted`: one word, or several with "|" between them.
+bool HasWord(std::string_view answer, std::string_view wanted) {
+  const std::string words = " " + std::string(answer) + " ";
+  while (!wanted.empty()) {
+    if (words.find(" " + std::string(TakeTo(wanted, "|")) + " ") != words.npos) return true;
+  }
+  return false;
+}
+
+class CallJudge : public EventJudge {
+ public:
+  CallJudge(const ClusterCase& judged, Verdicts& verdicts)
+      : plan_(judged.plan), verdicts_(verdicts) {}
+
+  void Take(const ClusterEvent& event) override {
+    if (event.kind == EventKind::kStep) OnStep(event.number(0));
+    if (event.kind == EventKind::kKill) OnKill(event);
+    if (event.kind != EventKind::kOutput || static_cast<Source>(event.number(0)) != Source::kStep) {
+      return;
+    }
+    const auto found = callers_.find({event.node, event.number(1)});
+    if (found != callers_.end()) OnAnswer(event, found->second);
+  }
+
+  void Finish(Nanos now, bool whole) override {
+    for (const auto& [key, caller] : callers_) {
+      if (!whole || caller.answered == caller.calls.size()) continue;
+      const ClientCall& call = caller.calls[caller.answered];
+      if (!caller.owes()) {
+        verdicts_.LeaveOut({now}, std::string(kPartOfCommand) + Quoted(call.text()),
+                           "it has not returned");
+      } else if (call.function == "sleep" || call.function.ends_with("_dispatch")) {
+        verdicts_.LeaveOut({now}, Quoted(call.text()), "the run ends before it does");
+      } else {
+        verdicts_.Find({now, key.first}, "command.expected/ends",
+                       Quoted(call.text()) + " does not return");
+      }
+    }
+  }
+
+ private:
+  struct Caller {
+    std::vector<ClientCall> calls;
+    size_t answered = 0;
+
+    // An answer that the plan expects.
+    [[nodiscard]] bool owes() const {
+      return std::any_of(calls.begin() + static_cast<ptrdiff_t>(answered), calls.end(),
+                         [](const ClientCall& call) { return !call.expected.empty(); });
+    }
+  };
+
+  void OnStep(int64_t index) {
+    const ClusterStep& step = plan_.steps.at(static_cast<size_t>(index));
+    for (int i = 0; i < plan_.size() && step.verb == Verb::kCall; ++i) {
+      if (step.is_on(i)) callers_[{i, index}] = {CallsIn(step.text)};
+    }
+  }
+
+  void OnKill(const ClusterEvent& event) {
+    for (auto& [key, caller] : callers_) {
+      if (key.first != event.node) continue;
+      if (caller.owes()) {
+        verdicts_.LeaveOut(event, Quoted(caller.calls[caller.answered].text()),
+                           "its node is killed before it returns");
+      }
+      caller.answered = caller.calls.size();
+    }
+  }
+
+  void OnAnswer(const ClusterEvent& event, Caller& caller) {
+    if (caller.answered == caller.calls.size()) return;
+    const ClientCall& call = caller.calls[caller.answered++];
+    const std::string answer = event.text.substr(call.text().size() + 2);
+    for (const std::string& word : call.expected) {
+      if (HasWord(answer, word)) continue;
+      verdicts_.Find(event, "command.expected/" + call.function,
+                     fmt::format("{} answers {}; expected {}", Quoted(call.text()), answer, word));
+      // The later calls rest on this one.
+      caller.answered = caller.calls.size();
+      return;
+    }
+  }
+
+  const ClusterPlan& plan_;
+  Verdicts& verdicts_;
+  std::map<std::pair<int, int64_t>, Caller> callers_;  // by node and step
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeCallJudge(const ClusterCase& judged, Verdicts& verdicts) {
+  return std::make_unique<CallJudge>(judged, verdicts);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,106 @@
+// The answers of calls, and the keys after a reload, of made-up daemons.
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "conformance/cluster/judge/cluster_for_test.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+TEST(CallJudge, WantsEachExpectedWordInTheAnswer) {
+  const auto answered = [](const std::string& expected, const std::string& answer) {
+    return MadeUpCluster(2, "")
+        .Step(1, "call: 'sleep 1s; votequorum_getinfo 1 -> " + expected + "'")
+        .Event(2, "a", EventKind::kOutput, {0, 0}, "sleep 1s: done")
+        .Event(2, "a", EventKind::kOutput, {0, 0}, "votequorum_getinfo 1: " + answer)
+        .Ids("command.");
+  };
+  EXPECT_EQ(answered("total=2 CS_OK", "CS_OK votes=1 total=2"), "");
+  EXPECT_EQ(answered("CS_ERR_BUSY|CS_OK", "CS_OK"), "");
+  EXPECT_EQ(answered("total=2", "CS_OK total=21"), "command.expected/votequorum_getinfo");
+  EXPECT_EQ(answered("1:", "CS_OK"), "command.expected/votequorum_getinfo");
+}
+
+TEST(CallJudge, WantsAnExpectedAnswerToCome) {
+  EXPECT_EQ(MadeUpCluster(2, "").Step(1, "call: cpg_join g -> CS_OK").Ids("command."),
+            "command.expected/ends");
+  EXPECT_EQ(MadeUpCluster(2, "").Step(1, "call: cpg_join g").Ids("command."), "");
+  const auto killed = MadeUpCluster(2, "").Step(1, "call: cpg_join g -> CS_OK").Kill(1, "a");
+  EXPECT_EQ(killed.Ids("command."), "");
+  EXPECT_NE(killed.Judged(9).unjudged().at(0).find("its node is killed"), std::string::npos);
+}
+
+MadeUpCluster Reloaded(const std::string& after_reload, const std::string& after_start,
+                       const std::string& log = "") {
+  return MadeUpCluster(2, "")
+      .Step(1, "reload: {totem.join: 60}")
+      .Event(1, "a", EventKind::kLog, {}, log)
+      .Event(1, "a", EventKind::kKeys, {1, 0}, after_reload)
+      .Event(9, "a", EventKind::kKeys, {1, 1}, after_start);
+}
+
+TEST(ReloadJudge, WantsTheKeysOfANewDaemon) {
+  const std::string keys = "quorum.two_node uint8:1\ttotem.join uint32:60\t";
+  EXPECT_EQ(Reloaded(keys, keys).Ids("reload."), "");
+  EXPECT_EQ(Reloaded(keys, "totem.join uint32:60\t").Ids("reload."), "reload.keys/quorum");
+  EXPECT_EQ(Reloaded("quorum.two_node uint8:1\t", keys).Ids("reload."), "reload.keys/totem");
+  EXPECT_EQ(Reloaded("totem.join uint32:50\t", "totem.join uint32:60\t").Ids("reload."),
+            "reload.keys/totem");
+  EXPECT_EQ(Reloaded("", keys, "entry 'x' cannot be changed at run-time").Ids("reload."), "");
+}
+
+TEST(ReloadJudge, RemarksOnPingsThatFollowTheOldToken) {
+  const std::string key = "runtime.config.totem.interface.0.knet_ping_timeout uint32:";
+  const MadeUpCluster stale = Reloaded(key + "500\t", key + "900\t");
+  EXPECT_EQ(stale.Ids("reload."), "");
+  EXPECT_NE(FormatClusterTrace(stale.Judged(10)).find("from the old `token`"), std::string::npos);
+  const std::string set = "totem.interface.0.knet_ping_timeout uint32:900\t";
+  EXPECT_EQ(Reloaded(key + "500\t" + set, key + "900\t" + set).Ids("reload."),
+            "reload.keys/runtime");
+}
+
+TEST(DaemonJudge, BlamesOnlyTheDaemonThatWasAskedToReload) {
+  const auto refused = [](MadeUpCluster cluster) {
+    return cluster.Event(3, "a", EventKind::kRefused, {0, 0}, "CS_ERR_LIBRARY").Ids("command.");
+  };
+  MadeUpCluster asked = MadeUpCluster(2, "").Step(1, "reload: {totem.join: 60}");
+  EXPECT_EQ(refused(asked), "command.expected/reload");
+  EXPECT_EQ(refused(asked.Kill(1, "a").Event(2, "a", EventKind::kStart).Ring(2, "a", false)), "");
+}
+
+TEST(MembersJudge, WantsAnswersThatAgreeWithTheCallbacks) {
+  const auto answered = [](const std::vector<int64_t>& numbers) {
+    return MadeUpCluster(2, "")
+        .OfAll(5, EventKind::kLook)
+        .Event(5, "ab", EventKind::kCmap, {3})
+        .Event(5, "a", EventKind::kAnswers, numbers)
+        .OfAll(5, EventKind::kCalm)
+        .Ids("members.");
+  };
+  EXPECT_EQ(answered({1, 1, 3, 2, 2}), "");
+  EXPECT_EQ(answered({0, 1, 3, 2, 2}), "members.answers/quorum_getquorate");
+  EXPECT_EQ(answered({1, 0, 3, 2, 2}), "members.answers/flag");
+  EXPECT_EQ(answered({1, 1, 1, 2, 2}), "members.answers/voters");
+  EXPECT_EQ(answered({1, 1, 3, 2, 3}), "members.answers/votes");
+}
+
+TEST(VotesJudge, KnowsForWhomItsOwnDeviceVotes) {
+  const auto ended = [](bool first, bool second) {
+    return MadeUpCluster(2, "quorum.device.model: cmapsim, quorum.device.votes: 1")
+        .Reach(1, "a")
+        .Reach(1, "b")
+        .Ring(9, "a", first)
+        .Ring(9, "b", second)
+        .OfAll(20, EventKind::kCalm)
+        .Ids("quorum.votes");
+  };
+  EXPECT_EQ(ended(true, false), "");
+  EXPECT_EQ(ended(false, false), "quorum.votes/majority");
+  EXPECT_EQ(ended(true, true), "quorum.votes/minority");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,81 @@
+#include "sim/init/cluster/calls/caller.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include "sim/core/text.h"
+#include "sim/core/value.h"
+#include "sim/init/cluster/calls/connection.h"
+#include "sim/init/cluster/recorder.h"
+#include "sim/init/corosync_client.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+std::string CallCmap(const ClientCall& call) {
+  static CorosyncClient client;
+  if (!client.Load()) return AnswerOf(CS_ERR_LIBRARY);
+  if (call.function == "cmap_get") return client.Get(call.arguments.at(0));
+  Step step;
+  step.op = call.function == "cmap_set" ? Op::kSet : Op::kDelete;
+  step.key = call.arguments.at(0);
+  step.value = ParseValue(call.arguments.back());
+  return client.CarryOut(step);
+}
+
+std::string Carry(const ClientCall& call) {
+  if (call.function.starts_with("cmap_")) return CallCmap(call);
+  if (call.function.starts_with("corosync_cfg_")) return CallCfg(call);
+  if (call.function.starts_with("cpg_")) return CallCpg(call);
+  if (call.function.starts_with("quorum_")) return CallQuorum(call);
+  if (call.function.starts_with("votequorum_")) return CallVotequorum(call);
+  Sleep(DurationOf(call));
+  return "done";
+}
+
+void BecomeClient() {
+  signal(SIGPIPE, SIG_IGN);
+  // libcpg prints a line whenever it waits between the parts of a long message.
+  dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+}
+
+// Of the words of a callback: "nodelist members=1,2".
+bool HasFirstNode(std::string_view words) {
+  static_cast<void>(TakeTo(words, "="));
+  while (!words.empty()) {
+    if (ParseNumber<uint32_t>(TakeTo(words, ",")) == MachineAt(0).id) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+void BecomeCaller(int node, const std::string& calls, int step) {
+  BecomeClient();
+  const std::vector<ClientCall> all = CallsIn(calls);  // CorosyncLibrary keeps their names
+  for (const ClientCall& call : all) {
+    const std::string answer = Carry(call);
+    Note(node, EventKind::kOutput, {static_cast<int>(Source::kStep), step},
+         call.text() + ": " + answer);
+  }
+  _exit(0);
+}
+
+void BecomeDevice(Nanos interval) {
+  BecomeClient();
+  const ClientCall track = {"votequorum_trackstart", {"3"}};
+  const ClientCall begin = {"votequorum_qdevice_register", {"cmapsim"}};
+  const ClientCall wait = {"votequorum_dispatch", {FormatDuration(interval)}};
+  ClientCall poll = {"votequorum_qdevice_poll", {"cmapsim", "0"}};
+  if (Carry(track) != "CS_OK" || Carry(begin) != "CS_OK") _exit(0);
+  for (std::string words; !(words = Carry(wait)).starts_with("CS_");) {
+    if (words.starts_with("nodelist")) poll.arguments[1] = HasFirstNode(words) ? "1" : "0";
+    if (words.starts_with("nodelist") || words == "nothing") static_cast<void>(Carry(poll));
+  }
+  _exit(0);
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,18 @@
+// Clients of a node's corosync, each in a process of its own.
+#pragma once
+
+#include <string>
+
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// Makes the calls of a step (sim/plan/cluster/client_calls.h), and records a line for each.
+[[noreturn]] void BecomeCaller(int node, const std::string& calls, int step);
+
+// The quorum device of the model `cmapsim`. It votes for the membership that has the first node.
+[[noreturn]] void BecomeDevice(Nanos interval);
+
+}  // namespace init
+}  // namespace cmapsim

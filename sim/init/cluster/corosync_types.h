@@ -1,0 +1,45 @@
+// Types of corosync/cpg.h, quorum.h and votequorum.h, which are in packages of their own.
+#pragma once
+
+#include <corosync/corotypes.h>
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace init {
+
+struct GroupName {
+  uint32_t length;
+  char value[128];
+};
+struct Address {
+  uint32_t node;
+  uint32_t pid;
+  uint32_t reason;
+};
+struct RingId {
+  uint32_t node;
+  uint64_t sequence;
+};
+struct VoteInfo {
+  uint32_t node;
+  uint32_t state;
+  uint32_t votes;
+  uint32_t expected;
+  uint32_t highest_expected;
+  uint32_t total;
+  uint32_t quorum;
+  uint32_t flags;
+  uint32_t device_votes;
+  char device_name[255];
+};
+
+inline constexpr uint32_t kByOwnCall = 1;    // CPG_REASON_JOIN
+inline constexpr int kAgreed = 2;            // one order for all
+inline constexpr int kMostInGroup = 128;     // CPG_MEMBERS_MAX
+inline constexpr uint32_t kMemberState = 1;  // VOTEQUORUM_NODESTATE_MEMBER
+inline constexpr uint32_t kQuorateFlag = 2;  // VOTEQUORUM_INFO_QUORATE
+inline constexpr uint32_t kTrackCurrentAndChanges = CS_TRACK_CURRENT | CS_TRACK_CHANGES;
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,46 @@
+// Records the keys that a daemon has after a reload. When the run is over, it starts another daemon
+// with the same file, and records its keys too. The judge compares the two.
+//
+//   keys.Expect();                         // a step has changed the file
+//   keys.RecordReloaded(start);            // the daemon has logged a reload
+//   keys.RecordRestarted();                // all nodes are off
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <string>
+
+#include "sim/init/node.h"
+
+namespace cmapsim {
+inline namespace init {
+
+class ReloadedKeys {
+ public:
+  explicit ReloadedKeys(Node& node) : node_(node) {}
+
+  void Expect() { is_expected_ = true; }
+  // `start`: how the daemon was started. Does nothing for the reload of a command.
+  void RecordReloaded(const CorosyncStart& start);
+  void NoteChild(pid_t pid);
+  // For the last reload. The node is off again afterwards.
+  void RecordRestarted();
+
+  [[nodiscard]] bool has_reloaded() const { return reloads_ > 0; }
+  [[nodiscard]] bool is_reading() const { return reader_ > 0; }
+
+ private:
+  void StartReader(bool has_restarted);
+
+  Node& node_;
+  bool is_expected_ = false;
+  int64_t reloads_ = 0;
+  pid_t reader_ = -1;
+  // Of the last reload.
+  std::string file_;
+  CorosyncStart start_ = {};
+};
+
+}  // namespace init
+}  // namespace cmapsim
