@@ -16,6 +16,10 @@ COMMAND = LIVE + [
 # COMMAND/NAME.sh, and what it needs beside that.
 TESTS = {
     "build_by_path_test": [],
+    "cluster_calls_test": [
+        "cluster/cluster_testing.sh",
+        "//fixtures/clusters",
+    ],
     "cluster_costs_test": [
         "cluster/cluster_testing.sh",
         "cluster/counts.py",

@@ -150,13 +150,6 @@ steps: [{after: 1s, say: 300, size: 20000}]
 END
 call 0 cluster "$work/busy.yaml"
 
-# --- the fixed plans of promises
-
-for plan in fixtures/clusters/promises/*.yaml; do
-  call 0 cluster "$plan"
-  [[ $err != *'not judged'* ]] || fail "$last" 'expected all of it to be judged' "$err"
-done
-
 # --- examples that need more than corosync
 
 for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_resource:pacemaker; do

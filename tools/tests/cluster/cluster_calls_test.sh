@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# Tests the fixed plans of `check --cluster`, the step `call`, the keys after a reload, and the
+# coverage of daemons.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+for plan in fixtures/clusters/promises/{,calls/}*.yaml; do
+  call 0 cluster "$plan"
+  # The judges cannot follow some calls and reloads, whose plans expect answers in their place.
+  [[ $err != *'not judged'* || $err == *'a part of'* && $(<"$plan") == *'->'* ]] ||
+    fail "$last" 'expected all of it to be judged' "$err"
+done
+
+pair 1 'steps: [{call: [cpg_local_get -> nodeid=2, "cpg_dispatch 1s"], on: all}]'
+in_order 'a | cpg_local_get: CS_OK nodeid=1' 'a ! command.expected/cpg_local_get' \
+  'b | cpg_dispatch 1s: nothing'
+pair 1 'steps: [{stop: a}, {wait: 1s, call: quorum_getquorate -> CS_OK}]'
+prints CS_ERR_LIBRARY
+
+cluster 0 "nodes: [a, b]
+$quick
+steps: [{after: 1s, rejoin: b, by: cpg_leave}]" -v
+in_order 'rejoin: b, by: cpg_leave' 'a group: a/' 'b group: a/'
+
+pair 0 'steps: [{call: sleep 9s; corosync_cfg_kill_node 2}]'
+says_last 'a part of "sleep 9s" is not judged'
+pair 2 'steps: [{reload: {totem.cluster_name: other}}]' --clause=reload.keys
+
+# Right plans: a device with a short timeout, and a nodelist with a node that has no machine.
+cluster 0 'nodes: 2
+corosync: {totem.transport: udpu, totem.token: 1000, quorum.device.model: cmapsim,
+           quorum.device.votes: 1, quorum.device.timeout: 1000}
+steps: [{after: 1s, cut: node1}]'
+cluster 0 'nodes: 3
+corosync: {totem.transport: udpu, totem.token: 1000, nodelist.node.3.ring0_addr: 10.0.0.99,
+           nodelist.node.3.nodeid: 9}
+steps: [{after: 1s, kill: node3}]'
+
+# This daemon reloads one file, and starts with another.
+cat >"$work/other" <<END
+#!/bin/bash
+sed -i 's/join: 60/join: 70/' /etc/corosync/corosync.conf
+exec -a corosync $(command -v corosync) "\$@"
+END
+chmod +x "$work/other"
+pair 1 'steps: [{reload: {totem.join: 60}}]' --corosync="$work/other"
+in_order 'a ! reload.keys/runtime' 'a ! reload.keys/totem'
+
+# --- a build with --coverage: the counters of a killed daemon, and of one that lives to the end
+
+mkdir "$work/build"
+cat >"$work/build/counted.c" <<'END'
+#include <signal.h>
+#include <unistd.h>
+static void Counted(int signal) { (void)signal; }
+__attribute__((constructor)) static void Begin(void) { signal(SIGALRM, &Counted); alarm(1); }
+END
+(cd "$work/build" && gcc --coverage -shared -fPIC counted.c -o counted.so) || fail 'gcc --coverage'
+cat >"$work/build/corosync" <<END
+#!/bin/bash
+# cmapsim looks for the name of a file such as counted.gcda, with a zero behind it.
+LD_PRELOAD="\$LD_PRELOAD $work/build/counted.so" exec -a corosync $(command -v corosync) "\$@"
+END
+printf '.gcda\0' >>"$work/build/corosync"
+chmod +x "$work/build/corosync"
+counts() { (cd "$work/build" && gcov -t ./*.gcda) | sed -n 's/^ *\([0-9]*\):.*void Counted.*/\1/p'; }
+pair 0 'steps: [{after: 2s, kill: b}]' --corosync="$work/build/corosync" --trace="$work/first"
+[[ $(counts) == 2 ]] || fail "$last" "expected 2 calls, counted $(counts)"
+pair 0 'steps: [{after: 2s, kill: b}]' --corosync="$work/build/corosync" --trace="$work/second"
+[[ $(counts) == 4 ]] || fail "$last" "expected 4 calls after two runs, counted $(counts)"
+cmp -s "$work/first" "$work/second" || fail "$last" 'the counters of the first run change the trace'
+
+finish
