@@ -176,6 +176,9 @@ TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
 TEST(ClusterJudge, WantsTheSameMessagesBetweenTheSameRings) {
   const std::string both = "3 0 ring 1 8 7;3 1 ring 1 8 7";
   EXPECT_EQ(Found("1 0 got 1 1;" + both), Ids{"group.same/together"});
+  EXPECT_EQ(Found("1 0 got 1 1 1200000;" + both), Ids{"group.same/in-parts"});
+  EXPECT_EQ(Found("1 0 got 1 1;1 1 got 1 1;1 0 got 1 2 1200000;" + both),
+            Ids{"group.same/together"});
   EXPECT_EQ(Found("1 0 got 1 1;1 1 got 1 1;" + both), Ids{});
   EXPECT_EQ(Found("1 0 got 1 1;2 1 left 1;" + both), Ids{});
   EXPECT_EQ(Found("1 0 got 1 1;3 0 ring 1 8 7;3 1 ring 2 8 7"), Ids{});

@@ -39,6 +39,7 @@ struct Stretch {
 struct Delivered {
   Nanos at;      // first
   size_t index;  // among all of them
+  bool is_in_parts;
 };
 
 struct Receipt {
@@ -76,7 +77,8 @@ class GroupJudge {
       recoveries_.Take(event);
       if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
       if (event.kind == EventKind::kGot) {
-        delivered_.try_emplace(MessageIn(event), Delivered{event.at, delivered_.size()});
+        delivered_.try_emplace(MessageIn(event),
+                               Delivered{event.at, delivered_.size(), event.number(2) != 0});
       }
       const auto phase = static_cast<Phase>(event.number(0));
       if (event.kind == EventKind::kPhase && phase >= Phase::kMembership)
@@ -364,10 +366,16 @@ class GroupJudge {
           const auto newest = without.highest.find(message.first);
           const bool overtaken = newest != without.highest.end() && newest->second > message.second;
           if (end == one.calm && !overtaken) continue;
-          Find({end->at, NodeOfProcess(one.self)},
-               "group.same/" + HowLost(message, NodeOfProcess(without.self),
-                                       NodeOfProcess(with.self),
-                                       std::min(mine.begin->at, theirs.begin->at), end->at),
+          // Only the first message of a sender can have begun before the two were together.
+          const auto shown = my_messages.contains(message) ? my_part : their_part;
+          const bool is_first =
+              *std::ranges::find(shown, message.first, &Message::first) == message;
+          const std::string how =
+              is_first && delivered_.at(message).is_in_parts
+                  ? "in-parts"
+                  : HowLost(message, NodeOfProcess(without.self), NodeOfProcess(with.self),
+                            std::min(mine.begin->at, theirs.begin->at), end->at);
+          Find({end->at, NodeOfProcess(one.self)}, "group.same/" + how,
                fmt::format("went through the same memberships as {}, but only {} got message {} of "
                            "{} in between",
                            NameOf(other.self), NameOf(with.self), message.second,

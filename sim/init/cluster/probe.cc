@@ -41,6 +41,9 @@ constexpr Nanos kBetweenReads = 10 * kMillisecond;
 // Long enough that some messages take several datagrams.
 constexpr size_t kLongest = 4000;
 
+// libcpg sends a longer message in parts. Its event has the size as a further number.
+constexpr size_t kLongestWhole = (1 << 20) - 2048;
+
 struct Head {
   uint32_t number;  // among those of its sender, from 1
   uint32_t size;
@@ -144,7 +147,9 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
   }
   ++own.probe_state->got;
   if (pid == own.pid && head.number == own.last_said) own.probe_state->is_owed = false;
-  Note(own.node, EventKind::kGot, {sender, head.number});
+  std::vector<int64_t> numbers = {sender, head.number};
+  if (size > kLongestWhole) numbers.push_back(head.size);
+  Note(own.node, EventKind::kGot, std::move(numbers));
   if (head.look != 0 && head.look == own.probe_state->look)
     own.probe_state->heard |= Only(NodeOfId(node));
 }
