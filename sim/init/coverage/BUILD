@@ -1,8 +1,8 @@
-load("@rules_cc//cc:defs.bzl", "cc_binary")
+load("//tools/bazel:room.bzl", "cc_binary")
 
 cc_binary(
     name = "libcmapsim_coverage.so",
-    srcs = ["save_coverage.c"],
+    srcs = ["save_coverage.cc"],
     # Otherwise it has paths of the build.
     copts = ["-g0"],
     linkopts = ["-Wl,-soname,libcmapsim_coverage.so"],

@@ -3,7 +3,9 @@
 #include <signal.h>
 #include <stdlib.h>
 
-__attribute__((constructor)) static void ExitOnPowerFailure(void) {
-  // NOLINTNEXTLINE(bugprone-signal-handler,cert-sig30-c): the process is killed if this hangs
-  signal(SIGPWR, &exit);
-}
+namespace {
+
+// exit is not safe in a handler, but the process is killed if it hangs.
+[[gnu::constructor]] void ExitOnPowerFailure() { signal(SIGPWR, &exit); }
+
+}  // namespace
