@@ -16,9 +16,9 @@ ClusterJudge::ClusterJudge(ClusterCase judged)
   judges_.push_back(MakeCommandJudge(case_, verdicts_));
   judges_.push_back(MakeCallJudge(case_, verdicts_));
   judges_.push_back(MakeReloadJudge(case_, verdicts_));
-  judges_.push_back(MakeMembersJudge(case_, trace_, verdicts_));
+  judges_.push_back(MakeMembersJudge(case_, trace_, recoveries_, verdicts_));
   judges_.push_back(MakeVotesJudge(case_, trace_, verdicts_));
-  judges_.push_back(MakeTimeJudge(case_, trace_, verdicts_));
+  judges_.push_back(MakeTimeJudge(case_, trace_, recoveries_, verdicts_));
 }
 
 void ClusterJudge::Read(std::string_view lines) {
@@ -32,9 +32,13 @@ void ClusterJudge::Read(std::string_view lines) {
       continue;
     } else {
       now_ = event->at;
+      if (event->kind == EventKind::kGot) {
+        trace_.events.push_back(std::move(*event));
+        continue;
+      }
       trace_.events.push_back(*event);
     }
-    if (event->kind == EventKind::kGot) continue;
+    recoveries_.Take(*event);
     for (const auto& judge : judges_) judge->Take(*event);
     AddVerdicts();
   }
@@ -49,7 +53,7 @@ void ClusterJudge::Finish(const std::string& ending) {
         {"the run has more events than a trace holds; expected a shorter plan, or less talk"});
   }
   for (const auto& judge : judges_) judge->Finish(now_, whole && !trouble());
-  if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, verdicts_);
+  if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, recoveries_, verdicts_);
   if (trouble()) {
     verdicts_.LeaveOut({now_}, kRestOfRun, trouble()->line);
   } else if (ending != "exit 0") {

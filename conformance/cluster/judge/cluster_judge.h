@@ -42,6 +42,7 @@ class ClusterJudge {
 
   const ClusterCase case_;
   ClusterTrace trace_;
+  RecoveryLog recoveries_;
   Verdicts verdicts_;
   std::vector<std::unique_ptr<EventJudge>> judges_;
   Nanos now_ = 0;

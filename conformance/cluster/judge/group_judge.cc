@@ -69,12 +69,12 @@ Message MessageIn(const ClusterEvent& event) { return {event.number(0), event.nu
 
 class GroupJudge {
  public:
-  GroupJudge(const ClusterTrace& trace, Verdicts& verdicts) : trace_(trace), verdicts_(verdicts) {
+  GroupJudge(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts)
+      : trace_(trace), recoveries_(recoveries), verdicts_(verdicts) {
     std::map<int, Phase> synchronised;  // how far each daemon has come in its last membership
     std::map<int, Process> probes;
     bool has_formed = false;
     for (const ClusterEvent& event : trace.events) {
-      recoveries_.Take(event);
       if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
       if (event.kind == EventKind::kGot) {
         delivered_.try_emplace(MessageIn(event),
@@ -422,11 +422,11 @@ class GroupJudge {
   }
 
   const ClusterTrace& trace_;
+  const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
   std::map<Message, Delivered> delivered_;
   std::map<int, std::map<std::string, Nanos>> rings_;  // that each daemon has logged, and when
   std::set<std::pair<int, std::string>> after_abort_;  // rings that ended one in cpg's part
-  RecoveryLog recoveries_;
   std::map<Process, Nanos> ended_;
   Nanos interrupted_at_ = INT64_MAX;
   std::deque<Hearer> hearers_;
@@ -435,8 +435,8 @@ class GroupJudge {
 
 }  // namespace
 
-void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts) {
-  GroupJudge(trace, verdicts).Run();
+void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts) {
+  GroupJudge(trace, recoveries, verdicts).Run();
 }
 
 }  // namespace cluster

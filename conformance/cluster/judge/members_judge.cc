@@ -34,11 +34,15 @@ struct NodeState {
 
 class MembersJudge : public EventJudge {
  public:
-  MembersJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
-      : plan_(judged.plan), rules_(judged.rules), trace_(trace), verdicts_(verdicts) {}
+  MembersJudge(const ClusterCase& judged, const ClusterTrace& trace, const RecoveryLog& recoveries,
+               Verdicts& verdicts)
+      : plan_(judged.plan),
+        rules_(judged.rules),
+        trace_(trace),
+        recoveries_(recoveries),
+        verdicts_(verdicts) {}
 
   void Take(const ClusterEvent& event) override {
-    recoveries_.Take(event);
     LookForSplit(event.at);
     if (event.node == kNoNode) {
       OfCluster(event);
@@ -303,17 +307,17 @@ class MembersJudge : public EventJudge {
   const ClusterPlan& plan_;
   const ClusterRules& rules_;
   const ClusterTrace& trace_;
+  const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
   std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
-  RecoveryLog recoveries_;
   Nanos looked_at_ = 0;
 };
 
 }  // namespace
 
 std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged, const ClusterTrace& trace,
-                                             Verdicts& verdicts) {
-  return std::make_unique<MembersJudge>(judged, trace, verdicts);
+                                             const RecoveryLog& recoveries, Verdicts& verdicts) {
+  return std::make_unique<MembersJudge>(judged, trace, recoveries, verdicts);
 }
 
 }  // namespace cluster

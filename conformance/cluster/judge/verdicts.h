@@ -13,6 +13,7 @@
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/missing_program.h"
+#include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/settings.h"
 
@@ -84,6 +85,7 @@ class EventJudge {
 // Quorum and members (members_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged,
                                                            const ClusterTrace& trace,
+                                                           const RecoveryLog& recoveries,
                                                            Verdicts& verdicts);
 // Each membership by the model of votequorum(5) (votequorum/votes_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeVotesJudge(const ClusterCase& judged,
@@ -92,6 +94,7 @@ class EventJudge {
 // When memberships change, and how soon (time/time_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeTimeJudge(const ClusterCase& judged,
                                                         const ClusterTrace& trace,
+                                                        const RecoveryLog& recoveries,
                                                         Verdicts& verdicts);
 // What the daemons log and refuse, and how they end (daemon_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged,
@@ -106,7 +109,7 @@ class EventJudge {
 [[nodiscard]] std::unique_ptr<EventJudge> MakeReloadJudge(const ClusterCase& judged,
                                                           Verdicts& verdicts);
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.
-void JudgeGroup(const ClusterTrace& trace, Verdicts& verdicts);
+void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts);
 
 // A client can notice what a daemon does before the first process has read it in the log. So the
 // verdict on the client waits this long.

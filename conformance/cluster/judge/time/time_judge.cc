@@ -41,17 +41,18 @@ struct Notice {
 
 class TimeJudge : public EventJudge {
  public:
-  TimeJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
+  TimeJudge(const ClusterCase& judged, const ClusterTrace& trace, const RecoveryLog& recoveries,
+            Verdicts& verdicts)
       : plan_(judged.plan),
         timing_(judged.rules.timing),
         trace_(trace),
+        recoveries_(recoveries),
         verdicts_(verdicts),
         conditions_(plan_, judged.files.empty() ? "" : judged.files.front()),
         is_judged_(judged.rules.must_merge) {}
 
   void Take(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at) Pass();
-    recoveries_.Take(event);
     if (event.kind == EventKind::kFormed) {
       formed_ = now_;
       for (TimedNode& node : nodes_) node.rings = 0;
@@ -293,9 +294,9 @@ class TimeJudge : public EventJudge {
   const ClusterPlan& plan_;
   const Timing& timing_;
   const ClusterTrace& trace_;
+  const RecoveryLog& recoveries_;
   Verdicts& verdicts_;
   Conditions conditions_;
-  RecoveryLog recoveries_;
   bool is_judged_;
   std::vector<TimedNode> nodes_ = std::vector<TimedNode>(plan_.nodes.size());
   NodeSet running_ = 0;
@@ -314,8 +315,8 @@ class TimeJudge : public EventJudge {
 }  // namespace
 
 std::unique_ptr<EventJudge> MakeTimeJudge(const ClusterCase& judged, const ClusterTrace& trace,
-                                          Verdicts& verdicts) {
-  return std::make_unique<TimeJudge>(judged, trace, verdicts);
+                                          const RecoveryLog& recoveries, Verdicts& verdicts) {
+  return std::make_unique<TimeJudge>(judged, trace, recoveries, verdicts);
 }
 
 }  // namespace cluster
