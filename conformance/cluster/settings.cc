@@ -23,7 +23,7 @@ void AddValues(std::string_view text, AllValues& values) {
 // Those that calls set.
 void AddTimeouts(std::string_view calls, AllValues& values) {
   for (const ClientCall& call : CallsIn(calls)) {
-    if (call.function != "cmap_set" || !call.arguments[0].starts_with("totem.")) continue;
+    if (call.function != "cmap_set" || !call.changed_key().starts_with("totem.")) continue;
     values.emplace(call.arguments[0], call.arguments[1].substr(call.arguments[1].find(':') + 1));
   }
 }
@@ -58,8 +58,7 @@ bool ChangesVotes(std::string_view command) {
 
 bool CallsChangeVotes(std::string_view calls) {
   return std::ranges::any_of(CallsIn(calls), [](const ClientCall& call) {
-    const bool sets_key = call.function == "cmap_set" || call.function == "cmap_delete";
-    const std::string key = sets_key ? call.arguments.at(0) : "";
+    const std::string_view key = call.changed_key();
     return call.function.starts_with("votequorum_set") || key.starts_with("quorum.") ||
            call.function.starts_with("votequorum_qdevice_") || key.starts_with("nodelist.");
   });
@@ -73,8 +72,7 @@ bool CallsSetKeys(std::string_view calls) {
   return std::ranges::any_of(CallsIn(calls), [](const ClientCall& call) {
     constexpr std::string_view kSections[] = {"totem",   "quorum",  "nodelist",
                                               "logging", "runtime", "uidgid"};
-    if (call.function != "cmap_set" && call.function != "cmap_delete") return false;
-    std::string_view key = call.arguments.at(0);
+    std::string_view key = call.changed_key();
     return std::ranges::count(kSections, TakeTo(key, ".")) != 0;
   });
 }

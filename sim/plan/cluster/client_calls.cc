@@ -114,6 +114,11 @@ uint32_t ClientCall::number(size_t argument) const {
   return ParseNumber<uint32_t>(arguments.at(argument)).value_or(0);
 }
 
+std::string_view ClientCall::changed_key() const {
+  if (function != "cmap_set" && function != "cmap_delete") return {};
+  return arguments.at(0);
+}
+
 std::string ClientCall::text() const {
   std::string text = function;
   for (const std::string& argument : arguments) text.append(" ").append(argument);

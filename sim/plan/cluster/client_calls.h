@@ -21,6 +21,8 @@ struct ClientCall {
   std::vector<std::string> expected = {};
 
   [[nodiscard]] uint32_t number(size_t argument) const;
+  // The key of CMAP that it sets or deletes. Empty: there is none.
+  [[nodiscard]] std::string_view changed_key() const;
   // The function and its arguments.
   [[nodiscard]] std::string text() const;
 };
