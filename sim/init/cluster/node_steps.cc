@@ -133,9 +133,9 @@ CorosyncStart NodeSteps::StartOfCorosync(int log) const {
 }
 
 void NodeSteps::StartProbe() {
-  const int look = state_.look;
-  state_ = {};
-  state_.look = look;
+  const ProbeState last = std::exchange(state_, {});
+  state_.look = last.look;
+  state_.device_calls = last.device_calls;
   sigset_t wake;
   sigset_t before;
   sigemptyset(&wake);
@@ -245,7 +245,8 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
     on_phase(phase_);
     if (phase_ != Phase::kReady || std::exchange(served_, true)) continue;
     StartProbe();
-    if (scenario_.device_poll != 0 && node_.Fork() == 0) BecomeDevice(scenario_.device_poll);
+    if (scenario_.device_poll != 0 && node_.Fork() == 0)
+      BecomeDevice(scenario_.device_poll, state_.device_calls);
     StartPrograms();
   }
 }
@@ -290,7 +291,7 @@ bool NodeSteps::MayOweClient() const {
   const bool is_joining = scenario_.plan.talk != Talk::kNone && !Has(state_.group, index_);
   return has_commands_ || reloader_ > 0 || state_.is_owed || state_.members == 0 || is_joining ||
          state_.answered != state_.look || state_.leaves || reloaded_keys_.is_reading() ||
-         scenario_.device_poll != 0;
+         state_.device_calls;
 }
 
 Nanos NodeSteps::held_until() const {

@@ -18,11 +18,12 @@ struct ProbeState {
   // What the probe knows.
   NodeSet members;
   bool quorate;
-  NodeSet group;  // nodes with a process in it
-  int64_t got;    // messages
-  bool is_owed;   // its last message has not come back to it
-  int answered;   // the last look at which it has asked CMAP
-  NodeSet heard;  // nodes whose message for this look has come
+  NodeSet group;      // nodes with a process in it
+  int64_t got;        // messages
+  bool is_owed;       // its last message has not come back to it
+  int answered;       // the last look at which it has asked CMAP
+  NodeSet heard;      // nodes whose message for this look has come
+  bool device_calls;  // the quorum device of the model `cmapsim` waits for an answer
   // What the first process wants. It then sends kWake.
   int64_t says;  // messages
   int64_t size;  // 0: many sizes

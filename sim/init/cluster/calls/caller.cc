@@ -63,16 +63,22 @@ void BecomeCaller(int node, const std::string& calls, int step) {
   _exit(0);
 }
 
-void BecomeDevice(Nanos interval) {
+void BecomeDevice(Nanos interval, bool& is_calling) {
   BecomeClient();
+  const auto ask = [&](const ClientCall& call) {
+    is_calling = true;
+    const bool is_done = Carry(call) == "CS_OK";
+    is_calling = false;
+    return is_done;
+  };
   const ClientCall track = {"votequorum_trackstart", {"3"}};
   const ClientCall begin = {"votequorum_qdevice_register", {"cmapsim"}};
   const ClientCall wait = {"votequorum_dispatch", {FormatDuration(interval)}};
   ClientCall poll = {"votequorum_qdevice_poll", {"cmapsim", "0"}};
-  if (Carry(track) != "CS_OK" || Carry(begin) != "CS_OK") _exit(0);
+  if (!ask(track) || !ask(begin)) _exit(0);
   for (std::string words; !(words = Carry(wait)).starts_with("CS_");) {
     if (words.starts_with("nodelist")) poll.arguments[1] = HasFirstNode(words) ? "1" : "0";
-    if (words.starts_with("nodelist") || words == "nothing") static_cast<void>(Carry(poll));
+    if (words.starts_with("nodelist") || words == "nothing") ask(poll);
   }
   _exit(0);
 }

@@ -12,7 +12,8 @@ inline namespace init {
 [[noreturn]] void BecomeCaller(int node, const std::string& calls, int step);
 
 // The quorum device of the model `cmapsim`. It votes for the membership that has the first node.
-[[noreturn]] void BecomeDevice(Nanos interval);
+// `is_calling` is true while it waits for an answer of the daemon.
+[[noreturn]] void BecomeDevice(Nanos interval, bool& is_calling);
 
 }  // namespace init
 }  // namespace cmapsim
