@@ -108,6 +108,8 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.has_namespaces = host.has_namespaces;
   config.needs_keeper = memory.adopted.expected = adopt != nullptr;
   config.simulates_users = cluster != nullptr && cluster->simulates_users;
+  config.can_halt = cluster != nullptr;
+  config.has_disks = cluster != nullptr && !cluster->disks.empty();
   config.real_time = spec.real_time;
   config.large_pages = config.outlives_program = HasDaemons(spec);
   // A live check makes many short connections, whose rings are cheaper by the shim.

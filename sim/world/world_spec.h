@@ -29,7 +29,8 @@ struct AdoptEntry {
 
 // It starts the nodes of a cluster, and takes the steps of its plan.
 struct ClusterEntry {
-  bool simulates_users = false;  // sim/kernel/nodes/users.h
+  bool simulates_users = false;         // sim/kernel/nodes/users.h
+  std::vector<std::string> disks = {};  // the paths of those that the nodes share
 };
 
 // This program is the first process, and starts what it needs (sim/init/persistent). A process that

@@ -19,6 +19,7 @@
 #include "sim/kernel/descriptors/changes.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
+#include "sim/kernel/devices/watchdog.h"
 #include "sim/kernel/files/reactions.h"
 #include "sim/kernel/files/resolve.h"
 #include "sim/kernel/files/syncs.h"
@@ -166,6 +167,10 @@ long OwnCall(Call& call) {
   if (request == kTraceIsFull) EndWorld(WorldEnd::kTrace, Own().index);
   if (request == kLoseUnsynced) {
     LoseUnsynced();
+    return 0;
+  }
+  if (request == kStopClosedWatchdog) {
+    StopClosedWatchdog();
     return 0;
   }
   if (request == kTakeCheckpoint) {

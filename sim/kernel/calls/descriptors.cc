@@ -30,6 +30,8 @@
 #include "sim/kernel/descriptors/owners.h"
 #include "sim/kernel/descriptors/timer_descriptors.h"
 #include "sim/kernel/descriptors/wakeups.h"
+#include "sim/kernel/devices/devices.h"
+#include "sim/kernel/devices/disks.h"
 #include "sim/kernel/files/changes.h"
 #include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
@@ -228,7 +230,8 @@ void RememberOutside() {
 bool IsOwnDescriptor(int fd) { return fd >= FirstOwnDescriptor() && fd <= kMemoryFd; }
 
 long Read(Call& call) {
-  std::optional<long> finished = PassToCopy(call);
+  std::optional<long> finished = AwaitDisk(call);
+  if (!finished) finished = PassToCopy(call);
   if (!finished) finished = AwaitOrFinish(call, POLLIN);
   if (finished && *finished < 0) return *finished;
   const long result = finished ? *finished : call.Pass();
@@ -258,6 +261,7 @@ long Write(Call& call) {
   long result = 0;
   const struct stat status = StatusForTransfer(fd);
   const mode_t mode = status.st_mode;
+  if (const std::optional<long> done = WriteDevice(call, mode)) return *done;
   iovec single = {};
   const auto parts = PartsToWrite(call, single);
   uint64_t size = 0;
@@ -381,6 +385,7 @@ long Control(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
   if (WouldChangeMachine(call.Int(0), call.arguments[1])) return -EROFS;
   if (IsAboutOwner(call)) return OnOwner(call);
+  if (const std::optional<long> done = ControlDevice(call)) return *done;
   return IsAboutInterfaces(call.arguments[1]) ? ControlInterface(call) : call.Pass();
 }
 

@@ -16,6 +16,7 @@
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/named_pipes.h"
+#include "sim/kernel/devices/devices.h"
 #include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
@@ -71,6 +72,7 @@ long Open(Call& call) {
   const int flags_at = call.number == SYS_openat ? 2 : 1;
   FileEntry& entry = call.files[0];
   const int flags = call.Int(flags_at);
+  if (entry.mount != nullptr && entry.mount->is_device()) return OpenDevice(entry, flags);
   struct stat status = {};
   if ((flags & (O_PATH | O_DIRECTORY)) == 0) {
     Syscall(SYS_newfstatat, call.FolderOf(flags_at - 1), entry.name, &status, 0);
@@ -102,6 +104,7 @@ long Stat(Call& call) {
   for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
     *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
   }
+  ShowAsDevice(call, status);
   KeepIdentity(call, status);
   SimulateOwner(status.st_uid, status.st_gid);
   return 0;
@@ -122,6 +125,12 @@ long StatExtended(Call& call) {
   merged.st_mode = status.stx_mode;
   merged.st_uid = status.stx_uid;
   merged.st_gid = status.stx_gid;
+  merged.st_rdev = makedev(status.stx_rdev_major, status.stx_rdev_minor);
+  merged.st_size = static_cast<off_t>(status.stx_size);
+  ShowAsDevice(call, merged);
+  status.stx_rdev_major = major(merged.st_rdev);
+  status.stx_rdev_minor = minor(merged.st_rdev);
+  status.stx_size = static_cast<uint64_t>(merged.st_size);
   KeepIdentity(call, merged);
   status.stx_dev_major = major(merged.st_dev);
   status.stx_dev_minor = minor(merged.st_dev);
@@ -221,10 +230,6 @@ long Yield(Call& /*call*/) {
 }
 
 long Succeed(Call& /*call*/) { return 0; }
-long Reboot(Call& /*call*/) {
-  TheProgram().reboots = true;
-  return -EPERM;
-}
 
 long NotAllowed(Call& /*call*/) { return -EPERM; }
 // Programs read and write instead.

@@ -237,7 +237,7 @@ long RefuseIfReadOnly(const FileEntry& entry) {
   if (entry.mount == nullptr) return 0;
   const Mount::Kind kind = entry.mount->kind;
   const bool is_setting = kind == Mount::kProc && !IsOfProcess(entry.path.view());
-  return kind == Mount::kReadOnly || is_setting ? -EROFS : 0;
+  return kind == Mount::kReadOnly || is_setting || entry.mount->is_device() ? -EROFS : 0;
 }
 
 bool WouldChangeMachine(int fd, uint64_t request) {

@@ -7,6 +7,7 @@
 #include <span>
 
 #include "sim/kernel/descriptors/known.h"
+#include "sim/kernel/devices/disks.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/scheduler.h"
 
@@ -120,7 +121,8 @@ std::optional<long> PassToCopy(const Call& call, int argument) {
 
 // lseek, pread and copy_file_range
 long UseOffset(Call& call) {
-  const std::optional<long> result = PassToCopy(call);
+  std::optional<long> result = call.number == SYS_lseek ? std::nullopt : AwaitDisk(call);
+  if (!result) result = PassToCopy(call);
   return result ? *result : call.Pass();
 }
 

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "sim/kernel/devices/devices.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/proc/proc_names.h"
@@ -128,7 +129,7 @@ class Walk {
     const bool is_last = IsLast();
     if (found == 0 && (!is_last || follows_ || mount_->kind == Mount::kAlias)) return Follow();
     if (found == -ENOENT && !is_last) missing_ = found;  // an own directory may still come
-    if (mount_->is_own()) missing_ = 0;
+    if (mount_->is_own() || mount_->is_device()) missing_ = 0;
     // Linux may still allow a relative name below a directory that cannot be searched.
     const bool fails = found != 0 && found != -EINVAL && found != -ENOENT;
     return fails && mount_->is_layer() && (found != -EACCES || is_last) ? found : 0;
@@ -159,6 +160,10 @@ class Walk {
     entry_.place = FileEntry::kAbsent;
     if (mount_->kind == Mount::kHidden) return -ENOENT;
     if (mount_->kind == Mount::kProc) return LookInProc();
+    if (mount_->is_device()) {
+      entry_.place = FileEntry::kWorld;
+      return -EINVAL;
+    }
     if (mount_->kind == Mount::kAlias) {
       differs_ = true;
       target_.Cut(0);
@@ -245,6 +250,8 @@ class Walk {
     }
     if (mount_->kind == Mount::kHidden || entry_.place == FileEntry::kRemoved) {
       entry_.name = kNowhere;
+    } else if (mount_->is_device()) {
+      entry_.name = (entry_.room = Path(FileOfDevice(*mount_).view())).c_str();
     } else if (const char* const name = mount_->kind == Mount::kProc ? InProc() : nullptr) {
       entry_.name = name;
     } else if (is_in_world || differs_) {

@@ -7,6 +7,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 inline constexpr int kMostNodes = 64;
+inline constexpr int kMostDisks = 8;
 // Of all processes at once, in a world with so many nodes.
 [[nodiscard]] constexpr int MostThreadsFor(int nodes) { return nodes <= 16 ? 512 : 32 * nodes; }
 inline constexpr int kMostThreads = MostThreadsFor(kMostNodes);

@@ -37,6 +37,10 @@ struct Mount {
     kProc,
     kHidden,  // no path that begins so exists
     kAlias,   // it is as a symbolic link to `source`
+    // Devices of the world (sim/kernel/devices/devices.h).
+    kWatchdog,
+    kSysrq,
+    kDisk,  // `source` is its number
     // A directory that each node has for itself, and that begins empty.
     kVolatile,  // and is empty again after a power failure
     kPersistent,
@@ -48,10 +52,11 @@ struct Mount {
   FixedText<512> path;  // without symbolic links; the root directory is the empty text
   FixedText<32> source;
 
+  [[nodiscard]] bool is_device() const { return kind >= kWatchdog && kind <= kDisk; }
   [[nodiscard]] bool is_own() const { return kind == kVolatile || kind == kPersistent; }
   [[nodiscard]] bool is_layer() const { return kind >= kLayer; }
 };
-inline constexpr size_t kMostMounts = 64;
+inline constexpr size_t kMostMounts = 80;
 
 // Names in the directory of a world. Those of the nodes are their indices.
 inline constexpr std::string_view kSharedLayerName = "/shared";
@@ -74,7 +79,9 @@ struct WorldConfig {
   bool has_namespaces;   // of System V's objects and message queues
   bool needs_keeper;     // nobody outside ends its processes (sim/kernel/adoption.h)
   bool simulates_users;  // sim/kernel/nodes/users.h
-  bool real_time;        // virtual time passes no faster than real time
+  bool can_halt;         // a program may switch its node off
+  bool has_disks;
+  bool real_time;  // virtual time passes no faster than real time
 
   // How some calls are answered.
   bool large_pages;           // for large memory of the service

@@ -20,6 +20,7 @@
 #include "sim/kernel/shared/capacity.h"
 #include "sim/kernel/shared/checkpoint_state.h"
 #include "sim/kernel/shared/config.h"
+#include "sim/kernel/shared/device_state.h"
 #include "sim/kernel/shared/end_state.h"
 #include "sim/kernel/shared/network_state.h"
 #include "sim/kernel/shared/program_state.h"
@@ -178,6 +179,7 @@ struct WorldMemory {
   FileState files;                        // the calls on files
   NodeTable nodes;                        // the outside, and then the first process
   NetworkState network;                   // network.cc; the first process changes its links
+  DeviceState devices;                    // devices/
   LogState log;                           // log.cc
   SnapshotState snapshot;                 // snapshot/
   CheckpointState checkpoint;             // checkpoint/
@@ -211,6 +213,7 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline FileState& TheFiles() { return TheMemory().files; }
 [[nodiscard]] inline NodeTable& TheNodes() { return TheMemory().nodes; }
 [[nodiscard]] inline NetworkState& TheNetwork() { return TheMemory().network; }
+[[nodiscard]] inline DeviceState& TheDevices() { return TheMemory().devices; }
 [[nodiscard]] inline LogState& TheLog() { return TheMemory().log; }
 [[nodiscard]] inline SnapshotState& TheSnapshot() { return TheMemory().snapshot; }
 [[nodiscard]] inline CheckpointState& TheCheckpoint() { return TheMemory().checkpoint; }
@@ -229,6 +232,9 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 }
 [[nodiscard]] inline Machine& MachineAt(int node) {
   return TheNodes().all[static_cast<size_t>(node)];
+}
+[[nodiscard]] inline NodeDevices& DevicesAt(int node) {
+  return TheDevices().nodes[static_cast<size_t>(node)];
 }
 // For code outside the kernel.
 [[nodiscard]] inline Thread& RunningThread() { return ThreadAt(TheScheduler().running); }

@@ -50,8 +50,9 @@ enum OwnRequest : uint64_t {
   kAwaitGate,               // these three: snapshot/gate.h
   kPassGate,
   kOpenGate,
-  kLoseUnsynced,    // of the calling thread's node (files/syncs.h)
-  kTakeCheckpoint,  // checkpoint/checkpoint.h
+  kLoseUnsynced,        // of the calling thread's node (files/syncs.h)
+  kTakeCheckpoint,      // checkpoint/checkpoint.h
+  kStopClosedWatchdog,  // of the calling thread's node (devices/watchdog.h)
 };
 inline void CallKernel(OwnRequest request, long argument = 0) {
   long result = kOwnCall;

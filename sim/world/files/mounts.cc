@@ -62,7 +62,17 @@ void AddStateOfClusters(const std::string& var, Table& table) {
     table.Add(Mount::kPersistent, var + name);
 }
 
+void AddDevices(const ClusterEntry& cluster, Table& table) {
+  table.Add(Mount::kWatchdog, "/dev/watchdog");
+  table.Add(Mount::kWatchdog, "/dev/watchdog0");
+  table.Add(Mount::kSysrq, "/proc/sysrq-trigger");
+  for (size_t i = 0; i < cluster.disks.size(); ++i)
+    table.Add(Mount::kDisk, cluster.disks[i], std::to_string(i));
+}
+
 void AddOwn(const WorldSpec& spec, Table& table) {
+  if (const auto* const cluster = std::get_if<ClusterEntry>(&spec.entry))
+    AddDevices(*cluster, table);
   // The machine's hardware: it would restart the machine, or show its network.
   for (const char* const path :
        {"/dev/watchdog", "/proc/sysrq-trigger", "/proc/net", "/proc/self/net", "/sys/class/net"})

@@ -1,0 +1,53 @@
+#include "sim/kernel/devices/halt.h"
+
+#include <linux/reboot.h>
+
+#include <cerrno>
+
+#include "sim/kernel/calls/calls.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+[[noreturn]] void HaltNode(Halt halt) {
+  NodeDevices& devices = DevicesAt(Me().node);
+  devices.halt = halt;
+  devices.halter = Me().program;
+  MachineAt(Me().node).frozen_until = TheClock().now + kHour;
+  for (;;) Wait(kNothing, kNever);
+}
+
+}  // namespace
+
+void TriggerSysrq(char key) {
+  if (key == 'b') HaltNode(Halt::kRestart);
+  if (key == 'c') HaltNode(Halt::kCrash);
+  if (key == 'o') HaltNode(Halt::kPowerOff);
+}
+
+long Reboot(Call& call) {
+  TheProgram().reboots = true;
+  const bool is_root =
+      (TheConfig().simulates_users ? Me().user.effective : Syscall(SYS_geteuid)) == 0;
+  if (!TheConfig().can_halt || !is_root) return -EPERM;
+  if (static_cast<uint32_t>(call.arguments[0]) != LINUX_REBOOT_MAGIC1) return -EINVAL;
+  switch (static_cast<uint32_t>(call.arguments[2])) {
+    case LINUX_REBOOT_CMD_CAD_OFF:
+    case LINUX_REBOOT_CMD_CAD_ON:
+      return 0;
+    case LINUX_REBOOT_CMD_RESTART:
+    case LINUX_REBOOT_CMD_RESTART2:
+      HaltNode(Halt::kRestart);
+    case LINUX_REBOOT_CMD_HALT:
+    case LINUX_REBOOT_CMD_POWER_OFF:
+      HaltNode(Halt::kPowerOff);
+    default:
+      return -EINVAL;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim
