@@ -30,9 +30,11 @@ CorosyncSetup WithNodes(const CorosyncBuild& build, const std::string& shim,
 
 }  // namespace
 
-void CorosyncSetup::AddHost(const std::string& name) {
+void CorosyncSetup::AddHost(const std::string& name, const std::string& address) {
   constexpr size_t kFirstHost = 201;  // of its address
-  nodes.push_back({.name = name, .addresses = {AddressOf(name, 0, kFirstHost + nodes.size())}});
+  nodes.push_back(
+      {.name = name,
+       .addresses = {AddressOf(address.empty() ? name : address, 0, kFirstHost + nodes.size())}});
   own.emplace_back();
 }
 

@@ -28,8 +28,8 @@ struct CorosyncSetup {
 
   // The corosync.conf with which a node begins.
   [[nodiscard]] std::string FileOf(size_t node) const { return configuration + own.at(node); }
-  // Adds a node that is not in the nodelist.
-  void AddHost(const std::string& name);
+  // Adds a node that is not in the nodelist. Without an address it gets one.
+  void AddHost(const std::string& name, const std::string& address = {});
   // Lets the caller connect. Root always may, and so may the simulated users of a cluster.
   void AdmitCaller();
   // From now on its clients have this transport.

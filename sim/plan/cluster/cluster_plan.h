@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -43,11 +44,17 @@ enum class Verb : uint8_t {
   kAdd,
   kRemove,
   kCall,
+  kReset,
+  // These are about a part: a resource, a fence device or a disk.
+  kFail,
+  kHang,
+  kSlow,
+  kRepair,
 };
-inline constexpr std::array<std::string_view, 21> kVerbNames = {
-    "cut",    "heal",   "latency", "jitter", "loss",   "mtu",    "rate",
-    "down",   "kill",   "stop",    "start",  "freeze", "pause",  "clock",
-    "reload", "rejoin", "say",     "run",    "add",    "remove", "call"};
+inline constexpr std::array<std::string_view, 26> kVerbNames = {
+    "cut",  "heal",   "latency", "jitter", "loss",  "mtu",    "rate",   "down",  "kill",
+    "stop", "start",  "freeze",  "pause",  "clock", "reload", "rejoin", "say",   "run",
+    "add",  "remove", "call",    "reset",  "fail",  "hang",   "slow",   "repair"};
 
 // What a daemon goes through when the membership changes, in this order, and what it logs then.
 enum class Phase : uint8_t {
@@ -107,6 +114,9 @@ struct ClusterStep {
   bool loses_unsynced = false;  // of kKill
   bool by_cpg_leave = false;    // of kRejoin
 
+  std::string part = {};       // an id of the CIB, or the path of a disk
+  std::string operation = {};  // of its agent; empty: it names none
+
   // For a step that changes links: whether it is about this one.
   [[nodiscard]] bool Concerns(int from, int to) const {
     if (!parts.empty()) {
@@ -119,6 +129,7 @@ struct ClusterStep {
   }
   // A cut from all others, which ends earlier cuts.
   [[nodiscard]] bool is_partition() const { return verb == Verb::kCut && others == 0; }
+  [[nodiscard]] bool is_about_part() const { return verb >= Verb::kFail; }
   [[nodiscard]] bool changes_nodelist() const {
     return verb == Verb::kAdd || verb == Verb::kRemove;
   }
@@ -149,17 +160,45 @@ struct PlannedNode {
   int build = 0;
   bool member = true;  // false: a machine without corosync. These come last.
   std::vector<PlannedFile> files = {};
-  bool listed = true;  // false: the nodelist lacks it until a step adds it
+  bool listed = true;        // false: the nodelist lacks it until a step adds it
+  std::string address = {};  // of a host; empty: it gets one
 
   bool operator==(const PlannedNode&) const = default;
 };
 
 struct PlannedKey {
   std::string key;
-  std::string value;  // as FormatValue writes it
+  std::string value;  // of a first key: as FormatValue writes it
 
   bool operator==(const PlannedKey&) const = default;
 };
+
+// A primitive of the CIB.
+struct PlannedResource {
+  std::string id;
+  std::vector<std::string> parents = {};  // its group and its clone
+  std::string agent = {};                 // "ocf:heartbeat:IPaddr2", "stonith:fence_ipmilan"
+  bool is_enabled = true;
+  bool is_promotable = false;
+  bool forgets_failures = false;  // it has a `failure-timeout`
+  Nanos monitor = 0;              // the longest time until a monitor has ended; 0: it has none
+
+  // What the plan says of it.
+  bool is_real = false;
+  int host = -1;                        // where a fence device is; -1: each node reaches it
+  std::optional<NodeSet> runs_on = {};  // in the end
+  std::optional<NodeSet> promoted_on = {};
+  std::optional<Nanos> longest_outage = {};
+
+  [[nodiscard]] bool is_fence_device() const { return agent.starts_with("stonith:"); }
+  [[nodiscard]] bool IsNamedBy(std::string_view name) const {
+    return id == name || std::ranges::count(parents, name) != 0;
+  }
+  bool operator==(const PlannedResource&) const = default;
+};
+
+inline constexpr Nanos kUsualBoot = 60 * kSecond;
+inline constexpr Nanos kNeverBoots = -1;
 
 inline constexpr Nanos kUsualLatency = 200 * kMicrosecond;
 
@@ -189,6 +228,15 @@ struct ClusterPlan {
   std::vector<ClusterStep> steps;
   Nanos until = 0;
 
+  Nanos boot = kUsualBoot;  // from a reset until the node's corosync starts
+  Nanos watchdog = 0;       // a node resets itself after so long without a working quorum; 0: never
+  std::vector<std::string> disks;
+  std::string cib;  // a path; empty: pacemaker does not start by itself
+  std::vector<PlannedResource> resources;
+  std::vector<PlannedKey> sbd;  // its variables; empty: it does not start by itself
+  bool refuses_sbd = false;     // though the CIB may need it
+  int qnetd = -1;               // the machine that runs it; -1: no quorum device starts by itself
+
   [[nodiscard]] int size() const { return static_cast<int>(nodes.size()); }
   [[nodiscard]] uint64_t forming_seed() const { return seed % kFormingSeeds; }
   [[nodiscard]] NodeSet all() const { return nodes.empty() ? 0 : (Only(size() - 1) << 1) - 1; }
@@ -209,6 +257,11 @@ struct ClusterPlan {
     NodeSet found = 0;
     for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].listed ? 0 : Only(i);
     return found;
+  }
+  // Null: the CIB has none.
+  [[nodiscard]] const PlannedResource* FindResource(std::string_view id) const {
+    const auto found = std::ranges::find(resources, id, &PlannedResource::id);
+    return found == resources.end() ? nullptr : &*found;
   }
   [[nodiscard]] bool loses_unsynced() const {
     return std::ranges::any_of(steps, &ClusterStep::loses_unsynced);

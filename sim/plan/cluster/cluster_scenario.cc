@@ -51,19 +51,26 @@ class Words {
   void Visit(PlannedNode& node) {
     (*this)(node.programs, node.later, node.build, node.member, node.files, node.listed);
   }
+  void Visit(PlannedResource& resource) {
+    (*this)(resource.id, resource.parents, resource.agent, resource.monitor, resource.is_real,
+            resource.host);
+  }
   void Visit(ClusterStep& step) {
     (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,
             step.parts, step.one_way, step.ring, step.value, step.size, step.build, step.text,
-            step.prints, step.status, step.loses_unsynced, step.by_cpg_leave);
+            step.prints, step.status, step.loses_unsynced, step.by_cpg_leave, step.part,
+            step.operation);
   }
   void Visit(ClusterScenario& scenario) {
     ClusterPlan& plan = scenario.plan;
     (*this)(plan.nodes, plan.rings, plan.latency, plan.jitter, plan.loss, plan.turns, plan.talk,
             plan.keys, plan.programs, plan.oracles, plan.once, plan.steps, plan.until, plan.files,
             plan.ordered);
+    (*this)(plan.boot, plan.watchdog, plan.disks, plan.cib, plan.resources, plan.sbd, plan.qnetd);
     (*this)(scenario.timing.token, scenario.timing.detect, scenario.timing.patience);
     (*this)(scenario.daemons[0], scenario.daemons[1], scenario.libraries[0], scenario.libraries[1]);
-    (*this)(scenario.device_poll, scenario.coverage_library, scenario.coverage_directory);
+    (*this)(scenario.device_poll, scenario.needs_certificates, scenario.coverage_library,
+            scenario.coverage_directory);
   }
 
   bool reads_ = false;

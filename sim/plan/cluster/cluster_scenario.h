@@ -30,6 +30,7 @@ struct ClusterScenario {
   std::array<std::string, 2> daemons;
   std::array<std::string, 2> libraries;
   Nanos device_poll = 0;  // how often the device of the model `cmapsim` polls; 0: there is none
+  bool needs_certificates = false;  // the quorum device has TLS
   // For builds with --coverage: the library to preload, and the directory for their counters.
   std::string coverage_library = {};
   std::string coverage_directory = {};

@@ -15,8 +15,9 @@ constexpr auto kWords = std::to_array<std::string_view>(
      "spins",     "look",     "calm",    "restless", "unjudged", "watch",  "blind",  "quorum",
      "ring",      "left",     "joins",   "view",     "got",      "broken", "last",   "cmap",
      "name",      "finding",  "remark",  "report",   "runs",     "crash",  "signal", "refused",
-     "complaint", "meets",    "answers", "over",     "keys"});
-static_assert(kWords.size() == static_cast<size_t>(EventKind::kKeys) + 1);
+     "complaint", "meets",    "answers", "over",     "keys",     "power",  "boot",   "shutdown",
+     "fence",     "resource", "rest",    "syslog",   "dc",       "wanted", "fenced", "fails"});
+static_assert(kWords.size() == static_cast<size_t>(EventKind::kOperationFails) + 1);
 
 }  // namespace
 

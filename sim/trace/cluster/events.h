@@ -24,7 +24,7 @@ enum class EventKind : uint8_t {
   kStep,      // index; the command adds the step's nodes, and its words as the text
   kMissed,    // index: the phase that the step waited for did not come
   kReach,     // the nodes with which this one can talk in both directions, and itself
-  kHeld,      // until when the node, or its daemon, stands still
+  kHeld,      // until when its daemon stands still, and 1 if the whole node does
   kStart,     // of the daemon
   kStop,      // the daemon is asked to end
   kKill,      // of the node
@@ -69,10 +69,44 @@ enum class EventKind : uint8_t {
   // The judge keeps the following to itself.
   kOver,  // the nodes are switched off; of the later events only kKeys count
   kKeys,  // which reload of the node, whether a new daemon has them; "KEY VALUE", each before a tab
+  // Of power, fencing and resources.
+  kPower,      // PowerCause, the node that has fenced it; the program. Before its kKill
+  kBoot,       // the node comes back by itself
+  kShutdown,   // its programs are asked to end, before its kStop
+  kFence,      // of an agent: target, FenceEffect; the device, or why it fails
+  kResource,   // of an agent: ResourceChange, instance, most instances, most promoted; its id
+  kRest,       // Rest: the last look at power and resources
+  kSystemLog,  // a line of the node's syslog
+  // What pacemaker says in it.
+  kCoordinator,     // whether the node is the DC
+  kFenceWanted,     // why. The number is the target
+  kFenceResult,     // target, whether it has succeeded; why not
+  kOperationFails,  // "OPERATION RESOURCE RESULT"
 };
 
+enum class PowerCause : uint8_t { kStep, kFenced, kWatchdog, kRestart, kPowerOff, kCrash };
+
+// kNothing: the agent reports success, but does nothing to the node.
+enum class FenceEffect : uint8_t { kReboot, kOff, kOn, kStorageOff, kStorageOn, kNothing, kFails };
+
+// Each but the last belongs to an operation that has succeeded, or that begins to end the service.
+enum class ResourceChange : uint8_t {
+  kStarted,
+  kPromoted,
+  kDemoting,
+  kDemoted,
+  kStopping,
+  kStopped,
+  kCrashed,
+};
+
+// Whether the nodes have come to rest. If not, one is reset again and again, or the time is over.
+enum class Rest : uint8_t { kAtRest, kResetLoop, kBusy };
+// So many resets of one node, with no step between them, are a loop.
+inline constexpr int kResetsOfLoop = 3;
+
 // The list of the plan that an index is about. A node's own programs follow those of all nodes.
-enum class Source : uint8_t { kStep, kProgram, kOracle, kKey };
+enum class Source : uint8_t { kStep, kProgram, kOracle, kKey, kService };
 
 // The exit statuses of a shell whose command does not run.
 inline constexpr int kCannotStart = 126;

@@ -1,0 +1,29 @@
+// What the steps of a plan have done to a resource, a fence device or a disk.
+//
+//   FaultAfter(plan, steps_taken, "db", "stop", node).verb == Verb::kHang
+#pragma once
+
+#include <string_view>
+
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace plan {
+
+struct PartFault {
+  Verb verb = Verb::kRepair;  // or kFail, kHang, kSlow
+  Nanos delay = 0;
+};
+
+// Whether the step is about this primitive or disk.
+[[nodiscard]] bool NamesPart(const ClusterPlan& plan, const ClusterStep& step,
+                             std::string_view part);
+// Whether it makes a resource fail once, and leaves its operations as they are.
+[[nodiscard]] bool CrashesResource(const ClusterPlan& plan, const ClusterStep& step,
+                                   std::string_view part);
+// The last one that the first `steps` have injected into the operation on the node.
+[[nodiscard]] PartFault FaultAfter(const ClusterPlan& plan, size_t steps, std::string_view part,
+                                   std::string_view operation, int node);
+
+}  // namespace plan
+}  // namespace cmapsim

@@ -1,0 +1,80 @@
+// The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, and for a quorum
+// device of its corosync.conf. Their variables come from conformance/cluster/runner/node_setup.h.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace plan {
+
+enum class Service : uint8_t {
+  // Each runs to its end before any node starts.
+  kCertificates,
+  kSbdDisks,
+  // Daemons, in the order of their start.
+  kQnetd,
+  kQdevice,
+  kSbd,
+  kPacemaker,
+  // In the end: what pacemaker would do with quorum, and with fencing that works.
+  kSimulation,
+};
+
+struct ServiceCommand {
+  std::string_view program;  // as messages name it
+  std::string_view command;
+};
+
+inline constexpr char kFirstCib[] = "/var/lib/pacemaker/first-cib.xml";
+inline constexpr char kSbdHasStarted[] = "/run/sbd.started";
+inline constexpr char kCertificateDirectory[] = "/var/lib/cmapsim-certificates";
+
+// The daemons start as by the units of their Debian packages.
+inline constexpr auto kServices = std::to_array<ServiceCommand>({
+    {"certutil", R"(set -e; cd /var/lib/cmapsim-certificates
+      certutil -N -d . --empty-password
+      make() { certutil -S -x -d . -k ec -q nistp256 -t CTP,, -v 1200 -z /etc/corosync/authkey \
+        -m "$1" -n "$2" -s "CN=$3" >/dev/null 2>&1; }
+      make 1 'QNetd Cert' 'Qnetd Server'; make 2 'Cluster Cert' "$CMAPSIM_CLUSTER_NAME")"},
+    {"sbd", R"(sbd -1 "$SBD_WATCHDOG_TIMEOUT" -4 "$CMAPSIM_MSGWAIT" create >/dev/null)"},
+    {"corosync-qnetd",
+     R"(mkdir -p /run/corosync-qnetd; exec corosync-qnetd -f -p "$CMAPSIM_QNETD_PORT" \
+      -s "$CMAPSIM_QNETD_TLS" -S nss_db_dir=/var/lib/cmapsim-certificates >/dev/null 2>&1)"},
+    {"corosync-qdevice", R"(mkdir -p /run/corosync-qdevice
+      exec corosync-qdevice -f -S net_nss_db_dir=/var/lib/cmapsim-certificates >/dev/null 2>&1)"},
+    {"sbd", "sbd $SBD_OPTS -p /run/sbd.pid watch && : >/run/sbd.started"},
+    {"pacemakerd", R"(cd /var/lib/pacemaker
+      test -e cib/cib.xml || install -o hacluster -g haclient -m 600 first-cib.xml cib/cib.xml
+      exec pacemakerd >/dev/null 2>&1)"},
+    {"crm_simulate", "crm_simulate --live-check --run --quorum=true"},
+});
+
+[[nodiscard]] constexpr const ServiceCommand& CommandOf(Service service) {
+  return kServices.at(static_cast<size_t>(service));
+}
+
+// The type of the provider `cmapsim` that takes the place of an agent such as "systemd:nginx".
+[[nodiscard]] inline std::string StandInName(std::string_view agent) {
+  std::string name(agent.substr(agent.rfind(':') + 1));
+  std::ranges::replace_if(
+      name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '-'; }, '_');
+  return name;
+}
+
+// Whether the plan has the daemon on this node.
+[[nodiscard]] inline bool HasService(const ClusterPlan& plan, int node, Service service) {
+  if (service == Service::kQnetd) return node == plan.qnetd;
+  return Has(plan.members(), node) && ((service == Service::kQdevice && plan.qnetd >= 0) ||
+                                       (service == Service::kSbd && !plan.sbd.empty()) ||
+                                       (service == Service::kPacemaker && !plan.cib.empty()));
+}
+
+}  // namespace plan
+}  // namespace cmapsim
