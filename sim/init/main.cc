@@ -3,10 +3,13 @@
 //   cmapsim-first [PROGRAM ARGUMENT...]     # ARGUMENT: from argv[0] on
 //   cmapsim-cluster
 //
+// Under another name it is also the agent of pacemaker (sim/init/cluster/agents/agents.h).
+//
 // Its calls are caught like those of every process of the world, but they cost no virtual time.
 #include <cstdlib>
 #include <string_view>
 
+#include "sim/init/cluster/agents/agents.h"
 #include "sim/init/cluster/cluster_steps.h"
 #include "sim/init/program/corosync_service.h"
 #include "sim/init/program/program_init.h"
@@ -14,6 +17,7 @@
 int main(int argc, char** argv) {
   const std::string_view role = argv[0];
   if (role == "cmapsim-cluster") return cmapsim::RunClusterSteps();
+  if (role == cmapsim::kAgentProgram) return cmapsim::RunAgent({argv + 1, argv + argc});
   if (role == cmapsim::kCorosyncRole && argc == 3) {
     return cmapsim::ServeCorosync(std::atoi(argv[1]), std::atoi(argv[2]));
   }

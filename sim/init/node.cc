@@ -84,6 +84,8 @@ OnNode::~OnNode() { RunningThread().node = before_; }
 
 void Node::PowerOn() {
   if (std::exchange(has_power_, true)) return;
+  TheNetwork().nodes[static_cast<size_t>(index_)].off = false;
+  TheNetwork().changed = true;
   Boot& boot = TheClock().boots[static_cast<size_t>(index_)];
   boot = {.restarts = boot.restarts + 1, .at = TheClock().now};
 }
@@ -117,12 +119,17 @@ void Node::SaveCoverage() {
 }
 
 void Node::PowerOff(bool loses_unsynced) {
-  has_power_ = false;
+  if (std::exchange(has_power_, false)) {
+    NodeOnNetwork& on_network = TheNetwork().nodes[static_cast<size_t>(index_)];
+    on_network.off = on_network.lost_power = TheNetwork().changed = true;
+  }
   if (has_coverage_ && corosync_.running()) SaveCoverage();
   corosync_.Apply(ServiceAction::kKill);
   // A process may start another one between two signals.
   for (auto left = Threads(); !left.empty(); left = Threads()) kill(left.front()->process, SIGKILL);
   machine().frozen_until = 0;
+  DevicesAt(index_).watchdog = {};
+  DevicesAt(index_).halt = Halt::kNone;
   const OnNode here(index_);
   for (const Mount& mount : TheConfig().mounts) {
     if (mount.kind == Mount::kVolatile) EmptyMount(mount);

@@ -51,7 +51,8 @@ class Node {
   // Returns 0 in a new process on this node, which is then powered on.
   [[nodiscard]] pid_t Fork();
   void StartCorosync(const CorosyncStart& start);
-  // Ends all its processes at once, and removes what a machine has in memory only.
+  // Ends all its processes at once, and removes what a machine has in memory only. It then answers
+  // nothing, and its peers do not hear that its sockets close.
   void PowerOff(bool loses_unsynced = false);
   // Its disk gets all that its files have.
   void WriteBack() const;
@@ -67,6 +68,7 @@ class Node {
   [[nodiscard]] std::vector<const Thread*> Threads() const;
 
   [[nodiscard]] int index() const { return index_; }
+  [[nodiscard]] bool has_power() const { return has_power_; }
   [[nodiscard]] Machine& machine() const { return MachineAt(index_); }
   [[nodiscard]] DaemonProcess& corosync() { return corosync_; }
   [[nodiscard]] const DaemonProcess& corosync() const { return corosync_; }

@@ -19,10 +19,12 @@
 #include "sim/corosync/readiness.h"
 #include "sim/init/cluster/links.h"
 #include "sim/init/cluster/node_steps.h"
+#include "sim/init/cluster/power_control.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_library.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/plan/cluster/part_faults.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -32,6 +34,12 @@ namespace {
 constexpr Nanos kWriteBack = 30 * kSecond;
 // Datagrams of a node in one second. A busy cluster has a tenth of it.
 constexpr uint64_t kStorm = 20'000;
+// For so long nothing must happen to power and resources. It outlasts the `dampen` of attributes,
+// and in the end also the time that sbd and a quorum device take to notice a failure.
+constexpr Nanos kQuietAtStart = 6 * kSecond;
+constexpr Nanos kQuietAtEnd = 12 * kSecond;
+// pacemaker tries to fence a node ten times, each for a minute by default.
+constexpr Nanos kLongestUnrest = 15 * 60 * kSecond;
 
 class ClusterSteps {
  public:
@@ -42,10 +50,12 @@ class ClusterSteps {
 
   void Run() {
     PutFiles();
+    Prepare();
     if (!Form()) {
       Note(kNoNode, EventKind::kUnformed);
       return SwitchOff();
     }
+    if (!plan_.cib.empty()) AwaitRest(kQuietAtStart);
     formed_ = TheClock().now;
     Note(kNoNode, EventKind::kFormed);
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
@@ -60,7 +70,9 @@ class ClusterSteps {
       Take(StepAt(i), i);
     }
     Pass(formed_ + plan_.until);
-    for (const NodeSteps& node : nodes_) Pass(node.held_until());
+    for (const NodeSteps& node : nodes_) {
+      Await([&] { return node.held_until() <= TheClock().now; }, node.held_until());
+    }
     End();
     SwitchOff();
   }
@@ -97,6 +109,13 @@ class ClusterSteps {
     }
   }
 
+  void Prepare() {
+    if (scenario_.needs_certificates) At(0).RunService(Service::kCertificates, /*awaited=*/true);
+    const bool has_disks = std::ranges::count(plan_.sbd, "SBD_DEVICE", &PlannedKey::key) != 0;
+    if (has_disks) At(0).RunService(Service::kSbdDisks, /*awaited=*/true);
+    AwaitCommands();
+  }
+
   NodeSet Where(const std::function<bool(int)>& holds) const {
     NodeSet found = 0;
     for (int i = 0; i < plan_.size(); ++i) found |= holds(i) ? Only(i) : 0;
@@ -128,7 +147,7 @@ class ClusterSteps {
   // Waits for a daemon's log, and does what is due.
   void Attend(Nanos deadline) {
     std::vector<pollfd> logs;
-    deadline = std::min(deadline, next_tick_);
+    deadline = std::min({deadline, next_tick_, power_.next_due()});
     for (const NodeSteps& node : nodes_) {
       logs.push_back({node.log(), POLLIN, 0});
       if (node.paused_until() != 0) deadline = std::min(deadline, node.paused_until());
@@ -146,6 +165,7 @@ class ClusterSteps {
       });
     }
     if (TheScheduler().signals != signals_) Reap();
+    power_.GoOn();
     if (TheClock().now >= next_tick_) Tick();
   }
 
@@ -153,7 +173,7 @@ class ClusterSteps {
     signals_ = TheScheduler().signals;
     int status = 0;
     for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-      for (NodeSteps& node : nodes_) node.NoteChild(pid);
+      for (NodeSteps& node : nodes_) node.NoteChild(pid, status);
       if (const Node* const node = NodeOfCorosync(machines_, pid, status))
         At(node->index()).NoteEndOfCorosync();
     }
@@ -166,7 +186,10 @@ class ClusterSteps {
     }
     next_tick_ = (TheClock().now / kClusterTick + 1) * kClusterTick;
     AskForReload();
-    for (NodeSteps& node : nodes_) node.LookForSpinning();
+    for (NodeSteps& node : nodes_) {
+      node.AttendToServices();
+      node.LookForSpinning();
+    }
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       const NodeSet with = Where(
           [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
@@ -227,6 +250,9 @@ class ClusterSteps {
 
   void Take(const ClusterStep& step, int number) {
     Note(kNoNode, EventKind::kStep, {number});
+    TheCluster().steps_taken = static_cast<size_t>(number) + 1;
+    noticed_by_ = std::max(noticed_by_, TheClock().now + TimeToNotice(step));
+    power_.Take(step);
     if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
     if (step.changes_nodelist()) return ChangeNodelist(step, number);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
@@ -238,6 +264,19 @@ class ClusterSteps {
     if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
       At(std::countr_zero(nodes & Running())).Reload(number);
     }
+  }
+
+  // Until corosync, or the next monitor, must have seen what the step has done.
+  [[nodiscard]] Nanos TimeToNotice(const ClusterStep& step) const {
+    Nanos longest = timing_.detect;
+    for (const PlannedResource& resource : plan_.resources) {
+      const bool watches_links =
+          resource.agent == "ocf:pacemaker:ping" || resource.agent == "ocf:heartbeat:ethmonitor";
+      if (NamesPart(plan_, step, resource.id) || (watches_links && step.verb <= Verb::kKill)) {
+        longest = std::max(longest, resource.monitor);
+      }
+    }
+    return longest;
   }
 
   void TakeOn(NodeSet nodes, const ClusterStep& step, int number) {
@@ -313,8 +352,44 @@ class ClusterSteps {
     return false;
   }
 
+  bool IsAtRest(Nanos quiet) {
+    const Nanos since = std::max({noticed_by_, last_phase_, TheCluster().changed_at});
+    const auto is_busy = [&](int i) {
+      return StatusOfNode(i).is_busy || At(i).services().restarts() ||
+             (At(i).runs() && !At(i).is_ready());
+    };
+    return TheClock().now >= since + quiet && !power_.is_busy() && Where(is_busy) == 0;
+  }
+
+  // Until no node is going to be reset or to boot, and pacemaker has nothing to do.
+  Rest AwaitRest(Nanos quiet, bool outlasts_watchdogs = false) {
+    const Nanos boots = kResetsOfLoop * 2 * std::max<Nanos>(plan_.boot, 0);
+    const auto is_over = [&] {
+      return power_.has_loop() ||
+             IsAtRest(quiet + (outlasts_watchdogs ? power_.longest_timeout() : 0));
+    };
+    if (!Await(is_over, std::max(noticed_by_, TheClock().now) + kLongestUnrest + boots))
+      return Rest::kBusy;
+    return power_.has_loop() ? Rest::kResetLoop : Rest::kAtRest;
+  }
+
+  Rest LookAtResources() {
+    // A node that has stood still has just gone on.
+    for (const NodeSteps& node : nodes_) noticed_by_ = std::max(noticed_by_, node.held_until());
+    const Rest rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
+    for (int i = 0; i < plan_.size() && rest != Rest::kResetLoop; ++i) {
+      if (StatusOfNode(i).is_coordinator) At(i).RunService(Service::kSimulation, /*awaited=*/true);
+    }
+    AwaitCommands();
+    Note(kNoNode, EventKind::kRest, {static_cast<int>(rest)});
+    return rest;
+  }
+
   void End() {
     AwaitCommands();
+    if ((!plan_.cib.empty() || power_.is_in_use()) && LookAtResources() == Rest::kResetLoop) {
+      return Note(kNoNode, EventKind::kUnjudged, {}, "a node is reset again and again");
+    }
     const char* trouble = TroubleOfLinks(Running());
     if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
       trouble = "a command has started a corosync";
@@ -348,7 +423,7 @@ class ClusterSteps {
     NodeSet reloaded = Where([&](int i) { return At(i).reloaded_keys().has_reloaded(); });
     if (reloaded == 0 && scenario_.coverage_directory.empty()) return;
     Note(kNoNode, EventKind::kOver);
-    for (NodeSteps& node : nodes_) node.SwitchOff();
+    for (Node& node : machines_) node.PowerOff();
     for (int left = kMostRestarts; reloaded != 0 && left > 0; --left, reloaded &= reloaded - 1) {
       At(std::countr_zero(reloaded)).reloaded_keys().RecordRestarted();
     }
@@ -359,6 +434,7 @@ class ClusterSteps {
   const Timing& timing_;
   std::deque<Node> machines_ = AllNodes();
   std::deque<NodeSteps> nodes_;
+  PowerControl power_{plan_, nodes_};
   std::vector<NodeSet> with_file_ = std::vector<NodeSet>(plan_.once.size());
   NodeSet unlisted_ = plan_.unlisted();
   int relisting_step_ = 0;  // the last one that has changed the nodelist
@@ -366,6 +442,7 @@ class ClusterSteps {
   Nanos next_tick_ = 0;
   Nanos next_write_back_ = kWriteBack;
   Nanos last_phase_ = 0;
+  Nanos noticed_by_ = 0;                  // each step so far
   const ClusterStep* awaited_ = nullptr;  // waits for its phase
   int seen_ = 0;
   uint64_t signals_ = 0;  // the scheduler's, which counts ends too, when it last looked for them

@@ -42,10 +42,11 @@ class RunningCommand {
 
   // `status`: as from wait. Only the first one counts.
   void End(int status) {
-    if (std::exchange(ended_, true)) return;
-    const int code = WIFEXITED(status) ? WEXITSTATUS(status) : kBySignal + WTERMSIG(status);
-    Note(node_, EventKind::kStatus, {source_, index_, code});
+    if (code_) return;
+    code_ = WIFEXITED(status) ? WEXITSTATUS(status) : kBySignal + WTERMSIG(status);
+    Note(node_, EventKind::kStatus, {source_, index_, *code_});
   }
+  [[nodiscard]] int code() const { return code_.value_or(0); }
 
  private:
   void EndLine() { Note(node_, EventKind::kOutput, {source_, index_}, std::exchange(line_, {})); }
@@ -54,7 +55,7 @@ class RunningCommand {
   const int source_;
   const int index_;
   std::string line_;
-  bool ended_ = false;
+  std::optional<int> code_;
 };
 
 // A program is its shell. If that ends with 0, the program is what the shell has left running,
@@ -112,7 +113,8 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   RunningCommand running(node, source, index);
   setsid();  // `kill 0` reaches no other command
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
-  if (source == Source::kProgram) prctl(PR_SET_CHILD_SUBREAPER, 1);
+  const bool is_program = source == Source::kProgram || source == Source::kService;
+  if (is_program) prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t before_shell = TheProcesses().last_number;
   // NOLINTNEXTLINE(cert-env33-c): the user's own command
   FILE* const shell = popen(("exec 2>&1; " + command).c_str(), "r");
@@ -130,7 +132,7 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   signal(SIGCHLD, [](int) {});
   signal(SIGIO, SIG_IGN);  // the command may make its group the owner of a descriptor
   std::optional<ProgramProcesses> program;
-  if (source == Source::kProgram) program.emplace(before_shell);
+  if (is_program) program.emplace(before_shell);
   for (;;) {
     // What other commands must print may come from a child, after their shell has ended.
     const std::optional<int> status = program ? program->Reap() : std::nullopt;
@@ -140,7 +142,7 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
     ppoll(&output, 1, nullptr, &before);
   }
   if (!program) running.End(pclose(shell));
-  _exit(0);
+  _exit(running.code());
 }
 
 }  // namespace init

@@ -65,14 +65,6 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   }
 }
 
-void SetPower(int node, bool on) {
-  NodeOnNetwork& state = TheNetwork().nodes[static_cast<size_t>(node)];
-  if (state.off != on) return;
-  state.off = !on;
-  if (!on) state.lost_power = true;
-  TheNetwork().changed = true;
-}
-
 NodeSet ReachOf(int node) {
   NodeSet reach = Only(node);
   for (int other = 0; other < TheNodes().count; ++other) {

@@ -8,8 +8,6 @@ inline namespace init {
 
 // For the steps up to Verb::kDown. Records whom each node reaches then.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
-// Without power a node answers nothing, and its peers do not hear that its sockets close.
-void SetPower(int node, bool on);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);

@@ -11,9 +11,10 @@
 
 #include "sim/core/value.h"
 #include "sim/corosync/nodelist.h"
+#include "sim/init/cluster/agents/agents.h"
 #include "sim/init/cluster/calls/caller.h"
+#include "sim/init/cluster/cluster_state.h"
 #include "sim/init/cluster/command.h"
-#include "sim/init/cluster/links.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 #include "sim/init/virtual_time.h"
@@ -31,22 +32,21 @@ NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& pr
 
 void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = TheClock().now + step.value;
-  if (step.verb == Verb::kStart || step.verb == Verb::kRun || step.verb == Verb::kCall)
-    SetPower(index_, true);
+  if (step.is_about_part()) return InjectIntoParts(step);
+  if (is_reset_ && (step.verb == Verb::kRun || step.verb == Verb::kCall)) {
+    Note(index_, EventKind::kRemark, {}, "is off, so the step does nothing there");
+    return Note(index_, EventKind::kKill);
+  }
   switch (step.verb) {
     case Verb::kKill:
       return Kill(step.loses_unsynced);
     case Verb::kStart:
       return Start(step);
     case Verb::kStop:
-      next_start_.reset();
-      if (!runs() || std::exchange(stops_, true)) return;
-      Note(index_, EventKind::kStop);
-      node_.corosync().Terminate();
-      return;
+      return Stop();
     case Verb::kFreeze:
       node_.FreezeUntil(end);
-      return Note(index_, EventKind::kHeld, {end});
+      return Note(index_, EventKind::kHeld, {end, 1});
     case Verb::kPause:
       if (!runs()) return;
       if (paused_until_ == 0) node_.corosync().Apply(ServiceAction::kStop);
@@ -73,12 +73,51 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       if (has_probe()) kill(probe_, kWake);
       return;
     case Verb::kRun:
-      return Run(step.text, Source::kStep, number, step.status >= 0 || !step.prints.empty());
+      Run(step.text, Source::kStep, number, step.status >= 0 || !step.prints.empty());
+      return;
     case Verb::kCall:
       return Call(step, number);
     default:
       return;
   }
+}
+
+void NodeSteps::InjectIntoParts(const ClusterStep& step) {
+  const ClusterPlan& plan = scenario_.plan;
+  for (size_t i = 0; i < plan.disks.size(); ++i) {
+    const PartFault fault = FaultAfter(plan, TheCluster().steps_taken, plan.disks[i], {}, index_);
+    DevicesAt(index_).disks.at(i) = {fault.verb == Verb::kFail, fault.verb == Verb::kHang,
+                                     fault.delay};
+    TheDevices().has_bad_paths = true;
+  }
+  for (const PlannedResource& resource : plan.resources) {
+    if (CrashesResource(plan, step, resource.id)) CrashResource(node_, resource.id);
+  }
+}
+
+void NodeSteps::Stop() {
+  next_start_.reset();
+  if (scenario_.plan.cib.empty()) return StopCorosync();
+  if (!has_power() || stops_ || services_.shuts_down()) return;
+  Note(index_, EventKind::kShutdown);
+  services_.BeginShutdown();
+}
+
+void NodeSteps::StopCorosync() {
+  if (!runs() || std::exchange(stops_, true)) return;
+  Note(index_, EventKind::kStop);
+  node_.corosync().Terminate();
+}
+
+void NodeSteps::AttendToServices() {
+  if (node_.machine().frozen_until > TheClock().now) return;
+  services_.GoOn();
+  if (services_.TakeEndOfShutdown()) {
+    StopCorosync();
+    if (const auto step = runs() ? std::nullopt : std::exchange(next_start_, std::nullopt))
+      Start(*step);
+  }
+  if (services_.TakeRestart()) Start({.verb = Verb::kStart});
 }
 
 void NodeSteps::Call(const ClusterStep& step, int number) {
@@ -106,8 +145,13 @@ bool NodeSteps::NeedsReload() const {
 
 void NodeSteps::Start(const ClusterStep& step) {
   node_.PowerOn();
+  is_reset_ = false;
   if (!planned_.member) return StartPrograms();
-  if (stops_) next_start_ = step;
+  if (stops_ || services_.shuts_down()) {
+    next_start_ = step;
+    return;
+  }
+  if (served_) services_.Start();
   if (runs()) return;
   Configure(step.text);
   if (Has(unlisted_, index_)) return;
@@ -154,6 +198,7 @@ void NodeSteps::EndProbe() {
 }
 
 void NodeSteps::StartPrograms() {
+  services_.Start();
   int number = 0;
   for (const std::string& program : scenario_.plan.ProgramsOf(index_)) {
     Run(program, Source::kProgram, number++, false);
@@ -162,18 +207,19 @@ void NodeSteps::StartPrograms() {
 
 void NodeSteps::Kill(bool loses_unsynced) {
   Note(index_, EventKind::kKill);
-  SetPower(index_, false);
   EndProbe();
   node_.PowerOff(loses_unsynced);
+  services_.NotePowerOff();
+  has_agents_ = has_agents_ && !loses_unsynced;
   phase_ = Phase::kNone;
   served_ = stops_ = false;
   next_start_.reset();
   paused_until_ = 0;
 }
 
-void NodeSteps::SwitchOff() {
-  SetPower(index_, false);
-  node_.PowerOff();
+void NodeSteps::Reset() {
+  Kill(/*loses_unsynced=*/false);
+  is_reset_ = true;
 }
 
 void NodeSteps::Reload(int number) {
@@ -207,14 +253,18 @@ void NodeSteps::SetKeys() {
   _exit(0);
 }
 
-void NodeSteps::Run(const std::string& command, Source source, int number, bool awaited) {
+pid_t NodeSteps::Run(std::string_view command, Source source, int number, bool awaited) {
   has_commands_ = true;
+  if (!std::exchange(has_agents_, true)) InstallAgents(scenario_.plan, node_);
   if (source != Source::kStep) Note(index_, EventKind::kRuns, {static_cast<int>(source), number});
-  if (const pid_t pid = node_.Fork(); pid != 0) {
-    if (awaited) awaited_.push_back(pid);
-    return;
-  }
-  BecomeCommand(index_, command, source, number);
+  const pid_t pid = node_.Fork();
+  if (pid == 0) BecomeCommand(index_, std::string(command), source, number);
+  if (awaited) awaited_.push_back(pid);
+  return pid;
+}
+
+pid_t NodeSteps::RunService(Service service, bool awaited) {
+  return Run(CommandOf(service).command, Source::kService, static_cast<int>(service), awaited);
 }
 
 void NodeSteps::Look(int look) {
@@ -247,11 +297,16 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
     StartProbe();
     if (scenario_.device_poll != 0 && node_.Fork() == 0)
       BecomeDevice(scenario_.device_poll, state_.device_calls);
+    if (const Nanos timeout = scenario_.plan.watchdog; timeout != 0) {
+      has_commands_ = true;
+      if (node_.Fork() == 0) BecomeWatchdogFeeder(index_, timeout);
+    }
     StartPrograms();
   }
 }
 
-void NodeSteps::NoteChild(pid_t pid) {
+void NodeSteps::NoteChild(pid_t pid, int status) {
+  services_.NoteChild(pid, status);
   std::erase(awaited_, pid);
   reloaded_keys_.NoteChild(pid);
   if (pid == reloader_) reloader_ = -1;

@@ -3,7 +3,7 @@
 //   NodeSteps node(scenario, nodes[2], probe_state);
 //   node.Take(step);                       // kill, stop, start, freeze, ...
 //   node.ReadLog(on_phase);                // when node.log() is readable
-//   node.NoteChild(pid);                   // for each child that has ended
+//   node.NoteChild(pid, status);                 // for each child that has ended
 #pragma once
 
 #include <sys/types.h>
@@ -11,10 +11,12 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/init/cluster/probe.h"
 #include "sim/init/cluster/reloaded_keys.h"
+#include "sim/init/cluster/services/node_services.h"
 #include "sim/init/node.h"
 #include "sim/plan/cluster/cluster_scenario.h"
 #include "sim/trace/cluster/events.h"
@@ -36,18 +38,21 @@ class NodeSteps {
   [[nodiscard]] bool NeedsReload() const;
   void SetKeys();
   // `awaited`: the run does not end before the command does.
-  void Run(const std::string& command, Source source, int number, bool awaited);
+  pid_t Run(std::string_view command, Source source, int number, bool awaited);
+  pid_t RunService(Service service, bool awaited);
   // Asks the probe what it sees at the end.
   void Look(int look);
 
-  // When the run is over: its power fails, and nothing is recorded of it.
-  void SwitchOff();
+  // As `kill`, but no command switches the node on again.
+  void Reset();
 
   void ReadLog(const std::function<void(Phase)>& on_phase);
-  void NoteChild(pid_t pid);
+  void NoteChild(pid_t pid, int status);
   void NoteEndOfCorosync();
   // Ends a pause that is over.
   void GoOn();
+  // At each tick.
+  void AttendToServices();
   // At each tick: records a daemon that has not waited for a second.
   void LookForSpinning();
 
@@ -55,6 +60,8 @@ class NodeSteps {
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }
   [[nodiscard]] ReloadedKeys& reloaded_keys() { return reloaded_keys_; }
   [[nodiscard]] bool runs() const { return node_.corosync().running(); }
+  [[nodiscard]] bool has_power() const { return node_.has_power(); }
+  [[nodiscard]] const NodeServices& services() const { return services_; }
   [[nodiscard]] bool stops() const { return stops_; }
   [[nodiscard]] bool has_probe() const { return probe_ > 0; }
   [[nodiscard]] bool is_ready() const { return phase_ == Phase::kReady; }
@@ -70,6 +77,9 @@ class NodeSteps {
 
  private:
   void Start(const ClusterStep& step);
+  void Stop();
+  void StopCorosync();
+  void InjectIntoParts(const ClusterStep& step);
   [[nodiscard]] CorosyncStart StartOfCorosync(int log) const;
   // Whether a client may wait for the daemon to take a request.
   [[nodiscard]] bool MayOweClient() const;
@@ -86,6 +96,10 @@ class NodeSteps {
   const int index_ = node_.index();
   ProbeState& state_;
   ReloadedKeys reloaded_keys_{node_};
+  NodeServices services_{scenario_.plan, node_,
+                         [this](Service service) { return RunService(service, false); }};
+  bool has_agents_ = false;
+  bool is_reset_ = false;
   int build_ = planned_.build;
   NodeSet unlisted_ = 0;
   int log_ = -1;

@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "sim/core/sha256.h"
-#include "sim/init/cluster/links.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/corosync_client.h"
 
@@ -72,7 +71,6 @@ void ReloadedKeys::NoteChild(pid_t pid) {
 
 void ReloadedKeys::RecordRestarted() {
   node_.machine().down = false;
-  SetPower(node_.index(), true);
   node_.Configure(file_);
   start_.log = open("/dev/null", O_WRONLY | O_CLOEXEC);
   node_.StartCorosync(start_);
@@ -85,7 +83,6 @@ void ReloadedKeys::RecordRestarted() {
     NoteChild(ended);
     node_.corosync().Take(ended, status);
   }
-  SetPower(node_.index(), false);
   node_.PowerOff();
 }
 

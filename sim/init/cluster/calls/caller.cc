@@ -1,7 +1,9 @@
 #include "sim/init/cluster/calls/caller.h"
 
 #include <fcntl.h>
+#include <linux/watchdog.h>
 #include <signal.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "sim/core/text.h"
@@ -79,6 +81,25 @@ void BecomeDevice(Nanos interval, bool& is_calling) {
   for (std::string words; !(words = Carry(wait)).starts_with("CS_");) {
     if (words.starts_with("nodelist")) poll.arguments[1] = HasFirstNode(words) ? "1" : "0";
     if (words.starts_with("nodelist") || words == "nothing") ask(poll);
+  }
+  _exit(0);
+}
+
+void BecomeWatchdogFeeder(int node, Nanos timeout) {
+  BecomeClient();
+  const ClientCall join = {"cpg_join", {"cmapsim-watchdog-" + std::to_string(node)}};
+  const ClientCall send = {"cpg_mcast_joined", {"1"}};
+  const ClientCall wait = {"cpg_dispatch", {"1h"}};
+  const ClientCall ask = {"quorum_getquorate"};
+  if (Carry(join) != "CS_OK") _exit(0);
+  for (int watchdog = -1; Carry(send) == "CS_OK"; Sleep(timeout / 6)) {
+    for (std::string words; !words.starts_with("message");) {
+      if ((words = Carry(wait)).starts_with("CS_")) _exit(0);
+    }
+    if (Carry(ask) != "CS_OK quorate=1") continue;
+    if (watchdog < 0) watchdog = open("/dev/watchdog", O_WRONLY);
+    auto seconds = static_cast<int>(timeout / kSecond);
+    ioctl(watchdog, WDIOC_SETTIMEOUT, &seconds);
   }
   _exit(0);
 }

@@ -1,0 +1,136 @@
+#include "sim/init/cluster/agents/agents.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/core/process/process.h"
+#include "sim/core/text.h"
+#include "sim/corosync/nodelist.h"
+#include "sim/init/cluster/cluster_state.h"
+#include "sim/init/cluster/links.h"
+#include "sim/init/virtual_time.h"
+#include "sim/kernel/shared/record.h"
+#include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/plan/cluster/services.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+constexpr std::string_view kResourceMetadata = R"(<?xml version="1.0"?>
+<resource-agent name="cmapsim" version="1.0">
+<version>1.0</version>
+<longdesc lang="en">Stands in for another agent, and keeps only its state.</longdesc>
+<shortdesc lang="en">Stand-in of cmapsim</shortdesc>
+<parameters><parameter name="unused"><longdesc lang="en">It has no effect.</longdesc>
+<shortdesc lang="en">No effect</shortdesc><content type="string"/></parameter></parameters>
+<actions>
+<action name="start" timeout="20s"/><action name="stop" timeout="20s"/>
+<action name="monitor" timeout="20s" interval="10s"/><action name="notify" timeout="20s"/>
+<action name="promote" timeout="20s"/><action name="demote" timeout="20s"/>
+<action name="migrate_to" timeout="20s"/><action name="migrate_from" timeout="20s"/>
+<action name="meta-data" timeout="5s"/>
+</actions>
+</resource-agent>)";
+
+// pacemaker asks for the metadata as a user who may not reach the installation of cmapsim.
+std::string FenceScript(bool of_storage) {
+  const std::string agent = kAgentProgram;
+  return "#!/bin/sh\n[ -x " + agent + " ] && exec " + agent +
+         (of_storage ? " fence --method=storage" : " fence") + " \"$@\"\necho '" +
+         FenceMetadata(of_storage) + "'\n";
+}
+
+std::string ResourceScript() {
+  return std::string("#!/bin/sh\n[ \"$1\" = meta-data ] || exec ") + kAgentProgram +
+         " resource \"$1\"\necho '" + std::string(kResourceMetadata) + "'\n";
+}
+
+bool KeepsFenceAgent(const ClusterPlan& plan, const std::string& file) {
+  return file == "fence_watchdog" ||
+         std::ranges::any_of(plan.resources, [&](const PlannedResource& resource) {
+           // fence_legacy runs the agents of Linux-HA.
+           const bool is_legacy = !resource.agent.starts_with("stonith:fence_");
+           return resource.is_real && resource.is_fence_device() &&
+                  (is_legacy ? file == "fence_legacy" : resource.agent == "stonith:" + file);
+         });
+}
+
+}  // namespace
+
+void InstallAgents(const ClusterPlan& plan, const Node& node) {
+  const auto put = [&](const std::string& path, const std::string& script) {
+    static_cast<void>(node.Put({.path = path, .content = script, .mode = 0755}));
+  };
+  const OnNode here(node.index());
+  std::error_code error;
+  std::filesystem::create_directories(std::filesystem::path(kAgentProgram).parent_path(), error);
+  std::filesystem::create_symlink(TheConfig().init.view(), kAgentProgram, error);
+  put("/usr/sbin/fence_cmapsim", FenceScript(/*of_storage=*/false));
+  if (plan.cib.empty()) return;
+  for (const std::filesystem::path& path : std::vector<std::filesystem::path>(
+           std::filesystem::directory_iterator("/usr/sbin", error), {})) {
+    const std::string file = path.filename();
+    if (file.starts_with("fence_") && !KeepsFenceAgent(plan, file))
+      put(path, FenceScript(/*of_storage=*/false));
+  }
+  put("/usr/sbin/fence_cmapsim_storage", FenceScript(/*of_storage=*/true));
+  for (const PlannedResource& resource : plan.resources) {
+    if (resource.is_fence_device()) continue;
+    put("/usr/lib/ocf/resource.d/cmapsim/" + StandInName(resource.agent), ResourceScript());
+  }
+}
+
+int RunAgent(std::span<char* const> words) {
+  if (words.empty()) return 2;
+  const ClusterPlan plan = DecodeScenario(ScenarioOf(TheMemory())).plan;
+  if (words[0] == std::string_view("fence")) return RunFenceAgent(plan, words.subspan(1));
+  return RunResourceAgent(plan, words.back());
+}
+
+PartFault AwaitFault(const ClusterPlan& plan, std::string_view id, std::string_view operation) {
+  for (;; Sleep(kSecond)) {
+    const PartFault fault =
+        FaultAfter(plan, TheCluster().steps_taken, id, operation, RunningThread().node);
+    if (fault.verb != Verb::kHang) return fault;
+  }
+}
+
+int MachineNamed(const std::string& name) {
+  const NodeAddress address = AddressOf(name, 0, 0);
+  for (int node = 0; node < TheNodes().count && !name.empty(); ++node) {
+    const Machine& machine = MachineAt(node);
+    if (name == machine.name.data()) return node;
+    for (size_t i = 0; i < static_cast<size_t>(machine.addresses); ++i) {
+      if (address.name.empty() ? address.ip == machine.ips[i] : name == machine.names[i].data())
+        return node;
+    }
+  }
+  return -1;
+}
+
+bool Reaches(int machine) {
+  return !TheNetwork().nodes[static_cast<size_t>(machine)].off &&
+         Has(ReachOf(RunningThread().node), machine);
+}
+
+int CountAnswering(std::string_view hosts) {
+  int count = 0;
+  while (!hosts.empty()) {
+    const std::string host(TakeTo(hosts, " ,"));
+    if (host.empty() || MachineAt(RunningThread().node).down) continue;
+    const int machine = MachineNamed(host);
+    count += machine < 0 || Reaches(machine) ? 1 : 0;
+  }
+  return count;
+}
+
+int RunTool(const std::vector<std::string>& words) {
+  const auto child = Spawn({.words = words});
+  return child ? ShellStatus(AwaitEnd(*child)) : kNotFound;
+}
+
+}  // namespace init
+}  // namespace cmapsim

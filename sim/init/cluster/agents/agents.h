@@ -1,0 +1,46 @@
+// cmapsim's resource agent and fence agent. Scripts on the nodes execute the program of the first
+// process under the name kAgentProgram, with one of
+//
+//   resource ACTION                        # as OCF says
+//   fence [-o ACTION] [-n NODE]            # or lines NAME=VALUE on standard input
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/init/node.h"
+#include "sim/plan/cluster/part_faults.h"
+
+namespace cmapsim {
+inline namespace init {
+
+inline constexpr char kAgentProgram[] = "/usr/libexec/cmapsim-agent";
+
+// Writes the scripts. With a CIB they also hide each fence agent that the plan does not keep.
+void InstallAgents(const ClusterPlan& plan, const Node& node);
+// For a step `fail`. The next monitor finds that the resource does not run.
+void CrashResource(const Node& node, const std::string& id);
+
+// These return the exit status.
+[[nodiscard]] int RunAgent(std::span<char* const> words);
+[[nodiscard]] int RunResourceAgent(const ClusterPlan& plan, const std::string& action);
+[[nodiscard]] int RunFenceAgent(const ClusterPlan& plan, std::span<char* const> words);
+
+// What both need.
+[[nodiscard]] std::string FenceMetadata(bool of_storage);
+// Returns when the operation no longer hangs.
+[[nodiscard]] PartFault AwaitFault(const ClusterPlan& plan, std::string_view id,
+                                   std::string_view operation);
+// The machine with this name or address. -1: the world has none.
+[[nodiscard]] int MachineNamed(const std::string& name);
+// Whether that machine has power, and this node can talk to it.
+[[nodiscard]] bool Reaches(int machine);
+// How many of these names and addresses, with spaces or commas between them, would answer a ping.
+[[nodiscard]] int CountAnswering(std::string_view hosts);
+// With the agent's own input and output. Returns its exit status.
+[[nodiscard]] int RunTool(const std::vector<std::string>& words);
+
+}  // namespace init
+}  // namespace cmapsim

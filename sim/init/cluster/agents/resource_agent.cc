@@ -1,0 +1,210 @@
+// The resource agent: a stand-in that only keeps a state, or a frame around the real agent. Both take
+// the faults of the plan, and record each change.
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include "sim/core/process/files.h"
+#include "sim/core/text.h"
+#include "sim/init/cluster/agents/agents.h"
+#include "sim/init/cluster/recorder.h"
+#include "sim/init/virtual_time.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+// It has a file for each instance that has been started, with one of the three states.
+constexpr char kStateDirectory[] = "/run/cmapsim-resources/";
+constexpr std::string_view kRunning = "running";
+constexpr std::string_view kPromotedState = "promoted";
+constexpr std::string_view kFailed = "failed";
+
+enum OcfStatus : uint8_t {
+  kOcfSuccess = 0,
+  kOcfError = 1,
+  kOcfUnimplemented = 3,
+  kOcfNotInstalled = 5,
+  kOcfNotRunning = 7,
+  kOcfPromoted = 8,
+};
+
+constexpr Nanos kStandInTime = 100 * kMillisecond;
+
+std::string Variable(const std::string& name, const std::string& otherwise = {}) {
+  const char* const value = std::getenv(name.c_str());
+  return value != nullptr ? value : otherwise;
+}
+
+int NumberInVariable(const std::string& name, int otherwise) {
+  return ParseNumber<int>(Variable(name)).value_or(otherwise);
+}
+
+// "db", or "db:1" of a clone with `globally-unique`.
+int InstanceIn(std::string_view name) {
+  static_cast<void>(TakeTo(name, ":"));
+  return ParseNumber<int>(name).value_or(0);
+}
+
+class ResourceAgent {
+ public:
+  ResourceAgent(const ClusterPlan& plan, const PlannedResource& resource)
+      : plan_(plan), resource_(resource) {}
+
+  int Run(const std::string& action) {
+    if (action == "monitor" && state_.empty() && !resource_.is_real) return kOcfNotRunning;
+    const PartFault fault = AwaitFault(plan_, resource_.id, action);
+    if (fault.verb == Verb::kFail) return kOcfError;
+    if (action == "stop") Tell(ResourceChange::kStopping);
+    if (action == "demote") Tell(ResourceChange::kDemoting);
+    Sleep(fault.delay);
+    state_ = FirstLineOf(file_);
+    if (action == "monitor") return Monitor();
+    const int status = resource_.is_real ? RunReal(action) : RunStandIn(action);
+    if (status == kOcfSuccess) Succeed(action);
+    return status;
+  }
+
+ private:
+  void Tell(ResourceChange change, int node = RunningThread().node) const {
+    const int promoted = NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0);
+    Note(node, EventKind::kResource,
+         {static_cast<int>(change), InstanceIn(instance_),
+          NumberInVariable("OCF_RESKEY_CRM_meta_clone_max", 1), promoted},
+         resource_.id);
+  }
+
+  void Become(std::string_view state, ResourceChange change) {
+    mkdir(kStateDirectory, ACCESSPERMS);
+    std::ofstream(file_) << (state_ = state) << "\n";
+    Tell(change);
+  }
+
+  void Succeed(const std::string& action) {
+    if (action == "migrate_from") {
+      const int source = MachineNamed(Variable("OCF_RESKEY_CRM_meta_migrate_source"));
+      if (source >= 0) Tell(ResourceChange::kStopped, source);
+    }
+    if (action == "start" || action == "migrate_from") Become(kRunning, ResourceChange::kStarted);
+    if (action == "promote") Become(kPromotedState, ResourceChange::kPromoted);
+    if (action == "demote" && state_ == kPromotedState) Become(kRunning, ResourceChange::kDemoted);
+    if (action != "stop") return;
+    unlink(file_.c_str());
+    Tell(ResourceChange::kStopped);
+  }
+
+  int Monitor() {
+    if (state_ == kFailed) return kOcfNotRunning;
+    if (!resource_.is_real) {
+      SetAttribute(/*runs=*/true);
+      return state_ == kPromotedState ? kOcfPromoted : kOcfSuccess;
+    }
+    const int status = RunReal("monitor");
+    const bool runs = status == kOcfSuccess || status == kOcfPromoted;
+    if (runs && state_.empty()) Become(kRunning, ResourceChange::kStarted);
+    if (status == kOcfPromoted && state_ == kRunning)
+      Become(kPromotedState, ResourceChange::kPromoted);
+    if (status == kOcfNotRunning && !state_.empty()) Become(kFailed, ResourceChange::kCrashed);
+    return status;
+  }
+
+  [[nodiscard]] int RunReal(const std::string& action) const {
+    std::string_view agent = resource_.agent;
+    if (TakeTo(agent, ":") == "lsb") {
+      if (action != "start" && action != "stop" && action != "monitor") return kOcfUnimplemented;
+      const std::string script =
+          (agent.starts_with('/') ? "" : "/etc/init.d/") + std::string(agent);
+      const int status = RunTool({script, action == "monitor" ? "status" : action});
+      if (status == kNotFound) return kOcfNotInstalled;
+      return status == 0                          ? kOcfSuccess
+             : action == "monitor" && status <= 3 ? kOcfNotRunning
+                                                  : kOcfError;
+    }
+    const std::string provider(TakeTo(agent, ":"));
+    const std::string type(agent);
+    setenv("OCF_RESOURCE_PROVIDER", provider.c_str(), 1);
+    setenv("OCF_RESOURCE_TYPE", type.c_str(), 1);
+    const int status = RunTool({"/usr/lib/ocf/resource.d/" + provider + "/" + type, action});
+    return status == kNotFound ? kOcfNotInstalled : status;
+  }
+
+  [[nodiscard]] int RunStandIn(const std::string& action) const {
+    if (action == "notify" || action == "validate-all") return kOcfSuccess;
+    Sleep(kStandInTime);
+    if (action == "promote" && state_ == kFailed) return kOcfNotRunning;
+    if (action == "start" || action == "stop") SetAttribute(action == "start");
+    if (NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0) == 0) return kOcfSuccess;
+    // The scores of ocf:pacemaker:Stateful: the promoted instance stays so, if nothing else decides.
+    const std::string change = action == "stop"      ? "--delete"
+                               : action == "promote" ? "--update=10"
+                                                     : "--update=5";
+    static_cast<void>(
+        RunTool({"crm_attribute", "--lifetime=reboot", "--name=master-" + instance_, change}));
+    return kOcfSuccess;
+  }
+
+  // Constraints depend on the attributes of these agents.
+  void SetAttribute(bool runs) const {
+    const auto parameter = [](const std::string& name, const std::string& otherwise) {
+      return Variable("OCF_RESKEY_" + name, otherwise);
+    };
+    const int multiplier = NumberInVariable("OCF_RESKEY_multiplier", 1);
+    std::string name;
+    std::string value;
+    std::string delay = "0";
+    if (resource_.agent == "ocf:pacemaker:ping") {
+      name = parameter("name", "pingd");
+      value = std::to_string(runs ? multiplier * CountAnswering(parameter("host_list", "")) : 0);
+      delay = parameter("dampen", "5s");
+    } else if (resource_.agent == "ocf:heartbeat:ethmonitor") {
+      name = parameter("name", "ethmonitor-" + parameter("interface", ""));
+      value = std::to_string(runs && !MachineAt(RunningThread().node).down ? multiplier : 0);
+    } else if (resource_.agent == "ocf:pacemaker:attribute") {
+      name = parameter("name", "opa-" + instance_);
+      value = runs ? parameter("active_value", "1") : parameter("inactive_value", "0");
+    }
+    const std::string last = file_ + "=";
+    if (name.empty() || FirstLineOf(last) == value) return;
+    if (RunTool({"attrd_updater", "--name=" + name, "--update-both=" + value,
+                 "--delay=" + delay}) == 0) {
+      mkdir(kStateDirectory, ACCESSPERMS);
+      std::ofstream(last) << value << "\n";
+    }
+  }
+
+  const ClusterPlan& plan_;
+  const PlannedResource& resource_;
+  const std::string instance_ = Variable("OCF_RESOURCE_INSTANCE");
+  const std::string file_ = kStateDirectory + instance_;
+  std::string state_ = FirstLineOf(file_);  // empty: it is stopped
+};
+
+}  // namespace
+
+int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
+  const std::string instance = Variable("OCF_RESOURCE_INSTANCE");
+  const PlannedResource added = {instance.substr(0, instance.find(':'))};  // by a command
+  const PlannedResource* const known = plan.FindResource(added.id);
+  return ResourceAgent(plan, known != nullptr ? *known : added).Run(action);
+}
+
+void CrashResource(const Node& node, const std::string& id) {
+  const OnNode here(node.index());
+  std::error_code error;
+  std::set<std::string> files;  // in an order that each machine has
+  for (const auto& entry : std::filesystem::directory_iterator(kStateDirectory, error))
+    files.insert(entry.path().filename());
+  for (const std::string& file : files) {
+    if (file.substr(0, file.find(':')) != id || file.ends_with('=')) continue;
+    std::ofstream(kStateDirectory + file) << kFailed << "\n";
+    Note(node.index(), EventKind::kResource,
+         {static_cast<int>(ResourceChange::kCrashed), InstanceIn(file)}, id);
+  }
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,79 @@
+#include "sim/init/cluster/services/system_log.h"
+
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <array>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/core/text.h"
+#include "sim/init/cluster/cluster_state.h"
+#include "sim/init/cluster/recorder.h"
+#include "sim/trace/cluster/pacemaker_log.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+void SetCoordinator(int node, bool is_it) {
+  if (std::exchange(StatusOfNode(node).is_coordinator, is_it) == is_it) return;
+  Note(node, EventKind::kCoordinator, {is_it ? 1 : 0});
+}
+
+void FollowController(int node, std::string_view state) {
+  TheCluster().changed_at = TheClock().now;
+  StatusOfNode(node).is_busy = state != "S_IDLE" && state != "S_NOT_DC";
+  if (state == "S_INTEGRATION" || state == "S_IDLE") SetCoordinator(node, true);
+  if (state == "S_NOT_DC" || state == "S_PENDING" || state == "S_RELEASE_DC") {
+    SetCoordinator(node, false);
+  }
+}
+
+// "<29>Jan 15 08:00:22 sbd[7]: text" as "sbd[7]: text".
+std::string_view WithoutHead(std::string_view message) {
+  constexpr size_t kDate = 16;
+  message = message.substr(0, message.find_last_not_of(std::string_view("\n\0", 2)) + 1);
+  if (message.starts_with('<')) static_cast<void>(TakeTo(message, ">"));
+  if (message.size() > kDate && message[9] == ':') message.remove_prefix(kDate);
+  return message;
+}
+
+[[noreturn]] void ReadSystemLog(int node, int socket) {
+  std::vector<std::string> names;
+  for (int i = 0; i < TheNodes().count; ++i) names.emplace_back(MachineAt(i).name.data());
+  std::array<char, 2048> bytes;
+  for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
+    const std::string_view line = WithoutHead({bytes.data(), static_cast<size_t>(size)});
+    Note(node, EventKind::kSystemLog, {}, std::string(line));
+    if (const auto event = EventInLog(line, names))
+      Note(node, event->kind, event->numbers, event->text);
+    if (const auto state = NewControllerState(line); !state.empty()) FollowController(node, state);
+  }
+  _exit(1);
+}
+
+}  // namespace
+
+void StartSystemLog(Node& node) {
+  const OnNode here(node.index());
+  const sockaddr_un address = {AF_UNIX, "/dev/log"};
+  unlink(address.sun_path);
+  const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  if (bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) _exit(1);
+  chmod(address.sun_path, DEFFILEMODE);
+  if (node.Fork() == 0) ReadSystemLog(node.index(), fd);
+  close(fd);
+}
+
+void NotePacemaker(int node, bool runs) {
+  TheCluster().changed_at = TheClock().now;
+  StatusOfNode(node).is_busy = runs;
+  SetCoordinator(node, false);
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,15 @@
+// A node's /dev/log. Its reader records each line, and follows the state of pacemaker.
+#pragma once
+
+#include "sim/init/node.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// It works when this returns, and until the node loses its power.
+void StartSystemLog(Node& node);
+// The node's pacemaker has started, or has ended.
+void NotePacemaker(int node, bool runs);
+
+}  // namespace init
+}  // namespace cmapsim
