@@ -30,6 +30,7 @@ cc_room(
     ],
     deps = [
         "//conformance/search",
+        "@system//:expat",
         "@system//:fmt",
         "@system//:nlohmann_json",
     ],

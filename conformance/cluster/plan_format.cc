@@ -88,7 +88,7 @@ std::string ValueText(const ClusterStep& step) {
     case Verb::kCall:
       return Scalar(step.text);
     default:
-      return {};
+      return step.is_about_part() ? Scalar(step.part) : "";
   }
 }
 
@@ -126,6 +126,7 @@ std::string NodesText(const ClusterPlan& plan, bool members) {
     std::string more;
     if (!node.corosync.empty()) more += ", corosync: " + Scalar(node.corosync);
     if (!node.programs.empty()) more += ", programs: " + Scalars(node.programs);
+    if (!node.address.empty()) more += ", address: " + Scalar(node.address);
     if (!node.listed) more += ", listed: false";
     if (node.later) more += ", later: true";
     if (node.build != 0) more += ", build: other";
@@ -144,7 +145,26 @@ std::string SectionsText(std::string_view sections) {
   return text;
 }
 
+std::string ResourcesText(const ClusterPlan& plan) {
+  std::string text;
+  for (const PlannedResource& resource : plan.resources) {
+    std::vector<std::string> fields;
+    if (resource.is_real) fields.emplace_back("agent: real");
+    if (resource.host >= 0) fields.push_back("host: " + SetText(plan, Only(resource.host)));
+    if (resource.runs_on) fields.push_back("runs_on: " + Flow(NamesInSet(plan, *resource.runs_on)));
+    if (resource.promoted_on)
+      fields.push_back("promoted_on: " + Flow(NamesInSet(plan, *resource.promoted_on)));
+    if (resource.longest_outage)
+      fields.push_back("longest_outage: " + FormatDuration(*resource.longest_outage));
+    if (!fields.empty())
+      text += fmt::format("  {}: {{{}}}\n", Scalar(resource.id), fmt::join(fields, ", "));
+  }
+  return text.empty() ? text : "resources:\n" + text;
+}
+
 }  // namespace
+
+std::string FormatScalar(std::string_view text) { return Scalar(text); }
 
 std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step) {
   const std::string value = ValueText(step);
@@ -162,6 +182,8 @@ std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step) {
   if (step.verb == Verb::kClock) {
     text += (step.value < 0 ? ", by: -" : ", by: ") + FormatDuration(std::abs(step.value));
   }
+  if (!step.operation.empty()) text += ", operation: " + step.operation;
+  if (step.verb == Verb::kSlow) text += ", by: " + FormatDuration(step.value);
   if (step.loses_unsynced) text += ", unsynced: lost";
   if (step.by_cpg_leave) text += ", by: cpg_leave";
   if (step.size != 0) text += fmt::format(", size: {}", step.size);
@@ -181,6 +203,19 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
   add(!plan.configuration.empty(), "configuration", Scalar(plan.configuration));
   add(plan.members() != plan.all(), "hosts", NodesText(plan, false));
   if (!plan.corosync.empty()) text += "corosync: " + SectionsText(plan.corosync);
+  add(!plan.cib.empty(), "cib", Scalar(plan.cib));
+  text += ResourcesText(plan);
+  add(plan.refuses_sbd, "sbd", "false");
+  if (!plan.sbd.empty()) text += "sbd:\n";
+  for (const PlannedKey& variable : plan.sbd) {
+    const bool is_plain = variable.key.find_first_of(" :#\"") == std::string::npos;
+    text += "  " + (is_plain ? variable.key : Scalar(variable.key)) + ": " +
+            Scalar(variable.value) + "\n";
+  }
+  add(!plan.disks.empty(), "disks", Scalars(plan.disks));
+  add(plan.boot != kUsualBoot, "boot",
+      plan.boot == kNeverBoots ? "never" : FormatDuration(plan.boot));
+  add(plan.watchdog != 0, "watchdog", FormatDuration(plan.watchdog));
   add(plan.rings != 1, "rings", std::to_string(plan.rings));
   add(plan.latency != kUsualLatency, "latency", FormatDuration(plan.latency));
   add(plan.jitter != 0, "jitter", FormatDuration(plan.jitter));
@@ -188,7 +223,8 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
   add(plan.loss != 0, "loss", ShareText(plan.loss));
   add(plan.turns != 0, "turns", ShareText(plan.turns));
   add(plan.seed != 1, "seed", std::to_string(plan.seed));
-  add(plan.talk != Talk::kLittle, "talk", kTalkNames[static_cast<size_t>(plan.talk)]);
+  add(plan.talk != (plan.cib.empty() ? Talk::kLittle : Talk::kNone), "talk",
+      kTalkNames[static_cast<size_t>(plan.talk)]);
   if (!plan.keys.empty()) text += "keys:\n";
   for (const PlannedKey& key : plan.keys) {
     std::string escaped;

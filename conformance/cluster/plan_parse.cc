@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/pacemaker/stack_parse.h"
+#include "conformance/cluster/plan_fields.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/sections_parse.h"
 #include "sim/core/match/glob.h"
@@ -20,62 +22,11 @@ inline namespace cluster {
 namespace {
 
 constexpr size_t kDeepest = 12;
-// Longer texts do not fit into a command line.
-constexpr size_t kLongestText = 65536;
 constexpr size_t kMostSteps = 2000;
-constexpr Nanos kLongestTime = 3650 * kDay;
-
-// A map whose fields are asked for by name.
-class Map {
- public:
-  Map(const YamlNode& node, std::span<const std::string_view> names, std::string_view what)
-      : names_(names), fields_(node, names, what) {}
-
-  const YamlNode* operator[](std::string_view name) const { return fields_.Value(IndexOf(name)); }
-  [[nodiscard]] const YamlNode& Name(std::string_view name) const {
-    return *fields_.Name(IndexOf(name));
-  }
-  [[nodiscard]] const YamlNode& Needed(std::string_view name) const {
-    return fields_.Needed(IndexOf(name));
-  }
-
- private:
-  [[nodiscard]] size_t IndexOf(std::string_view name) const {
-    return static_cast<size_t>(std::ranges::find(names_, name) - names_.begin());
-  }
-
-  std::span<const std::string_view> names_;
-  Fields fields_;
-};
-
-int ReadChoice(const YamlNode& node, std::string_view what,
-               std::span<const std::string_view> words) {
-  const std::string_view word = ReadScalar(node, "one of " + JoinWords(words));
-  const auto found = std::ranges::find(words, word);
-  if (found == words.end()) FailUnknown(node, what, word, words);
-  return static_cast<int>(found - words.begin());
-}
 
 int ReadBuild(const YamlNode& node) {
   static constexpr std::string_view kBuilds[] = {"first", "other"};
   return ReadChoice(node, "build", kBuilds);
-}
-
-std::string ReadText(const YamlNode& node, std::string_view what) {
-  const std::string_view text = ReadScalar(node, what);
-  if (text.empty() || text.size() > kLongestText || text.find('\0') != text.npos) {
-    FailExpected(node, std::string(what) + " of 1 to 65536 bytes, none of them zero");
-  }
-  return std::string(text);
-}
-
-// One text, or a list of them.
-std::vector<std::string> ReadTexts(const YamlNode* node, std::string_view what) {
-  if (node == nullptr) return {};
-  if (node->kind != YamlNode::Kind::kList) return {ReadText(*node, what)};
-  std::vector<std::string> texts;
-  for (const YamlNode& child : node->children) texts.push_back(ReadText(child, what));
-  return texts;
 }
 
 // One text of calls, or a list of them.
@@ -89,12 +40,6 @@ std::string ReadCalls(const YamlNode& node) {
   }
   if (calls.size() > kLongestText) FailExpected(node, "calls of at most 65536 bytes");
   return calls;
-}
-
-Nanos ReadTime(const YamlNode& node) {
-  const Nanos duration = ReadDuration(node);
-  if (duration > kLongestTime) FailExpected(node, "at most 3650d");
-  return duration;
 }
 
 // "0.5%" as 5000 of a million.
@@ -143,17 +88,6 @@ uint32_t ReadMode(const YamlNode& node) {
   return mode;
 }
 
-// Of a file or a directory of the nodes.
-void CheckPath(const YamlNode& node, const std::string& path) {
-  const std::string normal = std::filesystem::path(path).lexically_normal();
-  if (!path.starts_with('/') || normal == "/")
-    Fail(node, Quoted(path) + " is no path of a node; expected one such as /etc/app.conf");
-  for (const std::string_view top : {"/proc/", "/sys/"}) {
-    if ((normal + "/").starts_with(top))
-      Fail(node, Quoted(path) + " belongs to the kernel; expected a path on a disk");
-  }
-}
-
 class ClusterReader {
  public:
   ClusterReader(std::string_view text, const NamesIn& names_in, PlanSource& source)
@@ -161,10 +95,11 @@ class ClusterReader {
 
   ClusterPlan Read(const YamlNode& root) {
     static constexpr std::string_view kNames[] = {
-        "cmapsim", "nodes", "configuration", "hosts", "corosync", "rings", "latency",  "jitter",
-        "ordered", "loss",  "turns",         "seed",  "talk",     "keys",  "programs", "oracles",
-        "once",    "allow", "steps",         "until", "files",    "shared"};
-    const Map map(root, kNames, "a cluster's plan");
+        "cmapsim",  "nodes",   "configuration", "hosts", "corosync", "rings", "latency",
+        "jitter",   "ordered", "loss",          "turns", "seed",     "talk",  "keys",
+        "programs", "oracles", "once",          "allow", "steps",    "until", "files",
+        "shared",   "cib",     "resources",     "sbd",   "disks",    "boot",  "watchdog"};
+    const FieldMap map(root, kNames, "a cluster's plan");
     static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
     if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
       Fail(root, "expected either `nodes` or `configuration`");
@@ -175,6 +110,7 @@ class ClusterReader {
       for (const YamlNode& child : ReadList(*node, "a list of names")) ReadNode(child, false);
     }
     if (const YamlNode* node = map["corosync"]) plan_.corosync = Sections(*node);
+    ReadStack(map, source_.file, plan_);
     if (const YamlNode* node = map["rings"]) {
       if (map["nodes"] == nullptr) Fail(*node, "the rings are those of `configuration`");
       plan_.rings = ReadNumber<int>(*node, 1, kMostRings);
@@ -230,7 +166,11 @@ class ClusterReader {
     }
     static constexpr std::string_view kNames[] = {"name",     "programs", "later", "files",
                                                   "corosync", "build",    "listed"};
-    const Map map(node, std::span(kNames).first(member ? 7 : 4), member ? "a node" : "a host");
+    static constexpr std::string_view kOfHosts[] = {"name", "programs", "later", "files",
+                                                    "address"};
+    using Names = std::span<const std::string_view>;
+    const FieldMap map(node, member ? Names(kNames) : Names(kOfHosts),
+                       member ? "a node" : "a host");
     PlannedNode planned = {.name = ReadText(map.Needed("name"), "a name"), .member = member};
     planned.programs = ReadTexts(map["programs"], "a command");
     if (const YamlNode* files = map["files"])
@@ -239,6 +179,11 @@ class ClusterReader {
     if (member && map["corosync"] != nullptr) planned.corosync = Sections(*map["corosync"]);
     if (member && map["build"] != nullptr) planned.build = ReadBuild(*map["build"]);
     if (member && map["listed"] != nullptr) planned.listed = ReadBool(*map["listed"]);
+    if (!member && map["address"] != nullptr) {
+      planned.address = ReadText(*map["address"], "an address");
+      if (!IsIpAddress(planned.address))
+        FailExpected(*map["address"], "an address such as 10.0.0.9");
+    }
     Add(map.Needed("name"), std::move(planned));
   }
 
@@ -263,7 +208,7 @@ class ClusterReader {
   void ReadConfiguration(const YamlNode& node) {
     const std::string name = ReadText(node, "the path of a corosync.conf");
     const auto path = std::filesystem::path(source_.file).parent_path() / name;
-    plan_.configuration = BesidePlan(name);
+    plan_.configuration = BesidePlan(source_.file, name);
     const auto names = names_in_(plan_.configuration);
     if (!names) Fail(node, path.string() + ": " + names.error());
     for (const std::string& one : *names) Add(node, {one});
@@ -272,7 +217,7 @@ class ClusterReader {
   void ReadKeys(const YamlNode& node) {
     static constexpr std::string_view kNames[] = {"key", "value"};
     for (const YamlNode& child : ReadList(node, "a list of first keys")) {
-      const Map map(child, kNames, "a first key");
+      const FieldMap map(child, kNames, "a first key");
       constexpr std::string_view kForm = "a value with its type, such as uint32:7";
       const std::string value = ReadText(map.Needed("value"), kForm);
       const auto parsed = ParseValue(value);
@@ -307,27 +252,22 @@ class ClusterReader {
       return files.push_back(std::move(file));
     }
     static constexpr std::string_view kNames[] = {"text", "from", "mode", "on"};
-    const Map map(node, std::span(kNames).first(may_choose ? 4 : 3), "a file");
+    const FieldMap map(node, std::span(kNames).first(may_choose ? 4 : 3), "a file");
     if ((map["text"] == nullptr) == (map["from"] == nullptr))
       Fail(node, "expected either `text` or `from`");
     if (const YamlNode* text = map["text"])
       file.content = ReadScalar(*text, "the text of the file");
     if (const YamlNode* from = map["from"]) {
-      file.from = BesidePlan(ReadText(*from, "the path of a file"));
+      file.from = BesidePlan(source_.file, ReadText(*from, "the path of a file"));
       if (std::error_code error; !std::filesystem::is_regular_file(file.from, error))
         Fail(*from, file.from + ": is no file; expected its path from the plan's directory");
     }
     if (const YamlNode* mode = map["mode"]) file.mode = ReadMode(*mode);
     if (!may_choose || map["on"] == nullptr) return files.push_back(std::move(file));
-    const NodeSet nodes = ReadSet(*map["on"], plan_.all());
+    const NodeSet nodes = ReadNodeSet(plan_, *map["on"], plan_.all());
     for (int i = 0; i < plan_.size(); ++i) {
       if (Has(nodes, i)) plan_.nodes[static_cast<size_t>(i)].files.push_back(file);
     }
-  }
-
-  [[nodiscard]] std::string BesidePlan(const std::string& name) const {
-    return std::filesystem::absolute(std::filesystem::path(source_.file).parent_path() / name)
-        .lexically_normal();
   }
 
   void ReadOnce(const YamlNode* node) {
@@ -354,27 +294,11 @@ class ClusterReader {
     return last_ = instant;
   }
 
-  // One name, a list of them, or `all`. `among`: those that the field can name.
-  [[nodiscard]] NodeSet ReadSet(const YamlNode& node, NodeSet among) const {
-    if (node.kind == YamlNode::Kind::kList) {
-      if (node.children.empty()) Fail(node, "names no node; expected at least one");
-      NodeSet set = 0;
-      for (const YamlNode& child : node.children) set |= ReadSet(child, among);
-      return set;
-    }
-    const std::string_view word = ReadScalar(node, "a node's name, a list of names, or all");
-    if (word == "all") return among;
-    std::vector<std::string_view> names;
-    for (const PlannedNode& planned : plan_.nodes) names.push_back(planned.name);
-    const int index = ReadChoice(node, "node", names);
-    if (!Has(among, index)) Fail(node, Quoted(word) + " has no corosync; expected a node with one");
-    return Only(index);
-  }
-
   // The fields that a step can have beside its verb and its moment.
   static std::string_view FieldsOf(Verb verb) {
     if (verb <= Verb::kHeal) return " from and ring ";
     if (verb <= Verb::kRate) return " on from and ring ";
+    if (verb >= Verb::kFail) return verb == Verb::kSlow ? " on operation by " : " on operation ";
     if (verb == Verb::kKill) return " unsynced ";
     if (verb == Verb::kStart) return " corosync build ";
     if (verb == Verb::kFreeze || verb == Verb::kPause) return " for ";
@@ -384,7 +308,7 @@ class ClusterReader {
     return verb == Verb::kRun ? " on prints status " : "";
   }
 
-  static Verb ReadVerb(const YamlNode& node, const Map& map,
+  static Verb ReadVerb(const YamlNode& node, const FieldMap& map,
                        std::span<const std::string_view> details) {
     std::vector<std::string_view> verbs;
     for (const std::string_view verb : kVerbNames) {
@@ -403,7 +327,7 @@ class ClusterReader {
     return verb;
   }
 
-  void ReadMoment(const Map& map, ClusterStep& step) {
+  void ReadMoment(const FieldMap& map, ClusterStep& step) {
     if (const YamlNode* after = map["after"]) step.after = ReadInstant(*after);
     if (const YamlNode* when = map["when"]) {
       step.when = static_cast<Phase>(ReadChoice(*when, "phase", kPhaseNames));
@@ -412,20 +336,22 @@ class ClusterReader {
       if (map[field] == nullptr || step.when != Phase::kNone) continue;
       Fail(map.Name(field), "`" + std::string(field) + "` belongs to `when`; a time is `after`");
     }
-    if (const YamlNode* at = map["at"]) step.at = ReadSet(*at, plan_.members());
+    if (const YamlNode* at = map["at"]) step.at = ReadNodeSet(plan_, *at, plan_.members());
     if (const YamlNode* nth = map["nth"]) step.nth = ReadNumber<int>(*nth, 1);
     if (const YamlNode* wait = map["wait"]) step.wait = ReadTime(*wait);
     last_ = std::min(last_ + step.wait, kLongestTime);
   }
 
-  void ReadAction(const YamlNode& value, const Map& map, ClusterStep& step) {
+  void ReadAction(const YamlNode& value, const FieldMap& map, ClusterStep& step) {
     const Verb verb = step.verb;
     const bool of_daemon = verb == Verb::kStop || verb == Verb::kPause || verb == Verb::kReload ||
                            verb == Verb::kRejoin || verb == Verb::kSay || verb == Verb::kCall ||
-                           step.changes_nodelist();
+                           step.changes_nodelist() || step.is_about_part();
     const NodeSet among = of_daemon ? plan_.members() : plan_.all();
-    if (FieldsOf(verb).find(" on ") == std::string_view::npos) step.nodes = ReadSet(value, among);
-    if (const YamlNode* on = map["on"]) step.nodes = ReadSet(*on, among);
+    if (FieldsOf(verb).find(" on ") == std::string_view::npos)
+      step.nodes = ReadNodeSet(plan_, value, among);
+    if (const YamlNode* on = map["on"]) step.nodes = ReadNodeSet(plan_, *on, among);
+    if (step.is_about_part()) ReadPartOfStep(value, map, plan_, step);
     if (verb == Verb::kLatency || verb == Verb::kJitter) step.value = ReadTime(value);
     if (verb == Verb::kLoss) step.value = ReadShare(value);
     if (verb == Verb::kMtu) step.value = ReadNumber<int>(value, 68, 65535);
@@ -458,17 +384,18 @@ class ClusterReader {
     const bool nests =
         std::ranges::count(value.children, YamlNode::Kind::kList, &YamlNode::kind) != 0;
     if (!nests || value.children.size() < 2) return;
-    for (const YamlNode& part : value.children) step.parts.push_back(ReadSet(part, plan_.all()));
+    for (const YamlNode& part : value.children)
+      step.parts.push_back(ReadNodeSet(plan_, part, plan_.all()));
   }
 
-  void ReadEnds(const YamlNode& value, const Map& map, ClusterStep& step) const {
+  void ReadEnds(const YamlNode& value, const FieldMap& map, ClusterStep& step) const {
     if (map["from"] != nullptr && map["and"] != nullptr) {
       Fail(map.Name("and"), "expected `from` for one direction, or `and` for both");
     }
     step.one_way = map["from"] != nullptr;
     if (const YamlNode* others = map[step.one_way ? "from" : "and"]) {
       if (step.nodes == 0) Fail(*others, "is one end of the links; expected the other one in `on`");
-      step.others = ReadSet(*others, plan_.all());
+      step.others = ReadNodeSet(plan_, *others, plan_.all());
     }
     if (const YamlNode* ring = map["ring"]) {
       step.ring =
@@ -486,14 +413,14 @@ class ClusterReader {
 
   void ReadStep(const YamlNode& node) {
     static constexpr std::string_view kMoment[] = {"after", "when", "at", "nth", "wait"};
-    static constexpr std::string_view kDetails[] = {"on",    "from",   "and",    "ring",
-                                                    "for",   "by",     "size",   "corosync",
-                                                    "build", "prints", "status", "unsynced"};
+    static constexpr std::string_view kDetails[] = {
+        "on",       "from",  "and",    "ring",   "for",      "by",       "size",
+        "corosync", "build", "prints", "status", "unsynced", "operation"};
     std::vector<std::string_view> names(kVerbNames.begin(), kVerbNames.end());
     names.insert(names.end(), std::begin(kMoment), std::end(kMoment));
     names.insert(names.end(), std::begin(kDetails), std::end(kDetails));
     if (plan_.steps.size() == kMostSteps) Fail(node, "one step too many; expected at most 2000");
-    const Map map(node, names, "a step");
+    const FieldMap map(node, names, "a step");
     ClusterStep step = {.verb = ReadVerb(node, map, kDetails)};
     const YamlNode& value = *map[kVerbNames[static_cast<size_t>(step.verb)]];
     ReadMoment(map, step);

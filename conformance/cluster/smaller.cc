@@ -30,7 +30,8 @@ void RemoveSteps(ClusterPlan& plan, size_t first, size_t count) {
 
 // Leaves the plan as it is, if it cannot do without its last node.
 void RemoveLastNode(ClusterPlan& plan) {
-  if (plan.size() < 3 || !plan.configuration.empty()) return;
+  if (plan.size() < 3 || !plan.configuration.empty() || !plan.cib.empty() || plan.qnetd >= 0)
+    return;
   ClusterPlan fewer = plan;
   fewer.nodes.pop_back();
   if ((fewer.members() & ~fewer.unlisted()) == 0) return;

@@ -65,6 +65,11 @@ cc_library(
 )
 
 cc_library(
+    name = "expat",
+    linkopts = ["-lexpat"],
+)
+
+cc_library(
     name = "crypto",
     # The archive: of all that libcrypto has, only SHA-256 is used, and loading the rest takes
     # longer than many a run.

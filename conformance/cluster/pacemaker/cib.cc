@@ -1,0 +1,239 @@
+#include "conformance/cluster/pacemaker/cib.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <map>
+#include <optional>
+
+#include "sim/core/process/files.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr std::string_view kRightForm = "; expected what `pcs cluster cib` or `cibadmin -Q` writes";
+constexpr size_t kMostResources = 1000;
+
+std::string LowerCase(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  return lower;
+}
+
+bool IsTrue(std::string_view text) {
+  constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
+  return std::ranges::count(kWords, LowerCase(text)) != 0;
+}
+
+class CibReader {
+ public:
+  CibReader(Cib& cib, const std::string& file)
+      : cib_(cib), file_(file), configuration_(*cib.root.Child("configuration")) {}
+
+  ErrorOr<void> Read() {
+    if (const XmlElement* const nodes = configuration_.Child("nodes")) {
+      for (const XmlElement& node : nodes->children) {
+        if (node.Get("type") == "remote") continue;
+        cib_.nodes.push_back({node.Get("uname"), node.Get("id"), node.line});
+      }
+    }
+    const std::string timeout = Property("stonith-watchdog-timeout");
+    cib_.needs_sbd = IsTrue(Property("have-watchdog")) || ParseInterval(timeout) != 0 ||
+                     timeout.starts_with('-');
+    const XmlElement* const resources = configuration_.Child("resources");
+    if (resources == nullptr) return {};
+    for (const XmlElement& element : resources->children) {
+      if (element.name == "template") templates_[element.Get("id")] = &element;
+    }
+    return ReadChildren(*resources);
+  }
+
+ private:
+  [[nodiscard]] auto Refusal(const XmlElement& element, const std::string& text) const {
+    return Error(fmt::format("{}:{}: {}", file_, element.line, text));
+  }
+  [[nodiscard]] std::string InSection(std::string_view section, std::string_view kind,
+                                      std::string_view name) const {
+    const XmlElement* const element = configuration_.Child(section);
+    return element == nullptr ? "" : ValueInSets(*element, kind, name);
+  }
+  [[nodiscard]] std::string Property(std::string_view name) const {
+    return InSection("crm_config", "cluster_property_set", name);
+  }
+  // Of the primitive that is being read.
+  [[nodiscard]] std::string Meta(std::string_view name) const {
+    for (auto element = path_.rbegin(); element != path_.rend(); ++element) {
+      if (auto value = ValueInSets(**element, "meta_attributes", name); !value.empty())
+        return value;
+    }
+    return InSection("rsc_defaults", "meta_attributes", name);
+  }
+
+  ErrorOr<void> ReadChildren(const XmlElement& parent) {
+    for (const XmlElement& element : parent.children) {
+      const std::string& kind = element.name;
+      if (kind == "bundle") {
+        return Refusal(element,
+                       "a bundle needs containers, which a simulated node lacks; expected "
+                       "a clone or a primitive in its place");
+      }
+      if (kind != "primitive" && kind != "group" && kind != "clone" && kind != "master") continue;
+      path_.push_back(&element);
+      if (auto read = kind == "primitive" ? ReadPrimitive(element) : ReadChildren(element); !read)
+        return read;
+      path_.pop_back();
+    }
+    return {};
+  }
+
+  [[nodiscard]] Nanos LongestMonitor(const XmlElement& element) const {
+    const XmlElement* const operations = element.Child("operations");
+    if (operations == nullptr) return 0;
+    Nanos longest = 0;
+    for (const XmlElement& operation : operations->children) {
+      const Nanos interval = ParseInterval(operation.Get("interval"));
+      if (operation.Get("name") != "monitor" || interval == 0) continue;
+      Nanos timeout = ParseInterval(operation.Get("timeout"));
+      if (timeout == 0)
+        timeout = ParseInterval(InSection("op_defaults", "meta_attributes", "timeout"));
+      longest = std::max(longest, interval + ParseInterval(operation.Get("start-delay")) +
+                                      (timeout != 0 ? timeout : 20 * kSecond));
+    }
+    return longest;
+  }
+
+  ErrorOr<void> ReadPrimitive(const XmlElement& primitive) {
+    const auto found = templates_.find(primitive.Get("template"));
+    const XmlElement& kind = found != templates_.end() ? *found->second : primitive;
+    PlannedResource resource = {primitive.Get("id")};
+    if (resource.id.empty() || kind.Get("class").empty() || kind.Get("type").empty())
+      return Refusal(primitive,
+                     "expected a primitive with `id`, `class` and `type`, or a `template`");
+    if (std::ranges::count(cib_.resources, resource.id, &PlannedResource::id) != 0)
+      return Refusal(primitive, "there is already a resource " + Quoted(resource.id));
+    if (cib_.resources.size() == kMostResources)
+      return Refusal(primitive, "one resource too many; expected at most 1000");
+    const std::string provider = kind.Get("class") == "ocf" ? kind.Get("provider") + ":" : "";
+    resource.agent = kind.Get("class") + ":" + provider + kind.Get("type");
+    if (resource.agent == "ocf:pacemaker:remote" || !Meta("remote-node").empty()) {
+      return Refusal(primitive, resource.id +
+                                    " is a remote or guest node, which cmapsim does not "
+                                    "simulate; expected a CIB without it");
+    }
+    for (const XmlElement* const parent : path_) {
+      if (parent != &primitive) resource.parents.push_back(parent->Get("id"));
+      resource.is_promotable = resource.is_promotable || parent->name == "master" ||
+                               (parent->name == "clone" && IsTrue(Meta("promotable")));
+    }
+    resource.is_enabled = LowerCase(Meta("target-role")) != "stopped";
+    resource.forgets_failures = ParseInterval(Meta("failure-timeout")) != 0;
+    resource.monitor = std::max(LongestMonitor(primitive), LongestMonitor(kind));
+    if (MethodOfFenceAgent(resource.agent) == "sbd") {
+      cib_.needs_sbd = cib_.needs_sbd_disk = true;
+      for (const char* const name : {"devices", "sbd_device"}) {
+        if (cib_.sbd_devices.empty())
+          cib_.sbd_devices = ValueInSets(primitive, "instance_attributes", name);
+      }
+    }
+    cib_.resources.push_back(std::move(resource));
+    return {};
+  }
+
+  Cib& cib_;
+  const std::string& file_;
+  const XmlElement& configuration_;
+  std::map<std::string, const XmlElement*> templates_;
+  std::vector<const XmlElement*> path_;  // from the outermost clone or group to the primitive
+};
+
+}  // namespace
+
+ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
+  auto root = ParseXml(text, file);
+  if (!root) return Error(root.error() + std::string(kRightForm));
+  Cib cib = {std::move(*root)};
+  // `pcs cluster cib --config` writes only this section.
+  if (cib.root.name == "configuration") cib.root = {"cib", {}, {cib.root}};
+  if (cib.root.name != "cib" || cib.root.Child("configuration") == nullptr) {
+    return Error(fmt::format("{}:{}: has no <cib> with a <configuration>{}", file, cib.root.line,
+                             kRightForm));
+  }
+  std::erase_if(cib.root.children, [](const XmlElement& child) { return child.name == "status"; });
+  return CibReader(cib, file).Read().map([&] { return std::move(cib); });
+}
+
+ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
+  constexpr uintmax_t kLargest = 16 << 20;
+  std::error_code error;
+  const uintmax_t size = std::filesystem::file_size(path, error);
+  if (error == std::errc::not_supported)
+    return Error(path + ": is no regular file; expected one that can be read again");
+  if (error) return Error(path + ": " + error.message());
+  if (size > kLargest) return Error(path + ": is too large; expected at most 16 MiB");
+  return ReadWhole(path).map_error([&](const std::string& why) { return path + ": " + why; });
+}
+
+ErrorOr<Cib> ReadCib(const std::string& path) {
+  return ReadSettingsFile(path).and_then([&](const auto& text) { return ParseCib(text, path); });
+}
+
+std::string ValueInSets(const XmlElement& element, std::string_view kind, std::string_view name) {
+  for (const XmlElement& set : element.children) {
+    if (set.name != kind) continue;
+    for (const XmlElement& pair : set.children) {
+      if (pair.name == "nvpair" && pair.Get("name") == name) return pair.Get("value");
+    }
+  }
+  return {};
+}
+
+std::string_view MethodOfFenceAgent(std::string_view agent) {
+  constexpr std::pair<std::string_view, std::string_view> kMethods[] = {
+      {"fence_sbd", "sbd"},
+      {"external/sbd", "sbd"},
+      {"fence_scsi", "storage"},
+      {"fence_mpath", "storage"},
+      {"fence_brocade", "storage"},
+      {"fence_cisco_mds", "storage"},
+      {"fence_sanbox2", "storage"},
+      {"fence_kdump", "kdump"},
+      {"external/kdumpcheck", "kdump"},
+      {"fence_heuristics_ping", "ping"}};
+  if (TakeTo(agent, ":") != "stonith") return {};
+  for (const auto& [type, method] : kMethods) {
+    if (type == agent) return method;
+  }
+  return "power";
+}
+
+Nanos ParseInterval(std::string_view text) {
+  constexpr Nanos kOneMinute = 60 * kSecond;
+  const std::string lower = LowerCase(text);
+  const bool is_iso = lower.starts_with('p');
+  Nanos sum = 0;
+  for (size_t at = lower.find_first_not_of(is_iso ? "pt" : " "); at < lower.size();) {
+    const size_t digits = std::min(lower.find_first_not_of("0123456789", at), lower.size());
+    const size_t end = std::min(lower.find_first_of("0123456789", digits), lower.size());
+    const auto number = ParseNumber<uint32_t>(std::string_view(lower).substr(at, digits - at));
+    if (!number) return 0;
+    std::string unit = lower.substr(digits, end - digits);
+    std::erase(unit, ' ');
+    const Nanos size = unit.starts_with("ms")  ? kMillisecond
+                       : unit.starts_with('u') ? kMicrosecond
+                       : unit.starts_with('m') ? kOneMinute
+                       : unit.starts_with('h') ? kHour
+                       : unit.starts_with('d') ? kDay
+                                               : kSecond;
+    sum = std::min(sum + std::min<Nanos>(*number, kDay / size) * size, kDay);
+    at = end;
+  }
+  return sum;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

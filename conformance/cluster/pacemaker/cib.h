@@ -1,0 +1,46 @@
+// A user's CIB: what a plan needs to know of it.
+//
+//   ReadCib("cib.xml")->resources.front().agent == "ocf:heartbeat:IPaddr2"
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/cluster/pacemaker/xml.h"
+#include "sim/plan/cluster/cluster_plan.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct CibNode {
+  std::string name;
+  std::string id;
+  int line = 0;
+};
+
+struct Cib {
+  XmlElement root;  // without its status
+  std::vector<PlannedResource> resources = {};
+  std::vector<CibNode> nodes = {};
+  bool needs_sbd = false;
+  bool needs_sbd_disk = false;
+  std::string sbd_devices = {};  // as a fence device names them
+};
+
+// The error names the line, and says what to change.
+[[nodiscard]] ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file);
+[[nodiscard]] ErrorOr<Cib> ReadCib(const std::string& path);
+// A regular file of at most 16 MiB. The error has its path.
+[[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
+
+// The value of an nvpair in one of the element's sets of this kind, such as "meta_attributes".
+[[nodiscard]] std::string ValueInSets(const XmlElement& element, std::string_view kind,
+                                      std::string_view name);
+// The `method` of fence_cmapsim that stands in for an agent such as "stonith:fence_scsi".
+[[nodiscard]] std::string_view MethodOfFenceAgent(std::string_view agent);
+// As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
+[[nodiscard]] Nanos ParseInterval(std::string_view text);
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,327 @@
+#include "conformance/cluster/pacemaker/stack_parse.h"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <filesystem>
+#include <map>
+#include <optional>
+
+#include "conformance/cluster/pacemaker/cib.h"
+#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/settings.h"
+#include "sim/core/text.h"
+#include "sim/core/words.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr size_t kMostPlannedDisks = 8;
+
+// Those of Debian's /etc/default/sbd.
+std::map<std::string, std::string> UsualSbd() {
+  return {{"SBD_PACEMAKER", "yes"},
+          {"SBD_STARTMODE", "always"},
+          {"SBD_WATCHDOG_TIMEOUT", "5"},
+          {"SBD_TIMEOUT_ACTION", "flush,reboot"},
+          {"SBD_SYNC_RESOURCE_STARTUP", "yes"}};
+}
+
+// Whether a text below the node starts this daemon, and not only its tool or its `pkill`.
+bool StartsDaemon(const YamlNode& node, std::string_view daemon) {
+  std::string_view before;
+  for (std::string_view words = node.text; !words.empty();) {
+    const std::string_view word = TakeTo(words, " \t\n;&|()");
+    const bool is_argument = before.starts_with('-') || before.ends_with("kill") ||
+                             before == "killall" || before == "pidof" || before == "pgrep";
+    if (word.substr(word.rfind('/') + 1) == daemon && !is_argument) return true;
+    before = word;
+  }
+  return std::ranges::any_of(node.children,
+                             [&](auto& child) { return StartsDaemon(child, daemon); });
+}
+
+std::vector<std::string_view> NamesOfParts(const ClusterPlan& plan, bool with_disks) {
+  std::vector<std::string_view> names;
+  for (const PlannedResource& resource : plan.resources) {
+    names.emplace_back(resource.id);
+    for (const std::string& parent : resource.parents) {
+      if (std::ranges::count(names, parent) == 0) names.emplace_back(parent);
+    }
+  }
+  if (with_disks) names.insert(names.end(), plan.disks.begin(), plan.disks.end());
+  return names;
+}
+
+class StackReader {
+ public:
+  StackReader(const FieldMap& map, const std::string& file, ClusterPlan& plan)
+      : map_(map), file_(file), plan_(plan) {}
+
+  void Read() {
+    const std::string own =
+        plan_.configuration.empty() ? "" : ReadSettingsFile(plan_.configuration).value_or("");
+    settings_ = SettingsIn(own + "\n" + plan_.corosync);
+    if (const YamlNode* node = map_["boot"])
+      plan_.boot = node->text == "never" ? kNeverBoots : ReadTime(*node);
+    if (const YamlNode* node = map_["watchdog"]) {
+      plan_.watchdog = ReadTime(*node);
+      if (plan_.watchdog < kSecond || plan_.watchdog > kHour || plan_.watchdog % kSecond != 0)
+        FailExpected(*node, "whole seconds from 1s to 1h");
+    }
+    for (const std::string& path : ReadTexts(map_["disks"], "the path of a disk"))
+      AddDisk(*map_["disks"], path);
+    if (const YamlNode* node = map_["cib"]) ReadCibOfPlan(*node);
+    ReadSbd(map_["sbd"]);
+    if (plan_.watchdog != 0 && !plan_.sbd.empty())
+      Fail(*map_["watchdog"], "sbd has the watchdog of each node; expected only one of the two");
+    AddQnetd();
+    if (const YamlNode* node = map_["resources"]) ReadResources(*node);
+  }
+
+ private:
+  [[nodiscard]] std::vector<std::string> ValuesOf(std::string_view key) const {
+    std::vector<std::string> values;
+    for (const Setting& setting : settings_) {
+      if (setting.key == key) values.push_back(setting.value);
+    }
+    return values;
+  }
+
+  void AddDisk(const YamlNode& place, const std::string& path) {
+    if (!path.starts_with("/dev/") || path.starts_with("/dev/shm") || path.ends_with('/') ||
+        path.starts_with("/dev/watchdog") ||
+        std::filesystem::path(path).lexically_normal() != path) {
+      Fail(place, Quoted(path) + " is no path of a disk; expected one such as /dev/sdb");
+    }
+    if (std::ranges::count(plan_.disks, path) != 0) return;
+    if (plan_.disks.size() == kMostPlannedDisks)
+      Fail(place, "one disk too many; expected at most 8");
+    plan_.disks.push_back(path);
+  }
+
+  void ReadCibOfPlan(const YamlNode& node) {
+    plan_.cib = BesidePlan(file_, ReadText(node, "the path of a CIB"));
+    auto cib = ReadCib(plan_.cib);
+    if (!cib) Fail(node, cib.error());
+    cib_ = std::move(*cib);
+    plan_.resources = cib_->resources;
+    plan_.talk = Talk::kNone;
+    // A nodelist without names leaves them to the machines.
+    const std::vector<std::string> ids = ValuesOf("nodelist.node.nodeid");
+    const std::vector<std::string> addresses = ValuesOf("nodelist.node.ring0_addr");
+    const bool has_names = !ValuesOf("nodelist.node.name").empty();
+    for (size_t i = 0;
+         !has_names && i < std::min({ids.size(), addresses.size(), plan_.nodes.size()}); ++i) {
+      const auto known = std::ranges::find(cib_->nodes, ids[i], &CibNode::id);
+      if (known != cib_->nodes.end() && IsIpAddress(addresses[i]))
+        plan_.nodes[i].name = known->name;
+    }
+    const auto is_planned = [&](const CibNode& one) {
+      return std::ranges::count(plan_.nodes, one.name, &PlannedNode::name) != 0;
+    };
+    if (cib_->nodes.empty() || std::ranges::any_of(cib_->nodes, is_planned)) return;
+    Fail(node, plan_.cib + ":" + std::to_string(cib_->nodes[0].line) + ": has the node " +
+                   Quoted(cib_->nodes[0].name) + ", and corosync has " +
+                   Quoted(plan_.nodes[0].name) + "; expected the same names in both");
+  }
+
+  void ReadSbdFile(const YamlNode& node, std::map<std::string, std::string>& variables) const {
+    const std::string path =
+        BesidePlan(file_, ReadText(node, "the path of a file as /etc/default/sbd"));
+    const auto text = ReadSettingsFile(path);
+    if (!text) Fail(node, text.error());
+    std::string_view lines = *text;
+    if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
+    for (int number = 1; !lines.empty(); ++number) {
+      std::string_view line = WithoutEndBlanks(TakeTo(lines, "\n"));
+      if (line.empty() || line.starts_with('#')) continue;
+      if (line.starts_with("export ")) line.remove_prefix(line.find(' ') + 1);
+      const bool assigns = line.starts_with("SBD_") && line.find('=') != line.npos;
+      if (!assigns) Fail(node, path + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
+      const std::string name(WithoutEndBlanks(TakeTo(line, "=")));
+      line = WithoutEndBlanks(line);
+      const bool is_quoted = line.starts_with('"') || line.starts_with('\'');
+      variables[name] = is_quoted ? line.substr(1, line.find(line[0], 1) - 1)
+                                  : WithoutEndBlanks(line.substr(0, line.find(" #")));
+    }
+  }
+
+  void ReadSbdMap(const YamlNode& node, std::map<std::string, std::string>& variables) const {
+    for (const bool reads_file : {true, false}) {
+      for (size_t i = 0; i + 1 < node.children.size(); i += 2) {
+        const std::string& name = node.children[i].text;
+        const YamlNode& value = node.children[i + 1];
+        if ((name == "file") != reads_file) continue;
+        if (reads_file) {
+          ReadSbdFile(value, variables);
+        } else if (name == "msgwait") {
+          const auto seconds = ParseNumber<uint32_t>(value.text);
+          variables[name] = std::to_string(seconds ? *seconds : ReadTime(value) / kSecond);
+        } else if (name.starts_with("SBD_") && name.find('=') == name.npos) {
+          variables[name] = IsNull(value) ? "" : ReadScalar(value, "a value");
+        } else {
+          FailExpected(node.children[i],
+                       "file, msgwait, or a variable of sbd(8) such as SBD_DEVICE");
+        }
+      }
+    }
+  }
+
+  void ReadSbd(const YamlNode* node) {
+    plan_.refuses_sbd = node != nullptr && node->text == "false";
+    if (plan_.refuses_sbd || (node == nullptr && (!cib_ || !cib_->needs_sbd))) return;
+    const YamlNode& place = node != nullptr ? *node : *map_["cib"];
+    std::map<std::string, std::string> variables = UsualSbd();
+    if (node != nullptr && node->kind == YamlNode::Kind::kMap) {
+      ReadSbdMap(*node, variables);
+    } else if (node != nullptr && node->text != "true") {
+      ReadSbdFile(*node, variables);
+    }
+    std::string& devices = variables["SBD_DEVICE"];
+    if (devices.empty() && cib_ && cib_->needs_sbd_disk)
+      devices = cib_->sbd_devices.empty() ? "/dev/sbd" : cib_->sbd_devices;
+    std::ranges::replace(devices, ',', ';');
+    for (const std::string& list : {devices, cib_ ? cib_->sbd_devices : ""}) {
+      for (std::string_view left = list; !left.empty();) {
+        if (const std::string path(TakeTo(left, ",; ")); !path.empty()) AddDisk(place, path);
+      }
+    }
+    // Whatever the machines call theirs, the nodes have this one.
+    if (variables["SBD_WATCHDOG_DEV"] != "/dev/null")
+      variables["SBD_WATCHDOG_DEV"] = "/dev/watchdog";
+    const auto timeout = ParseNumber<uint16_t>(variables["SBD_WATCHDOG_TIMEOUT"]);
+    if (!timeout || *timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected seconds, such as 5");
+    if (!devices.empty()) variables.try_emplace("msgwait", std::to_string(2 * *timeout));
+    for (const auto& [name, value] : variables) {
+      if (!value.empty()) plan_.sbd.push_back({name, value});
+    }
+  }
+
+  void AddQnetd() {
+    const std::vector<std::string> models = ValuesOf("quorum.device.model");
+    const std::vector<std::string> hosts = ValuesOf("quorum.device.net.host");
+    if (models.empty() || models.back() != "net" || hosts.empty()) return;
+    for (const char* const field : {"nodes", "hosts", "programs", "steps"}) {
+      for (const char* const daemon : {"corosync-qnetd", "corosync-qdevice"}) {
+        if (map_[field] != nullptr && StartsDaemon(*map_[field], daemon)) return;
+      }
+    }
+    const std::string& host = hosts.back();
+    const bool is_address = IsIpAddress(host);
+    const std::string name = is_address ? "qnetd" : host;
+    auto found = std::ranges::find(plan_.nodes, host, &PlannedNode::address);
+    if (found == plan_.nodes.end())
+      found = std::ranges::find(plan_.nodes, name, &PlannedNode::name);
+    if (found == plan_.nodes.end()) {
+      if (plan_.size() == kMostPlannedNodes)
+        Fail(map_.Needed("cmapsim"), "qnetd is one machine too many; expected at most 64");
+      found = plan_.nodes.insert(found, {.name = name, .member = false});
+    }
+    if (is_address && !found->member) found->address = host;
+    plan_.qnetd = static_cast<int>(found - plan_.nodes.begin());
+  }
+
+  // An empty list says that it must run nowhere.
+  [[nodiscard]] NodeSet ReadPlaces(const YamlNode& node) const {
+    if (node.kind == YamlNode::Kind::kList && node.children.empty()) return 0;
+    return ReadNodeSet(plan_, node, plan_.members());
+  }
+
+  void ReadResource(const YamlNode& node, PlannedResource& resource) const {
+    static constexpr std::string_view kOfResources[] = {"agent", "runs_on", "promoted_on",
+                                                        "longest_outage"};
+    static constexpr std::string_view kOfDevices[] = {"agent", "host"};
+    static constexpr std::string_view kAgents[] = {"stand-in", "real"};
+    using Names = std::span<const std::string_view>;
+    const bool is_device = resource.is_fence_device();
+    const FieldMap map(node, is_device ? Names(kOfDevices) : Names(kOfResources),
+                       is_device ? "a fence device" : "a resource");
+    if (const YamlNode* agent = map["agent"]) {
+      resource.is_real = ReadChoice(*agent, "agent", kAgents) == 1;
+      if (resource.is_real && !is_device && !resource.agent.starts_with("ocf:") &&
+          !resource.agent.starts_with("lsb:")) {
+        Fail(*agent, resource.agent +
+                         " needs a service manager, which a simulated node lacks; "
+                         "expected an agent of the class ocf or lsb");
+      }
+    }
+    if (is_device) {
+      if (const YamlNode* host = map["host"]) {
+        const NodeSet hosts = ReadNodeSet(plan_, *host, plan_.all());
+        if (!std::has_single_bit(hosts)) FailExpected(*host, "one node or host");
+        resource.host = std::countr_zero(hosts);
+      }
+      return;
+    }
+    if (const YamlNode* nodes = map["runs_on"]) resource.runs_on = ReadPlaces(*nodes);
+    if (const YamlNode* nodes = map["promoted_on"]) {
+      if (!resource.is_promotable)
+        Fail(*nodes, resource.id + " is in no promotable clone; expected `runs_on`");
+      resource.promoted_on = ReadPlaces(*nodes);
+    }
+    if (const YamlNode* time = map["longest_outage"]) resource.longest_outage = ReadTime(*time);
+  }
+
+  void ReadResources(const YamlNode& node) {
+    if (plan_.cib.empty()) Fail(node, "is about the resources of a CIB; expected `cib`, too");
+    if (node.kind != YamlNode::Kind::kMap)
+      FailExpected(node, "a map from ids of the CIB to fields, such as {vip: {runs_on: beta}}");
+    for (size_t i = 0; i + 1 < node.children.size(); i += 2) {
+      const std::vector<std::string_view> ids = NamesOfParts(plan_, /*with_disks=*/false);
+      const std::string_view id =
+          ids[static_cast<size_t>(ReadChoice(node.children[i], "resource", ids))];
+      for (PlannedResource& resource : plan_.resources) {
+        if (resource.IsNamedBy(id)) ReadResource(node.children[i + 1], resource);
+      }
+    }
+  }
+
+  const FieldMap& map_;
+  const std::string& file_;
+  ClusterPlan& plan_;
+  std::vector<Setting> settings_;
+  std::optional<Cib> cib_;
+};
+
+}  // namespace
+
+void ReadStack(const FieldMap& map, const std::string& file, ClusterPlan& plan) {
+  StackReader(map, file, plan).Read();
+}
+
+void ReadPartOfStep(const YamlNode& value, const FieldMap& map, const ClusterPlan& plan,
+                    ClusterStep& step) {
+  static constexpr std::string_view kOfResources[] = {
+      "start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from"};
+  static constexpr std::string_view kOfDevices[] = {"reboot", "off",  "on",
+                                                    "status", "list", "monitor"};
+  const std::vector<std::string_view> names = NamesOfParts(plan, /*with_disks=*/true);
+  if (names.empty()) Fail(value, "the plan has no resource and no disk; expected `cib` or `disks`");
+  step.part = names[static_cast<size_t>(ReadChoice(value, "resource or disk", names))];
+  if (step.verb == Verb::kSlow) step.value = ReadTime(map.Needed("by"));
+  const PlannedResource* const resource = plan.FindResource(step.part);
+  const bool is_device = resource != nullptr && resource->is_fence_device();
+  if (is_device && (resource->is_real || resource->agent == "stonith:fence_watchdog" ||
+                    resource->agent == "stonith:fence_nothing")) {
+    Fail(value, resource->id + " keeps its agent, which takes no faults; expected another device");
+  }
+  const YamlNode* const operation = map["operation"];
+  if (operation == nullptr) return;
+  if (step.part.starts_with('/')) Fail(*operation, "a disk has no operations; expected none");
+  using Names = std::span<const std::string_view>;
+  const Names known = is_device ? Names(kOfDevices) : Names(kOfResources);
+  step.operation = known[static_cast<size_t>(ReadChoice(*operation, "operation", known))];
+}
+
+bool IsIpAddress(const std::string& text) {
+  std::array<char, sizeof(in6_addr)> bytes;
+  return inet_pton(AF_INET, text.c_str(), bytes.data()) == 1 ||
+         inet_pton(AF_INET6, text.c_str(), bytes.data()) == 1;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

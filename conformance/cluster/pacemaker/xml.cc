@@ -1,0 +1,106 @@
+#include "conformance/cluster/pacemaker/xml.h"
+
+#include <expat.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr size_t kDeepestElement = 100;
+
+struct XmlReader {
+  XML_Parser parser;
+  std::vector<XmlElement> open = {XmlElement()};
+  std::string refusal = {};
+
+  void Refuse(std::string why) {
+    refusal = std::move(why);
+    XML_StopParser(parser, XML_FALSE);
+  }
+};
+
+void BeginElement(void* data, const char* name, const char** attributes) {
+  auto& reader = *static_cast<XmlReader*>(data);
+  if (reader.open.size() > kDeepestElement) reader.Refuse("elements are nested too deeply");
+  XmlElement& element = reader.open.emplace_back(XmlElement{name});
+  element.line = static_cast<int>(XML_GetCurrentLineNumber(reader.parser));
+  for (; *attributes != nullptr; attributes += 2)
+    element.attributes.emplace_back(attributes[0], attributes[1]);
+}
+
+void EndElement(void* data, const char* /*name*/) {
+  std::vector<XmlElement>& open = static_cast<XmlReader*>(data)->open;
+  open[open.size() - 2].children.push_back(std::move(open.back()));
+  open.pop_back();
+}
+
+void AppendElement(const XmlElement& element, int& line, std::string& text) {
+  for (; line < element.line; ++line) text += '\n';
+  text += "<" + element.name;
+  for (const auto& [name, value] : element.attributes) {
+    text += " " + name + "=\"";
+    for (const char c : value) {
+      const bool is_special = std::string_view("<>&\"\t\n\r").find(c) != std::string_view::npos;
+      text += is_special ? fmt::format("&#{};", static_cast<int>(c)) : std::string(1, c);
+    }
+    text += '"';
+  }
+  text += '>';
+  for (const XmlElement& child : element.children) AppendElement(child, line, text);
+  text += "</" + element.name + ">";
+}
+
+}  // namespace
+
+std::string XmlElement::Get(std::string_view attribute) const {
+  for (const auto& [key, value] : attributes) {
+    if (key == attribute) return value;
+  }
+  return {};
+}
+
+void XmlElement::Set(std::string_view attribute, std::string value) {
+  Remove(attribute);
+  attributes.emplace_back(attribute, std::move(value));
+}
+
+void XmlElement::Remove(std::string_view attribute) {
+  std::erase_if(attributes, [&](const auto& one) { return one.first == attribute; });
+}
+
+const XmlElement* XmlElement::Child(std::string_view child) const {
+  const auto found = std::ranges::find(children, child, &XmlElement::name);
+  return found == children.end() ? nullptr : &*found;
+}
+
+ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file) {
+  const std::unique_ptr<XML_ParserStruct, decltype(&XML_ParserFree)> parser(
+      XML_ParserCreate(nullptr), &XML_ParserFree);
+  XmlReader reader = {parser.get()};
+  XML_SetUserData(parser.get(), &reader);
+  XML_SetElementHandler(parser.get(), &BeginElement, &EndElement);
+  XML_SetStartDoctypeDeclHandler(parser.get(),
+                                 [](void* data, const char*, const char*, const char*, int) {
+                                   static_cast<XmlReader*>(data)->Refuse("it has a DOCTYPE");
+                                 });
+  if (XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), 1) == XML_STATUS_OK) {
+    return std::move(reader.open.front().children.front());
+  }
+  if (reader.refusal.empty()) reader.refusal = XML_ErrorString(XML_GetErrorCode(parser.get()));
+  return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file,
+                           XML_GetCurrentLineNumber(parser.get()), reader.refusal));
+}
+
+std::string FormatXml(const XmlElement& root) {
+  std::string text;
+  int line = 1;
+  AppendElement(root, line, text);
+  return text + "\n";
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

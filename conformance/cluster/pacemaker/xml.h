@@ -1,0 +1,43 @@
+// The elements and attributes of an XML file, which is all that a CIB has.
+//
+//   ParseXml("<a x='1'/>", "a.xml")->Get("x") == "1"
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/core/error_or.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct XmlElement {
+  std::string name;
+  std::vector<std::pair<std::string, std::string>> attributes = {};
+  std::vector<XmlElement> children = {};
+  int line = 0;
+
+  // Empty: it has no such attribute.
+  [[nodiscard]] std::string Get(std::string_view attribute) const;
+  void Set(std::string_view attribute, std::string value);
+  void Remove(std::string_view attribute);
+  // The first one. Null: there is none.
+  [[nodiscard]] const XmlElement* Child(std::string_view child) const;
+
+  // This one and all below it, in the order of the file.
+  template <typename Visit>
+  void ForEach(const Visit& visit) {
+    visit(*this);
+    for (XmlElement& child : children) child.ForEach(visit);
+  }
+};
+
+// The error has the line, and nothing of the text.
+[[nodiscard]] ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file);
+// Each element begins on its line, so that the messages of other programs fit the user's file.
+[[nodiscard]] std::string FormatXml(const XmlElement& root);
+
+}  // namespace cluster
+}  // namespace cmapsim
