@@ -26,7 +26,8 @@ struct NodeState {
   NodeSet members = 0;
   bool quorate = false;
   Nanos since = 0;
-  int rings = 0;  // since it was last a member with all nodes
+  bool has_old_vote = false;  // the device has taken its vote back, and at once it was there again
+  int rings = 0;              // since it was last a member with all nodes
   // At the last look.
   std::optional<NodeSet> cmap = {};
   std::optional<ClusterEvent> answers = {};
@@ -81,7 +82,9 @@ class MembersJudge : public EventJudge {
         if (now < begin + (real ? 0 : 2 * rules_.timing.detect)) continue;
         const std::string text = "two parts are quorate: " + trace_.NamesOf(one.members) + " | " +
                                  trace_.NamesOf(other.members);
-        if (rules_.may_split.empty()) {
+        if (rules_.may_split.empty() && (one.has_old_vote || other.has_old_vote)) {
+          verdicts_.Find({now}, "quorum.split/old-vote", text, one.members | other.members);
+        } else if (rules_.may_split.empty()) {
           // The known defects of the options need a second change of membership.
           const bool is_first = one.rings == 1 && other.rings == 1;
           verdicts_.Find({now}, is_first ? "quorum.split" : WithOptions("quorum.split"), text,
@@ -166,7 +169,11 @@ class MembersJudge : public EventJudge {
       case EventKind::kBlind:
       case EventKind::kQuorum: {
         const std::pair view(event.number(0) != 0, static_cast<NodeSet>(event.number(1)));
-        if (view != std::pair(node.quorate, node.members)) node.since = event.at;
+        if (view != std::pair(node.quorate, node.members)) {
+          node.has_old_vote = rules_.device_poll != 0 && view == std::pair(true, node.members) &&
+                              !Has(node.members, 0) && event.at - node.since < kLogDelay;
+          node.since = event.at;
+        }
         std::tie(node.quorate, node.members) = view;
         if (node.members == plan_.members()) node.rings = 0;
         return;

@@ -60,7 +60,7 @@ class TimeJudge : public EventJudge {
     if (event.kind == EventKind::kStep)
       OnStep(plan_.steps.at(static_cast<size_t>(event.number(0))));
     // A command can do anything to a daemon.
-    if (event.kind == EventKind::kRuns) is_judged_ = false;
+    if (event.kind == EventKind::kRuns || event.kind == EventKind::kPower) is_judged_ = false;
     if (event.node != kNoNode) OfNode(event, At(event.node));
   }
 
@@ -225,7 +225,9 @@ class TimeJudge : public EventJudge {
       if (!node.quorate || !node.stalled_at || now_ < *node.stalled_at + timing_.patience / 2) {
         continue;
       }
-      verdicts_.Find({now_, i}, "quorum.stale", StallOf(node) + ", though its links are good");
+      verdicts_.Find({now_, i},
+                     recoveries_.keeps_node_out() ? "quorum.stale/failed-list" : "quorum.stale",
+                     StallOf(node) + ", though its links are good");
     }
   }
 
