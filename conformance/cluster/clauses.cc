@@ -61,8 +61,17 @@ std::span<const ClusterClause> ClusterClauses() {
       {"program.sanitizer", kAlways,
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,
-       "No two nodes have one of the files below /run that the plan's `once` names, at looks 50 ms "
-       "apart."},
+       "No resource of the CIB runs, or is promoted, more often than it may. No two nodes have one "
+       "of the files below /run that the plan's `once` names, at looks 50 ms apart."},
+      {"resource.nowhere", kAlways, "No resource runs nowhere though a node could run it."},
+      {"resource.place", kAlways, "Each resource runs, and is promoted, where the plan says."},
+      {"resource.outage", kAlways, "No resource is away for longer than the plan allows."},
+      {"fencing.all-off", kAlways, "Fencing and watchdogs never leave all nodes off."},
+      {"fencing.loop", kAlways,
+       "No node is fenced or reset three times without a step in between."},
+      {"fencing.healthy", kAlways,
+       "No node is fenced or reset to which nothing has happened, and which reaches a majority."},
+      {"fencing.fails", kAlways, "No fencing that pacemaker needs has failed to the end."},
       {"command.expected", kAlways,
        "Each `run` and `call` does what its step says, and corosync accepts each `reload` and "
        "first key. The "

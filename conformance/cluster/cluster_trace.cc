@@ -98,7 +98,10 @@ std::string FormatClusterTrace(const ClusterTrace& trace) {
   }
   std::map<int, Nanos> next_message;
   for (const ClusterEvent& event : trace.events) {
-    if (event.kind == EventKind::kLog || event.kind == EventKind::kComplaint) continue;
+    if (event.kind == EventKind::kLog || event.kind == EventKind::kComplaint ||
+        event.kind == EventKind::kSystemLog) {
+      continue;
+    }
     if (event.kind == EventKind::kGot) {
       if (event.at < next_message[event.node]) continue;
       next_message[event.node] = event.at + kSecond / 10;

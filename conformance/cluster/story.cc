@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "sim/plan/cluster/services.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -15,6 +16,10 @@ std::string EndText(int status) {
   if (WIFSIGNALED(status)) return "corosync ends by " + SignalName(WTERMSIG(status));
   if (WEXITSTATUS(status) == 0) return "corosync ends";
   return fmt::format("corosync ends with status {}", WEXITSTATUS(status));
+}
+
+bool IsOfService(const ClusterEvent& event) {
+  return static_cast<Source>(event.number(0)) == Source::kService;
 }
 
 // Empty: people need not read it.
@@ -31,9 +36,12 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kEnd:
       return EndText(static_cast<int>(event.number(0)));
     case EventKind::kOutput:
-      return "| " + event.text;
+      return IsOfService(event) && !verbose ? "" : "| " + event.text;
     case EventKind::kStatus:
-      return event.number(2) == 0 ? "" : fmt::format("| exit status {}", event.number(2));
+      if (event.number(2) == 0) return {};
+      if (!IsOfService(event)) return fmt::format("| exit status {}", event.number(2));
+      return fmt::format("{} ends with status {}",
+                         CommandOf(static_cast<Service>(event.number(1))).program, event.number(2));
     case EventKind::kRefused:
       return "corosync answers " + event.text;
     case EventKind::kFinding:
@@ -41,6 +49,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kReport:
       return verbose ? "" : "> " + event.text;
     case EventKind::kLog:
+    case EventKind::kSystemLog:
       return verbose ? "> " + event.text : "";
     case EventKind::kView: {
       std::string text = "group:";
@@ -75,6 +84,13 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
       for (const auto& [node, line] : quorum_) text += fit_(whole(event.at, node, line));
     }
     if (event.kind == EventKind::kStart) quorum_.erase(event.node);
+    if (const std::string sentence = stack_.Take(trace, event); !sentence.empty()) {
+      // Most of them begin with the node.
+      const std::string subject = trace.NameOf(event.node) + " ";
+      text += fit_(sentence.starts_with(subject)
+                       ? whole(event.at, event.node, sentence.substr(subject.size()))
+                       : whole(event.at, kNoNode, sentence));
+    }
     const std::string line = StoryOf(trace, event, verbose_);
     if (line.empty()) continue;
     if (event.kind == EventKind::kQuorum) {
@@ -82,7 +98,7 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
       if (!begun_ && !verbose_) continue;
     }
     const bool foreign = event.kind == EventKind::kOutput || event.kind == EventKind::kLog ||
-                         event.kind == EventKind::kReport;
+                         event.kind == EventKind::kReport || event.kind == EventKind::kSystemLog;
     text += foreign ? whole(event.at, event.node, line) : fit_(whole(event.at, event.node, line));
   }
   return text;

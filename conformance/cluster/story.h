@@ -10,6 +10,7 @@
 #include <string>
 
 #include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/pacemaker/stack_story.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -31,6 +32,7 @@ class ClusterStory {
  private:
   bool verbose_;
   std::string (*fit_)(const std::string&);
+  StackStory stack_;
   size_t told_ = 0;  // events
   std::optional<Nanos> formed_;
   bool begun_ = false;                 // the forming is told

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
+#include "conformance/cluster/pacemaker/stand_ins.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -19,12 +20,17 @@ ClusterJudge::ClusterJudge(ClusterCase judged)
   judges_.push_back(MakeMembersJudge(case_, trace_, recoveries_, verdicts_));
   judges_.push_back(MakeVotesJudge(case_, trace_, verdicts_));
   judges_.push_back(MakeTimeJudge(case_, trace_, recoveries_, verdicts_));
+  judges_.push_back(MakePowerJudge(case_, trace_, verdicts_));
+  if (!case_.plan.cib.empty()) judges_.push_back(MakeResourceJudge(case_, trace_, verdicts_));
 }
 
 void ClusterJudge::Read(std::string_view lines) {
   while (!lines.empty() && !trouble()) {
     auto event = ReadEvent(case_.plan, TakeTo(lines, "\n"));
     if (!event) continue;
+    const bool is_foreign = event->kind != EventKind::kStep && event->kind != EventKind::kResource;
+    if (!case_.secrets.empty() && is_foreign)
+      event->text = WithoutSecrets(std::move(event->text), case_.secrets);
     is_over_ = is_over_ || event->kind == EventKind::kOver;
     if (event->kind == EventKind::kKeys) {
       event->at = now_;

@@ -13,6 +13,7 @@
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
+#include "sim/plan/cluster/services.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -46,6 +47,8 @@ std::string_view PackageOf(std::string_view program) {
       {"crm_attribute", "pacemaker-cli-utils"},
       {"crm_mon", "pacemaker-cli-utils"},
       {"crm_node", "pacemaker-cli-utils"},
+      {"crm_simulate", "pacemaker-cli-utils"},
+      {"certutil", "libnss3-tools"},
       {"crm_resource", "pacemaker-cli-utils"},
       {"crm", "crmsh"},
       {"pcs", "pcs"},
@@ -90,9 +93,18 @@ class CommandJudge : public EventJudge {
         return;
       case EventKind::kKill:
         return OnKill(event);
+      case EventKind::kSystemLog:
+        if (HasAnyOf(event.text, {"error: ", "crit: ", "emerg: "}))
+          errors_logged_[event.node].push_back(event.text);
+        return;
+      case EventKind::kFenceResult:
+        // pacemaker ends when it hears that its own node was fenced.
+        if (event.number(1) != 0) LoseDaemon(static_cast<int>(event.number(0)), /*unnoticed=*/true);
+        return;
       case EventKind::kLog:
         if (TellsShutdown(event.text)) LoseDaemon(event.node, /*unnoticed=*/true);
         return;
+      case EventKind::kShutdown:
       case EventKind::kStop:
       case EventKind::kEnd:
         return LoseDaemon(event.node, event.kind == EventKind::kEnd);
@@ -105,7 +117,7 @@ class CommandJudge : public EventJudge {
     JudgeErrors(now);
     for (auto& [key, command] : commands_) {
       Report(key, command.sanitizer.Finish(), command);
-      if (!whole || command.running == 0 || key.source == Source::kProgram) continue;
+      if (!whole || command.running == 0 || IsProgram(key)) continue;
       if (HasExpectation(key)) {
         verdicts_.Find({now, key.node}, "command.expected/ends",
                        Quoted(TextOf(key)) + " does not end");
@@ -140,7 +152,11 @@ class CommandJudge : public EventJudge {
   static Key KeyOf(const ClusterEvent& event) {
     return {event.node, static_cast<Source>(event.number(0)), static_cast<size_t>(event.number(1))};
   }
+  static bool IsProgram(const Key& key) {
+    return key.source == Source::kProgram || key.source == Source::kService;
+  }
   [[nodiscard]] std::string TextOf(const Key& key) const {
+    if (key.source == Source::kService) return std::string(kServices.at(key.index).program);
     if (key.source == Source::kProgram) return plan_.ProgramsOf(key.node).at(key.index);
     return key.source == Source::kOracle ? plan_.oracles.at(key.index)
                                          : plan_.steps.at(key.index).text;
@@ -255,7 +271,7 @@ class CommandJudge : public EventJudge {
     if ((status == kCannotStart || status == kNotFound) && !ExpectsMissing(key)) {
       return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
-    if (key.source != Source::kProgram) return JudgeExpected(event, command);
+    if (!IsProgram(key)) return JudgeExpected(event, command);
     const bool told = std::ranges::any_of(command.signals, [&](int signal) {
       return signal == SIGTERM || signal == SIGINT || signal == SIGQUIT || signal == SIGKILL ||
              status == kBySignal + signal;
@@ -278,12 +294,18 @@ class CommandJudge : public EventJudge {
     }
   }
 
+  [[nodiscard]] std::vector<std::string> LastErrorsOn(int node) {
+    const std::vector<std::string>& lines = errors_logged_[node];
+    return {lines.end() - std::min<ptrdiff_t>(std::ssize(lines), 6), lines.end()};
+  }
+
   void JudgeErrors(Nanos until) {
     for (; !errors_.empty() && errors_.front().at <= until; errors_.pop_front()) {
       const ClusterEvent& event = errors_.front();
       const std::string text = TextOf(KeyOf(event));
       verdicts_.Find(event, "program.exit/" + WordForId(ProgramIn(text)),
-                     fmt::format("{} ends with status {}", Quoted(text), event.number(2)));
+                     fmt::format("{} ends with status {}", Quoted(text), event.number(2)), 0,
+                     LastErrorsOn(event.node));
     }
   }
 
@@ -292,7 +314,8 @@ class CommandJudge : public EventJudge {
   Verdicts& verdicts_;
   std::map<Key, Command> commands_;
   std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay
-  bool has_oracles_ = false;         // one has begun
+  std::map<int, std::vector<std::string>> errors_logged_;  // in the system log of each node
+  bool has_oracles_ = false;                               // one has begun
 };
 
 }  // namespace

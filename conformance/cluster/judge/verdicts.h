@@ -69,8 +69,9 @@ struct ClusterCase {
   ClusterPlan plan;
   ClusterRules rules;
   PlanSource source = {};
-  std::vector<std::string> files = {};  // the corosync.conf with which each node begins
-  int own_lines = 0;                    // of those, how many are from the plan's `configuration`
+  std::vector<std::string> files = {};    // the corosync.conf with which each node begins
+  int own_lines = 0;                      // of those, how many are from the plan's `configuration`
+  std::vector<std::string> secrets = {};  // of the CIB
   ScriptReader read_script = [](const std::string&) { return std::nullopt; };
 };
 
@@ -108,6 +109,14 @@ class EventJudge {
 // The keys after a reload (reload_judge.cc).
 [[nodiscard]] std::unique_ptr<EventJudge> MakeReloadJudge(const ClusterCase& judged,
                                                           Verdicts& verdicts);
+// Who is fenced or reset, and how often (stack/power_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakePowerJudge(const ClusterCase& judged,
+                                                         const ClusterTrace& trace,
+                                                         Verdicts& verdicts);
+// Where the resources run, and whether pacemaker gets its fencing done (stack/resource_judge.cc).
+[[nodiscard]] std::unique_ptr<EventJudge> MakeResourceJudge(const ClusterCase& judged,
+                                                            const ClusterTrace& trace,
+                                                            Verdicts& verdicts);
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.
 void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts);
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -11,6 +12,7 @@
 
 #include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/cluster/runner/coverage.h"
+#include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
@@ -86,8 +88,10 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const CorosyncBuild& bu
   const auto members =
       static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));
   setup->nodes.resize(members);
-  for (const PlannedNode& node : plan.nodes) {
-    if (!node.member) setup->AddHost(node.name);
+  for (size_t i = 0; i < plan.nodes.size(); ++i) {
+    const PlannedNode& node = plan.nodes[i];
+    if (!node.member) setup->AddHost(node.name, node.address);
+    if (!plan.cib.empty()) setup->nodes[i].name = node.name;  // the nodelist may have none
   }
   setup->own.clear();
   for (const PlannedNode& node : plan.nodes) setup->own.push_back(node.corosync);
@@ -159,6 +163,9 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
     return ReadFile(path).value_or("");
   };
+  const auto stack = SetUpStack(plan, SettingsIn(*configuration), corosync->nodes);
+  if (!stack) return Error(stack.error());
+  judged.secrets = stack->secrets;
   ClusterJudge judge(judged);
   size_t read = 0;
   const auto follow = [&](std::string_view events) {
@@ -168,20 +175,25 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (options.follows) options.follows(judge.trace());
     return !judge.trouble() && !WasInterrupted();
   };
-  WorldSpec spec = {.entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers()},
-                    .variables = VariablesOfNodes(builds.first),
-                    .corosync = *corosync,
-                    .files = {.changes = options.is_single ? FileSpec::kNodes : FileSpec::kPrivate,
-                              .shared = plan.shared,
-                              .daemons = {builds.other.daemon},
-                              .tracks_syncs = plan.loses_unsynced()},
-                    .bounds = BoundsFor(plan),
-                    .recording = {.logs = options.logs}};
+  WorldSpec spec = {
+      .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(), .disks = plan.disks},
+      .variables = VariablesOfNodes(builds.first),
+      .corosync = *corosync,
+      .files = {.changes = options.is_single ? FileSpec::kNodes : FileSpec::kPrivate,
+                .shared = plan.shared,
+                .daemons = {builds.other.daemon},
+                .tracks_syncs = plan.loses_unsynced()},
+      .bounds = BoundsFor(plan),
+      .recording = {.logs = options.logs}};
   ClusterScenario scenario = {.plan = plan,
                               .timing = judged.rules.timing,
                               .daemons = {builds.first.daemon, builds.other.daemon},
                               .libraries = {builds.first.libraries, builds.other.libraries},
-                              .device_poll = judged.rules.device_poll};
+                              .device_poll = judged.rules.device_poll,
+                              .needs_certificates = stack->needs_certificates};
+  std::ranges::copy(stack->variables, std::back_inserter(spec.variables));
+  std::ranges::copy(stack->shared, std::back_inserter(spec.files.shared));
+  scenario.plan.files.insert(scenario.plan.files.begin(), stack->files.begin(), stack->files.end());
   std::optional<CoverageOfRun> coverage;
   if (builds.has_coverage) {
     const auto library = FindPreload(kCoverageLibrary);

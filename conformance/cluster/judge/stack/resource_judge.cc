@@ -1,0 +1,301 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+
+#include "conformance/cluster/judge/daemon_log.h"
+#include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/outages.h"
+#include "conformance/cluster/pacemaker/resource_states.h"
+#include "sim/core/text.h"
+#include "sim/plan/cluster/part_faults.h"
+#include "sim/plan/cluster/services.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// What crm_simulate says that a DC would do, if it had quorum and its fencing worked.
+struct Proposal {
+  std::set<std::string> starts;  // or promotes
+  std::set<std::string> fences;
+};
+
+struct NodeView {
+  bool quorate = false;
+  NodeSet members = 0;
+  Proposal proposal = {};
+  std::set<std::string> failed_starts = {};  // or promotions, since the node has booted
+  std::set<std::string> noticed = {};        // a monitor has failed since its last start
+};
+
+struct FencingFailures {
+  int count = 0;
+  std::string why = {};
+};
+
+class ResourceJudge : public EventJudge {
+ public:
+  ResourceJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
+      : plan_(judged.plan), trace_(trace), verdicts_(verdicts) {}
+
+  void Take(const ClusterEvent& event) override {
+    const NodeSet inactive = states_.inactive();
+    if (states_.Take(event) || states_.inactive() != inactive) JudgeNumbers(event);
+    if (event.kind == EventKind::kStep) steps_ = static_cast<size_t>(event.number(0)) + 1;
+    if (event.kind == EventKind::kFormed && !has_had_coordinator_ && !has_lost_power_)
+      GiveUp("pacemaker has elected no DC");
+    if (event.kind == EventKind::kRest) JudgeEnd({event.at}, static_cast<Rest>(event.number(0)));
+    if (event.node != kNoNode) OfNode(event, nodes_.at(static_cast<size_t>(event.node)));
+  }
+
+  void Finish(Nanos now, bool /*whole*/) override {
+    for (const PlannedResource& resource : plan_.resources) {
+      const auto state = states_.all().find(resource.id);
+      if (!resource.longest_outage) continue;
+      const Outages outages = state == states_.all().end()
+                                  ? Outages{.lasts = true}
+                                  : state->second.OutagesIn(trace_.formed(), now);
+      const bool stays_away = outages.lasts && is_at_rest_;
+      if (outages.longest <= *resource.longest_outage && !stays_away) continue;
+      verdicts_.Find({now}, "resource.outage/" + WordForId(resource.id),
+                     fmt::format("{} is away {}; the plan allows {}", resource.id,
+                                 stays_away ? "to the end" : "for " + FormatTenths(outages.longest),
+                                 FormatTenths(*resource.longest_outage)));
+    }
+  }
+
+ private:
+  void GiveUp(const std::string& why) {
+    std::string details = errors_.empty() ? "" : "pacemaker said:\n";
+    for (const std::string& line : errors_) details += "  " + line + "\n";
+    verdicts_.GiveUp({why, details});
+  }
+
+  void OfNode(const ClusterEvent& event, NodeView& node) {
+    std::string_view words = event.text;
+    switch (event.kind) {
+      case EventKind::kKill:
+        node = {};
+        has_lost_power_ = true;
+        shutting_down_ &= ~Only(event.node);
+        return;
+      case EventKind::kShutdown:
+        shutting_down_ |= Only(event.node);
+        return;
+      case EventKind::kEnd:
+        shutting_down_ &= ~Only(event.node);
+        [[fallthrough]];
+      case EventKind::kQuorum:
+        node.quorate = event.kind == EventKind::kQuorum && event.number(0) != 0;
+        node.members = static_cast<NodeSet>(event.number(1));
+        return;
+      case EventKind::kCoordinator:
+        has_had_coordinator_ = true;
+        return;
+      case EventKind::kSystemLog:
+        return KeepError(event.text);
+      case EventKind::kResource:
+        if (static_cast<ResourceChange>(event.number(0)) != ResourceChange::kStarted) return;
+        node.noticed.erase(event.text);
+        return;
+      case EventKind::kOperationFails: {
+        const std::string_view operation = TakeTo(words, " ");
+        const std::string_view instance = TakeTo(words, " ");
+        const std::string id(instance.substr(0, instance.find(':')));
+        if (operation == "start" || operation == "promote") node.failed_starts.insert(id);
+        node.noticed.insert(id);
+        return;
+      }
+      case EventKind::kFenceResult: {
+        FencingFailures& failures = fencing_[{event.node, static_cast<int>(event.number(0))}];
+        failures = {event.number(1) != 0 ? 0 : failures.count + 1, event.text};
+        return;
+      }
+      case EventKind::kOutput:
+        if (static_cast<Source>(event.number(0)) == Source::kService)
+          ReadProposal(words, node.proposal);
+        return;
+      default:
+        return;
+    }
+  }
+
+  void KeepError(const std::string& line) {
+    constexpr size_t kMostLines = 6;
+    if (!HasAnyOf(line, {"error: ", "crit: ", "emerg: "}) || errors_.size() == kMostLines) return;
+    const std::string text = line.substr(line.find(": ") + 2);
+    if (std::ranges::count(errors_, text) == 0) errors_.push_back(text);
+  }
+
+  // "  * Move       vip     ( alpha -> beta )", "  * Fence (reboot) alpha 'peer is gone'"
+  static void ReadProposal(std::string_view line, Proposal& proposal) {
+    if (line.find("blocked") != line.npos) return;
+    std::vector<std::string> words;
+    while (!line.empty()) {
+      if (const std::string_view word = TakeTo(line, " \t"); !word.empty())
+        words.emplace_back(word);
+    }
+    if (words.size() < 4 || words[0] != "*") return;
+    if (words[1] == "Fence" && words[2] != "(on)") proposal.fences.insert(words[3]);
+    if (words[1] == "Start" || words[1] == "Move" || words[1] == "Recover" || words[1] == "Promote")
+      proposal.starts.insert(words[2].substr(0, words[2].find(':')));
+  }
+
+  void JudgeNumbers(const ClusterEvent& event) {
+    for (const auto& [id, state] : states_.all()) {
+      for (const bool promoted : {false, true}) {
+        NodeSet nodes = 0;
+        int64_t count = 0;
+        for (const auto& [key, instance] : state.instances) {
+          if (instance.has_crashed || Has(states_.inactive(), key.first)) continue;
+          if (promoted && !instance.is_promoted) continue;
+          nodes |= Only(key.first);
+          ++count;
+        }
+        const int64_t most = promoted ? state.most_promoted : state.most;
+        if (count <= most) continue;
+        verdicts_.Find({event.at}, promoted ? "resource.once/promoted" : "resource.once/running",
+                       fmt::format("{} {} on {} at once, but {} allowed", id,
+                                   promoted ? "is promoted" : "runs", trace_.NamesOf(nodes),
+                                   most == 1 ? "one node is" : fmt::format("{} are", most)),
+                       nodes);
+      }
+    }
+  }
+
+  // Returns whether some fencing fails.
+  bool JudgeFencing(const ClusterEvent& at) {
+    bool fails = false;
+    for (const auto& [ends, failures] : fencing_) {
+      const NodeView& node = nodes_.at(static_cast<size_t>(ends.first));
+      const std::string target = trace_.NameOf(ends.second);
+      if (failures.count == 0 || !node.proposal.fences.contains(target)) continue;
+      fails = true;
+      verdicts_.Find({at.at, ends.first}, "fencing.fails",
+                     fmt::format("still has to fence {}, after {} failed attempt{}: {}", target,
+                                 failures.count, failures.count == 1 ? "" : "s", failures.why),
+                     Only(ends.second));
+    }
+    return fails;
+  }
+
+  void JudgeEnd(const ClusterEvent& at, Rest rest) {
+    if (rest == Rest::kResetLoop) return;
+    const bool fencing_fails = JudgeFencing(at);
+    if (rest != Rest::kAtRest) {
+      return verdicts_.LeaveOut(at, "where the resources are", "the cluster does not come to rest");
+    }
+    is_at_rest_ = true;
+    if (shutting_down_ != 0)
+      verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(shutting_down_) + " has not ended");
+    // The resources, by id and sentence of their finding. Without an id it is a remark.
+    std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
+    for (const PlannedResource& resource : plan_.resources) {
+      if (resource.is_fence_device()) continue;
+      const auto found = states_.all().find(resource.id);
+      const ResourceState state = found == states_.all().end() ? ResourceState() : found->second;
+      JudgePlace(at, resource.id, "runs", resource.runs_on, state.now().serving, state.most);
+      JudgePlace(at, resource.id, "is promoted", resource.promoted_on, state.now().promoted,
+                 state.most_promoted);
+      if (resource.runs_on == NodeSet{0} || resource.promoted_on == NodeSet{0}) continue;
+      const bool runs = state.now().serving != 0;
+      if (runs && (!resource.is_promotable || state.now().promoted != 0)) continue;
+      const auto reason = ReasonOfAbsence(resource, state, fencing_fails);
+      if (reason.first.empty() && !resource.is_enabled) continue;
+      missing[reason].push_back(runs ? resource.id + " (promoted)" : resource.id);
+    }
+    for (const auto& [reason, ids] : missing) {
+      const std::string text = fmt::format("{} {} nowhere{}", fmt::join(ids, ", "),
+                                           ids.size() == 1 ? "runs" : "run", reason.second);
+      if (reason.first.empty()) verdicts_.Remark(at, text);
+      if (!reason.first.empty()) verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
+    }
+    if (states_.all().empty() && !missing.empty()) GiveUp("pacemaker has started no resource");
+  }
+
+  void JudgePlace(const ClusterEvent& at, const std::string& id, std::string_view verb,
+                  const std::optional<NodeSet>& wanted, NodeSet nodes, int64_t most) {
+    if (!wanted) return;
+    const int64_t count = std::min<int64_t>(std::max<int64_t>(most, 1), std::popcount(*wanted));
+    if ((nodes & ~*wanted) == 0 && std::popcount(nodes) == count) return;
+    const auto place = [&](NodeSet set) {
+      return set == 0 ? "nowhere" : "on " + trace_.NamesOf(set);
+    };
+    verdicts_.Find(at, "resource.place/" + WordForId(id),
+                   fmt::format("{} {} {} in the end; the plan expects it {}", id, verb,
+                               place(nodes), place(*wanted)),
+                   nodes | *wanted);
+  }
+
+  [[nodiscard]] std::pair<std::string, std::string> ReasonOfAbsence(const PlannedResource& resource,
+                                                                    const ResourceState& state,
+                                                                    bool fencing_fails) const {
+    for (const auto& [key, instance] : state.instances) {
+      if (instance.has_crashed && !At(key.first).noticed.contains(resource.id))
+        return {"unnoticed", ": no monitor has noticed the failure on " + trace_.NameOf(key.first)};
+    }
+    const bool has_quorum = std::ranges::any_of(nodes_, &NodeView::quorate);
+    for (int i = 0; i < plan_.size(); ++i) {
+      const NodeView& node = At(i);
+      if (!node.proposal.starts.contains(resource.id) || (has_quorum && !node.quorate)) continue;
+      const std::string though = ", though it could on " + trace_.NamesOf(node.members);
+      if (fencing_fails) return {"fencing", though + ": fencing fails"};
+      if (node.quorate) return {"blocked", though + ": pacemaker does not carry its decision out"};
+      // Quorum is meant to be lost with several nodes, but hardly with one.
+      if (std::popcount(plan_.members() & ~node.members) <= 1 && IsOnlyLoss(node.members))
+        return {"no-quorum", though + ": there is no quorum"};
+    }
+    if (!has_quorum) return {"", ": there is no quorum"};
+    for (int i = 0; i < plan_.size() && !resource.forgets_failures; ++i) {
+      const auto is_sound = [&](const char* operation) {
+        return FaultAfter(plan_, steps_, resource.id, operation, i).verb == Verb::kRepair;
+      };
+      if (At(i).quorate && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
+          is_sound("promote") && state.instances.empty()) {
+        return {"failed-start", ": its start has failed on " + trace_.NameOf(i) +
+                                    ", and pacemaker does not try again without a cleanup"};
+      }
+    }
+    return {"", ": by its configuration and the failures, pacemaker has no node for that"};
+  }
+
+  // Whether the quorum device, if there is one, has been left alone.
+  [[nodiscard]] bool IsOnlyLoss(NodeSet part) const {
+    return plan_.qnetd < 0 ||
+           std::ranges::none_of(std::span(plan_.steps).first(steps_), [&](const ClusterStep& step) {
+             if (step.verb <= Verb::kRate)
+               return step.Concerns(std::countr_zero(part) & kStranger, plan_.qnetd);
+             return step.nodes != 0 && Has(step.nodes, plan_.qnetd);
+           });
+  }
+
+  [[nodiscard]] const NodeView& At(int node) const { return nodes_.at(static_cast<size_t>(node)); }
+
+  const ClusterPlan& plan_;
+  const ClusterTrace& trace_;
+  Verdicts& verdicts_;
+  ResourceStates states_;
+  std::vector<NodeView> nodes_ = std::vector<NodeView>(plan_.nodes.size());
+  std::map<std::pair<int, int>, FencingFailures> fencing_;  // by who has heard of them, and target
+  std::vector<std::string> errors_;  // the first ones that pacemaker has logged
+  size_t steps_ = 0;
+  NodeSet shutting_down_ = 0;
+  bool has_had_coordinator_ = false;
+  bool has_lost_power_ = false;
+  bool is_at_rest_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<EventJudge> MakeResourceJudge(const ClusterCase& judged, const ClusterTrace& trace,
+                                              Verdicts& verdicts) {
+  return std::make_unique<ResourceJudge>(judged, trace, verdicts);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

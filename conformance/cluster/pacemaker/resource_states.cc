@@ -1,0 +1,117 @@
+#include "conformance/cluster/pacemaker/resource_states.h"
+
+#include <algorithm>
+
+#include "conformance/cluster/outages.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+Outages ResourceState::OutagesIn(Nanos begin, Nanos end) const {
+  Outages outages;
+  Nanos present = 0;
+  bool has_run = false;
+  for (size_t i = 0; i < placements.size(); ++i) {
+    outages.lasts = Wanted(placements[i]) == 0;
+    has_run = has_run || !outages.lasts;
+    const Nanos until = i + 1 < placements.size() ? placements[i + 1].since : end;
+    const Nanos length = std::max<Nanos>(until - std::max(placements[i].since, begin), 0);
+    present = outages.lasts && has_run ? present + length : 0;
+    outages.total += outages.lasts && has_run ? length : 0;
+    outages.longest = std::max(outages.longest, present);
+  }
+  return outages;
+}
+
+ResourceStates::ResourceStates(const ClusterTrace& trace) {
+  for (const ClusterEvent& event : trace.events) Take(event);
+}
+
+NodeSet ResourceStates::inactive() const {
+  NodeSet nodes = without_storage_;
+  for (const auto& [node, until] : frozen_until_) nodes |= Only(node);
+  return nodes;
+}
+
+bool ResourceStates::Take(const ClusterEvent& event) {
+  while (!frozen_until_.empty()) {
+    const auto first =
+        std::ranges::min_element(frozen_until_, {}, [](auto& one) { return one.second; });
+    const Nanos until = first->second;
+    if (until > event.at) break;
+    frozen_until_.erase(first);
+    Place(until);
+  }
+  if (event.node == kNoNode) return false;
+  bool changes = false;
+  if (event.kind == EventKind::kResource) {
+    changes = Change(event);
+  } else if (event.kind == EventKind::kHeld && event.number(1) != 0) {
+    frozen_until_[event.node] = std::max(frozen_until_[event.node], event.number(0));
+  } else if (event.kind == EventKind::kKill) {
+    frozen_until_.erase(event.node);
+    for (auto& [id, state] : all_)
+      std::erase_if(state.instances,
+                    [&](const auto& one) { return one.first.first == event.node; });
+  } else if (event.kind == EventKind::kFence) {
+    const auto effect = static_cast<FenceEffect>(event.number(1));
+    const NodeSet target = Only(static_cast<int>(event.number(0)) & kStranger);
+    if (effect == FenceEffect::kStorageOff) without_storage_ |= target;
+    if (effect == FenceEffect::kStorageOn) without_storage_ &= ~target;
+  } else {
+    return false;
+  }
+  Place(event.at);
+  return changes;
+}
+
+bool ResourceStates::Change(const ClusterEvent& event) {
+  const auto change = static_cast<ResourceChange>(event.number(0));
+  const std::pair key(event.node, event.number(1));
+  if (change == ResourceChange::kStarted) {
+    ResourceState& state = all_[event.text];
+    state.most = event.number(2);
+    state.most_promoted = event.number(3);
+    state.instances[key] = {};
+    return true;
+  }
+  const auto state = all_.find(event.text);
+  if (state == all_.end() || !state->second.instances.contains(key)) return false;
+  ResourceState::Instance& instance = state->second.instances[key];
+  if (change == ResourceChange::kPromoted) state->second.most_promoted = event.number(3);
+  if (change == ResourceChange::kPromoted) instance.is_promoted = instance.leads = true;
+  if (change == ResourceChange::kDemoting) instance.leads = false;
+  if (change == ResourceChange::kDemoted) instance.is_promoted = false;
+  if (change == ResourceChange::kStopping) instance.serves = instance.leads = false;
+  if (change == ResourceChange::kCrashed) instance = {.serves = false, .has_crashed = true};
+  if (change == ResourceChange::kStopped) state->second.instances.erase(key);
+  return true;
+}
+
+void ResourceStates::Place(Nanos at) {
+  const NodeSet active = ~inactive();
+  for (auto& [id, state] : all_) {
+    Placement placement = {at};
+    for (const auto& [key, instance] : state.instances) {
+      placement.serving |= instance.serves ? Only(key.first) & active : 0;
+      placement.promoted |= instance.leads ? Only(key.first) & active : 0;
+    }
+    if (placement.serving != state.now().serving || placement.promoted != state.now().promoted)
+      state.placements.push_back(placement);
+  }
+}
+
+std::string FormatTimesAway(const ClusterTrace& trace) {
+  if (trace.First(EventKind::kResource) == nullptr) return {};
+  const ResourceStates states(trace);
+  std::string text;
+  for (const auto& [id, state] : states.all()) {
+    const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);
+    text += (text.empty() ? "time away: " : ", ") + id + " " + FormatTenths(outages.total);
+    if (outages.lasts) text += " and still away";
+  }
+  return text;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
