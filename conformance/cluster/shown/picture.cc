@@ -5,8 +5,12 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <map>
+#include <span>
 #include <string_view>
 #include <utility>
+
+#include "conformance/cluster/pacemaker/stack_story.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -20,10 +24,10 @@ constexpr std::string_view kPageHead = R"(<!doctype html>
 <style>
 :root { color-scheme: light dark; --ground: #f7f8f8; --text: #1c2327; --muted: #5a666e;
   --line: #cfd6da; --quorate: #b5e0c6; --alone: #f3dfae; --split: #b3211b; --on-split: #fff;
-  --forming: #6a3fa0; --step: #1d5fa8; }
+  --forming: #6a3fa0; --step: #1d5fa8; --off: #2b3338; --runs: #c4dcf5; }
 @media (prefers-color-scheme: dark) { :root { --ground: #13171a; --text: #e4e9ec; --muted: #9ba8b0;
   --line: #39444b; --quorate: #1f5238; --alone: #5a4410; --split: #ff9188; --on-split: #13171a;
-  --forming: #c3a2f0; --step: #7db4f0; } }
+  --forming: #c3a2f0; --step: #7db4f0; --off: #c9d1d6; --runs: #1f4468; } }
 body { margin: 0 auto; padding: 1.5rem; max-width: 75rem; background: var(--ground);
   color: var(--text); font: 1rem/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
 h1 { font-size: 1.6rem; margin: 0; } h2 { font-size: 1.15rem; margin: 2rem 0 .25rem; }
@@ -35,6 +39,14 @@ text { fill: var(--text); font-size: 12px; } text.muted { fill: var(--muted); }
 .quorate { fill: var(--quorate); background: var(--quorate); }
 .alone { fill: var(--alone); background: var(--alone); }
 .split { fill: var(--split); background: var(--split); } .split + svg text { fill: var(--on-split); }
+.off { fill: var(--off); background: var(--off); } .off + svg text { fill: var(--ground); }
+.runs { fill: var(--runs); background: var(--runs); }
+.dc { fill: none; stroke: var(--muted); } text.dc { fill: var(--muted); stroke: none; font-size: 10px; }
+path.fence { fill: none; stroke: var(--split); stroke-width: 2.5; marker-end: url(#head); }
+path.fence.failed { stroke-width: 1; stroke-dasharray: 2 3; } #head { fill: var(--split); }
+text.fence { fill: var(--split); font-weight: 700; font-size: 13px; stroke: var(--ground);
+  stroke-width: 4px; paint-order: stroke; }
+ul { font: .85rem/1.6 ui-monospace, monospace; }
 .forming { fill: var(--forming); background: var(--forming); }
 .held { fill: var(--text); background: var(--text); }
 .got { stroke: var(--muted); background: var(--muted); }
@@ -47,7 +59,8 @@ path.finding { fill: var(--split); stroke: var(--ground); }
 </style>
 <h1>Clusters over virtual time</h1>
 <p class="key"><span><i class="quorate"></i>quorate</span> <span><i class="alone"></i>not quorate</span>
-<span><i class="split"></i>quorate beside another part</span>
+<span><i class="split"></i>quorate beside another part, or a resource that is away or runs too often</span>
+<span><i class="off"></i>off</span> <span><i class="runs"></i>a resource runs</span>
 <span><i class="forming"></i>forms a membership</span> <span><i class="held"></i>stands still</span>
 <span><i class="got"></i>gets messages</span></p>
 )";
@@ -71,13 +84,21 @@ std::string Html(std::string_view text) {
   return html;
 }
 
+bool ChangesLinks(const ClusterEvent& event) {
+  const auto links = std::span(kVerbNames).first(static_cast<size_t>(Verb::kDown) + 1);
+  return event.kind == EventKind::kStep &&
+         std::ranges::count(links, event.text.substr(0, event.text.find(':'))) != 0;
+}
+
 class Picture {
  public:
   explicit Picture(const ClusterTrace& trace)
       : trace_(trace),
         begin_(trace.formed()),
         end_(std::max(trace.events.empty() ? 0 : trace.events.back().at, begin_ + kSecond)),
-        lanes_(trace.names.size()) {
+        lanes_(trace.names.size()),
+        resources_(trace),
+        has_links_(std::ranges::any_of(trace.events, &ChangesLinks)) {
     // What is found at the last instant needs some room.
     end_ += (end_ - begin_) / 25;
   }
@@ -88,11 +109,19 @@ class Picture {
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       EndBand(node, end_);
       EndForming(node, end_);
+      EndOff(node, end_);
+      EndHeld(node, end_);
+      EndCoordinator(node, end_);
     }
+    EndLinks(end_);
+    DrawResources();
     return fmt::format(
         R"(<figure><svg viewBox="0 0 {} {}" role="img" aria-label="A lane for each node">)"
-        "\n{}{}</svg></figure>\n<ol>\n{}</ol>\n",
-        kWidth, Y(std::ssize(lanes_)) + 20, below_, above_, steps_);
+        R"(<marker id="head" viewBox="0 0 4 4" refX="3" refY="2" markerWidth="4" markerHeight="4")"
+        R"( orient="auto"><path d="M0 0L4 2L0 4z"/></marker>)"
+        "\n{}{}{}</svg></figure>\n<ol>\n{}</ol>\n{}",
+        kWidth, Bottom() + 20, below_, above_, fences_, steps_,
+        course_.empty() ? "" : "<ul>\n" + course_ + "</ul>\n");
   }
 
  private:
@@ -100,7 +129,11 @@ class Picture {
     NodeSet members = 0;
     bool quorate = false;
     Nanos held_until = 0;
+    Nanos held_since = -1;
     Nanos forming_since = -1;
+    Nanos coordinator_since = -1;
+    Nanos off_since = -1;
+    std::string off = {};  // why
     // The band that is not drawn yet.
     Nanos since = 0;
     std::string_view look = {};
@@ -112,10 +145,17 @@ class Picture {
     return kLeft + passed / static_cast<double>(end_ - begin_) * (kWidth - kLeft - 10);
   }
   [[nodiscard]] static double Y(int64_t node) { return kTop + static_cast<double>(node) * kLane; }
+  // Below the nodes come the links, and then the resources.
+  [[nodiscard]] double YOfRow(size_t row) const {
+    return Y(std::ssize(lanes_)) + static_cast<double>(row) * (kBand + 6);
+  }
+  [[nodiscard]] double Bottom() const {
+    return YOfRow(resources_.all().size() + (has_links_ ? 1 : 0));
+  }
   Lane& At(int node) { return lanes_[static_cast<size_t>(node)]; }
 
   void DrawAxis() {
-    const double bottom = Y(std::ssize(lanes_));
+    const double bottom = Bottom();
     Nanos unit = kSecond;
     for (int i = 0; (end_ - begin_) / unit > 14; ++i) unit = i % 3 == 1 ? unit / 2 * 5 : unit * 2;
     for (Nanos at = 0; at <= end_ - begin_; at += unit) {
@@ -162,6 +202,100 @@ class Picture {
     if (since >= 0) above_ += Box("forming", since, at, Y(node) + kBand, 4, "forms a membership");
   }
 
+  void Band(std::string_view look, Nanos from, Nanos to, double y, const std::string& text) {
+    if (to <= begin_) return;
+    below_ += Box(look, from, to, y, kBand, text);
+    below_ += Label(X(from), y, std::max(X(to) - X(from) - 3, 0.0), text);
+  }
+
+  void EndOff(int node, Nanos at) {
+    const Nanos since = std::exchange(At(node).off_since, -1);
+    if (since >= 0) Band("off", since, at, Y(node), "off" + std::exchange(At(node).off, {}));
+  }
+
+  void EndHeld(int node, Nanos at) {
+    Lane& lane = At(node);
+    lane.held_until = std::min(lane.held_until, at);
+    const Nanos since = std::exchange(lane.held_since, -1);
+    if (since >= 0) above_ += Box("held", since, lane.held_until, Y(node) - 5, 4, "stands still");
+  }
+
+  void EndCoordinator(int node, Nanos at) {
+    const Nanos since = std::exchange(At(node).coordinator_since, -1);
+    if (since < 0 || at <= begin_) return;
+    below_ += Box("dc", since, at, Y(node) + kBand + 5, 11, "is the DC");
+    if (X(at) - X(since) < 20) return;
+    below_ += fmt::format(R"(<text class="dc" x="{:.1f}" y="{}">DC</text>)", X(since) + 3,
+                          Y(node) + kBand + 14);
+  }
+
+  void EndLinks(Nanos at) {
+    if (!links_.empty()) Band("alone", links_since_, at, YOfRow(0), std::exchange(links_, {}));
+    links_since_ = at;
+  }
+
+  void DrawResources() {
+    size_t row = 0;
+    if (has_links_) below_ += Label(0, YOfRow(row++), kLeft - 6, "links");
+    for (const auto& [id, state] : resources_.all()) {
+      const double y = YOfRow(row++);
+      below_ += Label(0, y, kLeft - 6, id);
+      for (size_t i = 1; i < state.placements.size(); ++i) {
+        const Placement& placement = state.placements[i];
+        const Nanos to = i + 1 < state.placements.size() ? state.placements[i + 1].since : end_;
+        const NodeSet nodes = state.Wanted(placement);
+        const bool is_right =
+            nodes != 0 &&
+            std::popcount(nodes) <= (state.most_promoted > 0 ? state.most_promoted : state.most);
+        const std::string verb = state.most_promoted > 0 ? "promoted on " : "on ";
+        Band(is_right ? "runs" : "split", placement.since, to, y,
+             nodes == 0 ? "away" : verb + trace_.NamesOf(nodes));
+      }
+    }
+  }
+
+  // Arrows that go down bend to the left, and the others to the right. So those of a race differ.
+  void DrawFence(const ClusterEvent& event) {
+    const auto effect = static_cast<FenceEffect>(event.number(1));
+    const int64_t target = event.number(0);
+    const bool fails = effect == FenceEffect::kFails;
+    const bool fences = effect <= FenceEffect::kOff || effect == FenceEffect::kStorageOff;
+    if (event.at < begin_ || target < 0 || target >= std::ssize(lanes_) || !(fails || fences))
+      return;
+    const double x = X(event.at);
+    const double side = target > event.node ? -1 : 1;
+    const double from = Y(event.node) + kBand / 2;
+    const double to = Y(target) + kBand / 2;
+    const std::string text = trace_.NameOf(event.node) + (fails ? " fails to fence " : " fences ") +
+                             trace_.NameOf(static_cast<int>(target));
+    fences_ += fmt::format(
+        R"(<path class="fence{}" d="M{:.1f} {}Q{:.1f} {} {:.1f} {}"><title>{}</title></path>)",
+        fails ? " failed" : "", x + 3 * side, from, x + 36 * side, (from + to) / 2, x + 3 * side,
+        to, Html(text));
+    // A label that has no room on the left stands on the right, one line higher.
+    const double width = 7.5 * static_cast<double>(text.size());
+    const bool is_left = side < 0 && x - 24 - width > 0;
+    const double left = is_left ? x - 24 - width : std::min(x + 24, kWidth - width);
+    const double y = Y(std::max<int64_t>(event.node, target)) - (side < 0 && !is_left ? 16 : 3);
+    if (left < label_ends_[y]) return;
+    label_ends_[y] = left + width;
+    fences_ += fmt::format(R"(<text class="fence" x="{:.1f}" y="{}" text-anchor="{}">{}</text>)"
+                           "\n",
+                           is_left ? left + width : left, y, is_left ? "end" : "start", Html(text));
+  }
+
+  void TakeOfStack(const ClusterEvent& event, Lane& lane) {
+    if (event.kind == EventKind::kFence) DrawFence(event);
+    if (event.kind == EventKind::kPower) lane.off = ": " + CauseOfPowerOff(trace_, event);
+    if (event.kind == EventKind::kKill && lane.off_since < 0) lane.off_since = event.at;
+    if (event.kind == EventKind::kKill) EndHeld(event.node, event.at);
+    if (event.kind == EventKind::kStart || event.kind == EventKind::kRuns)
+      EndOff(event.node, event.at);
+    if (event.kind != EventKind::kCoordinator) return;
+    EndCoordinator(event.node, event.at);
+    if (event.number(0) != 0) lane.coordinator_since = event.at;
+  }
+
   void UpdateBands(Nanos at) {
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       Lane& lane = At(node);
@@ -181,7 +315,7 @@ class Picture {
   void DrawStep(const ClusterEvent& event) {
     const double x = X(event.at);
     above_ += fmt::format(R"(<line class="step" x1="{0:.1f}" x2="{0:.1f}" y1="{1}" y2="{2}"/>)", x,
-                          kTop - 18, Y(std::ssize(lanes_)) - 8);
+                          kTop - 18, Bottom() - 8);
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       if (!Has(static_cast<NodeSet>(event.number(1)), node)) continue;
       above_ += fmt::format(R"(<circle class="step" cx="{:.1f}" cy="{}" r="3"/>)", x, Y(node));
@@ -214,15 +348,25 @@ class Picture {
   void Take(const ClusterEvent& event) {
     if (event.kind == EventKind::kStep) DrawStep(event);
     if (event.kind == EventKind::kFinding) DrawFinding(event);
+    if (ChangesLinks(event)) {
+      EndLinks(event.at);
+      if (event.text != "heal: all") links_ = event.text;
+    }
+    if (const std::string sentence = story_.Take(trace_, event);
+        !sentence.empty() && event.at >= begin_)
+      course_ +=
+          fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(sentence));
     if (event.node == kNoNode || event.node >= std::ssize(lanes_)) return;
     Lane& lane = At(event.node);
+    TakeOfStack(event, lane);
     if (event.kind == EventKind::kGot && event.at >= begin_) {
       below_ += fmt::format(R"(<path class="got" d="M{:.1f} {}v7"/>)", X(event.at),
                             Y(event.node) + kBand + 6);
     }
     if (event.kind == EventKind::kHeld) {
+      EndHeld(event.node, event.at);
+      lane.held_since = event.at;
       lane.held_until = event.number(0);
-      above_ += Box("held", event.at, lane.held_until, Y(event.node) - 5, 4, "stands still");
     }
     const bool ends = event.kind == EventKind::kEnd || event.kind == EventKind::kKill;
     const bool phase = event.kind == EventKind::kPhase;
@@ -242,6 +386,14 @@ class Picture {
   const Nanos begin_;
   Nanos end_;
   std::vector<Lane> lanes_;
+  const ResourceStates resources_;
+  const bool has_links_;
+  StackStory story_;
+  std::string links_;  // the last step that has changed them, unless all are healed
+  Nanos links_since_ = 0;
+  std::map<double, double> label_ends_;  // of fences, by their line
+  std::string fences_;
+  std::string course_;
   std::string below_;
   std::string above_;
   std::string steps_;
@@ -268,6 +420,8 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
                           Html(event.text.substr(end)),
                           found ? " (" + Html(event.text.substr(0, end)) + ")" : "");
     }
+    if (const std::string away = FormatTimesAway(run.trace); !away.empty())
+      page += "<p>" + Html(away) + "</p>\n";
     page += Picture(run.trace).Draw();
     if (!run.replay.empty()) page += "<p><code>" + Html(run.replay) + "</code></p>\n";
   }
