@@ -132,7 +132,7 @@ int Main(int argc, char** argv) {
       {"shrink", [&] { return AddShrink(line); }},
       {"driver-test", [&] { return AddDriverTest(line); }},
       {"explain", [&] { return AddExplain(line); }},
-      {"cluster", [&] { return AddCluster(line); }},
+      {"cluster", [&] { return AddCluster(line, findings); }},
   };
   // The options of all commands take longer to make than a short run takes: where one is named, it
   // is enough.

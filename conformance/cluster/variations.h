@@ -26,7 +26,8 @@ struct DrawOptions {
   bool needs_cipher = false;  // a build refuses `crypto_cipher: none`
   // The user's plan, after whose steps the drawn ones come. Nothing: the cluster is drawn, too.
   std::optional<ClusterPlan> base = {};
-  Timing timing = {};      // of `base`
+  Timing timing = {};  // of `base`
+  int rings = 1;
   uint64_t base_seed = 0;  // plans with the same one are the same up to the end of its steps
 };
 

@@ -25,7 +25,7 @@ struct Command {
 
 // `findings_folder`: where the plans of findings are written.
 [[nodiscard]] Command AddCheck(CommandLine& line, const std::string& findings_folder);
-[[nodiscard]] Command AddCluster(CommandLine& line);
+[[nodiscard]] Command AddCluster(CommandLine& line, const std::string& findings_folder);
 [[nodiscard]] Command AddCompare(CommandLine& line);
 [[nodiscard]] Command AddReport(CommandLine& line);
 [[nodiscard]] Command AddReplay(CommandLine& line);

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/cluster/variations.h"
 #include "sim/core/random.h"
 
@@ -54,6 +55,7 @@ class Drawer {
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     if (options_.base) {
       DrawOrder(has_own_jitter);
+      if (!plan_.cib.empty()) return WithDrawnFailures(std::move(plan_), options_.rings, seed_);
       random_ = Random(seed_);
     }
     for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) Play(DrawEpisode());

@@ -6,13 +6,16 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
+#include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
 #include "tools/commands/cluster/cluster_search.h"
+#include "tools/commands/cluster/each_failure.h"
 #include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/exit_status.h"
@@ -25,7 +28,7 @@ inline namespace tools {
 namespace {
 
 struct ClusterOptions {
-  std::string plan;
+  std::vector<std::string> files;
   BuildOptions builds;
   VerdictOptions verdict;
   std::optional<uint64_t> seed;
@@ -33,6 +36,8 @@ struct ClusterOptions {
   std::string trace;
   std::string log;
   bool verbose = false;
+  int jobs = 2;
+  std::string folder;
 };
 
 // "; the end is not judged: ..."
@@ -71,6 +76,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   const bool found = !findings.empty();
   if (const std::string outages = FormatOutages(trace); !outages.empty())
     Inform("cmapsim: " + outages);
+  if (const std::string away = FormatTimesAway(trace); !away.empty()) Inform("cmapsim: " + away);
   SayKnown(findings, builds);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
@@ -152,32 +158,44 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& fi
 
 ErrorOr<int> Cluster(const ClusterOptions& options) {
   if (auto right = CheckVerdictOptions(options.verdict); !right) return Error(right.error());
-  auto file = ReadClusterPlan(options.plan);
+  auto file = ReadClusterPlan(options.files);
   if (!file) return Error(file.error());
   ClusterPlan& plan = file->plan;
   for (const auto& [option, path] :
        {std::pair("--trace", options.trace), std::pair("--world-log", options.log)}) {
-    if (auto ready = CheckOutput(option, path, {options.plan, plan.configuration}); !ready) {
+    if (auto ready = CheckOutput(option, path, {options.files[0], plan.configuration, plan.cib});
+        !ready) {
       return Error(ready.error());
     }
+  }
+  if (file->is_of_files &&
+      (options.runs != 1 || options.verbose || !(options.trace + options.log).empty())) {
+    return Error(
+        "--runs, --trace, --world-log and -v are for one plan; each row of the table gets its own");
   }
   const auto builds = FindBuilds(options.builds);
   if (!builds) return Error(builds.error());
   SayNotes(*file, *builds);
   plan.seed = options.seed.value_or(plan.seed);
   TakeInterrupt();
+  if (file->is_of_files)
+    return TryEachFailure(*file, *builds, {options.verdict.clause, options.jobs, options.folder});
   return options.runs == 1 ? RunOnce(options, *file, *builds) : RunSeveral(options, *file, *builds);
 }
 
 }  // namespace
 
-Command AddCluster(CommandLine& line) {
+Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<ClusterOptions>();
+  options->folder = findings_folder;
   CommandLine& cluster =
       line.AddSubcommand("cluster", "Take a cluster of real corosync daemons through trouble");
-  cluster.AddOption("plan", options->plan, "The cluster and its steps; - reads standard input")
+  cluster
+      .AddOption("plan", options->files,
+                 "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
+                 "perhaps the settings of sbd, to try each single failure")
       .Required()
-      .TypeName("PLAN");
+      .TypeName("PLAN|FILE...");
   AddBuildOptions(cluster, options->builds);
   AddVerdictOptions(cluster, options->verdict);
   cluster.AddOption("--seed", options->seed, "Seed of drawn delays and losses, not the plan's")
@@ -192,10 +210,18 @@ Command AddCluster(CommandLine& line) {
   cluster.AddOption("--world-log", options->log, "Write each system call of all nodes to PATH")
       .TypeName("PATH");
   cluster.AddFlag("-v", options->verbose, "Also show the daemons' logs, and who is in the group");
+  cluster.AddOption("--jobs", options->jobs, "Without a plan: failures at a time (default: 2)")
+      .InRange(int64_t{1}, int64_t{256})
+      .TypeName("N");
+  cluster
+      .AddOption("--findings", options->folder,
+                 "Without a plan: where the plans of the rows go (default: cmapsim-findings)")
+      .TypeName("DIR");
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
+      "  cmapsim cluster corosync.conf cib.xml\n"
       "  cmapsim fuzz --cluster --help");
   return {&cluster, [options] { return StatusFor(options->verdict, Cluster(*options)); }};
 }

@@ -2,14 +2,19 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
+#include <map>
 #include <string_view>
 #include <vector>
 
 #include "conformance/cluster/known_settings.h"
 #include "conformance/cluster/notes.h"
+#include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/corosync/nodelist.h"
 
 namespace cmapsim {
@@ -19,6 +24,17 @@ namespace {
 bool NeedsOtherBuild(const ClusterPlan& plan) {
   return std::ranges::count(plan.nodes, 1, &PlannedNode::build) > 0 ||
          std::ranges::count(plan.steps, 1, &ClusterStep::build) > 0;
+}
+
+// The field of a plan that names such a file. Empty: it is none of these.
+std::string_view FieldOfFile(std::string_view text) {
+  if (text.find("<configuration") != text.npos || text.starts_with("\xff\xfe<")) return "cib";
+  const auto is_of_corosync = [](const Setting& setting) {
+    return setting.key.find("totem.") <= 3;
+  };
+  const bool is_plan = IsClusterPlan(text) || text.find("cmapsim:") != text.npos;
+  if (!is_plan && std::ranges::any_of(SettingsIn(text), is_of_corosync)) return "configuration";
+  return !is_plan && text.find("SBD_") != text.npos ? "sbd" : "";
 }
 
 int RingsIn(const std::vector<Setting>& settings) {
@@ -32,18 +48,56 @@ int RingsIn(const std::vector<Setting>& settings) {
   return rings;
 }
 
+// A plan for the files of a real cluster, each of which is known by what it has.
+ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
+  std::map<std::string_view, std::string> fields;
+  for (const std::string& path : paths) {
+    const auto text = ReadSettingsFile(path);
+    if (!text) return Error(text.error());
+    const std::string_view field = FieldOfFile(*text);
+    if (field.empty() || !fields.emplace(field, path).second) {
+      return Error(
+          path + (field.empty() ? ": is of no kind that is known" : ": is the second of its kind") +
+          "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and perhaps "
+          "the settings of sbd");
+    }
+  }
+  if (!fields.contains("configuration"))
+    return Error("the cluster's corosync.conf is missing; expected it beside " + paths[0]);
+  std::string plan = "cmapsim: 1\ntalk: none\n";
+  for (const auto& [field, path] : fields)
+    plan.append(field)
+        .append(": ")
+        .append(FormatScalar(std::filesystem::absolute(path).native()))
+        .append("\n");
+  return plan;
+}
+
 }  // namespace
 
-ErrorOr<ClusterPlanFile> ReadClusterPlan(const std::string& path) {
-  const auto text = ReadFile(path);
+ErrorOr<ClusterPlanFile> ReadClusterPlan(const std::vector<std::string>& paths) {
+  // What an example names stands beside it.
+  std::string path = paths.front();
+  if (std::error_code error; !std::filesystem::exists(path, error))
+    path = FindShippedFile(path).value_or(path);
+  auto text = paths.size() == 1 ? ReadFile(path) : std::string();
   if (!text) return Error("plan " + path + ": " + text.error());
+  const bool is_of_files =
+      paths.size() > 1 || (!IsClusterPlan(*text) && !FieldOfFile(*text).empty());
+  if (is_of_files && !(text = PlanForFiles(paths))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
     return ReadFile(configuration).map([](const std::string& all) { return NamesInNodelist(all); });
   };
   PlanSource source;
-  const auto plan = ParseClusterPlan(*text, path, names_in, &source);
-  if (!plan) return Error(plan.error());
-  return ClusterPlanFile{*plan, source};
+  const auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
+  // Nobody has written the plan for the files, so a place in it says nothing.
+  if (!plan) return Error(plan.error().substr(is_of_files ? plan.error().find(": ") + 2 : 0));
+  auto notes = CheckStack(*plan);
+  if (!notes) return Error(notes.error());
+  const std::string own =
+      plan->configuration.empty() ? "" : ReadFile(plan->configuration).value_or("");
+  const int rings = std::max({plan->rings, RingsIn(SettingsIn(own)), RingsIn(source.settings)});
+  return ClusterPlanFile{*plan, source, rings, is_of_files, std::move(*notes)};
 }
 
 void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
@@ -61,8 +115,8 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   if (!own.file.empty()) own.settings = SettingsIn(ReadFile(own.file).value_or(""));
   say(NotesOnSettings(own, build_knows));
   say(NotesOnSettings(file.source, build_knows));
-  const int rings = std::max({plan.rings, RingsIn(own.settings), RingsIn(file.source.settings)});
-  say(NotesOnCuts(plan, file.source, rings));
+  say(file.notes);
+  say(NotesOnCuts(plan, file.source, file.rings));
   say(NotesOnNodelist(plan, file.source));
   if (NeedsOtherBuild(plan) && !builds.has_other) {
     say({"without --other=BUILD, the other build is the first one"});

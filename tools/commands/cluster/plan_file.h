@@ -1,10 +1,11 @@
 // A cluster's plan as the user gave it.
 //
-//   const auto file = ReadClusterPlan("a.yaml");
+//   const auto file = ReadClusterPlan({"a.yaml"});
 //   SayNotes(*file, builds);
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/runner/cluster_run.h"
@@ -17,8 +18,13 @@ inline namespace tools {
 struct ClusterPlanFile {
   ClusterPlan plan;
   PlanSource source;
+  int rings = 1;
+  bool is_of_files = false;             // the user has given no plan
+  std::vector<std::string> notes = {};  // on the CIB
 };
-[[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(const std::string& path);
+// One plan, or the files of a real cluster: its corosync.conf, and perhaps its CIB and the settings
+// of its sbd.
+[[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(const std::vector<std::string>& paths);
 
 // Prints a note for each part of the plan that will not have its likely intended effect.
 void SayNotes(const ClusterPlanFile& file, const Builds& builds);

@@ -35,6 +35,7 @@ constexpr int64_t kCheckedRunsWithoutUdpu = 220;
 struct SearchLine {
   ClusterSearchOptions common;
   std::string plan;
+  std::vector<std::string> files;  // of `fuzz`, behind a corosync.conf
   std::optional<uint64_t> seed;
   int64_t runs = 0;  // 0: not given
   bool cluster = false;
@@ -56,19 +57,21 @@ ClusterPlan NthDrawn(uint64_t seed, int64_t run, DrawOptions options) {
 }
 
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchLine& line, const Builds& builds) {
-  auto file = ReadClusterPlan(line.plan);
+  std::vector<std::string> paths = {line.plan};
+  paths.insert(paths.end(), line.files.begin(), line.files.end());
+  auto file = ReadClusterPlan(paths);
   if (file) SayNotes(*file, builds);
   return file;
 }
 
-// The plan as a word of the command that repeats the search. A pipe cannot be read again, so its
-// plan is kept beside the findings.
+// The plan as a word of the command that repeats the search. That of a pipe, or of several files,
+// is kept beside the findings.
 ErrorOr<std::string> WordForPlan(const SearchLine& line, const ClusterPlan& plan) {
   std::error_code error;
   const auto status = std::filesystem::status(line.plan, error);
   const bool is_stream = line.plan == "-" || line.plan.starts_with("/dev/fd/") ||
                          line.plan == "/dev/stdin" || std::filesystem::is_other(status);
-  if (!is_stream) return AbsoluteWord(line.plan);
+  if (!is_stream && line.files.empty()) return AbsoluteWord(line.plan);
   const std::string text = FormatClusterPlan(plan);
   const std::string path = line.common.folder + "/plan-" + Sha256Hex(text).substr(0, 8) + ".yaml";
   return WriteFindingFile(path, text).map([&] { return AbsoluteWord(path); });
@@ -99,6 +102,7 @@ ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
     if (!word) return Error(word.error());
     draw.base = file->plan;
     draw.timing = rules->timing;
+    draw.rings = file->rings;
     source = file->source;
     words += " " + *word;
   }
@@ -195,6 +199,10 @@ void AddFolder(CommandLine& command, const std::string& name, SearchLine& line) 
 void AddClusterFuzz(CommandLine& command, SearchLine& line) {
   command.AddOption("plan", line.plan, "Your cluster (default: clusters are drawn, too)")
       .TypeName("PLAN");
+  command
+      .AddOption("files", line.files,
+                 "If the first is a corosync.conf: its CIB, and the settings of sbd")
+      .TypeName("FILE...");
   AddRuns(command, "--runs", line, "How many runs (default: as many as --for allows, which is 1m)");
   AddSeed(command, line);
   AddFolder(command, "--output", line);

@@ -1,0 +1,103 @@
+#include "conformance/cluster/pacemaker/failures.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <optional>
+#include <utility>
+
+#include "sim/core/random.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// Longer than fencing takes with any usual delay.
+constexpr Nanos kLongHang = 180 * kSecond;
+
+void AddLinks(const ClusterPlan& plan, int rings, std::vector<ClusterFailure>& failures) {
+  const auto name = [&](int node) { return plan.nodes[static_cast<size_t>(node)].name; };
+  const int members = std::popcount(plan.members());
+  for (int node = 0; node < members && members > 1; ++node) {
+    for (int ring = 0; ring < rings && rings > 1; ++ring) {
+      failures.push_back({fmt::format("link {} of {} fails", ring, name(node)),
+                          {.verb = Verb::kCut, .nodes = Only(node), .ring = ring}});
+    }
+    // Between two machines, that is the same as to cut one off.
+    for (int other = node + 1; other < plan.size() && plan.size() > 2; ++other) {
+      failures.push_back({fmt::format("{} loses {}", name(node), name(other)),
+                          {.verb = Verb::kCut, .nodes = Only(node), .others = Only(other)}});
+    }
+  }
+}
+
+std::optional<ClusterStep> RepairOf(const ClusterStep& step) {
+  if (step.verb == Verb::kKill) return ClusterStep{.verb = Verb::kStart, .nodes = step.nodes};
+  if (step.verb == Verb::kCut) return ClusterStep{.verb = Verb::kHeal};
+  if (step.part.starts_with('/')) return ClusterStep{.verb = Verb::kRepair, .part = step.part};
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
+                                           const ResourceStates& placed) {
+  std::vector<ClusterFailure> failures;
+  for (int node = 0; node < plan.size(); ++node) {
+    const std::string& name = plan.nodes[static_cast<size_t>(node)].name;
+    failures.push_back({name + " dies", {.verb = Verb::kKill, .nodes = Only(node)}});
+    if (!Has(plan.members(), node)) continue;
+    failures.push_back(
+        {name + " hangs", {.verb = Verb::kFreeze, .nodes = Only(node), .value = kLongHang}});
+    if (plan.size() > 1)
+      failures.push_back({name + " is cut off", {.verb = Verb::kCut, .nodes = Only(node)}});
+  }
+  AddLinks(plan, rings, failures);
+  for (size_t i = 0; i < plan.disks.size(); ++i) {
+    const std::string name = plan.disks.size() == 1 ? "the disk" : fmt::format("disk {}", i + 1);
+    failures.push_back({name + " fails", {.verb = Verb::kFail, .part = plan.disks[i]}});
+    for (int node = 0; node < std::popcount(plan.members()); ++node) {
+      failures.push_back({plan.nodes[static_cast<size_t>(node)].name + " loses " + name,
+                          {.verb = Verb::kFail, .nodes = Only(node), .part = plan.disks[i]}});
+    }
+  }
+  for (const PlannedResource& resource : plan.resources) {
+    const auto state = placed.all().find(resource.id);
+    const bool is_placed = state != placed.all().end();
+    if (resource.is_fence_device() || (!is_placed && !placed.all().empty())) continue;
+    const NodeSet nodes = is_placed ? state->second.Wanted(state->second.now()) : 0;
+    failures.push_back({resource.id + " fails",
+                        {.verb = Verb::kFail, .nodes = nodes & -nodes, .part = resource.id}});
+  }
+  return failures;
+}
+
+ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed) {
+  Random random(seed);
+  const std::vector<ClusterFailure> failures = SingleFailures(plan, rings, {});
+  // The second failure comes while the cluster deals with the first, or after that.
+  const auto add = [&](ClusterStep step) {
+    constexpr uint64_t kLongest[] = {1'000, 15'000, 15'000, 90'000};
+    const uint64_t longest = kLongest[random.Below(std::size(kLongest))];
+    step.wait = static_cast<Nanos>(100 + random.Below(longest)) * kMillisecond;
+    plan.steps.push_back(std::move(step));
+  };
+  plan.until = 0;
+  std::vector<ClusterStep> repairs;
+  for (uint64_t left = 2 + random.Below(3); left > 0; --left) {
+    const ClusterStep& step = failures[random.Below(failures.size())].step;
+    add(step);
+    const std::optional<ClusterStep> repair = RepairOf(step);
+    if (repair && random.Below(3) == 0) {
+      add(*repair);
+    } else if (repair && std::ranges::count(repairs, *repair) == 0) {
+      repairs.push_back(*repair);
+    }
+  }
+  if (random.Below(3) != 0) std::ranges::for_each(repairs, add);
+  return plan;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

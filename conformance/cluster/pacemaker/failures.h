@@ -1,0 +1,25 @@
+// The failures that an administrator asks about: each alone, or several that are drawn.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "conformance/cluster/pacemaker/resource_states.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+struct ClusterFailure {
+  std::string name;  // "alpha dies"
+  ClusterStep step;
+};
+
+// `placed`: where the resources run before. One that is not there fails wherever it runs.
+[[nodiscard]] std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
+                                                         const ResourceStates& placed);
+// Adds two to four of them to the plan's steps, and repairs some.
+[[nodiscard]] ClusterPlan WithDrawnFailures(ClusterPlan plan, int rings, uint64_t seed);
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,159 @@
+#include "conformance/cluster/shown/failure_table.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/outages.h"
+#include "conformance/cluster/pacemaker/stack_story.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// In the order in which they first happen, and how often.
+std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
+  std::vector<std::string> sentences;
+  std::map<std::string, int> counts;
+  for (const ClusterEvent& event : trace.events) {
+    if (event.at < trace.formed() || event.node == kNoNode) continue;
+    const std::string node = trace.NameOf(event.node);
+    const auto effect = static_cast<FenceEffect>(event.number(1));
+    const bool is_fence = event.kind == EventKind::kFence;
+    std::string sentence;
+    if (is_fence && (effect <= FenceEffect::kOff || effect == FenceEffect::kStorageOff)) {
+      sentence = node + " fences " + trace.NameOf(static_cast<int>(event.number(0)));
+    } else if (event.kind == EventKind::kPower &&
+               static_cast<PowerCause>(event.number(0)) != PowerCause::kFenced) {
+      sentence = node + " is " + CauseOfPowerOff(trace, event);
+    }
+    if (!sentence.empty() && counts[sentence]++ == 0) sentences.push_back(sentence);
+  }
+  for (std::string& sentence : sentences) {
+    if (const int count = counts[sentence]; count > 1) sentence += fmt::format(" {} times", count);
+  }
+  return sentences;
+}
+
+// The verb for one resource, that for several, and what follows. Empty: nothing has happened.
+std::array<std::string, 3> CourseOfResource(const ClusterTrace& trace, const ResourceState& state) {
+  std::vector<NodeSet> places;
+  for (const Placement& placement : state.placements) {
+    if (placement.since <= trace.formed()) places.clear();
+    if (places.empty() || places.back() != state.Wanted(placement))
+      places.push_back(state.Wanted(placement));
+  }
+  const bool is_promotable = state.most_promoted > 0;
+  const NodeSet first = places.front();
+  const NodeSet last = places.back();
+  if (places.size() == 1) return {};
+  if (last == 0 && is_promotable) return {"is promoted", "are promoted", "nowhere"};
+  if (last == 0) return {"runs", "run", "nowhere"};
+  NodeSet others = 0;
+  for (const NodeSet nodes : places) others |= nodes & ~first;
+  const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
+  if (others != 0 && is_promotable) return {"is promoted", "are promoted", "on " + to};
+  if (others != 0) return {"moves", "move", "to " + to};
+  // A clone loses an instance with each node.
+  if (std::ranges::count(places, 0) == 0) return {};
+  return {"comes", "come", "back on " + trace.NamesOf(last)};
+}
+
+std::string QuorumInEnd(const ClusterTrace& trace) {
+  std::map<int, NodeSet> quorate;
+  for (const ClusterEvent& event : trace.events) {
+    if (event.kind == EventKind::kKill || event.kind == EventKind::kEnd) quorate.erase(event.node);
+    if (event.kind == EventKind::kQuorum)
+      quorate[event.node] = event.number(0) != 0 ? static_cast<NodeSet>(event.number(1)) : 0;
+  }
+  NodeSet nodes = 0;
+  for (const auto& [node, members] : quorate) nodes |= members != 0 ? Only(node) : 0;
+  return nodes == 0 ? "no quorum" : "quorate: " + trace.NamesOf(nodes);
+}
+
+std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
+  std::vector<std::string> lines = {""};
+  while (!text.empty()) {
+    const std::string_view word = TakeTo(text, " ");
+    if (!lines.back().empty() && lines.back().size() + 1 + word.size() > width)
+      lines.emplace_back();
+    lines.back().append(lines.back().empty() ? "" : " ").append(word);
+  }
+  return lines;
+}
+
+}  // namespace
+
+FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
+                        const std::vector<ClusterFinding>& findings) {
+  std::vector<std::string> sentences = PowerEventsOf(trace);
+  const ResourceStates states(trace);
+  std::map<std::array<std::string, 3>, std::vector<std::string>> by_course;
+  Outages worst;
+  for (const auto& [id, state] : states.all()) {
+    const auto course = CourseOfResource(trace, state);
+    if (course[0].empty()) continue;
+    by_course[course].push_back(id);
+    const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);
+    worst = {.total = std::max(worst.total, outages.total), .lasts = worst.lasts || outages.lasts};
+  }
+  for (const auto& [course, ids] : by_course) {
+    sentences.push_back(
+        fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
+  }
+  const std::string quorum = QuorumInEnd(trace);
+  const bool has_quorum = quorum.starts_with("quorate");
+  if (states.all().empty() || !has_quorum) sentences.push_back(quorum);
+  std::vector<std::string_view> clauses;
+  for (const ClusterFinding& finding : findings) {
+    if (std::ranges::count(clauses, ClauseOfId(finding.id)) == 0)
+      clauses.push_back(ClauseOfId(finding.id));
+  }
+  if (clauses.empty()) clauses.emplace_back(worst.lasts || !has_quorum ? "down" : "ok");
+  return {failure, sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
+          worst.lasts        ? "lasts"
+          : worst.total == 0 ? "none"
+                             : FormatTenths(worst.total),
+          fmt::format("{}", fmt::join(clauses, " "))};
+}
+
+std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width) {
+  std::vector<std::array<std::string_view, 4>> cells = {
+      {"failure", "what happened", "outage", "verdict"}};
+  for (const FailureRow& row : rows)
+    cells.push_back({row.failure, row.course, row.outage, row.verdict});
+  std::array<size_t, 4> widths = {};
+  for (const auto& row : cells) {
+    for (size_t i = 0; i < row.size(); ++i) widths.at(i) = std::max(widths.at(i), row.at(i).size());
+  }
+  constexpr size_t kLongestClause = 16;
+  constexpr size_t kNarrowest = 24;
+  widths[0] = std::min(widths[0], kNarrowest);
+  widths[3] = std::min(widths[3], kLongestClause);
+  const size_t others = widths[0] + widths[2] + widths[3] + 6;
+  widths[1] = std::min(widths[1], std::max(width, others + kNarrowest) - others);
+  std::string text;
+  for (const auto& row : cells) {
+    std::array<std::vector<std::string>, 4> lines;
+    size_t height = 0;
+    for (size_t i = 0; i < row.size(); ++i) {
+      lines.at(i) = LinesOfCell(row.at(i), widths.at(i));
+      height = std::max(height, lines.at(i).size());
+    }
+    for (size_t line = 0; line < height; ++line) {
+      for (size_t i = 0; i < row.size(); ++i)
+        text += fmt::format("{:{}}  ", line < lines.at(i).size() ? lines.at(i)[line] : "",
+                            widths.at(i));
+      text.erase(text.find_last_not_of(' ') + 1);
+      text += '\n';
+    }
+  }
+  return text;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
