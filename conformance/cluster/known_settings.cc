@@ -23,7 +23,8 @@ struct KnownNames {
 // From corosync.conf(5), votequorum(5) and corosync-qdevice(8).
 constexpr KnownNames kKnownNames[] = {
     {"totem", Truth::kNone,
-     "version nodeid cluster_name config_version transport ip_version link_mode rrp_mode netmtu "
+     "version nodeid cluster_name cluster_uuid config_version transport ip_version link_mode "
+     "rrp_mode netmtu "
      "crypto_model crypto_hash crypto_cipher keyfile key threads token token_warning "
      "token_coefficient token_retransmit token_retransmits_before_loss_const hold join send_join "
      "consensus merge downcheck fail_recv_const seqno_unchanged_const heartbeat_failures_allowed "

@@ -75,6 +75,15 @@ std::string QuorumInEnd(const ClusterTrace& trace) {
   return nodes == 0 ? "no quorum" : "quorate: " + trace.NamesOf(nodes);
 }
 
+// Whether a daemon has begun to form a membership in the last quarter of the run.
+bool HasUnsettledRing(const ClusterTrace& trace) {
+  const Nanos end = trace.events.back().at;
+  return trace.First(EventKind::kCalm) == nullptr &&
+         std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
+           return event.kind == EventKind::kPhase && event.at > end - (end - trace.formed()) / 4;
+         });
+}
+
 std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
   std::vector<std::string> lines = {""};
   while (!text.empty()) {
@@ -113,7 +122,12 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     if (std::ranges::count(clauses, ClauseOfId(finding.id)) == 0)
       clauses.push_back(ClauseOfId(finding.id));
   }
-  if (clauses.empty()) clauses.emplace_back(worst.lasts || !has_quorum ? "down" : "ok");
+  const ClusterEvent* const rest = trace.First(EventKind::kRest);
+  const bool is_unstable = rest != nullptr ? static_cast<Rest>(rest->number(0)) == Rest::kUnstable
+                                           : HasUnsettledRing(trace);
+  if (is_unstable) sentences.emplace_back("the membership does not settle");
+  if (clauses.empty())
+    clauses.emplace_back(worst.lasts || !has_quorum ? "down" : is_unstable ? "unstable" : "ok");
   return {failure, sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
           worst.lasts        ? "lasts"
           : worst.total == 0 ? "none"

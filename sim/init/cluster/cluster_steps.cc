@@ -364,13 +364,21 @@ class ClusterSteps {
   // Until no node is going to be reset or to boot, and pacemaker has nothing to do.
   Rest AwaitRest(Nanos quiet, bool outlasts_watchdogs = false) {
     const Nanos boots = kResetsOfLoop * 2 * std::max<Nanos>(plan_.boot, 0);
-    const auto is_over = [&] {
-      return power_.has_loop() ||
-             IsAtRest(quiet + (outlasts_watchdogs ? power_.longest_timeout() : 0));
+    Nanos calm_at = TheClock().now;  // when corosync was last calm, or the power of a node changed
+    const auto is_unstable = [&] {
+      const Nanos now = TheClock().now;
+      const bool is_calm = now >= last_phase_ + 2 * timing_.detect &&
+                           ForAllRunning([&](int i) { return At(i).is_ready(); });
+      if (is_calm || now < noticed_by_ || power_.is_busy()) calm_at = now;
+      return now >= calm_at + timing_.patience + power_.longest_timeout();
     };
-    if (!Await(is_over, std::max(noticed_by_, TheClock().now) + kLongestUnrest + boots))
-      return Rest::kBusy;
-    return power_.has_loop() ? Rest::kResetLoop : Rest::kAtRest;
+    const auto is_at_rest = [&] {
+      return IsAtRest(quiet + (outlasts_watchdogs ? power_.longest_timeout() : 0));
+    };
+    const bool is_over = Await([&] { return power_.has_loop() || is_at_rest() || is_unstable(); },
+                               std::max(noticed_by_, TheClock().now) + kLongestUnrest + boots);
+    if (power_.has_loop()) return Rest::kResetLoop;
+    return !is_over ? Rest::kBusy : is_at_rest() ? Rest::kAtRest : Rest::kUnstable;
   }
 
   Rest LookAtResources() {

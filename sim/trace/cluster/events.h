@@ -100,8 +100,9 @@ enum class ResourceChange : uint8_t {
   kCrashed,
 };
 
-// Whether the nodes have come to rest. If not, one is reset again and again, or the time is over.
-enum class Rest : uint8_t { kAtRest, kResetLoop, kBusy };
+// Whether the nodes have come to rest. If not, one is reset again and again, the time is over, or
+// corosync forms one membership after the other.
+enum class Rest : uint8_t { kAtRest, kResetLoop, kBusy, kUnstable };
 // So many resets of one node, with no step between them, are a loop.
 inline constexpr int kResetsOfLoop = 3;
 

@@ -17,7 +17,8 @@ bool Skip(std::string_view& line, std::string_view words) {
 
 // Without the details for developers.
 std::string Sentence(std::string_view rest) {
-  return std::string(rest.substr(0, rest.find(" | ")));
+  rest = rest.substr(0, rest.find(" | "));
+  return std::string(rest.substr(0, rest.find_last_not_of(' ') + 1));
 }
 
 std::optional<ClusterEvent> FailedOperationIn(std::string_view rest) {

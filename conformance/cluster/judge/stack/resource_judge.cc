@@ -187,10 +187,13 @@ class ResourceJudge : public EventJudge {
   void JudgeEnd(const ClusterEvent& at, Rest rest) {
     if (rest == Rest::kResetLoop) return;
     const bool fencing_fails = JudgeFencing(at);
-    if (rest != Rest::kAtRest) {
+    if (rest == Rest::kBusy) {
       return verdicts_.LeaveOut(at, "where the resources are", "the cluster does not come to rest");
     }
     is_at_rest_ = true;
+    is_unstable_ = rest == Rest::kUnstable;
+    if (is_unstable_)
+      verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
     if (shutting_down_ != 0)
       verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(shutting_down_) + " has not ended");
     // The resources, by id and sentence of their finding. Without an id it is a remark.
@@ -245,6 +248,7 @@ class ResourceJudge : public EventJudge {
       if (!node.proposal.starts.contains(resource.id) || (has_quorum && !node.quorate)) continue;
       const std::string though = ", though it could on " + trace_.NamesOf(node.members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
+      if (is_unstable_) return {"unstable", though + ": the membership does not settle"};
       if (node.quorate) return {"blocked", though + ": pacemaker does not carry its decision out"};
       // Quorum is meant to be lost with several nodes, but hardly with one.
       if (std::popcount(plan_.members() & ~node.members) <= 1 && IsOnlyLoss(node.members))
@@ -288,6 +292,7 @@ class ResourceJudge : public EventJudge {
   bool has_had_coordinator_ = false;
   bool has_lost_power_ = false;
   bool is_at_rest_ = false;
+  bool is_unstable_ = false;
 };
 
 }  // namespace
