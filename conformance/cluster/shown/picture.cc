@@ -242,6 +242,10 @@ class Picture {
       below_ += Label(0, y, kLeft - 6, id);
       for (size_t i = 1; i < state.placements.size(); ++i) {
         const Placement& placement = state.placements[i];
+        const auto is_same = [&](const Placement& next) {
+          return state.Wanted(next) == state.Wanted(placement);
+        };
+        while (i + 1 < state.placements.size() && is_same(state.placements[i + 1])) ++i;
         const Nanos to = i + 1 < state.placements.size() ? state.placements[i + 1].since : end_;
         const NodeSet nodes = state.Wanted(placement);
         const bool is_right =
@@ -264,13 +268,13 @@ class Picture {
       return;
     const double x = X(event.at);
     const double side = target > event.node ? -1 : 1;
-    const double from = Y(event.node) + kBand / 2;
-    const double to = Y(target) + kBand / 2;
+    const double from = Y(event.node) + (side < 0 ? kBand : 0);
+    const double to = Y(target) + (side < 0 ? 0 : kBand);
     const std::string text = trace_.NameOf(event.node) + (fails ? " fails to fence " : " fences ") +
                              trace_.NameOf(static_cast<int>(target));
     fences_ += fmt::format(
         R"(<path class="fence{}" d="M{:.1f} {}Q{:.1f} {} {:.1f} {}"><title>{}</title></path>)",
-        fails ? " failed" : "", x + 3 * side, from, x + 36 * side, (from + to) / 2, x + 3 * side,
+        fails ? " failed" : "", x + 3 * side, from, x + 24 * side, (from + to) / 2, x + 3 * side,
         to, Html(text));
     // A label that has no room on the left stands on the right, one line higher.
     const double width = 7.5 * static_cast<double>(text.size());

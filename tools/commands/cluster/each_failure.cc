@@ -73,7 +73,6 @@ class FailureTrial {
     const auto run_one = [&](int64_t i) {
       const auto run = RunCluster(PlanWith(failures[static_cast<size_t>(i)]), builds_,
                                   {.source = file_.source, .start = {&store, 0}});
-      if (run)
       return run ? FormatClusterTrace(run->trace) : run.error();
     };
     auto done = InProcesses(
