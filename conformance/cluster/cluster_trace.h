@@ -28,6 +28,7 @@ struct ClusterFinding {
 inline constexpr std::string_view kNotJudged = " is not judged: ";
 inline constexpr std::string_view kEndOfRun = "the end";
 inline constexpr std::string_view kRestOfRun = "the rest";
+inline constexpr std::string_view kPlacesOfResources = "where the resources are";
 // Before a command that has run, but not all of it. The plan may mean that.
 inline constexpr std::string_view kPartOfCommand = "a part of ";
 

@@ -110,7 +110,7 @@ class ClusterReader {
       for (const YamlNode& child : ReadList(*node, "a list of names")) ReadNode(child, false);
     }
     if (const YamlNode* node = map["corosync"]) plan_.corosync = Sections(*node);
-    ReadStack(map, source_.file, plan_);
+    ReadStack(map, source_, plan_);
     if (const YamlNode* node = map["rings"]) {
       if (map["nodes"] == nullptr) Fail(*node, "the rings are those of `configuration`");
       plan_.rings = ReadNumber<int>(*node, 1, kMostRings);

@@ -17,6 +17,7 @@ struct PlanSource {
   std::vector<Setting> settings = {};  // of all sections in the plan
   std::vector<int> keys = {};          // lines
   std::vector<int> steps = {};
+  std::string sbd_file = {};  // that it names
 
   [[nodiscard]] std::string Place(int line) const {
     return file + ":" + std::to_string(line) + ": ";

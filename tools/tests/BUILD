@@ -38,6 +38,7 @@ TESTS = {
         "cluster/cluster_testing.sh",
         "cluster/network_peer.py",
     ],
+    "cluster_power_test": ["cluster/cluster_testing.sh"],
     "cluster_processes_test": ["cluster/cluster_testing.sh"],
     "cluster_test": [
         "cluster/cluster_testing.sh",
@@ -171,6 +172,20 @@ TESTS = {
 ) for name, data in TESTS.items()]
 
 # These need a second user, and the sandbox has one.
+[sh_test(
+    name = name,
+    timeout = "long",
+    srcs = ["cluster/{}.sh".format(name)],
+    data = COMMAND + [
+        "cluster/cluster_testing.sh",
+        "//fixtures/clusters",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+) for name in [
+    "cluster_failures_test",
+    "cluster_pacemaker_test",
+]]
+
 sh_test(
     name = "program_daemons_test",
     srcs = ["sweep/program_daemons_test.sh"],

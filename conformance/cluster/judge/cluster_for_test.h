@@ -29,7 +29,7 @@ class MadeUpCluster {
     plan_ = "cmapsim: 1\ntalk: none\nnodes: [" + names + "]\n" + more +
             (settings.empty() ? "" : "\ncorosync: {" + settings + "}") + "\nsteps:\n";
     Reach(0, all_).Event(0, all_, EventKind::kStart).Ring(0, all_, true);
-    Add({0, kNoNode, EventKind::kFormed});
+    Event(0, "a", EventKind::kCoordinator, {1}).Add({0, kNoNode, EventKind::kFormed});
   }
 
   MadeUpCluster& Event(double at, std::string_view nodes, EventKind kind,
@@ -37,7 +37,9 @@ class MadeUpCluster {
     for (const char node : nodes) Add({Instant(at), node - 'a', kind, numbers, text});
     return *this;
   }
-  MadeUpCluster& OfAll(double at, EventKind kind) { return Add({Instant(at), kNoNode, kind}); }
+  MadeUpCluster& OfAll(double at, EventKind kind, const std::vector<int64_t>& numbers = {}) {
+    return Add({Instant(at), kNoNode, kind, numbers});
+  }
   MadeUpCluster& Step(double at, const std::string& step) {
     plan_ += "  - {" + step + "}\n";
     return Add({Instant(at), kNoNode, EventKind::kStep, {steps_++}});

@@ -28,9 +28,6 @@ void ClusterJudge::Read(std::string_view lines) {
   while (!lines.empty() && !trouble()) {
     auto event = ReadEvent(case_.plan, TakeTo(lines, "\n"));
     if (!event) continue;
-    const bool is_foreign = event->kind != EventKind::kStep && event->kind != EventKind::kResource;
-    if (!case_.secrets.empty() && is_foreign)
-      event->text = WithoutSecrets(std::move(event->text), case_.secrets);
     is_over_ = is_over_ || event->kind == EventKind::kOver;
     if (event->kind == EventKind::kKeys) {
       event->at = now_;
@@ -42,7 +39,7 @@ void ClusterJudge::Read(std::string_view lines) {
         trace_.events.push_back(std::move(*event));
         continue;
       }
-      trace_.events.push_back(*event);
+      Keep(*event);
     }
     recoveries_.Take(*event);
     for (const auto& judge : judges_) judge->Take(*event);
@@ -78,8 +75,25 @@ void ClusterJudge::AddVerdicts() {
     if (event.kind == EventKind::kFinding && std::ranges::any_of(case_.plan.allow, allows)) {
       event = {event.at, event.node, EventKind::kRemark, {}, "allowed: " + event.text};
     }
-    trace_.events.push_back(std::move(event));
+    Keep(std::move(event));
   }
+}
+
+// The judges read an event as it is, but nobody else does.
+void ClusterJudge::Keep(ClusterEvent event) {
+  const bool is_ours = event.kind == EventKind::kStep || event.kind == EventKind::kResource;
+  if (!case_.secrets.empty() && !is_ours) {
+    const size_t id = event.kind == EventKind::kFinding ? event.text.find(' ') : 0;
+    event.text = event.text.substr(0, id) + WithoutSecrets(event.text.substr(id), case_.secrets);
+  }
+  trace_.events.push_back(std::move(event));
+}
+
+std::optional<ClusterTrouble> ClusterJudge::trouble() const {
+  const std::optional<ClusterTrouble>& raw = verdicts_.trouble();
+  if (!raw) return raw;
+  return ClusterTrouble{WithoutSecrets(raw->line, case_.secrets),
+                        WithoutSecrets(raw->details, case_.secrets)};
 }
 
 }  // namespace cluster

@@ -35,10 +35,11 @@ class ClusterJudge {
   // The events so far, with findings and remarks in the order in which they were made. It only
   // grows. What the plan allows is a remark.
   [[nodiscard]] const ClusterTrace& trace() const { return trace_; }
-  [[nodiscard]] const std::optional<ClusterTrouble>& trouble() const { return verdicts_.trouble(); }
+  [[nodiscard]] std::optional<ClusterTrouble> trouble() const;
 
  private:
   void AddVerdicts();
+  void Keep(ClusterEvent event);
 
   const ClusterCase case_;
   ClusterTrace trace_;

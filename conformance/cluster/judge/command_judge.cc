@@ -94,8 +94,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kKill:
         return OnKill(event);
       case EventKind::kSystemLog:
-        if (HasAnyOf(event.text, {"error: ", "crit: ", "emerg: "}))
-          errors_logged_[event.node].push_back(event.text);
+        if (TellsError(event.text)) errors_logged_[event.node].push_back(event.text);
         return;
       case EventKind::kFenceResult:
         // pacemaker ends when it hears that its own node was fenced.

@@ -48,5 +48,10 @@ inline namespace cluster {
   return HasAnyOf(line, {"cannot be changed at run-time"});
 }
 
+// Of a line in the system log.
+[[nodiscard]] inline bool TellsError(std::string_view line) {
+  return HasAnyOf(line, {"error: ", "crit: ", "emerg: "});
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

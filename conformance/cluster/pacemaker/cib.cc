@@ -5,9 +5,8 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
-#include <map>
-#include <optional>
 
+#include "conformance/cluster/pacemaker/references.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -18,12 +17,6 @@ namespace {
 
 constexpr std::string_view kRightForm = "; expected what `pcs cluster cib` or `cibadmin -Q` writes";
 constexpr size_t kMostResources = 1000;
-
-std::string LowerCase(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return lower;
-}
 
 bool IsTrue(std::string_view text) {
   constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
@@ -47,9 +40,6 @@ class CibReader {
                      timeout.starts_with('-');
     const XmlElement* const resources = configuration_.Child("resources");
     if (resources == nullptr) return {};
-    for (const XmlElement& element : resources->children) {
-      if (element.name == "template") templates_[element.Get("id")] = &element;
-    }
     return ReadChildren(*resources);
   }
 
@@ -108,18 +98,17 @@ class CibReader {
   }
 
   ErrorOr<void> ReadPrimitive(const XmlElement& primitive) {
-    const auto found = templates_.find(primitive.Get("template"));
-    const XmlElement& kind = found != templates_.end() ? *found->second : primitive;
     PlannedResource resource = {primitive.Get("id")};
-    if (resource.id.empty() || kind.Get("class").empty() || kind.Get("type").empty())
+    if (resource.id.empty() || primitive.Get("class").empty() || primitive.Get("type").empty())
       return Refusal(primitive,
                      "expected a primitive with `id`, `class` and `type`, or a `template`");
     if (std::ranges::count(cib_.resources, resource.id, &PlannedResource::id) != 0)
       return Refusal(primitive, "there is already a resource " + Quoted(resource.id));
     if (cib_.resources.size() == kMostResources)
       return Refusal(primitive, "one resource too many; expected at most 1000");
-    const std::string provider = kind.Get("class") == "ocf" ? kind.Get("provider") + ":" : "";
-    resource.agent = kind.Get("class") + ":" + provider + kind.Get("type");
+    const std::string provider =
+        primitive.Get("class") == "ocf" ? primitive.Get("provider") + ":" : "";
+    resource.agent = primitive.Get("class") + ":" + provider + primitive.Get("type");
     if (resource.agent == "ocf:pacemaker:remote" || !Meta("remote-node").empty()) {
       return Refusal(primitive, resource.id +
                                     " is a remote or guest node, which cmapsim does not "
@@ -132,7 +121,7 @@ class CibReader {
     }
     resource.is_enabled = LowerCase(Meta("target-role")) != "stopped";
     resource.forgets_failures = ParseInterval(Meta("failure-timeout")) != 0;
-    resource.monitor = std::max(LongestMonitor(primitive), LongestMonitor(kind));
+    resource.monitor = LongestMonitor(primitive);
     if (MethodOfFenceAgent(resource.agent) == "sbd") {
       cib_.needs_sbd = cib_.needs_sbd_disk = true;
       for (const char* const name : {"devices", "sbd_device"}) {
@@ -147,7 +136,6 @@ class CibReader {
   Cib& cib_;
   const std::string& file_;
   const XmlElement& configuration_;
-  std::map<std::string, const XmlElement*> templates_;
   std::vector<const XmlElement*> path_;  // from the outermost clone or group to the primitive
 };
 
@@ -164,6 +152,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
                              kRightForm));
   }
   std::erase_if(cib.root.children, [](const XmlElement& child) { return child.name == "status"; });
+  ResolveReferences(*std::ranges::find(cib.root.children, "configuration", &XmlElement::name));
   return CibReader(cib, file).Read().map([&] { return std::move(cib); });
 }
 
@@ -180,6 +169,17 @@ ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
 
 ErrorOr<Cib> ReadCib(const std::string& path) {
   return ReadSettingsFile(path).and_then([&](const auto& text) { return ParseCib(text, path); });
+}
+
+std::string LowerCase(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  return lower;
+}
+
+bool KeepsItsFenceAgent(const PlannedResource& resource) {
+  return resource.agent == "stonith:fence_watchdog" || resource.agent == "stonith:fence_nothing" ||
+         (resource.is_real && resource.is_fence_device());
 }
 
 std::string ValueInSets(const XmlElement& element, std::string_view kind, std::string_view name) {

@@ -20,7 +20,7 @@ struct CibNode {
 };
 
 struct Cib {
-  XmlElement root;  // without its status
+  XmlElement root;  // without its status, and with its references resolved
   std::vector<PlannedResource> resources = {};
   std::vector<CibNode> nodes = {};
   bool needs_sbd = false;
@@ -39,6 +39,9 @@ struct Cib {
                                       std::string_view name);
 // The `method` of fence_cmapsim that stands in for an agent such as "stonith:fence_scsi".
 [[nodiscard]] std::string_view MethodOfFenceAgent(std::string_view agent);
+// Whether fence_cmapsim does not take its place: the plan says so, or it is no real agent anyway.
+[[nodiscard]] bool KeepsItsFenceAgent(const PlannedResource& resource);
+[[nodiscard]] std::string LowerCase(std::string_view text);
 // As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);
 

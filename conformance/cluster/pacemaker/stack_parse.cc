@@ -58,8 +58,8 @@ std::vector<std::string_view> NamesOfParts(const ClusterPlan& plan, bool with_di
 
 class StackReader {
  public:
-  StackReader(const FieldMap& map, const std::string& file, ClusterPlan& plan)
-      : map_(map), file_(file), plan_(plan) {}
+  StackReader(const FieldMap& map, PlanSource& source, ClusterPlan& plan)
+      : map_(map), source_(source), plan_(plan) {}
 
   void Read() {
     const std::string own =
@@ -104,7 +104,7 @@ class StackReader {
   }
 
   void ReadCibOfPlan(const YamlNode& node) {
-    plan_.cib = BesidePlan(file_, ReadText(node, "the path of a CIB"));
+    plan_.cib = BesidePlan(source_.file, ReadText(node, "the path of a CIB"));
     auto cib = ReadCib(plan_.cib);
     if (!cib) Fail(node, cib.error());
     cib_ = std::move(*cib);
@@ -131,7 +131,8 @@ class StackReader {
 
   void ReadSbdFile(const YamlNode& node, std::map<std::string, std::string>& variables) const {
     const std::string path =
-        BesidePlan(file_, ReadText(node, "the path of a file as /etc/default/sbd"));
+        BesidePlan(source_.file, ReadText(node, "the path of a file as /etc/default/sbd"));
+    source_.sbd_file = path;
     const auto text = ReadSettingsFile(path);
     if (!text) Fail(node, text.error());
     std::string_view lines = *text;
@@ -281,7 +282,7 @@ class StackReader {
   }
 
   const FieldMap& map_;
-  const std::string& file_;
+  PlanSource& source_;
   ClusterPlan& plan_;
   std::vector<Setting> settings_;
   std::optional<Cib> cib_;
@@ -289,8 +290,8 @@ class StackReader {
 
 }  // namespace
 
-void ReadStack(const FieldMap& map, const std::string& file, ClusterPlan& plan) {
-  StackReader(map, file, plan).Read();
+void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan) {
+  StackReader(map, source, plan).Read();
 }
 
 void ReadPartOfStep(const YamlNode& value, const FieldMap& map, const ClusterPlan& plan,
@@ -305,8 +306,7 @@ void ReadPartOfStep(const YamlNode& value, const FieldMap& map, const ClusterPla
   if (step.verb == Verb::kSlow) step.value = ReadTime(map.Needed("by"));
   const PlannedResource* const resource = plan.FindResource(step.part);
   const bool is_device = resource != nullptr && resource->is_fence_device();
-  if (is_device && (resource->is_real || resource->agent == "stonith:fence_watchdog" ||
-                    resource->agent == "stonith:fence_nothing")) {
+  if (is_device && KeepsItsFenceAgent(*resource)) {
     Fail(value, resource->id + " keeps its agent, which takes no faults; expected another device");
   }
   const YamlNode* const operation = map["operation"];

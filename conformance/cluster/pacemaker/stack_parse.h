@@ -4,12 +4,13 @@
 #include <string>
 
 #include "conformance/cluster/plan_fields.h"
+#include "conformance/cluster/plan_source.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-// The plan has its nodes, hosts and settings of corosync. `file` is its own path.
-void ReadStack(const FieldMap& map, const std::string& file, ClusterPlan& plan);
+// The plan has its nodes, hosts and settings of corosync.
+void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan);
 // For `fail`, `hang`, `slow` and `repair`.
 void ReadPartOfStep(const YamlNode& value, const FieldMap& map, const ClusterPlan& plan,
                     ClusterStep& step);

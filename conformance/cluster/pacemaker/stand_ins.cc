@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <cctype>
+#include <functional>
+#include <set>
 #include <utility>
 
 #include "sim/core/text.h"
@@ -18,18 +20,25 @@ constexpr std::string_view kHidden = "hidden";
 bool LooksSecret(std::string_view name, std::string_view value) {
   constexpr std::string_view kSigns[] = {"pass", "pwd",  "secret",     "token",
                                          "key",  "auth", "credential", "community"};
-  std::string lower(name);
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string lower = LowerCase(name);
   const auto is_in = [&](std::string_view sign) { return lower.find(sign) != lower.npos; };
   const size_t scheme = value.find("://");
   return std::ranges::any_of(kSigns, is_in) || value.find("passw") != value.npos ||
          (scheme != value.npos && value.find('@', scheme) != value.npos);
 }
 
-// pacemaker carries these out itself, or they are ours.
-bool StaysAsItIs(const PlannedResource& resource) {
-  return resource.agent == "stonith:fence_watchdog" || resource.agent == "stonith:fence_nothing" ||
-         (resource.is_real && resource.is_fence_device());
+// As pacemaker's tools print it. Its versions differ in the apostrophe.
+std::string EscapedForXml(std::string_view text, bool with_apostrophe) {
+  std::string escaped;
+  for (const char c : text) {
+    escaped += c == '&'                       ? "&amp;"
+               : c == '<'                     ? "&lt;"
+               : c == '>'                     ? "&gt;"
+               : c == '"'                     ? "&quot;"
+               : c == '\'' && with_apostrophe ? "&apos;"
+                                              : std::string(1, c);
+  }
+  return escaped;
 }
 
 bool StandInNeeds(const PlannedResource& resource, std::string_view name) {
@@ -53,87 +62,50 @@ bool StandInNeeds(const PlannedResource& resource, std::string_view name) {
 
 class CibRewriter {
  public:
-  CibRewriter(const ClusterPlan& plan, XmlElement& root) : plan_(plan), root_(root) {
-    root.ForEach([&](const XmlElement& element) {
-      if (!element.Get("id").empty()) by_id_.emplace(element.Get("id"), element);
-    });
-  }
+  CibRewriter(const ClusterPlan& plan, XmlElement& root) : plan_(plan), root_(root) {}
 
   std::vector<std::string> Rewrite() {
     root_.ForEach([&](XmlElement& element) {
       element.Remove("description");
       std::erase_if(element.children,
                     [](const XmlElement& child) { return child.name == "alerts"; });
-      if (element.name == "primitive") CopyShared(element);
+      for (const char* const name : {"attribute", "node-attribute", "score-attribute"})
+        in_constraints_.insert(element.Get(name));
     });
     Visit(root_, nullptr);
+    std::ranges::stable_sort(secrets_, std::greater(), &std::string::size);
     return std::move(secrets_);
   }
 
  private:
-  // Each primitive gets parameters of its own, so that it can keep what another one loses.
-  void CopyShared(XmlElement& primitive) {
-    std::vector<XmlElement> copies;
-    const auto kind = by_id_.find(primitive.Get("template"));
-    if (kind != by_id_.end()) {
-      for (const char* const name : {"class", "provider", "type"}) {
-        if (!kind->second.Get(name).empty()) primitive.Set(name, kind->second.Get(name));
-      }
-      primitive.Remove("template");
-      // Constraints may name the template, and then mean its primitives.
-      of_template_[kind->first].push_back(primitive.Get("id"));
-      for (const XmlElement& child : kind->second.children) Inherit(CopyOf(child), primitive);
-    }
-    for (XmlElement& set : primitive.children) {
-      if (set.name != "instance_attributes") continue;
-      Resolve(set);
-      for (XmlElement& pair : set.children) Resolve(pair);
-    }
-  }
-
-  static void Inherit(XmlElement child, XmlElement& primitive) {
-    const auto own = std::ranges::find(primitive.children, "operations", &XmlElement::name);
-    if (child.name != "operations" || own == primitive.children.end())
-      return primitive.children.push_back(std::move(child));
-    for (XmlElement& operation : child.children) {
-      const auto is_it = [&](const XmlElement& other) {
-        return other.Get("name") == operation.Get("name") &&
-               other.Get("role") == operation.Get("role");
-      };
-      if (std::ranges::none_of(own->children, is_it)) own->children.push_back(std::move(operation));
-    }
-  }
-
-  void Resolve(XmlElement& element) {
-    const auto found = by_id_.find(element.Get("id-ref"));
-    if (found == by_id_.end()) return;
-    const std::string name = element.Get("name");
-    element = CopyOf(found->second);
-    if (!name.empty()) element.Set("name", name);
-  }
-
-  XmlElement CopyOf(XmlElement element) {
-    element.ForEach([&](XmlElement& one) {
-      one.line = 0;
-      one.Remove("description");
-      if (!one.Get("id").empty()) one.Set("id", NewId());
-    });
-    return element;
-  }
-
   std::string NewId() { return "cmapsim-" + std::to_string(++ids_); }
 
-  // `owner`: of the parameters below this element.
-  void Visit(XmlElement& element, const PlannedResource* owner) {
-    if (element.name == "nvpair") return Hide(element, owner);
-    const PlannedResource* const resource =
-        element.name == "primitive" ? plan_.FindResource(element.Get("id")) : nullptr;
+  // Whose parameters those of the element are. Of a group, one that keeps its agent goes first.
+  const PlannedResource* OwnerOf(const XmlElement& element, const PlannedResource* outer) const {
+    static const PlannedResource nobody;  // a template that no primitive has
+    if (element.name == "template") return &nobody;
+    const bool is_resource = element.name == "primitive" || element.name == "group" ||
+                             element.name == "clone" || element.name == "master";
+    if (!is_resource) return outer;
+    const PlannedResource* owner = nullptr;
+    for (const PlannedResource& resource : plan_.resources) {
+      if (resource.IsNamedBy(element.Get("id")) && (owner == nullptr || resource.is_real))
+        owner = &resource;
+    }
+    return owner;
+  }
+
+  void Visit(XmlElement& element, const PlannedResource* outer) {
+    const PlannedResource* const owner = OwnerOf(element, outer);
     std::vector<std::pair<std::string, std::string>> added;
-    if (resource != nullptr && !StaysAsItIs(*resource)) added = Replace(element, *resource);
-    if (element.name == "configuration") TagTemplates(element);
+    if (element.name == "primitive" && owner != nullptr && !KeepsItsFenceAgent(*owner))
+      added = Replace(element, *owner);
     for (XmlElement& child : element.children) {
-      const bool has_parameters = resource != nullptr && child.name == "instance_attributes";
-      Visit(child, has_parameters ? resource : child.name == "nvpair" ? owner : nullptr);
+      if (child.name != "nvpair") {
+        Visit(child, owner);
+      } else if (element.name != "utilization") {
+        Hide(child, element.name == "instance_attributes" ? owner : nullptr);
+      }
     }
     if (added.empty()) return;
     XmlElement set = {"instance_attributes", {{"id", NewId()}, {"score", "INFINITY"}}};
@@ -142,31 +114,26 @@ class CibRewriter {
     element.children.push_back(std::move(set));
   }
 
-  void TagTemplates(XmlElement& configuration) {
-    for (XmlElement& section : configuration.children) {
-      std::erase_if(section.children, [&](const XmlElement& child) {
-        return child.name == "template" && of_template_.contains(child.Get("id"));
-      });
-    }
-    if (of_template_.empty()) return;
-    if (configuration.Child("tags") == nullptr) configuration.children.push_back({"tags"});
-    XmlElement& tags = *std::ranges::find(configuration.children, "tags", &XmlElement::name);
-    for (const auto& [id, primitives] : of_template_) {
-      XmlElement& tag = tags.children.emplace_back(XmlElement{"tag", {{"id", id}}});
-      for (const std::string& primitive : primitives)
-        tag.children.push_back({"obj_ref", {{"id", primitive}}});
-    }
-  }
-
   void Hide(XmlElement& pair, const PlannedResource* owner) {
     const std::string name = pair.Get("name");
     const std::string value = pair.Get("value");
     if (value.empty() || value == kHidden) return;
     const bool is_secret = LooksSecret(name, value);
-    if (owner != nullptr && (owner->is_real || StaysAsItIs(*owner))) {
-      if (is_secret) secrets_.push_back(value);
-    } else if (owner != nullptr ? !StandInNeeds(*owner, name) : is_secret) {
-      pair.Set("value", std::string(kHidden));
+    const bool is_needed =
+        owner != nullptr
+            ? owner->is_real || KeepsItsFenceAgent(*owner) || StandInNeeds(*owner, name)
+            : !is_secret || in_constraints_.contains(name) || name.starts_with("master-");
+    if (!is_needed) return pair.Set("value", std::string(kHidden));
+    if (!is_secret || owner == nullptr || !owner->is_real) return;
+    // A line of output has a part of it, or has it as XML does.
+    for (std::string_view lines = value; !lines.empty();) {
+      const std::string line(TakeTo(lines, "\n"));
+      if (line.empty()) continue;
+      secrets_.push_back(line);
+      for (const bool with_apostrophe : {false, true}) {
+        std::string escaped = EscapedForXml(line, with_apostrophe);
+        if (std::ranges::count(secrets_, escaped) == 0) secrets_.push_back(std::move(escaped));
+      }
     }
   }
 
@@ -200,8 +167,7 @@ class CibRewriter {
 
   const ClusterPlan& plan_;
   XmlElement& root_;
-  std::map<std::string, XmlElement> by_id_;
-  std::map<std::string, std::vector<std::string>> of_template_;
+  std::set<std::string> in_constraints_;  // names of node attributes
   std::vector<std::string> secrets_;
   int ids_ = 0;
 };
@@ -228,8 +194,8 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   for (const bool of_fencing : {true, false}) {
     std::vector<std::string> replaced;
     for (const PlannedResource& resource : plan.resources) {
-      if (resource.is_fence_device() != of_fencing || resource.is_real || StaysAsItIs(resource) ||
-          resource.agent == "stonith:fence_cmapsim") {
+      if (resource.is_fence_device() != of_fencing || resource.is_real ||
+          KeepsItsFenceAgent(resource) || resource.agent == "stonith:fence_cmapsim") {
         continue;
       }
       const size_t begin = of_fencing ? resource.agent.find(':') + 1 : 0;
@@ -240,6 +206,22 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                                 of_fencing ? "fence_cmapsim replaces" : "stand-ins replace",
                                 fmt::join(replaced, ", ")));
   }
+  XmlElement root = cib.root;
+  root.ForEach([&](const XmlElement& element) {
+    const PlannedResource* const device =
+        element.name == "primitive" ? plan.FindResource(element.Get("id")) : nullptr;
+    if (device == nullptr || MethodOfFenceAgent(device->agent) != "power" ||
+        KeepsItsFenceAgent(*device) || device->agent == "stonith:fence_cmapsim") {
+      return;
+    }
+    for (const char* const name : {"pcmk_host_list", "pcmk_host_map", "hostname", "hostlist"}) {
+      if (!ValueInSets(element, "instance_attributes", name).empty()) return;
+    }
+    notes.push_back(
+        fmt::format("{}:{}: {} has no pcmk_host_list, so here it can fence each node; a real "
+                    "device for one machine would fence that one in place of any other",
+                    plan.cib, element.line, device->id));
+  });
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
   if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");
   for (const CibNode& node : cib.nodes) {

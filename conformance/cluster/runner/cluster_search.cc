@@ -222,6 +222,11 @@ bool MissesWhatWasAsked(const std::string& clause, const ClusterTrace& trace) {
       std::ranges::count(asked, JudgedWhen::kAlways, &ClusterClause::when) == 0;
   return std::ranges::any_of(trace.unjudged(), [&](const std::string& unjudged) {
     if (unjudged.starts_with(kRestOfRun)) return true;
+    if (unjudged.starts_with(kPlacesOfResources)) {
+      return std::ranges::any_of(asked, [](const ClusterClause& one) {
+        return one.id.starts_with("resource.") || one.id.starts_with("fencing.");
+      });
+    }
     if (unjudged.starts_with(kPartOfCommand)) {
       return asked.size() == 1 && unjudged.substr(kPartOfCommand.size()).starts_with(asked[0].id);
     }

@@ -114,6 +114,14 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back(
         fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
   }
+  // What never starts is told once, in the row without a failure.
+  for (const ClusterEvent& event : trace.events) {
+    const size_t end =
+        event.kind == EventKind::kRemark ? event.text.find(" nowhere: ") : std::string::npos;
+    if (end == std::string::npos || trace.First(EventKind::kStep) != nullptr) continue;
+    sentences.push_back(event.text.substr(0, end) + " nowhere");
+    worst.lasts = true;
+  }
   const std::string quorum = QuorumInEnd(trace);
   const bool has_quorum = quorum.starts_with("quorate");
   if (states.all().empty() || !has_quorum) sentences.push_back(quorum);

@@ -395,7 +395,8 @@ class ClusterSteps {
 
   void End() {
     AwaitCommands();
-    if ((!plan_.cib.empty() || power_.is_in_use()) && LookAtResources() == Rest::kResetLoop) {
+    const bool awaits_rest = !plan_.cib.empty() || power_.is_in_use();
+    if (awaits_rest && LookAtResources() == Rest::kResetLoop) {
       return Note(kNoNode, EventKind::kUnjudged, {}, "a node is reset again and again");
     }
     const char* trouble = TroubleOfLinks(Running());
@@ -406,7 +407,9 @@ class ClusterSteps {
       Pass(TheClock().now + 2 * timing_.detect);
       return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
     }
-    if (!ComesBack()) {
+    const bool comes_back = ComesBack();
+    if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
+    if (!comes_back) {
       if (!Reorders(Running())) return Note(kNoNode, EventKind::kRestless);
       return Note(kNoNode, EventKind::kUnjudged, {},
                   "the cluster has not come back, but jitter without `ordered: true` reorders");

@@ -1,5 +1,5 @@
 // The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, and for a quorum
-// device of its corosync.conf. Their variables come from conformance/cluster/runner/node_setup.h.
+// device of its corosync.conf. Their variables come from conformance/cluster/runner/stack_setup.h.
 #pragma once
 
 #include <algorithm>
@@ -53,7 +53,8 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
     {"pacemakerd", R"(cd /var/lib/pacemaker
       test -e cib/cib.xml || install -o hacluster -g haclient -m 600 first-cib.xml cib/cib.xml
       exec pacemakerd >/dev/null 2>&1)"},
-    {"crm_simulate", "crm_simulate --live-check --run --quorum=true"},
+    // pacemaker 2.1 ignores --quorum if that is the only change.
+    {"crm_simulate", "crm_simulate --live-check --run --quorum=true --ticket-revoke=cmapsim"},
 });
 
 [[nodiscard]] constexpr const ServiceCommand& CommandOf(Service service) {

@@ -163,7 +163,8 @@ ErrorOr<int> Cluster(const ClusterOptions& options) {
   ClusterPlan& plan = file->plan;
   for (const auto& [option, path] :
        {std::pair("--trace", options.trace), std::pair("--world-log", options.log)}) {
-    if (auto ready = CheckOutput(option, path, {options.files[0], plan.configuration, plan.cib});
+    if (auto ready = CheckOutput(
+            option, path, {options.files[0], plan.configuration, plan.cib, file->source.sbd_file});
         !ready) {
       return Error(ready.error());
     }

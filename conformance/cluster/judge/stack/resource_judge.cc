@@ -127,7 +127,7 @@ class ResourceJudge : public EventJudge {
 
   void KeepError(const std::string& line) {
     constexpr size_t kMostLines = 6;
-    if (!HasAnyOf(line, {"error: ", "crit: ", "emerg: "}) || errors_.size() == kMostLines) return;
+    if (!TellsError(line) || errors_.size() == kMostLines) return;
     const std::string text = line.substr(line.find(": ") + 2);
     if (std::ranges::count(errors_, text) == 0) errors_.push_back(text);
   }
@@ -188,7 +188,7 @@ class ResourceJudge : public EventJudge {
     if (rest == Rest::kResetLoop) return;
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {
-      return verdicts_.LeaveOut(at, "where the resources are", "the cluster does not come to rest");
+      return verdicts_.LeaveOut(at, kPlacesOfResources, "the cluster does not come to rest");
     }
     is_at_rest_ = true;
     is_unstable_ = rest == Rest::kUnstable;

@@ -132,10 +132,12 @@ class FenceAgent {
       Sleep(kLoginTimeout);
       if (!Reaches(host)) return "the device does not answer";
     }
-    const std::string& fails = given_["fails"];
-    if (fault.verb == Verb::kFail || fails == "all" || fails.find(action) != fails.npos) {
-      return "the device reports an error";
+    bool fails = fault.verb == Verb::kFail;
+    for (std::string_view words = given_["fails"]; !words.empty();) {
+      const std::string_view word = TakeTo(words, ", ");
+      fails = fails || word == "all" || word == action;
     }
+    if (fails) return "the device reports an error";
     const bool looks_at_disks = given_["method"] == "sbd" && action == "monitor";
     return looks_at_disks && RunSbd({"list"}) != 0 ? "a disk of sbd cannot be read" : "";
   }

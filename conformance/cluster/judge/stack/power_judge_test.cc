@@ -1,0 +1,57 @@
+#include <gtest/gtest.h>
+
+#include "conformance/cluster/judge/cluster_for_test.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// `by`: the index of the node that has fenced it; otherwise its watchdog has.
+MadeUpCluster Off(MadeUpCluster cluster, double at, const char* node, int by = kNoNode) {
+  const PowerCause cause = by == kNoNode ? PowerCause::kWatchdog : PowerCause::kFenced;
+  return cluster.Event(at, node, EventKind::kPower, {static_cast<int>(cause), by})
+      .Event(at, node, EventKind::kKill);
+}
+
+MadeUpCluster Parted(int nodes, const char* one, const char* others) {
+  return MadeUpCluster(nodes, "")
+      .Step(1, std::string("cut: ") + one)
+      .Reach(1, one)
+      .Reach(1, others);
+}
+
+TEST(PowerJudge, FindsThatAllNodesAreOffUnlessThePlanHasDoneIt) {
+  const MadeUpCluster one_off = Off(Parted(2, "b", "a"), 9, "b", 0);
+  EXPECT_EQ(one_off.Ids("fencing."), "");
+  EXPECT_EQ(Off(one_off, 9.5, "a", 1).Ids("fencing."), "fencing.all-off/race");
+  EXPECT_EQ(Off(one_off, 9.5, "a").Ids("fencing."), "fencing.all-off");
+  EXPECT_EQ(MadeUpCluster(one_off).Kill(10, "a").Ids("fencing."), "");
+  EXPECT_EQ(Off(MadeUpCluster(1, "").Step(1, "run: reboot -f"), 2, "a").Ids("fencing."), "");
+}
+
+TEST(PowerJudge, FindsTheThirdResetSinceTheLastStep) {
+  const auto again = [](const MadeUpCluster& cluster, double at) {
+    return Off(cluster, at, "b", 0).Event(at + 5, "b", EventKind::kStart);
+  };
+  MadeUpCluster twice = again(again(Parted(2, "b", "a"), 10), 20);
+  EXPECT_EQ(twice.Ids("fencing."), "");
+  EXPECT_EQ(again(twice, 30).Ids("fencing."), "fencing.loop");
+  EXPECT_EQ(again(twice.Step(29, "freeze: b, for: 9s"), 30).Ids("fencing."), "");
+}
+
+TEST(PowerJudge, CallsOnlyANodeHealthyThatNothingHasTouched) {
+  EXPECT_EQ(Off(Parted(3, "c", "ab"), 9, "a").Ids("fencing."), "fencing.healthy");
+  EXPECT_EQ(Off(Parted(3, "c", "ab"), 9, "c", 0).Ids("fencing."), "");
+  EXPECT_EQ(
+      Off(Parted(3, "c", "ab").Step(8, "heal: all").Reach(8, "abc"), 9, "c", 0).Ids("fencing."),
+      "");
+  EXPECT_EQ(Off(MadeUpCluster(2, "").Kill(1, "b"), 9, "a").Ids("fencing.h"), "fencing.healthy");
+  EXPECT_EQ(Off(MadeUpCluster(3, "").Kill(1, "b").Kill(1, "c"), 9, "a").Ids("fencing.h"), "");
+  EXPECT_EQ(Off(MadeUpCluster(3, "").Step(1, "run: stonith_admin -B c"), 2, "c", 0).Ids("fencing."),
+            "");
+  EXPECT_EQ(Off(MadeUpCluster(3, "").Step(1, "loss: 50%, on: b"), 9, "c", 0).Ids("fencing."), "");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

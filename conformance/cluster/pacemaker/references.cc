@@ -1,0 +1,117 @@
+#include "conformance/cluster/pacemaker/references.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// Of elements. References beyond that stay as they are.
+constexpr int kMostCopies = 200'000;
+
+class ReferenceResolver {
+ public:
+  explicit ReferenceResolver(const XmlElement& configuration) : original_(configuration) {
+    original_.ForEach([&](const XmlElement& element) {
+      if (!element.Get("id").empty()) by_id_.emplace(element.Get("id"), &element);
+    });
+  }
+
+  void Resolve(XmlElement& configuration) {
+    Descend(configuration, 0);
+    TagTemplates(configuration);
+  }
+
+ private:
+  // The schema has nothing below this depth, so what refers to itself ends there.
+  static constexpr int kDeepestReference = 8;
+
+  void Descend(XmlElement& element, int depth) {
+    for (XmlElement& child : element.children) Replace(child);
+    if (element.name == "primitive") Instantiate(element);
+    if (depth == kDeepestReference) return;
+    for (XmlElement& child : element.children) Descend(child, depth + 1);
+  }
+
+  XmlElement CopyOf(XmlElement element) {
+    element.ForEach([&](XmlElement& one) {
+      one.line = 0;
+      ++copies_;
+      if (!one.Get("id").empty()) one.Set("id", "cmapsim-copy-" + std::to_string(copies_));
+    });
+    return element;
+  }
+
+  void Replace(XmlElement& element) {
+    const bool may_refer = element.name == "nvpair" || element.name == "operations" ||
+                           element.name.ends_with("_attributes");
+    const auto found = by_id_.find(element.Get("id-ref"));
+    if (found == by_id_.end() || found->second->name != element.name) return;
+    if (!may_refer || copies_ > kMostCopies) return;
+    const std::string name = element.Get("name");
+    element = CopyOf(*found->second);
+    if (!name.empty()) element.Set("name", name);
+  }
+
+  void Instantiate(XmlElement& primitive) {
+    const auto kind = by_id_.find(primitive.Get("template"));
+    if (kind == by_id_.end() || kind->second->name != "template" || copies_ > kMostCopies) return;
+    for (const char* const name : {"class", "provider", "type"}) {
+      if (!kind->second->Get(name).empty()) primitive.Set(name, kind->second->Get(name));
+    }
+    primitive.Remove("template");
+    of_template_[kind->first].push_back(primitive.Get("id"));
+    for (const XmlElement& child : kind->second->children) {
+      XmlElement copy = CopyOf(child);
+      Replace(copy);
+      Inherit(std::move(copy), primitive);
+    }
+  }
+
+  static void Inherit(XmlElement child, XmlElement& primitive) {
+    const auto own = std::ranges::find(primitive.children, "operations", &XmlElement::name);
+    if (child.name != "operations" || own == primitive.children.end())
+      return primitive.children.push_back(std::move(child));
+    for (XmlElement& operation : child.children) {
+      const auto is_it = [&](const XmlElement& other) {
+        return other.Get("name") == operation.Get("name") &&
+               other.Get("role") == operation.Get("role");
+      };
+      if (std::ranges::none_of(own->children, is_it)) own->children.push_back(std::move(operation));
+    }
+  }
+
+  void TagTemplates(XmlElement& configuration) {
+    for (XmlElement& section : configuration.children) {
+      std::erase_if(section.children, [&](const XmlElement& child) {
+        return child.name == "template" && of_template_.contains(child.Get("id"));
+      });
+    }
+    if (of_template_.empty()) return;
+    if (configuration.Child("tags") == nullptr) configuration.children.push_back({"tags"});
+    XmlElement& tags = *std::ranges::find(configuration.children, "tags", &XmlElement::name);
+    for (const auto& [id, primitives] : of_template_) {
+      XmlElement& tag = tags.children.emplace_back(XmlElement{"tag", {{"id", id}}});
+      for (const std::string& primitive : primitives)
+        tag.children.push_back({"obj_ref", {{"id", primitive}}});
+    }
+  }
+
+  XmlElement original_;
+  std::map<std::string, const XmlElement*> by_id_;
+  std::map<std::string, std::vector<std::string>> of_template_;
+  int copies_ = 0;
+};
+
+}  // namespace
+
+void ResolveReferences(XmlElement& configuration) {
+  ReferenceResolver(configuration).Resolve(configuration);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

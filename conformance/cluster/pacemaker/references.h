@@ -1,0 +1,14 @@
+// Writes out what the resources of a CIB take from elsewhere, so that each has all that it needs.
+#pragma once
+
+#include "conformance/cluster/pacemaker/xml.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// Each `id-ref` of attributes and operations becomes a copy. The primitives of a template get what it
+// has, and it becomes a tag of them, which means the same in constraints.
+void ResolveReferences(XmlElement& configuration);
+
+}  // namespace cluster
+}  // namespace cmapsim

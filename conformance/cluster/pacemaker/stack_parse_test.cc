@@ -1,0 +1,83 @@
+#include "conformance/cluster/pacemaker/stack_parse.h"
+
+#include <gtest/gtest.h>
+
+#include "conformance/cluster/pacemaker/cib_for_test.h"
+#include "conformance/cluster/pacemaker/failures.h"
+#include "conformance/cluster/plan_text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+ErrorOr<ClusterPlan> Parse(const std::string& fields) {
+  const std::string cib = FileWith(
+      "parse.xml", CibWith("<group id='g'>" + Primitive("vip") +
+                           Primitive("web", "", "class='systemd' type='w'") + "</group>" +
+                           Primitive("sbd", SetOf("instance", Pair("devices", "/dev/sdb,/dev/sdc")),
+                                     "class='stonith' type='fence_sbd'")));
+  return ParseClusterPlan("cmapsim: 1\nnodes: [a, b]\ncib: " + cib + "\n" + fields, "p.yaml", {});
+}
+
+std::string SbdOf(const ClusterPlan& plan, const std::string& name) {
+  const auto found = std::ranges::find(plan.sbd, name, &PlannedKey::key);
+  return found == plan.sbd.end() ? "" : found->value;
+}
+
+constexpr char kDevice[] = "corosync: {quorum.device: {model: net, net: {host: 10.1.1.1}}}\n";
+
+TEST(StackParse, ReadsWhatItWritesAlsoWithDrawnFailures) {
+  const auto plan = Parse(std::string(kDevice) + R"(boot: never
+resources: {g: {runs_on: [], longest_outage: 3s}, vip: {agent: real}, sbd: {host: qnetd}}
+steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}])");
+  ASSERT_TRUE(plan) << plan.error();
+  EXPECT_EQ(plan->nodes.at(static_cast<size_t>(plan->qnetd)).address, "10.1.1.1");
+  EXPECT_EQ(plan->FindResource("web")->longest_outage, 3 * kSecond);
+  EXPECT_EQ(SbdOf(*plan, "SBD_DEVICE"), "/dev/sdb;/dev/sdc");
+  for (uint64_t seed = 0; seed < 50; ++seed) {
+    const ClusterPlan drawn = WithDrawnFailures(*plan, 1, seed);
+    EXPECT_GE(drawn.steps.size(), plan->steps.size() + 2);
+    const auto again = ParseClusterPlan(FormatClusterPlan(drawn), "p.yaml", {});
+    ASSERT_TRUE(again) << again.error();
+    ASSERT_TRUE(*again == drawn) << FormatClusterPlan(drawn);
+  }
+}
+
+TEST(StackParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
+  const std::string file = FileWith("sbd",
+                                    "## Type: x\r\nSBD_DEVICE=\"/dev/a;/dev/b\" # "
+                                    "two\r\n\r\nSBD_WATCHDOG_TIMEOUT=15\r\nSBD_OPTS=\r\n");
+  const auto plan = Parse("sbd: {SBD_DELAY_START: 71, file: " + file + "}");
+  ASSERT_TRUE(plan) << plan.error();
+  EXPECT_EQ(SbdOf(*plan, "SBD_DEVICE") + " " + SbdOf(*plan, "msgwait") + " " +
+                SbdOf(*plan, "SBD_DELAY_START"),
+            "/dev/a;/dev/b 30 71");
+  EXPECT_TRUE(Parse("sbd: false")->sbd.empty());
+}
+
+TEST(StackParse, LeavesTheQuorumDeviceToAPlanThatStartsIt) {
+  EXPECT_EQ(Parse(std::string(kDevice) + "programs: /usr/sbin/corosync-qdevice -f")->qnetd, -1);
+  EXPECT_EQ(Parse(std::string(kDevice) + "steps: [{run: pkill -9 corosync-qnetd}]")->qnetd, 2);
+}
+
+TEST(StackParse, SaysWhatIsWrong) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"steps: [{fail: vp}]", R"(did you mean "vip"?)"},
+      {"steps: [{fail: sbd, operation: promote}]", "unknown operation"},
+      {"steps: [{slow: vip}]", "by"},
+      {"resources: {web: {agent: real}}", "needs a service manager"},
+      {"resources: {vip: {promoted_on: a}}", "is in no promotable clone"},
+      {"disks: /etc/passwd", "is no path of a disk"},
+      {"watchdog: 60s", "sbd has the watchdog"},
+      {"sbd: {timeout: 5}", "a variable of sbd(8)"}};
+  for (const auto& [fields, words] : cases) {
+    const auto plan = Parse(fields);
+    ASSERT_FALSE(plan) << fields;
+    EXPECT_TRUE(plan.error().starts_with("p.yaml:4:")) << plan.error();
+    EXPECT_NE(plan.error().find(words), std::string::npos) << plan.error();
+  }
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,68 @@
+#include "conformance/cluster/pacemaker/stand_ins.h"
+
+#include <gtest/gtest.h>
+
+#include "conformance/cluster/pacemaker/cib_for_test.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+SimulatedCib Simulated(const std::string& text, const std::string& real = "") {
+  const auto cib = ParseCib(text, "c.xml");
+  EXPECT_TRUE(cib) << cib.error();
+  ClusterPlan plan;
+  plan.resources = cib->resources;
+  for (PlannedResource& resource : plan.resources) resource.is_real = resource.id == real;
+  return WithStandIns(*cib, plan, "pacemaker-3.9", {{"a", 7}});
+}
+
+bool Has(const SimulatedCib& cib, const std::string& words) {
+  return cib.text.find(words) != std::string::npos;
+}
+
+TEST(StandIns, KeepNoPasswordWhereverItStands) {
+  const std::string fence = "class='stonith' type='fence_ipmilan' description='s3cret'";
+  const SimulatedCib cib = Simulated(CibWith(
+      "<!-- s3cret -->" +
+          Primitive("f", SetOf("instance", Pair("x", "s3cret") + Pair("pcmk_delay_base", "5s")),
+                    fence) +
+          "<template id='t' class='lsb' type='a'>" + SetOf("instance", Pair("y", "s3cret")) +
+          "</template>" + Primitive("a", "", "template='t'") +
+          "<template id='unused' class='lsb' type='a'>" + SetOf("instance", Pair("z", "s3cret")) +
+          "</template><group id='g'>" + SetOf("instance", Pair("options", "s3cret")) +
+          Primitive("b", SetOf("instance", "<nvpair id-ref='x'/>")) + "</group>",
+      "<nodes><node id='1' uname='a'>" + SetOf("instance", Pair("ipmi_passwd", "s3cret")) +
+          "</node></nodes><alerts><alert id='m' path='/mail'><recipient value='s3cret'/></alert>"
+          "</alerts>"));
+  EXPECT_FALSE(Has(cib, "s3cret")) << cib.text;
+  EXPECT_TRUE(cib.secrets.empty());
+  for (const char* const kept : {R"(value="5s")", R"(type="fence_cmapsim")", R"(id="7")",
+                                 R"(provider="cmapsim" type="T")", R"(<tag id="t">)"}) {
+    EXPECT_TRUE(Has(cib, kept)) << kept << " in " << cib.text;
+  }
+}
+
+TEST(StandIns, TellTheSecretsOfARealAgent) {
+  const SimulatedCib cib = Simulated(
+      CibWith(Primitive("a", SetOf("instance", Pair("ip", "10.0.0.9") + Pair("Password", "p")))),
+      "a");
+  EXPECT_TRUE(Has(cib, "10.0.0.9"));
+  ASSERT_EQ(cib.secrets, std::vector<std::string>{"p"});
+  EXPECT_EQ(WithoutSecrets("ip=1 password=p p", cib.secrets), "ip=1 password=hidden hidden");
+  EXPECT_EQ(WithoutSecrets("-plongsecret", {"longsecret"}), "-phidden");
+}
+
+TEST(StandIns, LeaveEachElementOnItsLine) {
+  const std::string text =
+      Simulated(CibWith("\n\n" + Primitive("a<", "").replace(16, 1, "&lt;"))).text;
+  const auto again = ParseXml(text, "");
+  ASSERT_TRUE(again) << again.error();
+  const XmlElement& primitive = again->children.at(0).Child("resources")->children.at(0);
+  EXPECT_EQ(primitive.line, 6);
+  EXPECT_EQ(primitive.Get("id"), "a<");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim

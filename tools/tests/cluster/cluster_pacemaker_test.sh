@@ -1,0 +1,89 @@
+#!/usr/bin/env bash
+# Tests clusters with a CIB: the examples, faults of resources, and what is refused.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+examples=$PWD/fixtures/clusters/pacemaker
+
+# --- the examples
+
+call 1 cluster "$examples/fence-race.yaml" --trace="$work/race.trace"
+in_order 'vip starts on alpha' 'alpha fences beta' 'beta fences alpha' '! fencing.all-off/race'
+says 'fence_cmapsim replaces the agents of ipmi-alpha (fence_ipmilan)'
+first=$out
+call 1 cluster "$examples/fence-race.yaml"
+[[ $out == "$first" ]] || fail "$last" 'differs from the first run'
+call 0 report "$work/race.trace"
+for words in '>alpha fences beta</text>' '>beta fences alpha</text>' 'off: fenced by beta' '>away<' '>DC<' 'cut: beta'; do
+  prints "$words"
+done
+call 1 cluster "$examples/fence-loop.yaml"
+in_order 'beta boots' 'beta fences alpha' 'alpha boots' 'alpha fences beta' '! fencing.loop'
+call 0 cluster "$examples/diskless-sbd.yaml"
+in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta takes alpha as fenced' 'vip starts on beta'
+call 0 cluster "$examples/sbd-disk.yaml"
+in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'
+call 0 cluster "$examples/promotable.yaml"
+in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync ends' 'fences beta'
+says 'time away: data '
+
+# with_cib STATUS CIB PLAN OPTION...: for alpha and beta.
+with_cib() {
+  cluster "$1" "nodes: [alpha, beta]
+corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
+cib: $2
+boot: never
+$3" "${@:4}"
+}
+
+# --- sbd's message on the disk resets a node that still runs
+
+with_cib 0 "$examples/sbd-disk.xml" 'steps: [{after: 1s, cut: beta}]'
+in_order 'alpha fences beta' 'beta is off: reset by its own sbd'
+
+# --- a stop that hangs leads to fencing, and a fence device can share its node's power
+
+with_cib 0 "$examples/fence-race.xml" 'resources: {vip: {runs_on: beta}}
+steps: [{hang: vip, operation: stop, on: alpha}, {after: 1s, fail: vip}]'
+in_order 'vip fails on alpha' 'the monitor of vip on alpha gives: not running' 'Timed Out' 'fences alpha'
+with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
+steps: [{after: 1s, kill: alpha}]'
+in_order 'the device does not answer' '! fencing.fails' '! resource.nowhere/fencing'
+
+# --- without fencing a resource runs twice; a real agent runs, and its password stays hidden
+
+sed -e 's/"stonith-enabled" value="true"/"stonith-enabled" value="false"/' -e 's/$/\r/' \
+  -e 's/provider="heartbeat" type="IPaddr2"/provider="pacemaker" type="Dummy"/' \
+  -e 's/name="ip" value="10.0.0.100"/name="passwd" value="hunter22"/' -e 's/pacemaker-3.9/pacemaker-9.9/' \
+  "$examples/fence-race.xml" >"$work/unfenced.xml"
+with_cib 1 unfenced.xml 'resources: {vip: {agent: real}}
+steps:
+  - {run: ls /run/resource-agents, prints: Dummy-vip.state}
+  - {run: cibadmin -Q, prints: passwd}
+  - {after: 1s, cut: beta}' -v --trace="$work/unfenced.trace"
+prints '! resource.once/running: vip runs on alpha beta'
+says 'this pacemaker lacks the schema pacemaker-9.9'
+! grep -e hunter22 -e example-secret "$work/out" "$work/err" "$work/unfenced.trace" || fail "$last" 'shows a password'
+
+# --- pcs and crm accept the fence agent
+
+with_cib 0 "$examples/fence-race.xml" 'steps:
+  - {run: pcs stonith create one fence_cmapsim pcmk_host_list=alpha delay=3, status: 0}
+  - {after: 5s, run: crm configure primitive two stonith:fence_cmapsim params host=beta, status: 0}
+  - {after: 10s, run: stonith_admin --list-registered, prints: 4 fence devices}'
+
+# --- what cannot be judged
+
+sed 's/name="monitor" interval="10s"/& speed="3"/' "$examples/fence-race.xml" >"$work/invalid.xml"
+with_cib 2 invalid.xml ''
+says "invalid.xml:$(grep -n speed "$work/invalid.xml" | cut -d : -f 1): does not fit the schema"
+sed '/class="stonith"/,/<\/primitive>/d' "$examples/fence-race.xml" >"$work/no-device.xml"
+with_cib 2 no-device.xml ''
+says 'no STONITH resources'
+says_last 'pacemaker has started no resource'
+cluster 2 "nodes: [a, b]
+cib: $examples/fence-race.xml"
+says 'has the node "alpha", and corosync has "a"'
+
+finish
