@@ -33,11 +33,12 @@ try "$lacks" check --service=corosync --cases=20 --clause='cmap_get.*'
 try "$lacks" check --service=corosync --cases=5 --clause='cmap_get.*' --transport=socket --real-time
 try '' run --corosync --trace=run.trace -- sh -c 'corosync-quorumtool -s'
 
-for plan in "$documents"/fixtures/clusters/*.yaml; do
+for plan in "$documents"/fixtures/clusters/{*,pacemaker/fence-delay}.yaml; do
+  plan=${plan#"$documents"/}
   name=$(basename "$plan" .yaml)
   lacks=
-  [[ $name != pacemaker || $place != small-shm ]] || lacks='--shm-size='
-  [[ $name != pacemaker || $place != no-namespaces ]] || lacks='namespaces'
-  try "$lacks" cluster --trace="$name.trace" "fixtures/clusters/$name.yaml" || rm -f "$name.trace"
+  [[ $plan != */pacemaker* || $place != small-shm ]] || lacks='--shm-size='
+  [[ $plan != */pacemaker* || $place != no-namespaces ]] || lacks='namespaces'
+  try "$lacks" cluster --trace="$name.trace" "$plan" || rm -f "$name.trace"
 done
 exit "$failed"

@@ -94,11 +94,14 @@ class CommandJudge : public EventJudge {
       case EventKind::kKill:
         return OnKill(event);
       case EventKind::kSystemLog:
-        if (TellsError(event.text)) errors_logged_[event.node].push_back(event.text);
-        return;
+        return OnSystemLog(event);
       case EventKind::kFenceResult:
-        // pacemaker ends when it hears that its own node was fenced.
-        if (event.number(1) != 0) LoseDaemon(static_cast<int>(event.number(0)), /*unnoticed=*/true);
+        // pacemaker ends when it hears that its node was fenced. After a boot it should not hear it.
+        if (const auto target = static_cast<int>(event.number(0));
+            event.number(1) != 0 && !Has(rebooted_, target)) {
+          fenced_alive_ |= Only(target);
+          LoseDaemon(target, /*unnoticed=*/true);
+        }
         return;
       case EventKind::kLog:
         if (TellsShutdown(event.text)) LoseDaemon(event.node, /*unnoticed=*/true);
@@ -189,7 +192,17 @@ class CommandJudge : public EventJudge {
     if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });
   }
 
+  void OnSystemLog(const ClusterEvent& event) {
+    if (TellsError(event.text)) errors_logged_[event.node].push_back(event.text);
+    if (!HasAnyOf(event.text, {"Found fencing message - aborting start-up"})) return;
+    commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused = true;
+    verdicts_.Remark(event,
+                     "stays out: with SBD_STARTMODE=clean, sbd does not start after fencing");
+  }
+
   void OnKill(const ClusterEvent& event) {
+    rebooted_ |= Only(event.node);
+    errors_logged_.erase(event.node);
     for (auto& [key, command] : commands_) {
       if (key.node != event.node) continue;
       Report(key, command.sanitizer.Finish(), command);
@@ -271,6 +284,9 @@ class CommandJudge : public EventJudge {
       return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
     if (!IsProgram(key)) return JudgeExpected(event, command);
+    // pacemaker takes its corosync with it then, so that excuses nothing.
+    const bool stays_down = key.source == Source::kService && status == kPacemakerStaysDown;
+    if (stays_down && !Has(fenced_alive_, key.node)) return Blame(event);
     const bool told = std::ranges::any_of(command.signals, [&](int signal) {
       return signal == SIGTERM || signal == SIGINT || signal == SIGQUIT || signal == SIGKILL ||
              status == kBySignal + signal;
@@ -299,13 +315,15 @@ class CommandJudge : public EventJudge {
   }
 
   void JudgeErrors(Nanos until) {
-    for (; !errors_.empty() && errors_.front().at <= until; errors_.pop_front()) {
-      const ClusterEvent& event = errors_.front();
-      const std::string text = TextOf(KeyOf(event));
-      verdicts_.Find(event, "program.exit/" + WordForId(ProgramIn(text)),
-                     fmt::format("{} ends with status {}", Quoted(text), event.number(2)), 0,
-                     LastErrorsOn(event.node));
-    }
+    for (; !errors_.empty() && errors_.front().at <= until; errors_.pop_front())
+      Blame(errors_.front());
+  }
+
+  void Blame(const ClusterEvent& status) {
+    const std::string text = TextOf(KeyOf(status));
+    verdicts_.Find(status, "program.exit/" + WordForId(ProgramIn(text)),
+                   fmt::format("{} ends with status {}", Quoted(text), status.number(2)), 0,
+                   LastErrorsOn(status.node));
   }
 
   const ClusterPlan& plan_;
@@ -314,7 +332,9 @@ class CommandJudge : public EventJudge {
   std::map<Key, Command> commands_;
   std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay
   std::map<int, std::vector<std::string>> errors_logged_;  // in the system log of each node
-  bool has_oracles_ = false;                               // one has begun
+  NodeSet rebooted_ = 0;
+  NodeSet fenced_alive_ = 0;  // as from the storage
+  bool has_oracles_ = false;  // one has begun
 };
 
 }  // namespace

@@ -54,7 +54,10 @@ class DaemonJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     JudgeRefusals(event.at - kLogDelay);
-    if (event.kind == EventKind::kFormed) formed_ = true;
+    // The plan's time begins only when pacemaker has done its first work.
+    if (event.kind == EventKind::kFormed ||
+        (event.kind == EventKind::kSystemLog && HasAnyOf(event.text, {"pacemaker"})))
+      formed_ = true;
     if (event.kind == EventKind::kStep) OnStep(event);
     if (event.kind == EventKind::kRuns) has_commands_ = true;
     if (event.node == kNoNode) return;

@@ -50,7 +50,8 @@ inline namespace cluster {
 
 // Of a line in the system log.
 [[nodiscard]] inline bool TellsError(std::string_view line) {
-  return HasAnyOf(line, {"error: ", "crit: ", "emerg: "});
+  return HasAnyOf(line, {"error: ", "crit: ", "emerg: "}) ||
+         (line.starts_with("sbd") && HasAnyOf(line, {"warning: "}));
 }
 
 }  // namespace cluster

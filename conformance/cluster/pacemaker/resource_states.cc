@@ -27,8 +27,8 @@ ResourceStates::ResourceStates(const ClusterTrace& trace) {
   for (const ClusterEvent& event : trace.events) Take(event);
 }
 
-NodeSet ResourceStates::inactive() const {
-  NodeSet nodes = without_storage_;
+NodeSet ResourceStates::frozen() const {
+  NodeSet nodes = 0;
   for (const auto& [node, until] : frozen_until_) nodes |= Only(node);
   return nodes;
 }
@@ -53,11 +53,12 @@ bool ResourceStates::Take(const ClusterEvent& event) {
     for (auto& [id, state] : all_)
       std::erase_if(state.instances,
                     [&](const auto& one) { return one.first.first == event.node; });
-  } else if (event.kind == EventKind::kFence) {
-    const auto effect = static_cast<FenceEffect>(event.number(1));
-    const NodeSet target = Only(static_cast<int>(event.number(0)) & kStranger);
-    if (effect == FenceEffect::kStorageOff) without_storage_ |= target;
-    if (effect == FenceEffect::kStorageOn) without_storage_ &= ~target;
+  } else if (event.kind == EventKind::kFence &&
+             static_cast<FenceEffect>(event.number(1)) == FenceEffect::kStorageOff) {
+    for (auto& [id, state] : all_) {
+      for (auto& [key, instance] : state.instances)
+        instance.is_fenced = instance.is_fenced || key.first == event.number(0);
+    }
   } else {
     return false;
   }
@@ -89,10 +90,11 @@ bool ResourceStates::Change(const ClusterEvent& event) {
 }
 
 void ResourceStates::Place(Nanos at) {
-  const NodeSet active = ~inactive();
+  const NodeSet active = ~frozen();
   for (auto& [id, state] : all_) {
     Placement placement = {at};
     for (const auto& [key, instance] : state.instances) {
+      if (instance.is_fenced) continue;
       placement.serving |= instance.serves ? Only(key.first) & active : 0;
       placement.promoted |= instance.leads ? Only(key.first) & active : 0;
     }

@@ -33,6 +33,7 @@ struct ResourceState {
     bool is_promoted = false;
     bool leads = false;  // it is promoted, and has not begun to be demoted
     bool has_crashed = false;
+    bool is_fenced = false;  // from the storage, while it ran
   };
   // By node and number, until their stop has succeeded.
   std::map<std::pair<int, int64_t>, Instance> instances = {};
@@ -59,8 +60,8 @@ class ResourceStates {
 
   // By id. One that has never started is not among them.
   [[nodiscard]] const std::map<std::string, ResourceState>& all() const { return all_; }
-  // They are frozen, or fenced from the storage, so what runs there has no effect.
-  [[nodiscard]] NodeSet inactive() const;
+  // What runs there has no effect.
+  [[nodiscard]] NodeSet frozen() const;
 
  private:
   bool Change(const ClusterEvent& event);
@@ -68,7 +69,6 @@ class ResourceStates {
 
   std::map<std::string, ResourceState> all_;
   std::map<int, Nanos> frozen_until_;
-  NodeSet without_storage_ = 0;
 };
 
 // "time away: vip 7.5 s, db 0.0 s". Empty: the run has no resources.

@@ -91,6 +91,10 @@ class StackReader {
     return values;
   }
 
+  [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {
+    return map_["programs"] != nullptr && StartsDaemon(*map_["programs"], daemon);
+  }
+
   void AddDisk(const YamlNode& place, const std::string& path) {
     if (!path.starts_with("/dev/") || path.starts_with("/dev/shm") || path.ends_with('/') ||
         path.starts_with("/dev/watchdog") ||
@@ -105,6 +109,8 @@ class StackReader {
 
   void ReadCibOfPlan(const YamlNode& node) {
     plan_.cib = BesidePlan(source_.file, ReadText(node, "the path of a CIB"));
+    if (IsStartedByPrograms("pacemakerd"))
+      Fail(node, "starts pacemaker on each node; expected no pacemakerd in `programs`");
     auto cib = ReadCib(plan_.cib);
     if (!cib) Fail(node, cib.error());
     cib_ = std::move(*cib);
@@ -174,7 +180,9 @@ class StackReader {
 
   void ReadSbd(const YamlNode* node) {
     plan_.refuses_sbd = node != nullptr && node->text == "false";
-    if (plan_.refuses_sbd || (node == nullptr && (!cib_ || !cib_->needs_sbd))) return;
+    if (plan_.refuses_sbd ||
+        (node == nullptr && (!cib_ || !cib_->needs_sbd || IsStartedByPrograms("sbd"))))
+      return;
     const YamlNode& place = node != nullptr ? *node : *map_["cib"];
     std::map<std::string, std::string> variables = UsualSbd();
     if (node != nullptr && node->kind == YamlNode::Kind::kMap) {

@@ -336,7 +336,7 @@ class ClusterSteps {
   // Gives the cluster time to come back, and asks each node what it sees.
   bool ComesBack() {
     const Nanos begin = TheClock().now;
-    for (int look = 1; Await([&] { return IsCalm(begin); }, begin + timing_.patience); ++look) {
+    while (Await([&] { return IsCalm(begin); }, begin + timing_.patience)) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
       // A process that is still joining would miss the last words of the others.
@@ -344,7 +344,8 @@ class ClusterSteps {
       Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
             TheClock().now + timing_.patience);
       Note(kNoNode, EventKind::kLook);
-      for (NodeSteps& node : nodes_) node.Look(look);
+      ++looks_;
+      for (NodeSteps& node : nodes_) node.Look(looks_);
       AwaitGroup(
           [&] { return has_changed() || ForAllRunning([&](int i) { return HasAnswered(i); }); });
       if (!has_changed()) return true;
@@ -355,7 +356,7 @@ class ClusterSteps {
   bool IsAtRest(Nanos quiet) {
     const Nanos since = std::max({noticed_by_, last_phase_, TheCluster().changed_at});
     const auto is_busy = [&](int i) {
-      return StatusOfNode(i).is_busy || At(i).services().restarts() ||
+      return StatusOfNode(i).is_busy || At(i).services().is_starting() ||
              (At(i).runs() && !At(i).is_ready());
     };
     return TheClock().now >= since + quiet && !power_.is_busy() && Where(is_busy) == 0;
@@ -456,6 +457,7 @@ class ClusterSteps {
   Nanos noticed_by_ = 0;                  // each step so far
   const ClusterStep* awaited_ = nullptr;  // waits for its phase
   int seen_ = 0;
+  int looks_ = 0;
   uint64_t signals_ = 0;  // the scheduler's, which counts ends too, when it last looked for them
   Nanos second_ = 0;
   uint64_t carried_ = 0;  // when this second began

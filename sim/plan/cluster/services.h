@@ -32,6 +32,9 @@ struct ServiceCommand {
   std::string_view command;
 };
 
+// The exit status after which systemd does not start pacemaker again.
+inline constexpr int kPacemakerStaysDown = 100;
+
 inline constexpr char kFirstCib[] = "/var/lib/pacemaker/first-cib.xml";
 inline constexpr char kSbdHasStarted[] = "/run/sbd.started";
 inline constexpr char kCertificateDirectory[] = "/var/lib/cmapsim-certificates";

@@ -42,6 +42,30 @@ $3" "${@:4}"
 with_cib 0 "$examples/sbd-disk.xml" 'steps: [{after: 1s, cut: beta}]'
 in_order 'alpha fences beta' 'beta is off: reset by its own sbd'
 
+# --- a node that is back before msgwait is over hears that it was fenced, unless sbd starts later
+
+for delay in no yes; do
+  cluster "$([[ $delay == no ]] && echo 1 || echo 0)" "nodes: [alpha, beta]
+corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
+cib: $examples/sbd-disk.xml
+sbd: {SBD_DELAY_START: $delay, msgwait: 40}
+boot: 5s
+steps: [{after: 1s, reset: beta}]"
+  [[ $delay == yes ]] || in_order 'beta ! program.exit/pacemakerd' 'allegedly just fenced'
+done
+
+# --- two nodes without two_node, and a fence device that takes only the storage away
+
+cluster 1 "nodes: [alpha, beta]
+$quick
+cib: $examples/fence-race.xml
+steps: [{after: 1s, kill: alpha}]"
+prints '! resource.nowhere/no-quorum: vip runs nowhere'
+sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
+with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
+in_order 'alpha fences beta: from the storage' 'beta fails to fence alpha'
+[[ $out != *'is off'* ]] || fail "$last" 'a node is off' "$out"
+
 # --- a stop that hangs leads to fencing, and a fence device can share its node's power
 
 with_cib 0 "$examples/fence-race.xml" 'resources: {vip: {runs_on: beta}}

@@ -23,6 +23,7 @@ namespace {
 struct Proposal {
   std::set<std::string> starts;  // or promotes
   std::set<std::string> fences;
+  bool is_in_maintenance = false;
 };
 
 struct NodeView {
@@ -30,7 +31,8 @@ struct NodeView {
   NodeSet members = 0;
   Proposal proposal = {};
   std::set<std::string> failed_starts = {};  // or promotions, since the node has booted
-  std::set<std::string> noticed = {};        // a monitor has failed since its last start
+  std::set<std::string> failed_stops = {};
+  std::set<std::string> noticed = {};  // a monitor has failed since its last start
 };
 
 struct FencingFailures {
@@ -44,8 +46,8 @@ class ResourceJudge : public EventJudge {
       : plan_(judged.plan), trace_(trace), verdicts_(verdicts) {}
 
   void Take(const ClusterEvent& event) override {
-    const NodeSet inactive = states_.inactive();
-    if (states_.Take(event) || states_.inactive() != inactive) JudgeNumbers(event);
+    const NodeSet frozen = states_.frozen();
+    if (states_.Take(event) || states_.frozen() != frozen) JudgeNumbers(event);
     if (event.kind == EventKind::kStep) steps_ = static_cast<size_t>(event.number(0)) + 1;
     if (event.kind == EventKind::kFormed && !has_had_coordinator_ && !has_lost_power_)
       GiveUp("pacemaker has elected no DC");
@@ -71,7 +73,7 @@ class ResourceJudge : public EventJudge {
 
  private:
   void GiveUp(const std::string& why) {
-    std::string details = errors_.empty() ? "" : "pacemaker said:\n";
+    std::string details = errors_.empty() ? "" : "the nodes have logged:\n";
     for (const std::string& line : errors_) details += "  " + line + "\n";
     verdicts_.GiveUp({why, details});
   }
@@ -102,13 +104,22 @@ class ResourceJudge : public EventJudge {
       case EventKind::kResource:
         if (static_cast<ResourceChange>(event.number(0)) != ResourceChange::kStarted) return;
         node.noticed.erase(event.text);
+        node.failed_stops.erase(event.text);
         return;
       case EventKind::kOperationFails: {
         const std::string_view operation = TakeTo(words, " ");
         const std::string_view instance = TakeTo(words, " ");
         const std::string id(instance.substr(0, instance.find(':')));
         if (operation == "start" || operation == "promote") node.failed_starts.insert(id);
+        if (operation == "stop") node.failed_stops.insert(id);
         node.noticed.insert(id);
+        return;
+      }
+      case EventKind::kFence: {
+        const auto effect = static_cast<FenceEffect>(event.number(1));
+        const NodeSet target = Only(static_cast<int>(event.number(0)));
+        if (effect == FenceEffect::kStorageOff) without_storage_ |= target;
+        if (effect == FenceEffect::kStorageOn) without_storage_ &= ~target;
         return;
       }
       case EventKind::kFenceResult: {
@@ -128,12 +139,14 @@ class ResourceJudge : public EventJudge {
   void KeepError(const std::string& line) {
     constexpr size_t kMostLines = 6;
     if (!TellsError(line) || errors_.size() == kMostLines) return;
-    const std::string text = line.substr(line.find(": ") + 2);
+    const std::string text =
+        line.substr(0, line.find('[')) + line.substr(std::min(line.find(": "), line.size()));
     if (std::ranges::count(errors_, text) == 0) errors_.push_back(text);
   }
 
   // "  * Move       vip     ( alpha -> beta )", "  * Fence (reboot) alpha 'peer is gone'"
   static void ReadProposal(std::string_view line, Proposal& proposal) {
+    if (line.find("management is DISABLED") != line.npos) proposal.is_in_maintenance = true;
     if (line.find("blocked") != line.npos) return;
     std::vector<std::string> words;
     while (!line.empty()) {
@@ -152,7 +165,8 @@ class ResourceJudge : public EventJudge {
         NodeSet nodes = 0;
         int64_t count = 0;
         for (const auto& [key, instance] : state.instances) {
-          if (instance.has_crashed || Has(states_.inactive(), key.first)) continue;
+          if (instance.has_crashed || instance.is_fenced || Has(states_.frozen(), key.first))
+            continue;
           if (promoted && !instance.is_promoted) continue;
           nodes |= Only(key.first);
           ++count;
@@ -175,6 +189,7 @@ class ResourceJudge : public EventJudge {
       const NodeView& node = nodes_.at(static_cast<size_t>(ends.first));
       const std::string target = trace_.NameOf(ends.second);
       if (failures.count == 0 || !node.proposal.fences.contains(target)) continue;
+      if (Has(without_storage_, ends.first)) continue;  // it has lost the race
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
                      fmt::format("still has to fence {}, after {} failed attempt{}: {}", target,
@@ -207,6 +222,10 @@ class ResourceJudge : public EventJudge {
                  state.most_promoted);
       if (resource.runs_on == NodeSet{0} || resource.promoted_on == NodeSet{0}) continue;
       const bool runs = state.now().serving != 0;
+      if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); runs && stuck != 0) {
+        verdicts_.Remark(at, resource.id + " is stuck on " + trace_.NamesOf(stuck) +
+                                 ", where its stop has failed");
+      }
       if (runs && (!resource.is_promotable || state.now().promoted != 0)) continue;
       const auto reason = ReasonOfAbsence(resource, state, fencing_fails);
       if (reason.first.empty() && !resource.is_enabled) continue;
@@ -218,7 +237,9 @@ class ResourceJudge : public EventJudge {
       if (reason.first.empty()) verdicts_.Remark(at, text);
       if (!reason.first.empty()) verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
     }
-    if (states_.all().empty() && !missing.empty()) GiveUp("pacemaker has started no resource");
+    if (!states_.all().empty() || missing.empty()) return;
+    GiveUp(std::string("pacemaker has started no resource") +
+           (IsInMaintenance() ? ", since the CIB has maintenance-mode" : ""));
   }
 
   void JudgePlace(const ClusterEvent& at, const std::string& id, std::string_view verb,
@@ -238,23 +259,34 @@ class ResourceJudge : public EventJudge {
   [[nodiscard]] std::pair<std::string, std::string> ReasonOfAbsence(const PlannedResource& resource,
                                                                     const ResourceState& state,
                                                                     bool fencing_fails) const {
+    if (IsInMaintenance()) return {"", ": the cluster is in maintenance mode"};
     for (const auto& [key, instance] : state.instances) {
       if (instance.has_crashed && !At(key.first).noticed.contains(resource.id))
         return {"unnoticed", ": no monitor has noticed the failure on " + trace_.NameOf(key.first)};
     }
+    // No DC may have been there to ask.
+    if (is_unstable_ && resource.is_enabled && state.placements.size() > 1)
+      return {"unstable", ": the membership does not settle"};
     const bool has_quorum = std::ranges::any_of(nodes_, &NodeView::quorate);
     for (int i = 0; i < plan_.size(); ++i) {
       const NodeView& node = At(i);
-      if (!node.proposal.starts.contains(resource.id) || (has_quorum && !node.quorate)) continue;
+      if (!node.proposal.starts.contains(resource.id) || (has_quorum && !node.quorate) ||
+          Has(without_storage_, i)) {
+        continue;
+      }
       const std::string though = ", though it could on " + trace_.NamesOf(node.members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
-      if (is_unstable_) return {"unstable", though + ": the membership does not settle"};
       if (node.quorate) return {"blocked", though + ": pacemaker does not carry its decision out"};
       // Quorum is meant to be lost with several nodes, but hardly with one.
       if (std::popcount(plan_.members() & ~node.members) <= 1 && IsOnlyLoss(node.members))
         return {"no-quorum", though + ": there is no quorum"};
     }
     if (!has_quorum) return {"", ": there is no quorum"};
+    if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); stuck != 0) {
+      return {"failed-stop",
+              ": its stop has failed on " + trace_.NamesOf(stuck) +
+                  ", and pacemaker blocks it until that node is fenced or cleaned up"};
+    }
     for (int i = 0; i < plan_.size() && !resource.forgets_failures; ++i) {
       const auto is_sound = [&](const char* operation) {
         return FaultAfter(plan_, steps_, resource.id, operation, i).verb == Verb::kRepair;
@@ -265,7 +297,25 @@ class ResourceJudge : public EventJudge {
                                     ", and pacemaker does not try again without a cleanup"};
       }
     }
-    return {"", ": by its configuration and the failures, pacemaker has no node for that"};
+    NodeSet failed = 0;
+    for (int i = 0; i < plan_.size(); ++i)
+      failed |= At(i).noticed.contains(resource.id) ? Only(i) : 0;
+    if (failed != 0)
+      return {"", ": it has failed on " + trace_.NamesOf(failed) +
+                      ", and the CIB allows no further try"};
+    return {"", ": constraints, node attributes or standby leave no node for that"};
+  }
+
+  [[nodiscard]] NodeSet NodesWithFailedStop(const std::string& id,
+                                            const ResourceState& state) const {
+    NodeSet nodes = 0;
+    for (const auto& [key, instance] : state.instances)
+      nodes |= At(key.first).failed_stops.contains(id) ? Only(key.first) : 0;
+    return nodes;
+  }
+  [[nodiscard]] bool IsInMaintenance() const {
+    return std::ranges::any_of(
+        nodes_, [](const NodeView& node) { return node.proposal.is_in_maintenance; });
   }
 
   // Whether the quorum device, if there is one, has been left alone.
@@ -289,6 +339,7 @@ class ResourceJudge : public EventJudge {
   std::vector<std::string> errors_;  // the first ones that pacemaker has logged
   size_t steps_ = 0;
   NodeSet shutting_down_ = 0;
+  NodeSet without_storage_ = 0;
   bool has_had_coordinator_ = false;
   bool has_lost_power_ = false;
   bool is_at_rest_ = false;

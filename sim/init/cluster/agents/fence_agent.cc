@@ -150,6 +150,10 @@ class FenceAgent {
                                                  : FenceEffect::kReboot;
     const bool switches_on = effect == FenceEffect::kOn;
     if (method == "storage") {
+      // As with the reservations of SCSI.
+      if (!switches_on && StatusOfNode(RunningThread().node).lacks_storage)
+        return FailToFence("its own key is gone");
+      StatusOfNode(target_).lacks_storage = !switches_on;
       Tell(switches_on ? FenceEffect::kStorageOn : FenceEffect::kStorageOff, given_["resource"]);
       return 0;
     }

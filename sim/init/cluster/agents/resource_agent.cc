@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -11,6 +12,7 @@
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/init/cluster/agents/agents.h"
+#include "sim/init/cluster/cluster_state.h"
 #include "sim/init/cluster/recorder.h"
 #include "sim/init/virtual_time.h"
 
@@ -58,7 +60,7 @@ class ResourceAgent {
   int Run(const std::string& action) {
     if (action == "monitor" && state_.empty() && !resource_.is_real) return kOcfNotRunning;
     const PartFault fault = AwaitFault(plan_, resource_.id, action);
-    if (fault.verb == Verb::kFail) return kOcfError;
+    if (fault.verb == Verb::kFail || LacksStorageFor(action)) return kOcfError;
     if (action == "stop") Tell(ResourceChange::kStopping);
     if (action == "demote") Tell(ResourceChange::kDemoting);
     Sleep(fault.delay);
@@ -70,6 +72,14 @@ class ResourceAgent {
   }
 
  private:
+  [[nodiscard]] bool LacksStorageFor(const std::string& action) const {
+    constexpr std::string_view kOfStorage[] = {":Filesystem", ":LVM", ":LVM-activate"};
+    return StatusOfNode(RunningThread().node).lacks_storage &&
+           (action == "start" || action == "monitor") &&
+           std::ranges::any_of(kOfStorage,
+                               [&](auto type) { return resource_.agent.ends_with(type); });
+  }
+
   void Tell(ResourceChange change, int node = RunningThread().node) const {
     const int promoted = NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0);
     Note(node, EventKind::kResource,

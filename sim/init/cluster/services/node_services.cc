@@ -15,7 +15,6 @@ namespace {
 
 // As in pacemaker.service, and systemd's default for other units.
 constexpr int kMostRestarts = 5;
-constexpr int kStaysDown = 100;
 constexpr Nanos kStopOfPacemaker = 1800 * kSecond;
 constexpr Nanos kStopOfOthers = 90 * kSecond;
 
@@ -91,7 +90,7 @@ void NodeServices::NoteChild(pid_t pid, int status) {
   if (pid == ProcessOf(Service::kPacemaker)) {
     NotePacemaker(node_.index(), /*runs=*/false);
     const int code = WEXITSTATUS(status);
-    if (code != 0 && code != kStaysDown && !shuts_down() && restarts_++ < kMostRestarts) {
+    if (code != 0 && code != kPacemakerStaysDown && !shuts_down() && restarts_++ < kMostRestarts) {
       restart_at_ = TheClock().now + kSecond;
     }
   }

@@ -39,7 +39,8 @@ class NodeServices {
   [[nodiscard]] bool TakeRestart();
 
   [[nodiscard]] bool shuts_down() const { return stage_ != Stage::kUp; }
-  [[nodiscard]] bool restarts() const { return restart_at_ != 0; }
+  // Whether pacemaker is still to start.
+  [[nodiscard]] bool is_starting() const { return restart_at_ != 0 || awaits_sbd_; }
 
  private:
   // What a shutdown waits for.
