@@ -1,4 +1,4 @@
-// Reads the fields of a cluster's plan. Each function throws a Mistake (sim/plan/yaml/plan_nodes.h).
+// Reads the fields of a cluster's plan. A wrong one throws a Mistake (sim/plan/yaml/plan_nodes.h).
 #pragma once
 
 #include <algorithm>

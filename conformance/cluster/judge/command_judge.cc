@@ -96,7 +96,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kSystemLog:
         return OnSystemLog(event);
       case EventKind::kFenceResult:
-        // pacemaker ends when it hears that its node was fenced. After a boot it should not hear it.
+        // pacemaker ends when it hears that its node was fenced, which is wrong after a boot.
         if (const auto target = static_cast<int>(event.number(0));
             event.number(1) != 0 && !Has(rebooted_, target)) {
           fenced_alive_ |= Only(target);

@@ -6,8 +6,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// Each `id-ref` of attributes and operations becomes a copy. The primitives of a template get what it
-// has, and it becomes a tag of them, which means the same in constraints.
+// Each `id-ref` of attributes and operations becomes a copy. The primitives of a template get what
+// it has, and it becomes a tag of them, which means the same in constraints.
 void ResolveReferences(XmlElement& configuration);
 
 }  // namespace cluster

@@ -1,5 +1,5 @@
-// What the nodes need for pacemaker, sbd and a quorum device (sim/plan/cluster/services.h), and what
-// this machine must have for that.
+// What the nodes need for pacemaker, sbd and a quorum device (sim/plan/cluster/services.h), and
+// what this machine must have for that.
 #pragma once
 
 #include <string>

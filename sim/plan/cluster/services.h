@@ -1,5 +1,5 @@
-// The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, and for a quorum
-// device of its corosync.conf. Their variables come from conformance/cluster/runner/stack_setup.h.
+// The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, and for a
+// quorum device. Their variables come from conformance/cluster/runner/stack_setup.h.
 #pragma once
 
 #include <algorithm>

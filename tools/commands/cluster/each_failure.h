@@ -1,4 +1,4 @@
-// `cmapsim cluster` without a plan: tries each single failure of a real cluster, and prints a table.
+// `cmapsim cluster` without a plan: tries each single failure, and prints a table.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the power of nodes, their watchdogs, their shared disks and fence_cmapsim, without pacemaker.
+# Tests the power of nodes, their watchdogs, their shared disks and fence_cmapsim.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
@@ -51,7 +51,7 @@ in_order 'a ! fencing.healthy' '! fencing.all-off'
 
 # --- a shared disk, and its faults
 
-read_disk='dd if=/dev/disk/by-id/x iflag=direct bs=512 count=1 status=none | head -c 5; echo " at $(date +%S)"'
+read_disk='dd if=/dev/disk/by-id/x iflag=direct bs=512 count=1 status=none | head -c 5'
 pair 0 "disks: /dev/disk/by-id/x
 steps:
   - {run: 'test -b /dev/disk/by-id/x && echo hello >/dev/disk/by-id/x', status: 0}

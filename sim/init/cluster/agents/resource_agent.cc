@@ -1,5 +1,5 @@
-// The resource agent: a stand-in that only keeps a state, or a frame around the real agent. Both take
-// the faults of the plan, and record each change.
+// The resource agent: a stand-in that only keeps a state, or a frame around the real agent. Both
+// take the faults of the plan, and record each change.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -148,7 +148,7 @@ class ResourceAgent {
     if (action == "promote" && state_ == kFailed) return kOcfNotRunning;
     if (action == "start" || action == "stop") SetAttribute(action == "start");
     if (NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0) == 0) return kOcfSuccess;
-    // The scores of ocf:pacemaker:Stateful: the promoted instance stays so, if nothing else decides.
+    // The scores of ocf:pacemaker:Stateful: they keep the promoted instance where it is.
     const std::string change = action == "stop"      ? "--delete"
                                : action == "promote" ? "--update=10"
                                                      : "--update=5";
