@@ -6,9 +6,9 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/pacemaker/stack_parse.h"
-#include "conformance/cluster/plan_fields.h"
 #include "conformance/cluster/plan_text.h"
-#include "conformance/cluster/sections_parse.h"
+#include "conformance/cluster/text/plan_fields.h"
+#include "conformance/cluster/text/sections_parse.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"

@@ -1,4 +1,4 @@
-#include "conformance/cluster/plan_fields.h"
+#include "conformance/cluster/text/plan_fields.h"
 
 #include <filesystem>
 

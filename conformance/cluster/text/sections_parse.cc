@@ -1,4 +1,4 @@
-#include "conformance/cluster/sections_parse.h"
+#include "conformance/cluster/text/sections_parse.h"
 
 #include <algorithm>
 #include <span>
