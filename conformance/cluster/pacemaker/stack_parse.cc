@@ -65,6 +65,7 @@ class StackReader {
     const std::string own =
         plan_.configuration.empty() ? "" : ReadSettingsFile(plan_.configuration).value_or("");
     settings_ = SettingsIn(own + "\n" + plan_.corosync);
+    if (!own.empty() && ValuesOf("nodelist.node.ring0_addr").empty()) RefuseWithoutNodelist();
     if (const YamlNode* node = map_["boot"])
       plan_.boot = node->text == "never" ? kNeverBoots : ReadTime(*node);
     if (const YamlNode* node = map_["watchdog"]) {
@@ -89,6 +90,15 @@ class StackReader {
       if (setting.key == key) values.push_back(setting.value);
     }
     return values;
+  }
+
+  // corosync 2 could find its peers by multicast.
+  [[noreturn]] void RefuseWithoutNodelist() const {
+    const auto found = std::ranges::find(settings_, "totem.interface.mcastaddr", &Setting::key);
+    Fail(map_.Needed("configuration"),
+         plan_.configuration + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
+             ": has no nodelist, which corosync 3 needs; expected one with the name, nodeid and "
+             "ring0_addr of each node, in place of an `interface` with multicast");
   }
 
   [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {

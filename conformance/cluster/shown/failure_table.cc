@@ -63,16 +63,26 @@ std::array<std::string, 3> CourseOfResource(const ClusterTrace& trace, const Res
   return {"comes", "come", "back on " + trace.NamesOf(last)};
 }
 
-std::string QuorumInEnd(const ClusterTrace& trace) {
-  std::map<int, NodeSet> quorate;
+struct QuorumCourse {
+  NodeSet quorate = 0;  // in the end
+  Nanos missing = 0;    // for so long no node was quorate, apart from frozen ones
+};
+
+QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
+  QuorumCourse course;
+  ResourceStates states;
+  Nanos last = trace.formed();
   for (const ClusterEvent& event : trace.events) {
-    if (event.kind == EventKind::kKill || event.kind == EventKind::kEnd) quorate.erase(event.node);
-    if (event.kind == EventKind::kQuorum)
-      quorate[event.node] = event.number(0) != 0 ? static_cast<NodeSet>(event.number(1)) : 0;
+    if (event.at > last && (course.quorate & ~states.frozen()) == 0)
+      course.missing += event.at - last;
+    last = std::max(last, event.at);
+    states.Take(event);
+    const bool ends = event.kind == EventKind::kKill || event.kind == EventKind::kEnd;
+    if (event.node == kNoNode || (!ends && event.kind != EventKind::kQuorum)) continue;
+    course.quorate &= ~Only(event.node);
+    if (!ends && event.number(0) != 0) course.quorate |= Only(event.node);
   }
-  NodeSet nodes = 0;
-  for (const auto& [node, members] : quorate) nodes |= members != 0 ? Only(node) : 0;
-  return nodes == 0 ? "no quorum" : "quorate: " + trace.NamesOf(nodes);
+  return course;
 }
 
 // Whether a daemon has begun to form a membership in the last quarter of the run.
@@ -122,9 +132,16 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back(event.text.substr(0, end) + " nowhere");
     worst.lasts = true;
   }
-  const std::string quorum = QuorumInEnd(trace);
-  const bool has_quorum = quorum.starts_with("quorate");
-  if (states.all().empty() || !has_quorum) sentences.push_back(quorum);
+  const QuorumCourse quorum = CourseOfQuorum(trace);
+  const bool has_quorum = quorum.quorate != 0;
+  if (!has_quorum) sentences.emplace_back("no quorum");
+  if (trace.First(EventKind::kCoordinator) == nullptr) {
+    worst = {.total = quorum.missing, .lasts = !has_quorum};
+    if (has_quorum) {
+      sentences.push_back((quorum.missing > 0 ? "no quorum, then quorate: " : "quorate: ") +
+                          trace.NamesOf(quorum.quorate));
+    }
+  }
   std::vector<std::string_view> clauses;
   for (const ClusterFinding& finding : findings) {
     if (std::ranges::count(clauses, ClauseOfId(finding.id)) == 0)

@@ -24,7 +24,11 @@ call 0 cluster "${row[0]}" --trace="$work/again.trace"
 same_files "differs from the row's trace" "${row[0]%.yaml}.trace" "$work/again.trace"
 
 call 0 cluster "$work/plain.conf" --findings="$work/rows"
-has_row 'alpha dies +no quorum +none +down'
+has_row 'alpha dies +no quorum +lasts +down'
+has_row 'alpha hangs +no quorum, then quorate: alpha beta +17[0-9.]+ s +ok'
+printf 'totem {\nversion: 2\ninterface {\nmcastaddr: 239.1.1.1\n}\n}\n' >"$work/old.conf"
+call 2 cluster "$work/old.conf" "$examples/shop.xml"
+says 'old.conf:4: has no nodelist'
 call 2 cluster "$examples/shop.xml"
 says "corosync.conf is missing"
 call 2 cluster "$examples/shop.conf" "$examples/fence-race.yaml"
