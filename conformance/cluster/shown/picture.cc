@@ -237,9 +237,10 @@ class Picture {
   void DrawResources() {
     size_t row = 0;
     if (has_links_) below_ += Label(0, YOfRow(row++), kLeft - 6, "links");
-    for (const auto& [id, state] : resources_.all()) {
+    for (const auto& resource : resources_.all()) {
+      const ResourceState& state = resource.second;
       const double y = YOfRow(row++);
-      below_ += Label(0, y, kLeft - 6, id);
+      below_ += Label(0, y, kLeft - 6, resource.first);
       for (size_t i = 1; i < state.placements.size(); ++i) {
         const Placement& placement = state.placements[i];
         const auto is_same = [&](const Placement& next) {

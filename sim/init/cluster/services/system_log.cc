@@ -44,6 +44,7 @@ std::string_view WithoutHead(std::string_view message) {
 
 [[noreturn]] void ReadSystemLog(int node, int socket) {
   std::vector<std::string> names;
+  names.reserve(kMostNodes);
   for (int i = 0; i < TheNodes().count; ++i) names.emplace_back(MachineAt(i).name.data());
   std::array<char, 2048> bytes;
   for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
