@@ -66,7 +66,11 @@ cc_library(
 
 cc_library(
     name = "expat",
-    linkopts = ["-lexpat"],
+    # The archive: the shared library would ask for glibc 2.36, for this function.
+    linkopts = [
+        "-l:libexpat.a",
+        "-Wl,--wrap=arc4random_buf",
+    ],
 )
 
 cc_library(

@@ -2,9 +2,17 @@
 
 #include <expat.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cstring>
 #include <memory>
+
+// expat salts its hash tables with this (tools/bazel/system.BUILD).
+// NOLINTNEXTLINE: the linker chooses the name
+extern "C" void __wrap_arc4random_buf(void* bytes, size_t size) {
+  if (getentropy(bytes, size) != 0) std::memset(bytes, 1, size);
+}
 
 namespace cmapsim {
 inline namespace cluster {
