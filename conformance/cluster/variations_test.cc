@@ -116,7 +116,7 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
   }
   EXPECT_GT(ordered, 300);
   EXPECT_LT(ordered, 400);
-  EXPECT_EQ(verbs.size(), kVerbNames.size() - 1);  // all but `run`
+  EXPECT_EQ(verbs.size(), static_cast<size_t>(Verb::kCall));  // up to that one, without `run`
 }
 
 TEST(DrawnClusters, HaveACipherIfTheBuildNeedsOne) {

@@ -17,13 +17,14 @@ WorldSpec Cluster(FileSpec::Changes changes) {
   return {.entry = ClusterEntry(), .files = {.changes = changes, .shared = {"/srv/nfs"}}};
 }
 
-TEST(MountsOf, EachKindOfWorldHasItsOwnStateAndNoWatchdog) {
+TEST(MountsOf, EachKindOfWorldHasItsOwnStateAndNotTheMachinesWatchdog) {
   for (const WorldSpec& spec : {WorldSpec{ExecEntry()}, WorldSpec{AdoptEntry()},
                                 WorldSpec{OwnInitEntry()}, Cluster(FileSpec::kNodes)}) {
     EXPECT_EQ(KindOf(spec, "/var/lib/pacemaker/cib/cib.xml", "/var/lib/pacemaker/cib"),
               Mount::kPersistent);
     EXPECT_EQ(KindOf(spec, "/run/corosync.pid"), Mount::kVolatile);
-    EXPECT_EQ(KindOf(spec, "/dev/watchdog0"), Mount::kHidden);
+    const bool is_cluster = std::holds_alternative<ClusterEntry>(spec.entry);
+    EXPECT_EQ(KindOf(spec, "/dev/watchdog0"), is_cluster ? Mount::kWatchdog : Mount::kHidden);
     EXPECT_EQ(KindOf(spec, "/tmp/var/lib/pacemaker"), Mount::kMachine);
   }
 }

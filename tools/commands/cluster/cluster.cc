@@ -219,10 +219,10 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
                  "Without a plan: where the plans of the rows go (default: cmapsim-findings)")
       .TypeName("DIR");
   cluster.SetFooter(
-      "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n\n"
+      "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
+      "docs/pacemaker.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
-      "  cmapsim cluster corosync.conf cib.xml\n"
       "  cmapsim fuzz --cluster --help");
   return {&cluster, [options] { return StatusFor(options->verdict, Cluster(*options)); }};
 }

@@ -76,7 +76,7 @@ prints 'command.expected/step'
 while read -r clause; do
   call 0 explain "$clause"
   prints "$clause, of clusters"
-done < <(sed -n '/^| clause/,/^$/p' docs/cluster.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z]+')
+done < <(sed -n '/^| clause/,/^$/p' docs/cluster.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
 call 0 explain '*'
 while read -r clause; do
   grep -qF "\`$clause\`" docs/cluster.md || fail "$last" "docs/cluster.md lacks $clause"

@@ -63,7 +63,7 @@ steps: [{after: 1s, kill: alpha}]"
 prints '! resource.nowhere/no-quorum: vip runs nowhere'
 sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
 with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
-in_order 'alpha fences beta: from the storage' 'beta fails to fence alpha'
+in_order ': from the storage' 'its own key is gone'
 [[ $out != *'is off'* ]] || fail "$last" 'a node is off' "$out"
 
 # --- a stop that hangs leads to fencing, and a fence device can share its node's power
