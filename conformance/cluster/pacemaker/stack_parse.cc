@@ -65,7 +65,8 @@ class StackReader {
     const std::string own =
         plan_.configuration.empty() ? "" : ReadSettingsFile(plan_.configuration).value_or("");
     settings_ = SettingsIn(own + "\n" + plan_.corosync);
-    if (!own.empty() && ValuesOf("nodelist.node.ring0_addr").empty()) RefuseWithoutNodelist();
+    const auto is_of_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
+    if (!own.empty() && std::ranges::none_of(settings_, is_of_node)) RefuseWithoutNodelist();
     if (const YamlNode* node = map_["boot"])
       plan_.boot = node->text == "never" ? kNeverBoots : ReadTime(*node);
     if (const YamlNode* node = map_["watchdog"]) {

@@ -61,6 +61,16 @@ TEST(StackParse, LeavesTheQuorumDeviceToAPlanThatStartsIt) {
   EXPECT_EQ(Parse(std::string(kDevice) + "steps: [{run: pkill -9 corosync-qnetd}]")->qnetd, 2);
 }
 
+TEST(StackParse, TakesANodelistWithoutItsFirstRing) {
+  const auto parses = [](const std::string& text) {
+    return ParseClusterPlan("cmapsim: 1\nconfiguration: " + FileWith("rings.conf", text), "p.yaml",
+                            [](const std::string&) { return std::vector<std::string>{"a"}; })
+        .has_value();
+  };
+  EXPECT_TRUE(parses("nodelist {\nnode {\nname: a\nring1_addr: 10.0.1.1\n}\n}\n"));
+  EXPECT_FALSE(parses("totem {\nversion: 2\n}\n"));
+}
+
 TEST(StackParse, SaysWhatIsWrong) {
   const std::pair<const char*, const char*> cases[] = {
       {"steps: [{fail: vp}]", R"(did you mean "vip"?)"},
