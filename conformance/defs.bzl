@@ -115,7 +115,7 @@ def cmap_conformance_test(
       transport: libqb's transport: "shm", "socket" or "both".
       clause: a glob of clauses to check. `--test_filter` replaces it.
       driver: in place of a library, the command of a program that makes the calls in another
-        language (docs/porting.md): "python3 $(rootpath driver.py)", with the file in `data`.
+        language (docs/guides/porting.md): "python3 $(rootpath driver.py)", with the file in `data`.
       corosync: the path of a daemon to run live; the installed one by default.
       corosync_library_dir: the path of the folder with this daemon's libraries.
       service_command: a shell command that starts another service than corosync. The test then

@@ -2,13 +2,13 @@ load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 
 # The documents, for the tests that hold them to the truth.
-exports_files(glob(["*.md"]))
+exports_files(glob(["**/*.md"]))
 
 # What tools/install takes.
 filegroup(
     name = "installed",
     srcs = glob([
-        "*.md",
+        "**/*.md",
         "recipes/**",
         "schemas/*.json",
     ]) + ["man_page.sh"],
@@ -21,7 +21,7 @@ sh_test(
     size = "medium",
     srcs = ["commands_test.sh"],
     data = glob([
-        "*.md",
+        "**/*.md",
         "recipes/**",
         "schemas/*.json",
     ]) + [
@@ -67,7 +67,7 @@ sh_test(
     size = "small",
     srcs = ["departures_test.sh"],
     data = [
-        "departures.md",
+        "corosync/departures.md",
         ":departures",
     ],
 )

@@ -1,4 +1,4 @@
-// Writes docs/departures.md from the expectations of corosync, or, with --print, prints it.
+// Writes docs/corosync/departures.md from the expectations of corosync, or, with --print, prints it.
 //
 //   bazel run //docs:departures
 //
@@ -41,7 +41,7 @@ int main(int argc, char** argv) {
     std::cerr << "usage: bazel run //docs:departures [-- --print]\n";
     return 2;
   }
-  const std::string path = std::string(workspace) + "/docs/departures.md";
+  const std::string path = std::string(workspace) + "/docs/corosync/departures.md";
   std::ofstream out(path, std::ios::trunc);
   out << text;
   if (!out.flush()) {

@@ -6,7 +6,7 @@ package(default_visibility = ["//visibility:public"])
 
 exports_files(["cmapsim.pc.in"])
 
-# Tests of clients of CMAP, each in a world: docs/client_tests.md.
+# Tests of clients of CMAP, each in a world: docs/guides/client_tests.md.
 alias(
     name = "testing",
     actual = ":cmapsim_test",
@@ -107,7 +107,7 @@ filegroup(
     srcs = [":cmapsim_test"],
 )
 
-# Builds the example of docs/client_tests.md like a user who has installed cmapsim.
+# Builds the example of docs/guides/client_tests.md like a user who has installed cmapsim.
 sh_test(
     name = "make_test",
     size = "small",

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the example of docs/client_tests.md with make and pkg-config, in the layout of an installed
-# cmapsim.
+# Builds the example of docs/guides/client_tests.md with make and pkg-config, in the layout of an
+# installed cmapsim.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh

@@ -1,4 +1,4 @@
-// RapidCheck, with the client of docs/client_tests.md.
+// RapidCheck, with the client of docs/guides/client_tests.md.
 #include <gtest/gtest.h>
 
 #include <cmapsim/rapidcheck.hpp>

@@ -1,4 +1,4 @@
-// What a cluster promises. docs/cluster.md has the same clauses.
+// What a cluster promises. docs/guides/cluster.md has the same clauses.
 #pragma once
 
 #include <cstdint>

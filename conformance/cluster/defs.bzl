@@ -74,7 +74,7 @@ def cmap_cluster_test(
 
     Args:
       name: of the test.
-      plan: a label of a cluster's plan (docs/cluster.md). Its commands run in the test's runfiles:
+      plan: a label of a cluster's plan (docs/guides/cluster.md). Its commands run in the test's runfiles:
         name your programs in `data`.
       mode: "run" (the plan as it is), "sweep" (each trouble at each phase) or "fuzz" (drawn
         troubles behind the plan's steps; `--runs_per_test=N` draws others in each run).

@@ -1,5 +1,6 @@
-// Tests that each plan still shows its defect of libcmap 3.1.7 or libqb 2.0.6 (docs/observed.md).
-// All are on the client's side, and need a fault or a second task to show.
+// Tests that each plan still shows its defect of libcmap 3.1.7 or libqb 2.0.6
+// (docs/corosync/observed.md). All are on the client's side, and need a fault or a second task to
+// show.
 #include <gtest/gtest.h>
 
 #include <ostream>

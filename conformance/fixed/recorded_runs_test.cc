@@ -2,7 +2,7 @@
 // reported.
 //
 // To record the runs again after an intended change, set CMAPSIM_RECORD to the folder of the
-// recordings (see "Whole runs" in docs/testing.md).
+// recordings (see "Whole runs" in docs/reference/testing.md).
 #include "conformance/fixed/recorded_runs.h"
 
 #include <gtest/gtest.h>

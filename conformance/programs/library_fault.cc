@@ -26,7 +26,8 @@ enum class Suffering : uint8_t {
   kFalseReply,
 };
 
-// Maps the names of findings in sweeps of libcmap (docs/sweep.md) to their effect on a program.
+// Maps the names of findings in sweeps of libcmap (docs/guides/sweep.md) to their effect on a
+// program.
 struct KindOfSweeps {
   const char* name;
   Suffering suffering;
@@ -137,7 +138,7 @@ class LibraryJudge {
     return struck.empty();
   }
 
-  // This is a known departure of libqb (cmap_fd_get.poll in docs/departures.md).
+  // This is a known departure of libqb (cmap_fd_get.poll in docs/corosync/departures.md).
   [[nodiscard]] bool IsDeafOverSockets() const {
     return baseline_.plan.transport == Transport::kSocket && MeaningOf(trial_).service_goes &&
            !KnowsOfLoss() &&

@@ -103,7 +103,7 @@ std::string HangIn(const ProgramOutcome& run) {
 std::string HowToAsk() {
   return "it waits for requests on a socket, and gets none. Sweep a script that starts it and asks "
          "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
-         "localhost:PORT/metrics'; docs/programs.md has a recipe under \"Servers\"";
+         "localhost:PORT/metrics'; docs/guides/programs.md has a recipe under \"Servers\"";
 }
 
 std::string WhyUnused(const ProgramOutcome& run) {

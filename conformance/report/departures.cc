@@ -47,7 +47,7 @@ std::string Outcomes(const Expectation& e) {
 }
 
 std::string LinkTo(const std::string& plan) {
-  return "[" + plan.substr(plan.rfind('/') + 1) + "](../" + plan + ")";
+  return "[" + plan.substr(plan.rfind('/') + 1) + "](../../" + plan + ")";
 }
 
 // Returns a text such as "simulated over shm and socket; live over shm". If the expectation names

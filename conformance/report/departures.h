@@ -1,4 +1,4 @@
-// Makes docs/departures.md from a target's expectations. It lists what the target does otherwise
+// Makes docs/corosync/departures.md from a target's expectations. It lists what the target does otherwise
 // than its manual pages say, and what it does where they are silent.
 //
 //   std::string text = FormatDepartures(CorosyncExpectations(), [](const std::string& path) { return ... });

@@ -42,7 +42,7 @@ TEST(DeparturesTest, SayTheClauseWhatHappensWhereAndWhy) {
       "succeeds, and an error if it fails.\n"
       "  mine 1.2 gives one of `CS_OK`, or `an error`: simulated over shm and socket; live over "
       "shm; "
-      "[long.yaml](../fixtures/plans/long.yaml).\n");
+      "[long.yaml](../../fixtures/plans/long.yaml).\n");
   Has(text, "\nWhy: It does not look.\n");
 }
 
@@ -64,7 +64,7 @@ TEST(DeparturesTest, StandBeforeUndocumentedBehaviour) {
   ASSERT_NE(silent, std::string::npos) << text;
   EXPECT_EQ(text.find("undocumented."), text.find("undocumented.", silent));
   Has(text,
-      "| always | `a \\| b` | There is one queue. | [order.yaml](../fixtures/plans/order.yaml) "
+      "| always | `a \\| b` | There is one queue. | [order.yaml](../../fixtures/plans/order.yaml) "
       "|\n");
 }
 
@@ -73,7 +73,7 @@ TEST(DeparturesTest, UnderFaultsAreOneRowForEachEntry) {
                                  "fixtures/plans/sweep/waits.yaml"}}};
   Has(FormatUnderFaults(known),
       "\n| `waits: f: host.poll.ready IN: *` | It waits. | "
-      "[waits.yaml](../fixtures/plans/sweep/waits.yaml) |\n");
+      "[waits.yaml](../../fixtures/plans/sweep/waits.yaml) |\n");
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ struct TargetInfo {
   std::vector<std::string> calls_without_row = {};
   // Functions of libcmap that the library lacks. Their clauses cannot be judged.
   std::vector<std::string> not_offered = {};
-  // A driver makes the calls (docs/porting.md), and nobody loads a library.
+  // A driver makes the calls (docs/guides/porting.md), and nobody loads a library.
   bool is_driver = false;
   // Why a plan's faults of the service cannot strike, and what to do; empty: they can.
   std::string no_service_faults = {};

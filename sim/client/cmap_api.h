@@ -3,7 +3,8 @@
 //   CmapApi api;
 //   std::vector<std::string> missing = ResolveCmapApi(dl_handle, api);
 //
-// A function that the library lacks is null. Nothing here links libcmap: see docs/architecture.md.
+// A function that the library lacks is null. Nothing here links libcmap: see
+// docs/reference/architecture.md.
 #pragma once
 
 #include <corosync/cmap.h>

@@ -10,7 +10,8 @@
 // A sorted map would be simpler but wrong, because clients can observe the shape. A node has a
 // label, which is one character, and a tail. If a new key ends or branches inside a tail, the node
 // is split: value, references and trackers move down into a new child, but iterators stay.
-// Therefore an iterator can return a key twice, and a deleted key can stay (docs/observed.md).
+// Therefore an iterator can return a key twice, and a deleted key can stay
+// (docs/corosync/observed.md).
 //
 // A tree starts from an Image, which trees share and never change. Reset() undoes the changes since
 // then; its cost depends only on their number.

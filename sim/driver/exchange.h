@@ -3,8 +3,8 @@
 //
 //   std::string_view answer = exchange.Ask(R"({"call":"cmap_finalize","handle":7})");
 //
-// docs/porting.md describes the lines. A driver is the plan's client in another language: it makes
-// the calls of the plan and reports their results.
+// docs/guides/porting.md describes the lines. A driver is the plan's client in another language: it
+// makes the calls of the plan and reports their results.
 #pragma once
 
 #include <string>

@@ -24,9 +24,9 @@ cc_library(
 
 cc_room_tests(
     data = [
-        "//docs:faults.md",
-        "//docs:plans.md",
-        "//docs:traces.md",
+        "//docs:reference/faults.md",
+        "//docs:reference/plans.md",
+        "//docs:reference/traces.md",
     ],
     deps = [
         ":generators",

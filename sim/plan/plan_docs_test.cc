@@ -1,4 +1,4 @@
-// The examples in docs/plans.md and docs/traces.md are plans and traces.
+// The examples in docs/reference/plans.md and docs/reference/traces.md are plans and traces.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -14,7 +14,7 @@ inline namespace plan {
 namespace {
 
 std::string ReadDocument(const std::string& name) {
-  std::ifstream file("docs/" + name);
+  std::ifstream file("docs/reference/" + name);
   std::stringstream text;
   text << file.rdbuf();
   EXPECT_FALSE(text.str().empty()) << name;
@@ -59,7 +59,7 @@ TEST(PlanDocs, NameEveryOperationAndField) {
   for (const std::string_view name : StepFieldNames()) expect_named(name);
 }
 
-// A row of the table in docs/faults.md: | name | fields | possible | sentence |
+// A row of the table in docs/reference/faults.md: | name | fields | possible | sentence |
 std::string DocumentedRow(const FaultRow& row) {
   std::string fields;
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {

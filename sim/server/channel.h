@@ -1,5 +1,5 @@
 // Carries messages between the service and one client after the set-up of the connection: over
-// shared memory or over sockets, like libqb 2.0.6's server (docs/wire.md).
+// shared memory or over sockets, like libqb 2.0.6's server (docs/corosync/wire.md).
 //
 //   auto channel = OpenSocketChannel({.folder = folder, .service = "cmap", ...}, names);
 //   std::string request;

@@ -118,7 +118,7 @@ std::vector<std::string> FramesIn(const SharedState& shared) {
   return lines;
 }
 
-// The last lines of the host level (docs/traces.md).
+// The last lines of the host level (docs/reference/traces.md).
 std::string SummaryOf(const WorldMemory& world, const RunResult& run) {
   const std::string left = std::to_string(run.end_ns) + " | left ";
   if (world.adopted.expected) {

@@ -3,7 +3,7 @@
 //
 //   testing::ValuesIn(Drawn(Libraries(), 3, "tools/cmapsim"))
 //
-// With `--test_env=CMAPSIM_WHOLE=1` a test takes the whole table (docs/testing.md).
+// With `--test_env=CMAPSIM_WHOLE=1` a test takes the whole table (docs/reference/testing.md).
 // tools/tests/run_testing.sh has the same for scripts.
 #pragma once
 

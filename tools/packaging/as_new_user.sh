@@ -24,7 +24,7 @@ try() {
 }
 
 pages=("$documents/README.md")
-[[ $place != user ]] || pages+=("$documents"/docs/*.md)
+[[ $place != user ]] || pages+=("$documents"/docs/*/*.md)
 "$(dirname "${BASH_SOURCE[0]}")/commands_test.sh" "${pages[@]}" || failed=1
 
 lacks=

@@ -50,7 +50,7 @@ prefix=$work/moved
 mkdir "$work/elsewhere"
 cd "$work/elsewhere" || exit 1
 export PATH=$prefix/bin:/usr/sbin:/usr/bin:/sbin:/bin
-# Moves the folder, and changes the one line that docs/install.md names.
+# Moves the folder, and changes the one line that docs/guides/install.md names.
 sed -i "s|^prefix=.*|prefix=$prefix|" "$prefix/lib/pkgconfig/cmapsim.pc"
 export PKG_CONFIG_PATH=$prefix/lib/pkgconfig
 

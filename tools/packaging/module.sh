@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Makes the archive's directory a Bazel module in which nothing is compiled: module.sh PREFIX
 #
-# It has the rules of the sources, and their public labels (docs/bazel.md). It also serves as a
-# repository of a WORKSPACE.
+# It has the rules of the sources, and their public labels (docs/guides/bazel.md). It also serves as
+# a repository of a WORKSPACE.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$1"

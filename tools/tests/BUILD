@@ -27,11 +27,11 @@ TESTS = {
     ],
     "cluster_files_test": [
         "cluster/cluster_testing.sh",
-        "//docs:cluster.md",
+        "//docs:guides/cluster.md",
     ],
     "cluster_input_test": [
         "cluster/cluster_testing.sh",
-        "//docs:cluster.md",
+        "//docs:guides/cluster.md",
         "//fixtures/clusters",
     ],
     "cluster_network_test": [
@@ -42,7 +42,7 @@ TESTS = {
     "cluster_processes_test": ["cluster/cluster_testing.sh"],
     "cluster_test": [
         "cluster/cluster_testing.sh",
-        "//docs:findings.md",
+        "//docs:corosync/findings.md",
         "//fixtures/clusters",
     ],
     "cluster_verdicts_test": [
@@ -200,7 +200,7 @@ sh_test(
     name = "program_findings_page_test",
     srcs = ["sweep/program_findings_page_test.sh"],
     data = COMMAND + [
-        "//docs:findings.md",
+        "//docs:corosync/findings.md",
         "//fixtures/programs/wrong:watcher_right",
     ],
     tags = NO_SANITIZER + ["no-sandbox"],

@@ -28,8 +28,8 @@ std::string ValueOf(const KeyValues& keys, const std::string& key) {
   return found == keys.end() ? "missing" : found->second;
 }
 
-// Whether every corosync up to now has this difference (docs/findings.md). Each reload would show
-// it, so it is no finding.
+// Whether every corosync up to now has this difference (docs/corosync/findings.md). Each reload
+// would show it, so it is no finding.
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
 Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues& restarted) {

@@ -322,7 +322,7 @@ class ClusterReader {
       const std::string word = " " + std::string(field) + " ";
       if (map[field] == nullptr || FieldsOf(verb).find(word) != std::string_view::npos) continue;
       Fail(map.Name(field), "`" + std::string(verbs[0]) + "` has no field `" + std::string(field) +
-                                "`; see docs/cluster.md");
+                                "`; see docs/guides/cluster.md");
     }
     return verb;
   }

@@ -1,4 +1,4 @@
-// A trace as a diagram: who does what to whom, in order. docs/traces.md has the lines.
+// A trace as a diagram: who does what to whom, in order. docs/reference/traces.md has the lines.
 //
 //   const {actors, events} = diagramOf(lines, planText, operations);
 //   actors    // ['client', 'service', 'peer']

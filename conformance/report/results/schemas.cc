@@ -203,7 +203,8 @@ std::string Exactly(std::string_view text, std::string_view more = "") {
 
 Json FaultSchema() {
   Json properties = {
-      {"fault", Described(Words(FaultNames()), "layer.operation.effect; docs/faults.md has all.")},
+      {"fault",
+       Described(Words(FaultNames()), "layer.operation.effect; docs/reference/faults.md has all.")},
       {"nth", Described(kCount, "Which occurrence is struck, from 1; 0 is every one.")},
       {"from", Described({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
       {"one_in", Described({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},

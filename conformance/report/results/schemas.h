@@ -1,5 +1,5 @@
 // JSON Schemas (draft 7) of the files that people write and read: plans, expectations, results.
-// Editors complete and check files by them; docs/plans.md says how.
+// Editors complete and check files by them; docs/reference/plans.md says how.
 //
 //   std::string text = cmapsim::PlanSchema();   // docs/schemas/plan.schema.json
 //

@@ -26,7 +26,7 @@
 
 namespace {
 
-// Offsets and numbers of docs/wire.md.
+// Offsets and numbers of docs/corosync/wire.md.
 constexpr size_t kErrorAt = 16;
 constexpr size_t kTrackerAt = 24;
 constexpr size_t kEventKeyAt = 40;

@@ -2,8 +2,8 @@
 //
 //   auto target = DriverTarget::Open({.worker = so, .driver = "python3 driver.py"});
 //
-// docs/porting.md describes drivers. A preloaded library turns the driver's process into the worker
-// (sim/driver/driver_process.cc).
+// docs/guides/porting.md describes drivers. A preloaded library turns the driver's process into the
+// worker (sim/driver/driver_process.cc).
 #pragma once
 
 #include <memory>

@@ -242,7 +242,7 @@ void ServiceShim::NoteNextDue() {
 // --- Rings
 
 // Libqb returns a pointer to the path inside a ring's header, which tells where the header begins
-// (docs/wire.md).
+// (docs/corosync/wire.md).
 int32_t ServiceShim::Commit(qb_ringbuffer_t* ring, size_t size) {
   constexpr size_t kPathOffset = 12;
   if (writing_ && endpoint_.SpoilsChunk()) {

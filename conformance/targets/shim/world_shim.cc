@@ -209,7 +209,8 @@ class WorldShim : public ServiceShim {
     return true;
   }
 
-  // Lets the daemon answer a request that nobody has sent (docs/wire.md). `body`: behind the head.
+  // Lets the daemon answer a request that nobody has sent (docs/corosync/wire.md). `body`: behind
+  // the head.
   bool Ask(wire::Operation operation, std::string_view body) {
     std::string request(wire::kRequestHead, '\0');
     request += body;

@@ -9,8 +9,8 @@
 // serial number. With an uptime, the statistics of an idle ring are counted too (idle_ring.h). All
 // other statistics keep the values of a fresh daemon until Set changes them. Trackers are
 // told of a new value at the next Update; the owner calls it every kStatsPeriod (types.h) if
-// UpdateDue. For what was observed and what is missing see docs/observed.md ("Maps") and
-// docs/plans.md ("The simulated service").
+// UpdateDue. For what was observed and what is missing see docs/corosync/observed.md ("Maps") and
+// docs/reference/plans.md ("The simulated service").
 #pragma once
 
 #include <cstdint>

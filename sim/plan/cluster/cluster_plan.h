@@ -1,4 +1,4 @@
-// A cluster's plan as a value. docs/cluster.md explains each field.
+// A cluster's plan as a value. docs/guides/cluster.md explains each field.
 #pragma once
 
 #include <algorithm>

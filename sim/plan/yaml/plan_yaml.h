@@ -4,9 +4,9 @@
 //   if (!plan) std::cerr << plan.error();   // a.yaml:7:12: unknown operation dispatsh; did you ...
 //   std::string text = FormatPlan(*plan);   // ParsePlan(FormatPlan(p)) == p
 //
-// Grammar: docs/plans.md. Every mistake is an error: an unknown, missing or forbidden field, a
-// wrong type, a number out of range, or an undefined fault. Reports the first one with file, line
-// and column.
+// Grammar: docs/reference/plans.md. Every mistake is an error: an unknown, missing or forbidden
+// field, a wrong type, a number out of range, or an undefined fault. Reports the first one with
+// file, line and column.
 #pragma once
 
 #include <string>

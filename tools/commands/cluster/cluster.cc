@@ -220,7 +220,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
       .TypeName("DIR");
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
-      "docs/pacemaker.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
+      "docs/guides/pacemaker.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
       "  cmapsim fuzz --cluster --help");

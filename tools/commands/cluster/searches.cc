@@ -277,7 +277,8 @@ std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> 
   auto options = std::make_shared<SearchLine>();
   options->common.folder = findings_folder;
   CommandLine& command = line.AddSubcommand(words[0], found->description);
-  command.AddFlag("--cluster", options->cluster, "The command is about clusters (docs/cluster.md)");
+  command.AddFlag("--cluster", options->cluster,
+                  "The command is about clusters (docs/guides/cluster.md)");
   found->add(command, *options);
   const auto run = [options, found]() -> ErrorOr<int> {
     if (auto right = CheckVerdictOptions(options->common.verdict); !right)

@@ -72,7 +72,7 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
   command
       .AddOption("--driver", options.driver,
                  "Program to test that calls libcmap by another language's binding, or without "
-                 "libcmap (docs/porting.md)")
+                 "libcmap (docs/guides/porting.md)")
       .TypeName("COMMAND");
   command
       .AddOption("--corosync", options.corosync,

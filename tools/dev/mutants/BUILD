@@ -1,6 +1,6 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 
-# A few mutants, as the campaign runs all of them: docs/testing.md.
+# A few mutants, as the campaign runs all of them: docs/reference/testing.md.
 sh_test(
     name = "mutation_test",
     size = "medium",
@@ -33,7 +33,7 @@ sh_test(
     ]) + [
         "//conformance/fixed:error_codes.yaml",
         "//conformance/spec:clauses",
-        "//docs:matrix.md",
+        "//docs:reference/matrix.md",
         "//fixtures/plans",
         "//fixtures/wrong:wrong.bzl",
         "//tools/dev:matrix",

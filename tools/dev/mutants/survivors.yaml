@@ -1,7 +1,7 @@
 # Mutants that no check detects, each with the reason.
 # tools/dev/mutation names survivors that are missing here.
 
-# No client can see the change, as long as the service keeps docs/wire.md.
+# No client can see the change, as long as the service keeps docs/corosync/wire.md.
 equivalent:
   # The changed call does the same.
   ring_transport.WaitForEvent.constant.2229cf15: poll waits without a limit for every negative number.

@@ -61,7 +61,7 @@ def latest(path: pathlib.Path, daemons: list[Daemon]) -> dict[str, Result]:
 
 
 def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
-    """The lines for docs/matrix.md. A daemon that was not run or not judged is not detected."""
+    """The lines for docs/reference/matrix.md. A daemon that was not run or not judged is not detected."""
     def right(some: list[Daemon]) -> int:
         return sum(one.name in results and results[one.name].is_right(one) for one in some)
 

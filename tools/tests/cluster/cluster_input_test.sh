@@ -76,10 +76,10 @@ prints 'command.expected/step'
 while read -r clause; do
   call 0 explain "$clause"
   prints "$clause, of clusters"
-done < <(sed -n '/^| clause/,/^$/p' docs/cluster.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
+done < <(sed -n '/^| clause/,/^$/p' docs/guides/cluster.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
 call 0 explain '*'
 while read -r clause; do
-  grep -qF "\`$clause\`" docs/cluster.md || fail "$last" "docs/cluster.md lacks $clause"
+  grep -qF "\`$clause\`" docs/guides/cluster.md || fail "$last" "docs/guides/cluster.md lacks $clause"
 done < <(sed -n 's/, of clusters$//p' "$work/out")
 call 0 explain group.gap/were-apart
 prints 'No message is missing'

@@ -108,11 +108,11 @@ in_order 'newly failing' 'command.expected/step' 'in 0 of 1 run'
 call 0 report "$work/new.json"
 in_order 'command.expected/step' '<svg'
 
-# --- the defects of docs/findings.md
+# --- the defects of docs/corosync/findings.md
 
 if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
   # Each row of the page's table has a command and the id that it prints.
-  mapfile -t rows < <(grep -E '^\| .cmapsim cluster ' docs/findings.md)
+  mapfile -t rows < <(grep -E '^\| .cmapsim cluster ' docs/corosync/findings.md)
   for row in "${rows[@]}"; do
     IFS='`' read -r _ command _ id _ <<<"$row"
     eval "call 1 ${command#cmapsim }"
@@ -121,7 +121,7 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
   done
   for plan in fixtures/clusters/findings/*.yaml; do
     [[ ${rows[*]} == *"$plan\` | \`$(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan")\`"* ]] ||
-      fail "docs/findings.md has no row with $plan and its id"
+      fail "docs/corosync/findings.md has no row with $plan and its id"
   done
 else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests sweeps beside the real corosync: small daemons with one defect each, and the recipes of
-# docs/programs.md for the programs that this machine has.
+# docs/guides/programs.md for the programs that this machine has.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests that the commands of docs/findings.md find the defects of programs that the page lists.
+# Tests that the commands of docs/corosync/findings.md find the defects of programs that the page
+# lists.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
@@ -8,7 +9,7 @@ tick='`'
 
 # rows CELL: the rows about programs whose second cell begins so, with tabs between the cells.
 rows() {
-  sed -n '/^## Defects of programs/,/^## Defects of whole/p' docs/findings.md |
+  sed -n '/^## Defects of programs/,/^## Defects of whole/p' docs/corosync/findings.md |
     awk -F ' [|] ' -v OFS='\t' -v cell="^$tick$1" '$2 ~ cell { print $1, $2, $3 }' |
     sed -E "s/^\| //; s/ \|$//; s/$tick//g"
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that the statements in docs/findings.md are still true.
+# Tests that the statements in docs/corosync/findings.md are still true.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh

@@ -16,7 +16,7 @@
  *   }
  *
  * Link with -lcmapsim_test. GoogleTest has cmapsim/gtest.hpp, cmocka has cmapsim/cmocka.h, and
- * Check has cmapsim/check.h. docs/client_tests.md is the guide.
+ * Check has cmapsim/check.h. docs/guides/client_tests.md is the guide.
  *
  * Each body runs in a process of its own, forked from the test program, in a world of its own:
  * the service is fresh, time is virtual, and nothing sleeps. The body's threads, and the programs
@@ -73,7 +73,7 @@ struct cmapsim_result {
   const char* message;
   /* How the run ended: "finished", "deadlock poll", "crash SIGSEGV", "exit 0", "hang". */
   const char* ending;
-  /* What happened, a line for each event (docs/traces.md). */
+  /* What happened, a line for each event (docs/reference/traces.md). */
   const char* trace;
   size_t failure_count;
   const struct cmapsim_failure* failures;
@@ -103,7 +103,7 @@ void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const ch
 /* In a body: the service's map. ----------------------------------------------------------------
  *
  * Values are texts as in plans and traces: uint32:3000  int8:-1  string:"blue"  binary:00ff
- * (docs/plans.md). The service itself makes the change, so read-only keys can change too. Clients
+ * (docs/reference/plans.md). The service itself makes the change, so read-only keys can change too. Clients
  * that track the key are notified. Only a running service can change its map. */
 
 void cmapsim_set(const char* key, const char* value);
@@ -123,7 +123,7 @@ void cmapsim_continue(void); /* It goes on. */
 
 /* In a body: what goes wrong. -----------------------------------------------------------------
  *
- * `fault` is a fault's name with its fields, as in a plan (docs/faults.md lists them). It strikes
+ * `fault` is a fault's name with its fields, as in a plan (docs/reference/faults.md lists them). It strikes
  * the nth of its occurrences from now on, from 1; 0 strikes every one.
  *
  *   cmapsim_inject("service.process.kill", 2);
