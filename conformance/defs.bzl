@@ -213,7 +213,7 @@ def cmap_client_test(
       plan: a label of a plan with the keys that the program needs, and the steps of others.
       expectations: a label of a file with the user's expectations of every run, and the known
         findings.
-      mode: "sweep" (every fault at every point, one at a time) or "fuzz" (several at once, drawn
+      mode: "sweep" (every fault at every point, one at a time) or "fuzz" (several at once, generated
         from a seed).
       shards: the number of shards into which a sweep is split. With "fuzz" each shard has its own
         seed.

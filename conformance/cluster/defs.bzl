@@ -76,8 +76,8 @@ def cmap_cluster_test(
       name: of the test.
       plan: a label of a cluster's plan (docs/guides/cluster.md). Its commands run in the test's runfiles:
         name your programs in `data`.
-      mode: "run" (the plan as it is), "sweep" (each trouble at each phase) or "fuzz" (drawn
-        troubles behind the plan's steps; `--runs_per_test=N` draws others in each run).
+      mode: "run" (the plan as it is), "sweep" (each failure at each phase) or "fuzz" (generated
+        failures after the plan's steps; `--runs_per_test=N` generates others in each run).
       runs: the number of runs of all shards together, with "fuzz".
       shards: the number of shards into which a search is split.
       corosync: a build of corosync: a path, or `$(rootpath LABEL)` of a daemon in `data`. By

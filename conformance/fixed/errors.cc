@@ -39,11 +39,11 @@ std::string ShowsNothing(const ErrorPair& pair, const Plan& plan, const History&
     // A signal, or a fault of the service, need not strike in the judged call.
     if (!RowOf(fault->kind).OfHost() || fault->kind == FaultKind::kHostSignal) continue;
     if (line < call.called || line > call.returned) {
-      return "the fault struck before the call that it was meant for";
+      return "the fault was injected before the call that it was meant for";
     }
   }
   if (struck || plan.faults.empty()) return {};
-  return "the fault found nothing to strike in " + pair.function;
+  return "the fault matched no call in " + pair.function;
 }
 
 // Returns why the plan's faults cannot strike on this target. Empty: they can.
@@ -51,7 +51,7 @@ std::string CannotStrike(const Plan& plan, const TargetInfo& info) {
   if (!info.live()) return {};
   if (HasServiceFaults(plan) && !info.no_service_faults.empty()) return info.no_service_faults;
   if (info.is_driver && !plan.faults.empty()) {
-    return "a driver has its calls of the C library struck beside the simulated service alone";
+    return "faults can be injected into a driver's C library calls only with the simulated service";
   }
   if (std::string beyond = WhyBeyond(plan, info.not_offered); !beyond.empty()) return beyond;
   const auto possible = CheckLiveFaults(plan, info.real_time);

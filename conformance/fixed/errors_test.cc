@@ -169,11 +169,11 @@ TEST(ErrorWitness, ShowsNothingIfTheFaultDidNotStrikeInTheCall) {
   EXPECT_EQ(Shown(std::string(kConnected) +
                   "0 > 1 set connection=0\n0 < 1 CS_ERR_INTERRUPT\n0 = finished\n")
                 .detail,
-            "the fault found nothing to strike in cmap_set");
+            "the fault matched no call in cmap_set");
   const FixedCase early = Shown(
       "0 > 0 initialize connection=0\n0 * 0 host.send.errno nth=2\n0 < 0 CS_ERR_INTERRUPT\n"
       "0 > 1 set connection=0\n0 < 1 CS_ERR_BAD_HANDLE\n0 = finished\n");
-  EXPECT_EQ(early.detail, "the fault struck before the call that it was meant for");
+  EXPECT_EQ(early.detail, "the fault was injected before the call that it was meant for");
   EXPECT_FALSE(early.seen.has_value());
 }
 

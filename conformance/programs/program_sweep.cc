@@ -132,8 +132,8 @@ class ProgramSubject : public SweepSubject {
     }
     if (const auto early = EarlyCallsIn(baseline_.run.trace)) {
       baseline_.told.push_back("it makes " + std::to_string(early->count) +
-                               " calls before its first of libcmap, as interpreters do: "
-                               "faults of the machine strike from there on");
+                               " calls before its first libcmap call, as interpreters do: host "
+                               "faults are injected from there on");
     }
     return trials;
   }
@@ -165,7 +165,7 @@ class ProgramSubject : public SweepSubject {
     if (trials.empty() && options_.faults) {
       std::set<std::string> texts;
       for (const Trial& trial : all) texts.insert(TroubleText(trial));
-      return Error("no fault that can strike it matches; expected one of " +
+      return Error("no fault that applies to it matches; expected one of " +
                    JoinWords(std::vector<std::string_view>(texts.begin(), texts.end())));
     }
     int32_t index = 0;

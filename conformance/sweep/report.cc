@@ -77,7 +77,7 @@ const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fa
 
 std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts, bool is_sample) {
   std::string text = fmt::format(
-      "{}: {} points, {} of them taken; {} faults, {} runs, in {} of them all faults struck", what,
+      "{}: {} points, {} of them taken; {} faults, {} runs, {} with all faults injected", what,
       counts.points, counts.points_taken, counts.faults, counts.runs, counts.taken);
   const std::pair<int64_t, const char*> remarks[] = {
       {counts.left_out, "; {} left out because of hangs"},

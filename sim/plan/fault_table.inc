@@ -36,7 +36,7 @@ CMAPSIM_FAULT(kServiceReplyTruncate, "service.reply.truncate", kLies, kRequests,
 CMAPSIM_FAULT(kServiceReplyOversize, "service.reply.oversize", kLies, kRequests, CMAPSIM_F(kSize),
     "The service pads the reply to the nth request with zeros to `size` bytes. A reply too long for its ring or for a datagram is lost.")
 CMAPSIM_FAULT(kServiceReplyGarbage, "service.reply.garbage", kLies, kRequests, 0,
-    "The service sends garbage, drawn from the plan's seed, in place of the reply to the nth request.")
+    "The service sends garbage, generated from the plan's seed, in place of the reply to the nth request.")
 CMAPSIM_FAULT(kServiceReplyDrop, "service.reply.drop", kLies, kRequests, 0,
     "The service carries out the nth request and never answers it.")
 CMAPSIM_FAULT(kServiceReplyDuplicate, "service.reply.duplicate", kLies, kRequests, 0,
@@ -44,7 +44,7 @@ CMAPSIM_FAULT(kServiceReplyDuplicate, "service.reply.duplicate", kLies, kRequest
 CMAPSIM_FAULT(kServiceReplyReorder, "service.reply.reorder", kLies, kRequests, 0,
     "The service sends the reply to the nth request before the notifications that the request caused.")
 CMAPSIM_FAULT(kServiceEventDelay, "service.event.delay", kDelaysEvents, kEvents, CMAPSIM_F(kDelay),
-    "The nth notification, and all behind it on its connection, arrive `delay` later.")
+    "The nth notification, and all after it on its connection, arrive `delay` later.")
 CMAPSIM_FAULT(kServiceEventId, "service.event.id", kLies, kEvents, CMAPSIM_F(kNumber),
     "The nth notification says that it is of the kind `number`.")
 CMAPSIM_FAULT(kServiceEventSize, "service.event.size", kLies, kEvents, CMAPSIM_F(kSize),
@@ -54,9 +54,9 @@ CMAPSIM_FAULT(kServiceEventLength, "service.event.length", kLies, kEvents, CMAPS
 CMAPSIM_FAULT(kServiceEventTruncate, "service.event.truncate", kLies, kEvents, CMAPSIM_F(kSize),
     "The service sends only the first `size` bytes of the nth notification.")
 CMAPSIM_FAULT(kServiceEventOversize, "service.event.oversize", kLies, kEvents, CMAPSIM_F(kSize),
-    "The service pads the nth notification with zeros to `size` bytes. One too long for its ring holds up all behind it; one too long for a datagram is lost.")
+    "The service pads the nth notification with zeros to `size` bytes. One too long for its ring holds up all later ones; one too long for a datagram is lost.")
 CMAPSIM_FAULT(kServiceEventGarbage, "service.event.garbage", kLies, kEvents, 0,
-    "The service sends garbage, drawn from the plan's seed, in place of the nth notification.")
+    "The service sends garbage, generated from the plan's seed, in place of the nth notification.")
 CMAPSIM_FAULT(kServiceEventDrop, "service.event.drop", kLies, kEvents, 0,
     "The service never sends the nth notification.")
 CMAPSIM_FAULT(kServiceEventDuplicate, "service.event.duplicate", kLies, kEvents, 0,
@@ -74,7 +74,7 @@ CMAPSIM_FAULT(kServiceConnectionClose, "service.connection.close", kCuts, kReque
 CMAPSIM_FAULT(kServiceProcessKill, "service.process.kill", kKills, kRequests, 0,
     "The service dies (SIGKILL) when the nth request reaches it, before it carries the request out.")
 CMAPSIM_FAULT(kServiceProcessRestart, "service.process.restart", kRestarts, kRequests, CMAPSIM_F(kDelay),
-    "The service dies when the nth request reaches it, and comes back `delay` later with its first keys.")
+    "The service dies when the nth request reaches it, and comes back `delay` later with its initial keys.")
 CMAPSIM_FAULT(kServiceProcessStop, "service.process.stop", kStops, kRequests, 0,
     "The service stops (SIGSTOP) when the nth request reaches it, before it carries the request out.")
 CMAPSIM_FAULT(kServiceProcessPause, "service.process.pause", kPauses, kRequests, CMAPSIM_F(kDelay),

@@ -427,7 +427,7 @@ void Leader::SayWhatIsLeft() {
   for (size_t i = 0; i < planned_faults_; ++i) {
     if (state.strikes[i] > 0) continue;
     Say("fault " + std::to_string(i) + ", " + FaultName(options_.plan.faults[i]) +
-        ", never struck");
+        ", never injected");
   }
 }
 

@@ -227,10 +227,10 @@ class Check {
     for (const Planned& target : planned) {
       // After trouble with one target, the others are skipped, because it would stop them too.
       if (!outcome.trouble.empty()) {
-        outcome.skipped.push_back(target.name + (outcome.trouble == kInterrupted
-                                                     ? ": skipped: the check was interrupted"
-                                                     : ": skipped: the trouble with an earlier "
-                                                       "target ended the check"));
+        outcome.skipped.push_back(
+            target.name + (outcome.trouble == kInterrupted
+                               ? ": skipped: the check was interrupted"
+                               : ": skipped: an error with an earlier target ended the check"));
         continue;
       }
       RunnerOptions runner = target.runner;

@@ -210,11 +210,11 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<FuzzCommandOptions>();
   options->findings_folder = findings_folder;
   CommandLine& fuzz =
-      line.AddSubcommand("fuzz", "Search for troubles that together break a program");
+      line.AddSubcommand("fuzz", "Search for combinations of faults that break a program");
   fuzz.AddOption("--runs", options->runs,
                  "How many runs (default: as many as --for allows, which is 1m)")
       .TypeName("N");
-  fuzz.AddOption("--seed", options->given_seed, "What the troubles are drawn from (default: 1)")
+  fuzz.AddOption("--seed", options->given_seed, "Seed of the generated faults (default: 1)")
       .TypeName("N");
   fuzz.AddOption("--jobs", options->jobs, "Runs at a time (default: 2)")
       .InRange(int64_t{1}, int64_t{256})

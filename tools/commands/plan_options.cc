@@ -14,7 +14,7 @@ inline namespace tools {
 namespace {
 
 constexpr std::string_view kOnlySimulated =
-    " has steps or first keys that only the simulated service can carry out, such as `by: "
+    " has steps or initial keys that only the simulated service can carry out, such as `by: "
     "service`; expected --service=sim";
 
 // The program is the client, so the plan may only have steps of others.

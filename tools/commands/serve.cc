@@ -62,10 +62,9 @@ ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
   }
   for (const Fault& fault : plan.faults) {
     if (!RowOf(fault.kind).OfHost()) continue;
-    return Error(
-        file + ": " + FaultName(fault) +
-        " strikes a client's host, which is real here; expected only faults of the service, or "
-        "use cmapsim run");
+    return Error(file + ": " + FaultName(fault) +
+                 " is a fault of a client's host, which is real here; expected only faults of the "
+                 "service, or use cmapsim run");
   }
   return {};
 }
@@ -192,10 +191,9 @@ Command AddServe(CommandLine& line) {
   auto options = std::make_shared<ServeOptions>();
   CommandLine& serve = line.AddSubcommand("serve", "Serve CMAP to real clients, as corosync does");
   serve
-      .AddOption(
-          "--plan", options->plan,
-          "Plan with first keys, faults of the service, and what others do; - reads standard "
-          "input")
+      .AddOption("--plan", options->plan,
+                 "Plan with initial keys, service faults, and the steps of other clients; - reads "
+                 "standard input")
       .TypeName("FILE");
   serve.AddOption("--transport", options->transport, "Transport of libqb (default: the plan's)")
       .OneOf({"shm", "socket"})

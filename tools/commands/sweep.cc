@@ -240,7 +240,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<SweepCommandOptions>();
   options->findings_folder = findings_folder;
   CommandLine& sweep = line.AddSubcommand(
-      "sweep", "Strike every fault at every point of a program's run, or of a plan");
+      "sweep", "Inject every fault at every point of a program's run, or of a plan");
   sweep.AddOption("plan", options->plans, "Files of plans; - reads standard input")
       .TypeName("PLAN");
   sweep
@@ -248,7 +248,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
                  "Client library to test (default: the machine's libcmap.so.4)")
       .TypeName("PATH");
   sweep.AddFlag("--pairs", options->pairs,
-                "Also strike two faults in one run, every one after every other");
+                "Also inject two faults in one run, in every ordered pair");
   sweep
       .AddOption("--scenario", options->scenario,
                  "Sweep the conformance scenarios whose name matches")

@@ -177,7 +177,7 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
   if (owed.empty() || baseline.Done(run) != baseline.Done(unchanged)) return {};
   ProgramFinding finding = {
       FindingKind::kStopped,
-      "it goes on, but long after the trouble it " + NotDone(baseline, owed) + " when " +
+      "it goes on, but long after the fault it " + NotDone(baseline, owed) + " when " +
           trial.steps.back().key.value_or(std::string()) +
           " changes: perhaps a thread, or the part that listens, has ended at the error",
       "deaf"};

@@ -116,7 +116,7 @@ function sentenceOf(event) {
     case 'error': return `${event.call ?? 'the call'} of ${event.who} returns ${event.label}${rest}`;
     case 'callback': return `a callback of ${event.who} runs${rest}`;
     case 'signal': return event.label === 'signal' ? `a signal comes${rest}` : `${event.label}${rest}`;
-    case 'fault': return `a fault strikes: ${event.label}${rest}`;
+    case 'fault': return `a fault is injected: ${event.label}${rest}`;
     case 'ending': return `the run ends: ${event.label}${rest}`;
     default: return event.who === `the ${event.label}` ? `${event.who}${rest}` : `${event.who}: ${event.label}${rest}`;
   }

@@ -133,7 +133,7 @@ std::string Fit(const std::string& title, std::vector<Part> parts) {
 
 std::string FormatChecklist(const std::vector<ResultFile>& files) {
   Part targets;
-  Part to_mend = {"To mend", ToMend(files)};
+  Part to_mend = {"To fix", ToMend(files)};
   size_t bad = 0;
   const auto add = [&](const std::string& name, const Outcome& outcome) {
     bad += outcome.status == 0 ? 0 : 1;

@@ -5,7 +5,7 @@
 //   - [x] libcmap, simulated, shm (3.1.7, release.json): conforms
 //   - [ ] libcmap, simulated, shm (3.1.8, build.json): does not conform: 12 clauses fail
 //
-//   ## To mend
+//   ## To fix
 //
 //   - [ ] `cmap_track_add.notify_fn`: The library calls ... In libcmap, simulated, shm (...).
 #pragma once

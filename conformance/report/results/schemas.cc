@@ -205,7 +205,9 @@ Json FaultSchema() {
   Json properties = {
       {"fault",
        Described(Words(FaultNames()), "layer.operation.effect; docs/reference/faults.md has all.")},
-      {"nth", Described(kCount, "Which occurrence is struck, from 1; 0 is every one.")},
+      {"nth",
+       Described(kCount,
+                 "The occurrence at which the fault is injected, from 1; 0 means every one.")},
       {"from", Described({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
       {"one_in", Described({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
       {"process", Described({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
@@ -280,8 +282,9 @@ std::string PlanSchema() {
        {"horizon", Described(Ref("duration"), "When a run that only waits ends as a stall.")},
        {"clock", Described(Object({{"reading", Ref("duration")}}, {"reading"}),
                            "How far each reading of a clock moves virtual time.")},
-       {"keys", Described(FirstKeys(), "The service's first keys.")},
-       {"added_keys", Described(FirstKeys(), "First keys beside those of a fresh corosync.")},
+       {"keys", Described(FirstKeys(), "The service's initial keys.")},
+       {"added_keys",
+        Described(FirstKeys(), "Initial keys in addition to those of a fresh corosync.")},
        {"faults", Described(ArrayOf(Ref("fault")), "What goes wrong, and when.")},
        {"tasks", Described(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
                                           {"task", "steps"})),
@@ -292,7 +295,7 @@ std::string PlanSchema() {
                     {"switches", ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}},
                                                 {"at", "task"}))}},
                    {}),
-            "When another task gets the turn.")},
+            "Scheduling: when another task runs.")},
        {"steps", Described(steps, "What the client and others do, in order.")}},
       {"cmapsim"}));
   schema["definitions"] = Definitions();

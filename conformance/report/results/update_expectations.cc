@@ -181,7 +181,7 @@ class Updating {
         more.push_back(outcome);
       } else {
         update_.changes.push_back("left as it is: " + place + ListOf({outcome}) +
-                                  " shows again, and fails: it was mended");
+                                  " shows again, and fails: it was marked as fixed");
       }
     }
     if (more.empty()) return true;

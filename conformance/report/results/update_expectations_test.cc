@@ -91,9 +91,9 @@ TEST(UpdateExpectationsTest, AMendedDepartureIsNotExcusedAgain) {
   std::string said;
   const std::string text = std::string(kHead) + kAll + "    mended: 1.4.0\n";
   EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", kFail)}, &said), text);
-  EXPECT_EQ(
-      said,
-      "left as it is: cmap_dispatch.all: [\"waited\"] shows again, and fails: it was mended\n");
+  EXPECT_EQ(said,
+            "left as it is: cmap_dispatch.all: [\"waited\"] shows again, and fails: it was marked "
+            "as fixed\n");
 }
 
 }  // namespace

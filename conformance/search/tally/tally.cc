@@ -89,8 +89,8 @@ std::string Weighing::NoteOn(const Observation& seen) const {
   if (known == nullptr) return {};
   if (known->Accepts(seen.outcome)) {
     if (!known->IsMendedIn(build_)) return {};
-    return known->mended.empty() ? " (mended in libqb " + known->mended_libqb + ")"
-                                 : " (mended in " + known->mended + ")";
+    return known->mended.empty() ? " (fixed in libqb " + known->mended_libqb + ")"
+                                 : " (fixed in " + known->mended + ")";
   }
   if (seen.conformity != Conformity::kConforms || !known->IsRequiredOf(build_)) return {};
   return " (" + expectations_.target + " " + VersionWords(known->versions) +

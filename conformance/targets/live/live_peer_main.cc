@@ -129,7 +129,7 @@ ErrorOr<void> Peer::SetFirstKey(const FirstKey& first) {
   }
   const cs_error_t result = Write(first.key, first.value);
   if (result == CS_OK) return {};
-  return Error("first key " + first.key + " = " + FormatValue(first.value) +
+  return Error("initial key " + first.key + " = " + FormatValue(first.value) +
                " cannot be set in a real corosync: " + CsErrorName(result));
 }
 

@@ -33,7 +33,7 @@ int64_t OutOfMemoryKills() { return AllOutOfMemoryKills() - KillsAtTheNote(); }
 std::string CauseOfKill() {
   const int64_t kills = OutOfMemoryKills();
   if (kills > 0) {
-    return "the kernel's out-of-memory killer struck " + std::to_string(kills) +
+    return "the kernel's out-of-memory killer ran " + std::to_string(kills) +
            (kills == 1 ? " time" : " times") +
            " meanwhile: free memory, or raise the limit of this control group";
   }

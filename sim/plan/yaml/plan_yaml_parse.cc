@@ -92,7 +92,7 @@ void CheckValue(const YamlNode& node, const Step& step) {
 
 FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"key", "value", "read_only", "map"};
-  const Fields fields(node, kNames, "a first key");
+  const Fields fields(node, kNames, "an initial key");
   FirstKey first;
   // Stored plans have names of one letter, which the simulated service holds.
   first.key = ReadFirstKeyName(fields.Needed(0), 1);
@@ -117,7 +117,7 @@ void RefuseTwoValues(const YamlNode& list, const std::vector<FirstKey>& keys) {
 
 std::vector<FirstKey> PlanReader::ReadFirstKeys(const YamlNode& node) {
   std::vector<FirstKey> keys;
-  for (const YamlNode& child : ReadList(node, "a list of first keys")) {
+  for (const YamlNode& child : ReadList(node, "a list of initial keys")) {
     keys.push_back(ReadFirstKey(child));
   }
   RefuseTwoValues(node, keys);

@@ -19,12 +19,12 @@ TEST(StatusRows, SayHowLongASweepTakes) {
   const SearchStatus status = {
       .runs = 300,
       .total = 1500,
-      .reached = "299 faults struck",
+      .reached = "299 faults injected",
       .findings = {{FindingKind::kCrash, 1}, {FindingKind::kWrongAnswer, 2}},
       .last_new = 212};
   EXPECT_EQ(TextOf(status, 10),
             "runs: 300 of 1500, 30 a second, 40 s left\n"
-            "reached: 299 faults struck\n"
+            "reached: 299 faults injected\n"
             "findings: 3: 1 crash, 2 wrong answer\n"
             "last new: in run 212\n");
 }

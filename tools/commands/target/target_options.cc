@@ -48,7 +48,7 @@ void WarnOnce(const std::vector<std::string>& calls_without_row) {
     for (const std::string& call : calls_without_row) {
       Inform("cmapsim: warning: " + call +
              " is not in the table of interposed calls: its calls reach the real host, no fault "
-             "strikes them, and runs may differ");
+             "can be injected into them, and runs may differ");
     }
   });
 }

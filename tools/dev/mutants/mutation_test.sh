@@ -21,7 +21,7 @@ campaign --subject=reimplementation --first=6
 [[ ${said##*$'\n'} =~ ^reimplementation\ [4-6]\ of ]] || fail 'at least 4 of the first 6 are told'
 
 campaign --subject=reimplementation --first=6
-[[ $said == 'told first by'* ]] || fail 'what is known is not checked again'
+[[ $said == 'detected first by'* ]] || fail 'what is known is not checked again'
 
 # Any other odd number works as well, so no check can detect this mutant.
 cat >"$TEST_TMPDIR/harmless" <<'END'

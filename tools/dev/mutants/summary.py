@@ -57,7 +57,8 @@ class Tally:
         return [(clause, sum(cases.values()), cases) for clause, cases in rows]
 
     def text(self):
-        lines = [f'{"told first by":<52} {"mutants":>7} {"100":>6} {"1000":>6} {"all":>6}  cases']
+        lines = [f'{"detected first by":<52} {"mutants":>7} {"100":>6} {"1000":>6} {"all":>6}'
+                 '  cases']
         for clause, count, cases in self.by_clause():
             lines.append(f'{clause:<52} {count:>7} '
                          f'{cases[100]:>6} {cases[1000]:>6} {cases["all"]:>6}')

@@ -64,7 +64,7 @@ entry='accept: ["CS_ERR_BAD_HANDLE, 0 callbacks"]\n  reason: x'
 shrink=(shrink --seconds=0 --expectations=e fixtures/plans/expectations/one-deleted-tracker.yaml)
 expectations 'compatible: true' "$entry" && matches 1 'known departure: x' "${shrink[@]}"
 expectations 'version: v1.6.0' "$entry\n  mended: 1.5.0"
-matches 1 'mended in 1.5.0' check --service=sim --transport=shm --cases=60 --shrink-seconds=0 --clause=cmap_dispatch.one --expectations=e
+matches 1 'fixed in 1.5.0' check --service=sim --transport=shm --cases=60 --shrink-seconds=0 --clause=cmap_dispatch.one --expectations=e
 for versions in 3.0.0-3.1.10 3.0.0–3.1.10 "'>=3.0.0'" '3.1.*' 3.1.x all '3.0.0 to 3.1.10' 3.1.7+ 3,1,7 3.0.0...3.1.10; do
   expectations '' "versions: $versions\n  $entry"
   matches 2 'e:6:13: *names no versions*3.0.0..3.1.10' "${shrink[@]}"

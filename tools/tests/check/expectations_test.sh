@@ -41,7 +41,7 @@ version() {
 }
 check 0 '' "$wrong" "$(version 2.2.0)"
 check 0 '' "$wrong" "$(version 2.5.0)"
-check 1 'mended in 2.6.0' "$wrong" "$(version 2.6.0)"
+check 1 'fixed in 2.6.0' "$wrong" "$(version 2.6.0)"
 check 1 'the expectation no longer holds' "$right" "$(version 2.2.0)"
 check 0 'known departure no longer shows' "$right" "$(version 2.5.0)" -v
 check 0 '' "$right" "$(version 2.6.0)"

@@ -43,9 +43,9 @@ prints $'test.first (u8) = 1\n'
 prints "test.peer (str) = was here"
 says "step 1, set test.locked: CS_ERR_ACCESS"
 says "1 step of the plan never came due"
-says "fault 1, service.connection.close, never struck"
+says "fault 1, service.connection.close, never injected"
 call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
-says "strikes a client's host"
+says "is a fault of a client's host"
 
 # --- The control socket
 # shellcheck disable=SC2016 # the inner shell expands it

@@ -130,7 +130,7 @@ while IFS='|' read -r client faults finding words; do
 done <<'END'
 drops_events|host.malloc*|wrong answer|it has no memory for something that it has heard
 keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
-listener_ends|service.reply.*|silently stopped|long after the trouble it does not print
+listener_ends|service.reply.*|silently stopped|long after the fault it does not print
 registers_once|service kill*|lost change|does not set app.node1 again
 END
 

@@ -21,7 +21,7 @@ sweep 2 'key a.b is not in the map' --expect-key=a.b=3 -- "${version[@]}"
 sweep 2 'the check ended with status 3: so it is' --check='echo so it is; exit 3' -- "${version[@]}"
 sweep 2 'expected exit 3' --expect-exit=3 -- "${version[@]}"
 sweep 2 'expected KEY=VALUE' --expect-key=a.b -- "${version[@]}"
-faults='no*' sweep 2 'no fault that can strike it matches' -- "${version[@]}"
+faults='no*' sweep 2 'no fault that applies to it matches' -- "${version[@]}"
 
 # --- every other run must meet them too
 sweep 0 'no finding' --expect-output='^totem.version|CS_ERR' --expect-key=totem.version=2 \
