@@ -105,7 +105,7 @@ def cmap_conformance_test(
     Args:
       name: of the test.
       library: the libcmap.so.4 to test, a label or an absolute path; the installed one by default.
-        The libraries that it needs can lie in the same folder: name them in `data`.
+        The libraries that it needs can be in the same directory: name them in `data`.
       service: "sim", "corosync" (a real daemon, which must be installed), "both" (a real one if one
         is installed) or "served" (cmapsim's own service in a real daemon's place).
       expectations: a label of a file with the known departures of the library. By default those of
@@ -117,8 +117,8 @@ def cmap_conformance_test(
       driver: in place of a library, the command of a program that makes the calls in another
         language (docs/guides/porting.md): "python3 $(rootpath driver.py)", with the file in `data`.
       corosync: the path of a daemon to run live; the installed one by default.
-      corosync_library_dir: the path of the folder with this daemon's libraries.
-      service_command: a shell command that starts another service than corosync. The test then
+      corosync_library_dir: the path of the directory with this daemon's libraries.
+      service_command: a shell command that starts a service other than corosync. The test then
         judges this service through the library. It replaces `service`. `$(rootpath LABEL)` is a
         file of `data`.
       tags: the tags of the test. If a path is given, "external" is added, because Bazel does not
@@ -213,12 +213,12 @@ def cmap_client_test(
       plan: a label of a plan with the keys that the program needs, and the steps of others.
       expectations: a label of a file with the user's expectations of every run, and the known
         findings.
-      mode: "sweep" (every fault at every point, one at a time) or "fuzz" (several at once, generated
-        from a seed).
+      mode: "sweep" (every fault at every point, one at a time) or "fuzz" (several at once,
+        generated from a seed).
       shards: the number of shards into which a sweep is split. With "fuzz" each shard has its own
         seed.
       runs: the number of runs of each shard, with "fuzz".
-      corpus: the files of one folder: cases that did something new in earlier runs of "fuzz".
+      corpus: the files of one directory: cases that showed new behaviour in earlier runs of "fuzz".
       options: more options of `cmapsim sweep` or `cmapsim fuzz`.
       tags: the tags of the test. If a path is given, "external" is added, because Bazel does not
         notice that the file at the path has changed.

@@ -71,7 +71,7 @@ cat <<'TAIL'
 .SH FILES
 .TP
 .I cmapsim\-findings/
-Plans and traces of findings, in the current folder.
+Plans and traces of findings, in the current directory.
 .SH "SEE ALSO"
 .BR cmap_overview (3),
 .BR cmap_keys (7),

@@ -233,7 +233,7 @@ std::string ValueProblem(std::string_view text) {
   }
   const std::string_view payload = text.substr(separator + 1);
   if (text.substr(separator).starts_with("!"))
-    return "is not hexadecimal; expected two digits a byte behind !";
+    return "is not hexadecimal; expected two digits a byte after !";
   if (name == ValueTypeName(*type) && text[separator] == ':') return PayloadProblem(*type, payload);
   const std::string prefix = std::string(ValueTypeName(*type)) + ":";
   const std::string advice = Advice(*type, payload);

@@ -75,7 +75,7 @@ void RefuseMisreading(const YAML::Mark& mark, bool plain, std::string_view text)
     if (at >= text.size() || (at > 0 && at + 3 == text.size() && text[at] == '\xc2')) continue;
     const std::string_view name = HiddenCharacter(text.substr(at));
     if (name.empty()) continue;
-    throw Refusal{mark, std::string(name) + (at == 0 ? " before" : " behind") +
+    throw Refusal{mark, std::string(name) + (at == 0 ? " before" : " after") +
                             " this text; expected a blank, or nothing"};
   }
 }

@@ -39,7 +39,7 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name) {
   if (IsFolder(name)) {
     const BuildTree tree = LookIntoTree(name);
     if (tree.daemon.empty()) {
-      return Error("--corosync=" + name + ": there is no daemon in this folder; looked for " +
+      return Error("--corosync=" + name + ": there is no daemon in this directory; looked for " +
                    PlacesOfDaemon() + "; build it (make) or name the program");
     }
     build.daemon = tree.daemon;

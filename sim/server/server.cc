@@ -104,7 +104,7 @@ tl::expected<void, std::string> Server::Bind() {
     if (errno != EADDRINUSE) return failed("bind");
     return tl::unexpected("another service has the name " + options_.name +
                           " in this network namespace, a real corosync perhaps; it is left alone: "
-                          "serve a command of its own behind --, or under another --name");
+                          "give a command after --, or use another --name");
   }
   if (listen(listener_, SOMAXCONN) != 0) return failed("listen");
   sigset_t ends;

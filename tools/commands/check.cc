@@ -109,7 +109,7 @@ int Run(const CheckCommandOptions& options) {
   }
   const std::string& findings = options.check.findings_folder;
   if (std::error_code error; std::filesystem::is_regular_file(findings, error)) {
-    return FailWith("--findings=" + findings + ": is a file; expected a folder");
+    return FailWith("--findings=" + findings + ": is a file; expected a directory");
   }
   std::vector<RecordedTarget> baseline;
   if (!options.baseline.empty()) {
@@ -162,8 +162,8 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
       .TypeName("PATH");
   check
       .AddOption("--findings", options->check.findings_folder,
-                 "Folder for the findings; each build and seed has a folder in it (default: "
-                 "cmapsim-findings)")
+                 "Directory for the findings, with a subdirectory for each build and seed "
+                 "(default: cmapsim-findings)")
       .TypeName("DIR");
   check
       .AddOption("--baseline", options->baseline,

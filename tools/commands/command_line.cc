@@ -33,7 +33,7 @@ std::string DescribeUnexpected(const CLI::App& app) {
   if (!word.starts_with('-')) return "unexpected argument " + Quoted(word);
   const CLI::Option* const program = app.get_option_no_throw("program");
   if (program != nullptr && program->count() > 0) {
-    return "unknown option " + Quoted(word) + "; options of the program stand behind --, as in " +
+    return "unknown option " + Quoted(word) + "; options of the program go after --, as in " +
            app.get_name() + " -- " + program->results().front() + " " + word;
   }
   const std::vector<std::string> names = OptionNames(app);
@@ -48,7 +48,7 @@ std::string DescribeEmptyOption(const CLI::App& app, std::string_view argument) 
   const std::string name(argument.substr(0, argument.size() - 1));
   const CLI::Option* const option = app.get_option_no_throw(name);
   if (option == nullptr || option->get_type_name().empty()) return {};
-  return name + ": nothing stands behind =; expected " + option->get_type_name();
+  return name + ": there is no value after =; expected " + option->get_type_name();
 }
 
 std::string DescribeEmptyArgument(const CLI::App& app) {

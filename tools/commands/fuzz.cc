@@ -82,7 +82,7 @@ class CorpusFolder {
       head.erase(head.find_last_not_of(" \t") + 1);
       if (head.starts_with(kFormats) && head.substr(kFormats.size()) != kFormat) {
         return Error("--corpus: " + file + ": is of another format: " + Quoted(head) +
-                     "; expected format 1: take a newer cmapsim, or another folder");
+                     "; expected format 1: use a newer cmapsim, or another directory");
       }
       const auto plan = ReadProgramPlan(file);
       if (!plan) return Error("--corpus: " + plan.error());
@@ -219,10 +219,12 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   fuzz.AddOption("--jobs", options->jobs, "Runs at a time (default: 2)")
       .InRange(int64_t{1}, int64_t{256})
       .TypeName("N");
-  fuzz.AddOption("--corpus", options->corpus,
-                 "Folder of cases that did something new: read at first, and added to")
+  fuzz.AddOption(
+          "--corpus", options->corpus,
+          "Directory of cases that showed new behaviour; it is read at the start, and extended")
       .TypeName("DIR");
-  fuzz.AddOption("--output", options->output, "Folder for the findings (default: cmapsim-findings)")
+  fuzz.AddOption("--output", options->output,
+                 "Directory for the findings (default: cmapsim-findings)")
       .TypeName("DIR");
   AddProgramOptions(fuzz, options->program);
   AddWritableOption(fuzz);

@@ -44,7 +44,7 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
   const std::string said = option + "=" + path + ": ";
   struct stat status = {};
   if (stat(path.c_str(), &status) == 0) {
-    if (S_ISDIR(status.st_mode)) return Error(said + "is a folder; expected a file");
+    if (S_ISDIR(status.st_mode)) return Error(said + "is a directory; expected a file");
     if (!S_ISREG(status.st_mode)) return {};
     for (const std::string& input : inputs) {
       struct stat read = {};
@@ -56,7 +56,7 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
   const size_t slash = path.rfind('/');
   const std::string folder = slash == std::string::npos ? "." : path.substr(0, slash + 1);
   if (access(folder.c_str(), W_OK | X_OK) != 0) {
-    return SystemError(said + "cannot be written: folder " + folder);
+    return SystemError(said + "cannot be written: directory " + folder);
   }
   return {};
 }

@@ -272,7 +272,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
       .TypeName("FILE");
   sweep
       .AddOption("--output", options->output,
-                 "Folder for the plans of findings (default: cmapsim-findings)")
+                 "Directory for the plans of findings (default: cmapsim-findings)")
       .TypeName("DIR");
   sweep.AddOption("--jobs", options->jobs, "Worker processes at a time (default: 2)")
       .InRange(int64_t{1}, int64_t{256})
@@ -280,7 +280,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   AddWritableOption(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.SetFooter(
-      "Behind -- stands a program with its arguments: which fault breaks it?\n\n"
+      "Give a program and its arguments after -- to find the faults that break it.\n\n"
       "Examples:\n"
       "  cmapsim sweep -- corosync-cmapctl -g totem.version\n"
       "  cmapsim sweep --scenario='ONE/one-pending' --transport=shm --documented-only\n"

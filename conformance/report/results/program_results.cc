@@ -76,7 +76,7 @@ std::string Failure(const ProgramCause& cause) {
     evidence += "fault: " + fault + ", in " + std::to_string(runs) + " runs\n";
   }
   if (!cause.site.function.empty()) evidence += "call: " + cause.site.function + "\n";
-  if (!cause.path.empty()) evidence += "folder: " + cause.path + "\n";
+  if (!cause.path.empty()) evidence += "directory: " + cause.path + "\n";
   return JunitElement("failure", {{"message", cause.detail}, {"type", cause.id}}, evidence);
 }
 

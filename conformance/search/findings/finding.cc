@@ -62,7 +62,7 @@ ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
   const std::string folder = std::filesystem::path(path).parent_path();
   std::error_code error;
   std::filesystem::create_directories(folder, error);
-  if (error) return Error(folder + ": cannot make this folder: " + error.message());
+  if (error) return Error(folder + ": cannot create this directory: " + error.message());
   return WriteFileAtomically(path, text);
 }
 

@@ -209,7 +209,7 @@ ErrorOr<void> Daemon::WriteFile(const std::string& path, const std::string& text
   file << text;
   file.close();
   if (file) return {};
-  return Error("cannot write " + path + ": give the daemon a folder that is writable");
+  return Error("cannot write " + path + ": give the daemon a writable directory");
 }
 
 void Daemon::RunDaemon(int failure_pipe, int log) const {

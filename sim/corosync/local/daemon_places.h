@@ -26,7 +26,7 @@ inline namespace corosync {
 
 // The message for users if that has failed.
 [[nodiscard]] inline std::string NoLockFolder(const std::string& folder, const std::string& why) {
-  return "cannot give corosync a folder of its own for its lock file, " + folder + ": " + why +
+  return "cannot give corosync a private directory for its lock file, " + folder + ": " + why +
          "; use a build whose --localstatedir is /var";
 }
 

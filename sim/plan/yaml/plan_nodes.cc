@@ -138,7 +138,7 @@ void Fields::Add(const YamlNode& name, const YamlNode& value) {
   }
   if (IsNull(value) && value.text.empty() && !FindWord(word, kOnlyNull)) {
     if (FindWord(word, kMayBeEmpty)) return;
-    Fail(name, "nothing stands behind the field " + Quoted(word) +
+    Fail(name, "there is nothing after the field " + Quoted(word) +
                    "; expected its value, or null if NULL is meant");
   }
   found_[*index] = {&name, &value};

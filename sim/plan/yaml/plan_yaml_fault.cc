@@ -56,7 +56,7 @@ void ReadProcess(const Fields& fields, Fault& fault) {
          FaultName(fault) + " counts what all processes ask; expected process with host.* faults");
   }
   constexpr std::string_view kExpected =
-      "the name of a program without its folder, such as corosync-cmapctl: up to 31 letters, "
+      "the name of a program without its directory, such as corosync-cmapctl: up to 31 letters, "
       "digits and . _ + -";
   const std::string_view name = ReadScalar(*node, kExpected);
   if (name.empty() || name.size() >= fault.process.size() ||

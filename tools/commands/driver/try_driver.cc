@@ -54,7 +54,7 @@ std::string Told(const Lesson& lesson, const Tried& tried) {
 
 int Run(const DriverTestOptions& options) {
   if (options.program.empty()) {
-    return FailWith("expected a driver behind --, as in: cmapsim driver-test -- python3 driver.py");
+    return FailWith("expected a driver after --, as in: cmapsim driver-test -- python3 driver.py");
   }
   auto host = FindPreload(kDriverHost);
   if (!host) return FailWith(host.error());

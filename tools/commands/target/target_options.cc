@@ -81,7 +81,7 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
       .TypeName("PATH");
   command
       .AddOption("--corosync-library-dir", options.corosync_library_dir,
-                 "Folder with the libraries of that daemon (default: the system's)")
+                 "Directory with the libraries of that daemon (default: the system's)")
       .TypeName("DIR");
   command
       .AddOption("--service-command", options.service_command,
@@ -101,7 +101,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
     const BuildTree tree = LookIntoTree(options.corosync);
     if (tree.daemon.empty()) {
       return Error("--corosync=" + options.corosync +
-                   ": there is no daemon in this folder; looked for " + PlacesOfDaemon() +
+                   ": there is no daemon in this directory; looked for " + PlacesOfDaemon() +
                    "; build it (make) or name the program");
     }
     std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
@@ -117,7 +117,7 @@ ErrorOr<void> ResolveTrees(TargetOptions& options) {
     const BuildTree tree = LookIntoTree(options.library);
     if (tree.library.empty()) {
       return Error("--library=" + options.library +
-                   ": there is no libcmap in this folder; looked for " + PlacesOfLibrary() +
+                   ": there is no libcmap in this directory; looked for " + PlacesOfLibrary() +
                    "; build it (make) or name the file");
     }
     Inform("cmapsim: --library=" + options.library + ": library " + tree.library);

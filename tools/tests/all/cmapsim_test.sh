@@ -64,7 +64,7 @@ says no-corosync
 refuses check --library="$work/none.so"
 says 'none.so: No such file or directory'
 refuses check --library="$work"
-says 'there is no libcmap in this folder'
+says 'there is no libcmap in this directory'
 echo text >"$work/text.so"
 refuses check --library="$work/text.so"
 says 'is not an ELF file'
@@ -90,9 +90,9 @@ says empty.so
 
 # --- values that are empty, unknown or out of range
 refuses check --clause= --service=sim
-says '--clause: nothing stands behind =; expected GLOB'
+says '--clause: there is no value after =; expected GLOB'
 refuses run --plan= -- true
-says '--plan: nothing stands behind ='
+says '--plan: there is no value after ='
 refuses check --service=corosyn
 says '--service: "corosyn" is unknown; did you mean "corosync"?'
 refuses check --cases=-5
@@ -102,7 +102,7 @@ says 'plan is empty'
 refuses --versio
 says 'unknown option "--versio"; did you mean "--version"?'
 refuses check --service=sim --findings="$plans/scenarios/event-after-a-day.yaml"
-says 'is a file; expected a folder'
+says 'is a file; expected a directory'
 
 # --- explain
 refuses explain cmap_dispach

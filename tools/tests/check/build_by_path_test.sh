@@ -152,8 +152,8 @@ echo 'no library' >"$tree/common_lib/.libs/libcorosync_common.so.4.0.0"
 call 2 "${small[@]}" --transport=shm --library="$tree"
 says libcorosync_common
 call 2 "${live[@]}" --corosync="$work/shared"
-says 'there is no daemon in this folder; looked for exec/.libs/corosync'
+says 'there is no daemon in this directory; looked for exec/.libs/corosync'
 call 2 "${small[@]}" --library="$work/tree/exec"
-says 'there is no libcmap in this folder; looked for lib/.libs/libcmap.so.4'
+says 'there is no libcmap in this directory; looked for lib/.libs/libcmap.so.4'
 
 finish

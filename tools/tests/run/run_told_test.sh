@@ -121,7 +121,7 @@ says 'is for AArch64'
 run 2 --servce -- true
 says 'unknown option "--servce"'
 run 2 corosync-cmapctl -g test.a
-says 'options of the program stand behind --, as in run -- corosync-cmapctl -g'
+says 'options of the program go after --, as in run -- corosync-cmapctl -g'
 run 2 --until=106751d -- true
 says 'is longer than a run can be'
 for wrong in 'fault: service.kill, nth: 1' 'fault: service.reply.error, nth: 1, error: TRY_AGAIN'; do
