@@ -13,9 +13,9 @@ std::span<const ClusterClause> ClusterClauses() {
   using enum JudgedWhen;
   static constexpr ClusterClause kClauses[] = {
       {"quorum.split", kAlways,
-       "Two parts are never quorate at once. A part that cannot yet know of its trouble does not "
-       "count."},
-      {"quorum.agreed", kAtEnd, "All members of a part are quorate, or none is."},
+       "There is no split brain: two partitions are never quorate at once. A partition that cannot "
+       "have detected the failure yet does not count."},
+      {"quorum.agreed", kAtEnd, "All members of a partition are quorate, or none is."},
       {"quorum.majority", kAtEnd,
        "The whole cluster is quorate. Without options of votequorum, just a majority is."},
       {"quorum.votes", kAlways,
@@ -24,28 +24,31 @@ std::span<const ClusterClause> ClusterClauses() {
       {"quorum.stale", kOnGoodLinks,
        "On good links, no node calls itself quorate for long without a working membership."},
       {"members.prompt", kOnGoodLinks,
-       "On good links, a death is noticed within `token` and `consensus`, and a leave at once."},
+       "On good links, a dead node is detected within `token` and `consensus`, and a leave at "
+       "once."},
       {"members.stable", kOnGoodLinks,
        "On good links, no membership ends without a reason, and new ones do not come without end."},
       {"members.return", kAtEnd,
-       "After the trouble, all nodes that reach each other are members, and no others."},
+       "After the last failure, all nodes that reach each other are members, and no others."},
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
       {"members.answers", kAtEnd,
        "quorum_getquorate and votequorum_getinfo say the same as the callbacks have."},
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file."},
-      {"group.ghost", kAlways, "The group has no process that has ended or is on no member."},
-      {"group.absent", kAtEnd, "The group has the process of each member."},
+      {"group.ghost", kAlways,
+       "The CPG group has no process that has exited, or whose node is not a member."},
+      {"group.absent", kAtEnd, "The CPG group has the process of each member node."},
       {"group.whole", kAlways, "Each message arrives as it was sent."},
       {"group.once", kAlways, "Each message arrives once, and after earlier ones of its sender."},
       {"group.order", kAlways, "All processes get the messages in one order."},
       {"group.gap", kAlways,
-       "No message is missing, unless the group was told that its sender had left."},
+       "No message is missing, unless the CPG group was notified that its sender had left."},
       {"group.same", kAlways,
        "Processes that go through the same memberships get the same messages in them."},
-      {"group.leave", kAlways, "No process leaves that is not in the group."},
+      {"group.leave", kAlways, "No process is reported to leave the CPG group unless it is in it."},
       {"group.change", kAlways,
-       "The members of the group change by just those processes that are said to join or leave."},
+       "The members of the CPG group change by exactly those processes that are reported to join "
+       "or leave."},
       {"group.flow", kAtEnd, "A message of each member reaches each member."},
       {"daemon.crash", kAlways, "No corosync crashes."},
       {"daemon.exit", kAlways, "No corosync exits without a reason in the plan."},
@@ -62,10 +65,10 @@ std::span<const ClusterClause> ClusterClauses() {
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,
        "No resource of the CIB runs, or is promoted, more often than it may. No two nodes have one "
-       "of the files below /run that the plan's `once` names, at looks 50 ms apart."},
+       "of the files below /run that the plan's `once` names, checked every 50 ms."},
       {"resource.nowhere", kAlways, "No resource runs nowhere though a node could run it."},
       {"resource.place", kAlways, "Each resource runs, and is promoted, where the plan says."},
-      {"resource.outage", kAlways, "No resource is away for longer than the plan allows."},
+      {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},
       {"fencing.all-off", kAlways, "Fencing and watchdogs never leave all nodes off."},
       {"fencing.loop", kAlways,
        "No node is fenced or reset three times without a step in between."},
@@ -74,8 +77,7 @@ std::span<const ClusterClause> ClusterClauses() {
       {"fencing.fails", kAlways, "No fencing that pacemaker needs has failed to the end."},
       {"command.expected", kAlways,
        "Each `run` and `call` does what its step says, and corosync accepts each `reload` and "
-       "first key. The "
-       "plan's `oracles` end with 0 when the cluster has come back."},
+       "initial key. The plan's `oracles` exit with 0 when the cluster has recovered."},
       {"run.ends", kAlways, "The world reaches none of its bounds."}};
   return kClauses;
 }

@@ -6,7 +6,7 @@ clauses:
     place: 'OVERVIEW'
     judged_as: [votequorum.minority]
     text: >-
-      The service is optional, and keeps two parts of a cluster from both going on.
+      The service is optional, and prevents split brain: two partitions that both go on.
     each:
       - $n: 1
         sentence: 'The votequorum service is ... the corosync project.'
@@ -19,7 +19,7 @@ clauses:
     sentence: 'It does this by ... allowed to proceed.'
     sha256: ffe61953d94f7da3a31c5d29359c99668d981687a55b51d124de0a3a97a4e335
     text: >-
-      A part without more than half of the expected votes is not quorate.
+      A partition without more than half of the expected votes is not quorate.
   - id: votequorum.consistent.$n
     place: 'OVERVIEW'
     not_judged: >-
@@ -118,7 +118,7 @@ clauses:
     sentence: 'The general behaviour of ... soon as possible.'
     sha256: c6181b9fb51d292324e80363fe1d5f8603b44eede079b12f0f7d17cd5e7322f2
     text: >-
-      A part with more than half of the expected votes is quorate at once.
+      A partition with more than half of the expected votes is quorate at once.
   - id: votequorum.eight_nodes.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.majority, votequorum.minority]
@@ -166,7 +166,7 @@ clauses:
   - id: votequorum.combine.$n
     place: 'SPECIAL FEATURES'
     not_judged: >-
-      It is advice. Without wait_for_all, two quorate parts are only a remark.
+      It is advice. Without wait_for_all, two quorate partitions are only a remark.
     text: >-
       last_man_standing should go with wait_for_all.
     each:
@@ -197,12 +197,13 @@ clauses:
     sentence: '3) after last_man_standing_window timer ... quorum are recalculated.'
     sha256: bcfdecc1b200255836980550e37a0f2ce2ba01f36b50d14005374de05230f89d
     text: >-
-      When a quorate part has lost nodes and the window has passed, it expects only its own votes.
+      When a quorate partition has lost nodes and the window has passed, it expects only its own
+      votes.
   - id: votequorum.cascade.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.last_man_standing]
     text: >-
-      Nodes can fail in turn until two are left, if a majority remains each time.
+      Nodes can fail one after another until two are left, if a majority remains each time.
     each:
       - $n: 1
         sentence: 'Enabling LMS allows the ... under specific circumstances.'

@@ -93,7 +93,7 @@ ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::strin
   const size_t begin = text.find(kBefore);
   const size_t end = begin == std::string::npos ? begin : text.find('\'', begin + kBefore.size());
   if (end == std::string::npos) {
-    return Error(binary + " -v does not tell a version" +
+    return Error(binary + " -v does not print a version" +
                  (text.empty() ? ": is it there and executable?" : ": " + text));
   }
   return text.substr(begin + kBefore.size(), end - begin - kBefore.size());

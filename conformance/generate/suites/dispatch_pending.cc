@@ -104,7 +104,7 @@ void AddPendingSituations(std::vector<Property>& out) {
                   .promise = Promise::kNothing});
   AddForEachMode(out, &NothingPending,
                  {.name = "nothing-pending",
-                  .sentence = "a tracker has nothing to tell",
+                  .sentence = "a tracker has nothing to report",
                   .promise = Promise::kNothing});
   AddForEachMode(
       out, &OnePending,

@@ -263,7 +263,7 @@ void AddPartProperties(std::vector<Property>& out) {
       &CountingEachType);
   add("pairs-of-types", "a key of each type, got by the function for each type",
       {"cmap_get.shortcuts.other_type"}, &PairsOfTypes);
-  add("tracked", "each kind of change, of each type, told by trackers of a key and of a prefix",
+  add("tracked", "each kind of change, of each type, reported by trackers of a key and of a prefix",
       {"cmap_track_add.track_type.add", "cmap_track_add.track_type.delete",
        "cmap_track_add.track_type.modify", "cmap_track_add.callback.new_value",
        "cmap_track_add.callback.old_value"},

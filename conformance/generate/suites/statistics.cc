@@ -124,7 +124,7 @@ void AddStatisticsProperties(std::vector<Property>& out) {
       &IteratedStatistics);
   add("cleared", "a part of the statistics is cleared by its key", {"cmap_keys.stats.clear"},
       &Cleared);
-  add("told", "trackers are told of connections that come and go, and of their count",
+  add("told", "trackers are notified of connections that come and go, and of their count",
       {"cmap_keys.stats.tracked_key", "cmap_keys.stats.tracked_prefix"}, &Told);
 }
 

@@ -136,7 +136,7 @@ void TrackingServiceGone(Script& s) {
 
 void AddTrackingProperties(std::vector<Property>& out) {
   const Adder add(out, "tracking");
-  add("masks", "each mask tells just the events that it asks for",
+  add("masks", "each mask reports just the events that it asks for",
       CallbackClauses({"cmap_track_add.track_type.add", "cmap_track_add.track_type.delete",
                        "cmap_track_add.track_type.modify", "cmap_track_add.track_type.prefix",
                        "cmap_track_add.track_type.prefix_never_returned", "cmap_track_add.key_name",
@@ -153,11 +153,11 @@ void AddTrackingProperties(std::vector<Property>& out) {
       {"cmap_track_add.returns", "cmap_track_add.handle", "cmap_track_add.cmap_track_handle",
        "undocumented.track_add.long_key"},
       &TrackedNames);
-  add("unchanged", "a key set to what it is tells nothing",
+  add("unchanged", "setting a key to its current value reports nothing",
       CallbackClauses({"cmap_track_add.track_type.modify"}), &Unchanged);
-  add("combined", "several trackers of any mask, told of what shortcuts, inc and dec change",
+  add("combined", "several trackers of any mask, notified of what shortcuts, inc and dec change",
       CallbackClauses({"cmap_track_add.several_times", "cmap_track_add.several_keys"}), &Combined);
-  add("deleted", "a deleted tracker tells nothing more",
+  add("deleted", "a deleted tracker reports nothing more",
       {"cmap_track_delete.removes", "cmap_track_delete.returns", "cmap_track_delete.handle"},
       &Deleted);
   add("deleted-twice", "deleting a deleted tracker", {"cmap_track_delete.bad_handle"},

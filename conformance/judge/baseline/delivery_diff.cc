@@ -244,7 +244,7 @@ class Comparison {
           made.find({std::string(event.Field("key")), std::string(event.Field("new"))});
       if (change == made.end()) continue;
       if (change->second.end < last_begin) {
-        wrong_.push_back({"events disordered", NameOf(tracker) + " was told of the value " +
+        wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the value " +
                                                    change->first.second + " of " +
                                                    change->first.first + " after a later one"});
       }
@@ -272,10 +272,10 @@ class Comparison {
     const int64_t told = in_run_.TimesTold(key, value);
     const std::string of = " of the value " + value + " of " + key;
     if (told > 1) {
-      wrong_.push_back({"event doubled", NameOf(tracker) + " was told more than once" + of});
+      wrong_.push_back({"event doubled", NameOf(tracker) + " was notified more than once" + of});
     }
     if (told == 0 && has_to_be_told) {
-      wrong_.push_back({"event lost", NameOf(tracker) + " was never told" + of});
+      wrong_.push_back({"event lost", NameOf(tracker) + " was never notified" + of});
     }
   }
 
@@ -303,16 +303,17 @@ class Comparison {
     std::set_difference(told.begin(), told.end(), expected.begin(), expected.end(),
                         std::back_inserter(more));
     for (const Told& one : lost) {
-      wrong_.push_back({"event lost", NameOf(tracker) + " was never told of " + TextOf(one, key)});
+      wrong_.push_back(
+          {"event lost", NameOf(tracker) + " was never notified of " + TextOf(one, key)});
     }
     // The baseline's history was cut, so it may lack callbacks that came earlier in this run.
     if (baseline.cut) return;
     for (const Told& one : more) {
-      wrong_.push_back(
-          {"event doubled", NameOf(tracker) + " was told once too often of " + TextOf(one, key)});
+      wrong_.push_back({"event doubled",
+                        NameOf(tracker) + " was notified once too often of " + TextOf(one, key)});
     }
     if (lost.empty() && more.empty()) {
-      wrong_.push_back({"events disordered", NameOf(tracker) + " was told of the changes of " +
+      wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the changes of " +
                                                  std::string(key) + " in another order"});
     }
   }

@@ -302,8 +302,8 @@ class HistoryJudge {
     const Operation* cause = UntrueCause(dispatch);
     if (cause == nullptr) return Departs(clause_id, std::move(outcome), dispatch, why);
     Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
-            "it returned " + std::string(cause->result) + ", no callback told of its change, and " +
-                std::string(kNoOrder));
+            "it returned " + std::string(cause->result) +
+                ", no callback reported its change, and " + std::string(kNoOrder));
   }
 
   bool MayMeetGhost(const Operation& dispatch) const {

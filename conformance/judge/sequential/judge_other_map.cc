@@ -223,14 +223,14 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
     const About about(call, news == News::kCame ? "ADD" : "DELETE");
     call.Departs(key ? "cmap_keys.stats.tracked_key" : "cmap_keys.stats.tracked_prefix",
                  "not called",
-                 key ? "a connection was closed, and the tracker of the count was not told"
-                     : "a connection came or went, and the tracker of the prefix was not told");
+                 key ? "a connection was closed, and the tracker of the count was not notified"
+                     : "a connection came or went, and the tracker of the prefix was not notified");
   }
   const std::string left = watches.TakeKeyLeft(call.connection, call.begun_ns);
   if (left.empty()) return;
   const About about(call, "DELETE");
   call.Departs("cmap_keys.stats.tracked_prefix", "not called",
-               "a connection went, and the tracker of the prefix was not told of " + left);
+               "a connection went, and the tracker of the prefix was not notified of " + left);
 }
 
 }  // namespace judge

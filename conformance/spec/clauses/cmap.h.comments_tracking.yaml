@@ -111,7 +111,7 @@ clauses:
       cmap_track_add.track_type.modify, cmap_track_add.track_type.prefix]
     text: >-
       The bits of the mask, joined by or, say of which kinds of change the function is
-      told.
+      notified.
   - id: cmap.h.cmap_track_add.calls
     place: 'comment on cmap_track_add'
     sentence: 'notify_fn is called ... is passed (unchanged).'

@@ -20,13 +20,13 @@ clauses:
     sentence: 'Modification tracking of ... but not prefixes.'
     sha256: b460f9f57166313ada9e74d3877571f059d4de33ed5d7e4b0576709710d59ba6
     text: >-
-      A tracker of one statistic is told when its value changes.
+      A tracker of one statistic is notified when its value changes.
   - id: cmap_keys.stats.tracked_prefix
     place: 'STATS KEYS'
     sentence: 'Add/Delete operations are ... or knet interfaces.'
     sha256: 86ed30e9eaefb1e581312c1a9912323bcc45f53d31057f8d67bc0c6014bb09d1
     text: >-
-      A tracker of a prefix is told of connections that come and go.
+      A tracker of a prefix is notified of connections that come and go.
   - id: cmap_keys.stats.srp
     place: 'STATS KEYS, stats.srp'
     sentence: 'stats.srp.* Prefix containing statistics about totem.'
@@ -179,7 +179,7 @@ clauses:
         sentence: 'If you want ... stats.schedmiss.0.timestamp or stats.schedmiss.0.delay.'
         sha256: 5d4665121908b5248735b723a78b32d1f61750a4e2f9ff9fa3dc9e8e036b55e2
         text: >-
-          Who wants to be told tracks the newest entry.
+          A client that wants to be notified tracks the newest entry.
       - id: cmap_keys.stats.schedmiss.timestamp
         sentence: 'timestamp The time ... with valid milliseconds).'
         sha256: 3f44f402c14985f1c1b14682cad262a32880fa19493de5ff4b5fbe5afc0788fd

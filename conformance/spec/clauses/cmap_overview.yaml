@@ -58,7 +58,7 @@ clauses:
     sha256: 68cef484167d3fcc1311dc953ffb6d2ddfd90e425560b1fac240a1d192f360a9
     judged_as: [cmap_track_add.notify_fn]
     text: >-
-      The library can tell a client of changes of keys.
+      The library can notify a client of changes of keys.
   - id: cmap_overview.keys
     place: 'OVERVIEW, last sentence'
     sentence: 'Description of most ... in cmap_keys (7).'

@@ -24,26 +24,26 @@ clauses:
     sha256: 5474520b67635d1f7a76f2747f9f509133281ef8982060db0a0b6d5f3229856e
     judged_as: [cmap_track_add.notify_fn]
     text: >-
-      After it succeeds, the given function is told of changes.
+      After it succeeds, the given function is notified of changes.
   - id: cmap_track_add.several_keys
     place: 'DESCRIPTION'
     sentence: 'One CMAP connection ... key multiple times.'
     sha256: 22e6ffa6f66fc1a76e4d283d872516b8248282335b4511e0f68bb47c7b8d6eab
     text: >-
-      One connection can track more than one key. Each tracker is told of its own key.
+      One connection can track more than one key. Each tracker is notified of its own key.
   - id: cmap_track_add.several_times
     place: 'DESCRIPTION'
     sentence: 'One CMAP connection ... key multiple times.'
     sha256: 22e6ffa6f66fc1a76e4d283d872516b8248282335b4511e0f68bb47c7b8d6eab
     text: >-
-      One key can have more than one tracker. Each of them is told of each change.
+      One key can have more than one tracker. Each of them is notified of each change.
   - shared: handle
   - id: cmap_track_add.key_name
     place: 'DESCRIPTION, key_name'
     sentence: 'key_name argument is ... track changes on.'
     sha256: 6cb748e4a6071158394f37f7e365cd67873910aec6cc47d3e43fffc13edf125b
     text: >-
-      Without CMAP_TRACK_PREFIX the key is an exact name. The tracker is not told of
+      Without CMAP_TRACK_PREFIX the key is an exact name. The tracker is not notified of
       changes of other keys.
   - id: cmap_track_add.track_type
     place: 'DESCRIPTION, track_type'
@@ -59,26 +59,26 @@ clauses:
     sentence: 'CMAP_TRACK_ADD - track ... added in callback)'
     sha256: 585064abe0c6d68f82d4f4aa962bd201e6a2628a08fea1d4efddf4ef32edd69c
     text: >-
-      With this bit, and only with it, the tracker is told of a new key.
+      With this bit, and only with it, the tracker is notified of a new key.
   - id: cmap_track_add.track_type.delete
     place: 'DESCRIPTION, CMAP_TRACK_DELETE'
     sentence: 'CMAP_TRACK_DELETE - track ... deleted in callback)'
     sha256: a8cec5d79ccb0498cd30050c9a9306fd2c27509b2633fa6d68ca375006768cc5
     text: >-
-      With this bit, and only with it, the tracker is told of a deleted key.
+      With this bit, and only with it, the tracker is notified of a deleted key.
   - id: cmap_track_add.track_type.modify
     place: 'DESCRIPTION, CMAP_TRACK_MODIFY'
     sentence: 'CMAP_TRACK_MODIFY - track ... modified in callback)'
     sha256: a256a1f3cf90586daabdcd07283d089ad24af85134b6f6aee147654d37e0bc70
     text: >-
-      With this bit, and only with it, the tracker is told of a key that gets another
+      With this bit, and only with it, the tracker is notified of a key that gets another
       value.
   - id: cmap_track_add.track_type.prefix
     place: 'DESCRIPTION, CMAP_TRACK_PREFIX'
     sentence: 'CMAP_TRACK_PREFIX - whole ... returned in callback)'
     sha256: 3c4f6061fc330e029ffcf81ceb7a0b13613b884373e45338f41cbe81b35775bd
     text: >-
-      With this bit, and only with it, the tracker is told of changes of all keys that
+      With this bit, and only with it, the tracker is notified of changes of all keys that
       begin with the given name.
   - id: cmap_track_add.track_type.prefix_never_returned
     place: 'DESCRIPTION, CMAP_TRACK_PREFIX'

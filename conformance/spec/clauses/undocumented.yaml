@@ -31,7 +31,7 @@ clauses:
   - id: undocumented.order.trackers
     place: cmap_track_add(3)
     text: >-
-      In which order several trackers of one connection are told of one change.
+      In which order several trackers of one connection are notified of one change.
   - id: undocumented.invalid_handle
     place: every page, RETURN VALUE
     text: >-

@@ -89,8 +89,8 @@ int Run(const DriverTestOptions& options) {
 
 Command AddDriverTest(CommandLine& line) {
   auto options = std::make_shared<DriverTestOptions>();
-  CommandLine& test =
-      line.AddSubcommand("driver-test", "Tell what a driver for another language does not do yet");
+  CommandLine& test = line.AddSubcommand(
+      "driver-test", "Report what a driver for another language does not do yet");
   test.TakeProgram(options->program);
   test.AddOption("--transport", options->transport, "Transport of the service (default: shm)")
       .OneOf({"shm", "socket"})

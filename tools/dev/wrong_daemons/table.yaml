@@ -58,7 +58,7 @@
   function: message_handler_memb_join
   find: '!ignore_join_under_operational (instance, memb_join)'
   replace: '1'
-  effect: Late join messages break up a working membership, and can keep parts from merging.
+  effect: Late join messages break up a working membership, and can keep partitions from merging.
   commit: 'cfbb021e'
 
 - name: srp-deaf-node-aborts
@@ -120,7 +120,7 @@
   function: timer_function_merge_detect_timeout
   find: instance->send_merge_detect_message = 1;
   replace: ''
-  effect: Parts do not merge after a partition as long as they are busy with messages.
+  effect: Partitions do not merge after a split as long as they are busy with messages.
   commit: '2429481b'
 
 - name: config-consensus-stays
@@ -157,7 +157,7 @@
   function: cpg_sync_init
   find: entries = 0;
   replace: entries = 0; trans_list = member_list; trans_list_entries = member_list_entries;
-  effect: Processes on a node that was paused are not told that they were apart, and miss messages.
+  effect: Processes on a node that was paused are not notified that they were apart, and miss messages.
   commit: '23e17953'
 
 - name: cpg-dead-process-stays
@@ -172,7 +172,7 @@
   function: do_proc_leave
   find: pi->pid == pid &&
   replace: ''
-  effect: When a process leaves, the others of its node vanish from the group, and their messages are dropped.
+  effect: When a process leaves, the others of its node vanish from the CPG group, and their messages are dropped.
 
 - name: cpg-leaver-misses-messages
   file: cpg.c
@@ -247,7 +247,7 @@
   function: votequorum_sync_init
   find: sync_wait_for_poll_or_timeout = 1;
   replace: ''
-  effect: After a split, both parts count the quorum device's old vote until it has decided.
+  effect: After a split, both partitions count the quorum device's old vote until it has decided.
   commit: 'b4c99346'
 
 - name: vote-dead-device-votes
