@@ -167,18 +167,18 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
       .TypeName("DIR");
   check
       .AddOption("--baseline", options->baseline,
-                 "Say what changed since these results (--format=json); only what is newly failing "
-                 "then gives status 1")
+                 "Report what changed since these results (--format=json); only new failures then "
+                 "give status 1")
       .TypeName("OLD.json");
   check
       .AddOption("--update-expectations", options->update_expectations,
                  "Write new expectations to FILE: those that were used, with what this run showed")
       .TypeName("FILE");
   check.AddFlag("--bisect", options->bisect,
-                "End with 125 in place of 2, so that `git bisect run` skips the commit");
-  check.AddFlag(
-      "-v", options->verbose,
-      "Show every clause, what is behind each that does not pass, and what evidence is lacking");
+                "Exit with 125 instead of 2, so that `git bisect run` skips the commit");
+  check.AddFlag("-v", options->verbose,
+                "Show every clause, the reason for each one that does not pass, and what evidence "
+                "is missing");
   check.SetFooter(
       "Examples:\n"
       "  cmapsim check --service=sim --cases=300\n"

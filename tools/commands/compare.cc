@@ -43,7 +43,7 @@ ErrorOr<std::vector<RecordedTarget>> ReadResultFile(const std::string& path) {
 Command AddCompare(CommandLine& line) {
   auto options = std::make_shared<CompareOptions>();
   CommandLine& compare =
-      line.AddSubcommand("compare", "Say what changed between the results of two checks");
+      line.AddSubcommand("compare", "Report what changed between the results of two checks");
   compare.AddOption("OLD.json", options->before, "Results of the earlier check")
       .Required()
       .TypeName("OLD.json");

@@ -201,7 +201,7 @@ Command AddServe(CommandLine& line) {
   serve.AddOption("--name", options->name, "Name of the service (default: cmap)").TypeName("NAME");
   serve
       .AddOption("--control", options->control,
-                 "Make a socket at PATH that takes steps, faults and `dump`, one a line")
+                 "Create a socket at PATH that accepts steps, faults and `dump`, one per line")
       .TypeName("PATH");
   serve
       .AddOption("--tell", options->tell,

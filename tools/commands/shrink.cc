@@ -203,7 +203,7 @@ Command AddShrink(CommandLine& line) {
       .TypeName("FILE");
   shrink
       .AddOption("--clause", options->clause,
-                 "Clause that the small plan must still break (default: the gravest finding)")
+                 "Clause that the small plan must still break (default: the most severe finding)")
       .TypeName("GLOB");
   shrink.AddOption("--seconds", options->seconds, "Time limit in seconds (default: 60)")
       .InRange(0.0, 86400.0)

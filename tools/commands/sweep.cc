@@ -157,7 +157,8 @@ std::string WhyNotComplete(const UnitReport& report) {
 // Returns the exit status, or an error. After trouble, prints the findings until then.
 ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (const std::string_view name = OptionOfPrograms(options.of_program); !name.empty()) {
-    return Error(std::string(name) + " is of sweeps of programs; expected -- PROGRAM with it");
+    return Error(std::string(name) +
+                 " is only for sweeps of programs; expected -- PROGRAM with it");
   }
   const std::string& duration = options.of_program.program.duration;
   const auto for_ns = duration.empty() ? 0 : ParseDuration(duration);
@@ -218,9 +219,8 @@ int Run(const SweepCommandOptions& options) {
     }
     if (of_plans) {
       return FailWith(
-          "--library, --scenario, --documented-only and --wrong-service are of sweeps of plans; "
-          "for "
-          "a program expected --plan, --faults or --unfair");
+          "--library, --scenario, --documented-only and --wrong-service are only for sweeps of "
+          "plans; for a program expected --plan, --faults or --unfair");
     }
     const std::string& folder = options.output.empty() ? options.findings_folder : options.output;
     ProgramSweepLine of_program = options.of_program;
@@ -255,19 +255,19 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
       .TypeName("GLOB");
   sweep
       .AddOption("--transport", options->transport,
-                 "Transport of libqb (default: both; of a program: the plan's, or shm)")
+                 "Transport of libqb (default: both; for programs: the plan's, or shm)")
       .OneOf({"shm", "socket", "both"})
       .TypeName("shm|socket|both");
   sweep.AddFlag("--documented-only", options->documented_only,
-                "Only errnos that the manual pages of the calls name");
+                "Inject only the errnos that the manual pages of the calls list");
   sweep.AddFlag("--wrong-service", options->wrong_service,
-                "Also faults that a correct service never causes");
+                "Also inject faults that a correct service never causes");
   sweep.AddFlag("--every-point", options->every_point,
-                "Of a program, or a plan with more than 100 steps: also the points that repeat "
-                "others; of a daemon: all faults, not a sample");
+                "For programs, and plans with more than 100 steps: include the points that repeat "
+                "others; for daemons: inject all faults, not a sample");
   sweep
       .AddOption("--expectations", options->expectations,
-                 "Known findings of the target (default: those of corosync 3.1); of a program: "
+                 "Known findings of the target (default: those of corosync 3.1); for programs: "
                  "what is expected of every run, and known findings")
       .TypeName("FILE");
   sweep

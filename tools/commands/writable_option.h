@@ -10,7 +10,7 @@ inline namespace tools {
 inline void AddWritableOption(CommandLine& line) {
   line.AddOption(
           "--writable", WritableDirectories(),
-          "Runs really write to this directory, such as for the logs of sanitizers. Repeatable")
+          "Let runs write to this real directory, for example for sanitizer logs. Repeatable")
       .EachTakesOne()
       .TypeName("DIR");
 }

@@ -83,24 +83,24 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, KnownFindings& known) {
 
 void AddExpectationOptions(CommandLine& line, ExpectationOptions& options) {
   line.AddOption("--expect-output", options.output,
-                 "Of a program: in every run it prints a line that matches; repeatable")
+                 "For programs: every run must print a line that matches; repeatable")
       .EachTakesOne()
       .TypeName("RE");
   line.AddOption("--expect-key", options.keys,
-                 "Of a program: at the end of every run the key has this value; repeatable")
+                 "For programs: the key must have this value at the end of every run; repeatable")
       .EachTakesOne()
       .TypeName("KEY=VALUE");
   line.AddOption("--expect-exit", options.exits,
-                 "Of a program: its exit status in every run; repeatable (default: 0 without a "
-                 "fault, and any that reports an error with one)")
+                 "For programs: the expected exit status of every run; repeatable (default: 0 "
+                 "without a fault, and any that reports an error with one)")
       .EachTakesOne()
       .TypeName("N");
   line.AddOption("--check", options.check,
-                 "Of a program: a shell command that judges every run: 0 is good. "
+                 "For programs: a shell command that checks every run; status 0 is a pass. "
                  "$CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE name its files")
       .TypeName("COMMAND");
   line.AddOption("--ignore", options.ignored,
-                 "Of a program: do not compare lines of its output that match; repeatable")
+                 "For programs: do not compare output lines that match; repeatable")
       .EachTakesOne()
       .TypeName("RE");
 }

@@ -85,10 +85,10 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
       .TypeName("DIR");
   command
       .AddOption("--service-command", options.service_command,
-                 "Shell command that starts another service than corosync, which listens as cmap")
+                 "Shell command that starts a service other than corosync, listening as cmap")
       .TypeName("COMMAND");
   command.AddFlag("--real-time", options.real_time,
-                  "Run beside the service on the machine's clock, if a world cannot run it");
+                  "Run the service on the real clock, if it cannot run in a world");
   AddWritableOption(command);
 }
 
