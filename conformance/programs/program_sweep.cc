@@ -80,7 +80,7 @@ class ProgramSubject : public SweepSubject {
     ProgramRunner& runner = *runners_[turn.job];
     Plan plan = PlanOf(baseline_, trial);
     const size_t faults = plan.faults.size();
-    // The virtual host counts the points of service faults only in a run with a fault.
+    // The points of service faults are counted only in a run with a fault.
     if (options_.pairs && faults == 0) plan.faults.push_back(NoFault());
     const auto run = runner.Run(plan);
     if (!run) return Error(run.error());

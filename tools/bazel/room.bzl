@@ -54,10 +54,10 @@ def cc_test(name, **kwargs):
     _quick(_cc_test, name, "standard_test", **kwargs)
 
 def cc_room(name, without = [], srcs = [], **kwargs):
-    """One cc_library of all sources below this folder but the tests.
+    """One cc_library of all sources in this directory and its subdirectories, except the tests.
 
     Args:
-      name: the folder's name.
+      name: the directory's name.
       without: patterns of sources that belong to other targets.
       srcs: generated sources.
       **kwargs: as for cc_library, and `apart` as for joined().
@@ -72,7 +72,7 @@ def cc_room(name, without = [], srcs = [], **kwargs):
     )
 
 def cc_room_tests(deps, others = {}, **kwargs):
-    """The cc_test `:tests` of all *_test.cc below this folder.
+    """The cc_test `:tests` of all *_test.cc in this directory and its subdirectories.
 
     Args:
       deps: for each test program.

@@ -1,7 +1,7 @@
 // The command line: subcommands and their options.
 //
 //   CommandLine line("what the command does", "cmapsim");
-//   CommandLine& run = line.AddSubcommand("run", "run a program on the virtual host");
+//   CommandLine& run = line.AddSubcommand("run", "run a program in a world");
 //   run.AddOption("--plan", options.plan, "faults and first keys").TypeName("FILE");
 //   run.AddOption("program", options.program, "the program").Required().TypeName("PROGRAM ARG...");
 //   if (const auto status = line.Parse(argc, argv)) return *status;

@@ -1,4 +1,4 @@
-// cmapsim serve: serves CMAP over real IPC, for clients that cannot run on the virtual host.
+// cmapsim serve: serves CMAP over real IPC, for clients that cannot run in a world.
 
 #include <sys/socket.h>
 #include <sys/un.h>

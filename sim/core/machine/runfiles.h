@@ -30,7 +30,7 @@ void RememberCommand(const char* argv0);
 // Returns nothing if there is none.
 [[nodiscard]] std::optional<std::string> FindShippedFile(std::string_view place);
 
-// The library that puts the virtual host into a program, with an absolute path.
+// The library that is preloaded into a program in a world, with an absolute path.
 inline constexpr std::string_view kProgramHost = "sim/process/libcmapsim_preload.so";
 // The library for test programs.
 inline constexpr std::string_view kTestHost = "sim/testing/libcmapsim_tests.so";

@@ -9,7 +9,7 @@ source tools/tests/run_testing.sh
 ends=fixtures/programs/ends
 clocks=fixtures/programs/clocks
 
-# --- every way in which a process can end: the output is the same as without the virtual host
+# --- every way in which a process can end: the output is the same as without cmapsim
 
 modes=$("$ends")
 (($(wc -l <<<"$modes") >= 23)) || fail "$ends" "has too few modes:" "$modes"
@@ -24,7 +24,7 @@ for mode in $modes; do
   esac
   run $((native == 0 ? 0 : 1)) --trace="$work/trace" -- $ends "$mode"
   cmp -s "$work/native" "$work/out" ||
-    fail "$last" "differs from a run without the virtual host" "$(diff "$work/native" "$work/out")"
+    fail "$last" "differs from a run without cmapsim" "$(diff "$work/native" "$work/out")"
   says "cmapsim: $ending after "
   [[ $(tail -n 1 "$work/trace") == *" = $ending" ]] || fail "$last" "the trace ends with" "$(tail -n 1 "$work/trace")"
 done

@@ -13,7 +13,7 @@ before=$(in_shm)
 "$folders" >"$work/native" || fail "$folders" "exit status $?"
 (($(wc -l <"$work/native") > 150)) || fail "$folders" 'prints too little'
 twice 0 -- $folders
-same_files 'differs from a run without the virtual host' "$work/native" "$work/out"
+same_files 'differs from a run without cmapsim' "$work/native" "$work/out"
 grep -q ' | left fds=0 \(maps=0 files=0 .*\)\?connections=0$' "$work/first" || fail "$folders" "$(tail -n 2 "$work/first")"
 [[ $(in_shm) == "$before" ]] || fail "$folders" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
 

@@ -1,4 +1,5 @@
-// Whole programs beside a real corosync and on the virtual host: what they print is the same.
+// Whole programs beside a real corosync and beside the simulated service: what they print is the
+// same.
 //
 // The programs do not depend on when things happen, so that their output is one text. The same
 // holds for cmapsim's service in a daemon's place.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that programs do the same with and without the virtual host: each one runs in both ways, and
+# Tests that programs do the same with and without cmapsim: each one runs in both ways, and
 # must print the same. If this machine lacks a compiler or library, the test names the program and
 # leaves it out.
 set -uo pipefail
@@ -18,9 +18,9 @@ same() {
   local native_status
   "$@" >"$work/native" 2>/dev/null </dev/null
   native_status=$?
-  ((native_status == 0)) || fail "$name, without the virtual host" "exit status $native_status" "$(<"$work/native")"
+  ((native_status == 0)) || fail "$name, without cmapsim" "exit status $native_status" "$(<"$work/native")"
   run 0 -- "$@"
-  same_files "$name differs from a run without the virtual host" "$work/native" "$work/out"
+  same_files "$name differs from a run without cmapsim" "$work/native" "$work/out"
 }
 
 # compiled NAME COMPILER ARGUMENT...: false if there is no such compiler, or a header or library is

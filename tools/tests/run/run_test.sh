@@ -72,11 +72,11 @@ run 0 -- fixtures/programs/epoll
 prints_just 'all as it should be'
 says 'exit 0 after 1h of virtual time'
 
-# --- waiting in every way: the same output as without the virtual host, and twice the same trace
+# --- waiting in every way: the same output as without cmapsim, and twice the same trace
 waiting=fixtures/programs/waiting
 "$waiting" >"$work/native" || fail "$waiting" "exit status $?"
 twice 0 -- $waiting
-same_files 'differs from a run without the virtual host' "$work/native" "$work/out"
+same_files 'differs from a run without cmapsim' "$work/native" "$work/out"
 # Faults strike calls with which programs wait.
 printf 'cmapsim: 1\nfaults:\n  - {fault: host.epoll_wait.errno, errno: EINTR, nth: 3}\n  - {fault: host.eventfd.errno, errno: EMFILE, nth: 2}\n  - {fault: host.timerfd_settime.errno, errno: ECANCELED, nth: 1}\n' \
   >"$work/waiting.yaml"
