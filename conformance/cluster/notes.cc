@@ -60,7 +60,7 @@ class CutFollower {
       if (step.is_partition() && left < std::ssize(ways)) {
         notes_.try_emplace(earlier,
                            "this cut lasts no time, because the next partition ends it at once; "
-                           "three parts are `cut: [[a], [b], [c]]`");
+                           "three partitions are `cut: [[a], [b], [c]]`");
       } else if (left == 0) {
         notes_.try_emplace(earlier,
                            "this cut lasts no time, because the heal comes at once; `after` counts "

@@ -47,7 +47,7 @@ struct ProgramOutcome {
   // Notes of the run that a trace does not have. They are empty after a hang. call_stack.h has the
   // form of call stacks.
   std::vector<std::string> struck;  // where the first faults struck
-  std::string where;                // where the program crashed, or where the virtual host ended it
+  std::string where;                // where the program crashed, or where its world ended it
   std::vector<int> handled;         // signals for which the program had a handler
   std::vector<TrackedKey> tracked;  // at the end
   int64_t blocks = 0;               // blocks of memory that the program has at the end

@@ -128,7 +128,7 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   if (!options.program.empty()) return ReplayProgram(options);
   if (!options.configuration.empty()) {
     return Error(
-        "--config: the steps of a plan need corosync's first keys; expected it only with -- "
+        "--config: the steps of a plan need corosync's initial keys; expected it only with -- "
         "PROGRAM");
   }
   const auto plan = ReadPlan(options.run.plan);
@@ -191,11 +191,11 @@ Command AddReplay(CommandLine& line) {
       .TypeName("ENDING|DIGEST");
   replay
       .AddOption("--config", options->configuration,
-                 "Of a program: the configuration of --corosync")
+                 "For programs: the configuration of --corosync")
       .TypeName("FILE");
   replay.TakeProgram(options->program);
   replay.SetFooter(
-      "Behind -- may stand a program with its arguments, which is then the plan's client.\n\n"
+      "A program with its arguments may follow --; it is then the plan's client.\n\n"
       "Examples:\n"
       "  cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml\n"
       "  cmapsim replay --library=BUILD/lib/libcmap.so.4 cmapsim-findings/FINDING.yaml\n"

@@ -238,7 +238,7 @@ Command AddRun(CommandLine& line) {
   auto options = std::make_shared<RunOptions>();
   CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on a virtual clock");
   run.AddOption("--plan", options->plan,
-                "Plan with faults, first keys, and what others do; - reads standard input")
+                "Plan with faults, initial keys, and the steps of others; - reads standard input")
       .TypeName("FILE");
   run.AddOption("--seed", options->seed, "Seed, instead of the plan's").TypeName("N");
   run.AddOption("--trace", options->trace, "Write the trace to PATH, with interposed calls")
@@ -253,9 +253,10 @@ Command AddRun(CommandLine& line) {
   AddBoundOptions(run, options->bounds);
   run.AddFlag("--pass-status", options->pass_status,
               "End with the program's own exit status; 128 and the signal's number after a crash");
-  run.AddFlag("--strict", options->strict,
-              "End with status 2 if a note was printed: a fault never struck, a step of others "
-              "failed or was not reached, or connections stayed open");
+  run.AddFlag(
+      "--strict", options->strict,
+      "End with status 2 if a note was printed: a fault was never injected, a step of others "
+      "failed or was not reached, or connections stayed open");
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
   run.Ignore({"--world", "--virtual-host"});

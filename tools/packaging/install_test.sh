@@ -17,7 +17,7 @@ has_line() {
 has_line 0 '^Builds cmapsim and installs it' "$install" --help
 has_line 2 'unknown option' "$install" --prefix=/usr
 has_line 2 'PREFIX opt: is relative' "$install" "$work/x" opt
-has_line 2 'PREFIX=/usr: is no folder' "$install" PREFIX=/usr
+has_line 2 'PREFIX=/usr: is not a directory' "$install" PREFIX=/usr
 has_line 2 'cannot be written' "$install" /dev/null /usr
 has_line 0 "^installed: $work/stage/opt/cmapsim/bin/cmapsim" env DESTDIR="$work/stage" PREFIX=/opt/cmapsim "$install"
 # Arguments override the environment. Installed files name the prefix, and not DESTDIR.

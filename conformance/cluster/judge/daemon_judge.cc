@@ -189,7 +189,7 @@ class DaemonJudge : public EventJudge {
       }
       const auto index = static_cast<size_t>(event.number(1));
       const std::string text =
-          "refuses the first key " + Quoted(plan_.keys.at(index).key) + " with " + event.text;
+          "refuses the initial key " + Quoted(plan_.keys.at(index).key) + " with " + event.text;
       if (event.text != "CS_ERR_ACCESS") {
         verdicts_.Find(event, "command.expected/key", "corosync " + text);
         continue;

@@ -189,12 +189,12 @@ class GroupJudge {
     std::vector<Process> odd;
     std::ranges::set_symmetric_difference(told, hearer.view, std::back_inserter(odd));
     if (is_first || odd.empty()) return;
-    Find(
-        event, "group.change",
-        fmt::format("a change of the group {} a process of {}, against its lists of those who join "
-                    "and leave",
-                    hearer.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
-        odd.front());
+    Find(event, "group.change",
+         fmt::format(
+             "a change of the CPG group {} a process of {}, against its lists of those who join "
+             "and leave",
+             hearer.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
+         odd.front());
   }
 
   void OnRing(Hearer& hearer, const ClusterEvent& event) {
@@ -218,7 +218,9 @@ class GroupJudge {
     for (const Process process : hearer.view) {
       if (Has(members, NodeOfProcess(process))) continue;
       Find(at, "group.ghost/" + how,
-           "has a process of " + NameOf(process) + " in the group, which is no member", process);
+           "has a process of " + NameOf(process) +
+               " in the CPG group, but that node is not a member",
+           process);
     }
   }
 
@@ -231,7 +233,8 @@ class GroupJudge {
       return ring.second >= hearer.synchronised_at && ring.second <= event.at + kLogDelay;
     });
     Find(event, synchronises ? "group.leave" : "group.leave/settled",
-         "hears that a process of " + NameOf(gone) + " leaves, which is not in the group", gone);
+         "hears that a process of " + NameOf(gone) + " leaves, which is not in the CPG group",
+         gone);
   }
 
   // Whether a daemon has had a new membership before it had synchronised in the one before.
@@ -399,7 +402,7 @@ class GroupJudge {
           // The known defect adds a process that has ended before.
           const bool stayed = ended_.contains(process) && hearer->added[process] < ended_[process];
           Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
-               "has a process of " + NameOf(process) + " in the group that has ended", process);
+               "has a process of " + NameOf(process) + " in the CPG group that has ended", process);
         }
       }
       for (const auto& [home, other] : living_) {
@@ -411,7 +414,7 @@ class GroupJudge {
   void JudgeMember(const ClusterEvent& at, Hearer& hearer, const Hearer& other) {
     const std::string name = NameOf(other.self);
     if (!hearer.view.contains(other.self)) {
-      Find(at, "group.absent", "lacks the process of the member " + name + " in the group",
+      Find(at, "group.absent", "lacks the process of the member " + name + " in the CPG group",
            other.self);
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
       Find(at, "group.flow/refused", "the daemon of " + name + " takes no more messages",

@@ -80,8 +80,9 @@ class MembersJudge : public EventJudge {
         const bool real =
             one.members == (one.reach & running) && other.members == (other.reach & running);
         if (now < begin + (real ? 0 : 2 * rules_.timing.detect)) continue;
-        const std::string text = "two parts are quorate: " + trace_.NamesOf(one.members) + " | " +
-                                 trace_.NamesOf(other.members);
+        const std::string text =
+            "split brain: two partitions are quorate: " + trace_.NamesOf(one.members) + " | " +
+            trace_.NamesOf(other.members);
         if (rules_.may_split.empty() && (one.has_old_vote || other.has_old_vote)) {
           verdicts_.Find({now}, "quorum.split/old-vote", text, one.members | other.members);
         } else if (rules_.may_split.empty()) {
@@ -213,7 +214,7 @@ class MembersJudge : public EventJudge {
       if (!node.runs) continue;
       states += fmt::format("  {} {}\n", trace_.NameOf(i),
                             node.members == 0
-                                ? "tells nothing of quorum"
+                                ? "reports no quorum state"
                                 : (node.quorate ? "is quorate with " : "is not quorate with ") +
                                       trace_.NamesOf(node.members));
     }
@@ -234,7 +235,7 @@ class MembersJudge : public EventJudge {
     }
     const NodeSet running = Running();
     const std::string late =
-        FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last trouble it ";
+        FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last failure it ";
     // The first reason that any node has is the likely cause of the others.
     for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
       for (int i = 0; i < plan_.size(); ++i) {
@@ -278,7 +279,8 @@ class MembersJudge : public EventJudge {
     const int first = std::countr_zero(node.members);
     if (rules_.one_verdict && first < plan_.size() && At(first).quorate != node.quorate) {
       return verdicts_.Find(at, WithOptions("quorum.agreed"),
-                            "only some members of one part are quorate: " + members, node.members);
+                            "only some members of one partition are quorate: " + members,
+                            node.members);
     }
     const bool most = 2 * std::popcount(node.members) > std::popcount(plan_.members());
     const bool whole = rules_.whole_quorate && node.members == plan_.members();

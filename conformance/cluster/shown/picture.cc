@@ -59,7 +59,7 @@ path.finding { fill: var(--split); stroke: var(--ground); }
 </style>
 <h1>Clusters over virtual time</h1>
 <p class="key"><span><i class="quorate"></i>quorate</span> <span><i class="alone"></i>not quorate</span>
-<span><i class="split"></i>quorate beside another part, or a resource that is away or runs too often</span>
+<span><i class="split"></i>split brain, or a resource that is away or runs too often</span>
 <span><i class="off"></i>off</span> <span><i class="runs"></i>a resource runs</span>
 <span><i class="forming"></i>forms a membership</span> <span><i class="held"></i>stands still</span>
 <span><i class="got"></i>gets messages</span></p>

@@ -216,8 +216,8 @@ class ClusterReader {
 
   void ReadKeys(const YamlNode& node) {
     static constexpr std::string_view kNames[] = {"key", "value"};
-    for (const YamlNode& child : ReadList(node, "a list of first keys")) {
-      const FieldMap map(child, kNames, "a first key");
+    for (const YamlNode& child : ReadList(node, "a list of initial keys")) {
+      const FieldMap map(child, kNames, "an initial key");
       constexpr std::string_view kForm = "a value with its type, such as uint32:7";
       const std::string value = ReadText(map.Needed("value"), kForm);
       const auto parsed = ParseValue(value);
@@ -367,7 +367,7 @@ class ClusterReader {
     if (const YamlNode* way = map["by"]; way != nullptr && verb == Verb::kRejoin)
       step.by_cpg_leave = ReadChoice(*way, "way", kWays) == 1;
     if ((verb == Verb::kSay || verb == Verb::kRejoin) && plan_.talk == Talk::kNone) {
-      Fail(value, "nobody is in the group; expected no `talk: none`");
+      Fail(value, "nobody is in the CPG group; expected no `talk: none`");
     }
     static constexpr std::string_view kFates[] = {"kept", "lost"};
     if (const YamlNode* fate = map["unsynced"])
@@ -405,7 +405,8 @@ class ClusterReader {
     if (step.nodes != plan_.all() || step.others != 0 || !step.parts.empty()) return;
     if (step.verb == Verb::kCut && step.ring < 0 && value.text != "all") {
       Fail(value,
-           "leaves no node on the other side; expected fewer nodes, a list of parts such as [[a], "
+           "leaves no node on the other side; expected fewer nodes, a list of partitions such as "
+           "[[a], "
            "[b]], or all for every link");
     }
     step.nodes = 0;

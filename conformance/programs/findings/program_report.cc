@@ -83,13 +83,13 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      "Here " + cause.detail + ".\n\nWhat goes wrong:\n" +
                      TroubleSentences(cause.trial);
   text += "The same came of " + Count(cause.runs, "run") + " with: " + FaultsOf(cause) + ".\n";
-  if (!cause.run.struck.empty()) text += "\nWhere it strikes:\n";
+  if (!cause.run.struck.empty()) text += "\nWhere it is injected:\n";
   for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
   if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
   const std::string place = fs::absolute(folder).lexically_normal();
   return text + "\nRepeat it:\n  " + command.cmapsim + " run" + command.run_words +
          " --plan=" + ShellWord(place + "/plan.yaml") + " -- " + command.TextAnywhere() +
-         "\n\nAfter a change, see whether it is mended:\n  " + command.cmapsim + " sweep" +
+         "\n\nAfter a change, see whether it is fixed:\n  " + command.cmapsim + " sweep" +
          command.run_words + " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() +
          "\n";
 }

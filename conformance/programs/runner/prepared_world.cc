@@ -28,7 +28,7 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
     prepared.told.push_back(
         *program +
         " is static, in Go, or has the thread or memory sanitizer: host.* faults "
-        "do not strike its calls, and traces do not show them");
+        "are not injected into its calls, and traces do not show them");
   }
   prepared.has_sanitizer = kind.seeks_leaks || kind.is_uncounted;
   spec.entry = ExecEntry{*program, options.program, /*own_input=*/!options.plan_file.empty()};

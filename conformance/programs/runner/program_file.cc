@@ -111,7 +111,7 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
     file = InterpreterOf(head);
     if (access(file.c_str(), X_OK) != 0) {
       return Error("is a script whose interpreter " + file +
-                   " is not there; install it, or mend the line");
+                   " is not there; install it, or fix the line");
     }
   }
   return true;

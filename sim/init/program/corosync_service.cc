@@ -132,7 +132,8 @@ int ServeCorosync(int ready, int input) {
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {
     GiveUp(std::string(CorosyncStateOf(TheMemory()).daemon.c_str()) +
-           ": faults of the service cannot strike it; expected a daemon that loads libqb.so");
+           ": faults of the service cannot be injected into it; expected a daemon that loads "
+           "libqb.so");
   }
   ProgramSteps steps(plan, nodes, client, input);
   steps.Begin();

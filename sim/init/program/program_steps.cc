@@ -231,7 +231,7 @@ void ProgramSteps::TakeAsPeer(int64_t index) {
     step.value = first.value;
     const std::string result = client.CarryOut(step);
     if (result == "CS_OK" || state_.prepares) continue;
-    TheProgram().Note("told corosync refuses the first key " + first.key + ": " + result + "\n");
+    TheProgram().Note("told corosync refuses the initial key " + first.key + ": " + result + "\n");
   }
   client.Disconnect();
   state_.prepares = false;

@@ -32,7 +32,7 @@ constexpr long kFirstMark = long{1} << 40;
 // What follows the name in a text of /proc/self/fdinfo.
 uint64_t FieldOf(std::string_view facts, std::string_view name, uint64_t base) {
   const size_t at = facts.find(name);
-  if (at == facts.npos) Refuse("Linux does not tell enough of a descriptor");
+  if (at == facts.npos) Refuse("Linux does not report enough about a descriptor");
   facts.remove_prefix(at + name.size());
   return TakeNumber(facts, base);
 }

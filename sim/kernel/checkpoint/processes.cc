@@ -40,7 +40,7 @@ void RestoreProcessFacts(const SavedProcess& process) {
   Syscall(SYS_umask, process.umask);
   Must(Syscall(SYS_chdir, process.directory), "chdir");
   Syscall(SYS_prctl, PR_SET_CHILD_SUBREAPER, process.is_subreaper);
-  if (!ShowWords()) Refuse("Linux cannot be told the words of a program");
+  if (!ShowWords()) Refuse("the command line of a program cannot be restored");
 }
 
 // Returns the process that the caller is to become: `process`, or one that descends from it.

@@ -1,4 +1,4 @@
-// The calls on client code's stack, from the innermost, without those of the virtual host.
+// The calls on client code's stack, from the innermost, without cmapsim's own.
 //
 //   NoteCallStack("struck ", write);
 //   // "struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get corosync-cmapctl+0x31f0\n"

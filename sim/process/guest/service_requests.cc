@@ -65,7 +65,8 @@ ErrorOr<void> AddFault(const Fault& fault) {
     const CorosyncState& state = CorosyncStateOf(TheMemory());
     if (!state.attached) {
       return Error(
-          "faults of the service cannot strike this corosync; expected one that loads libqb.so");
+          "faults of the service cannot be injected into this corosync; expected one that loads "
+          "libqb.so");
     }
     // The shim in the daemon reads the faults itself, and counts from the start.
     const int64_t before = state.lasting.counts.Of(RowOf(fault.kind).counts);

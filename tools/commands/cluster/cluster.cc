@@ -190,7 +190,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   auto options = std::make_shared<ClusterOptions>();
   options->folder = findings_folder;
   CommandLine& cluster =
-      line.AddSubcommand("cluster", "Take a cluster of real corosync daemons through trouble");
+      line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
       .AddOption("plan", options->files,
                  "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
@@ -199,7 +199,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
       .TypeName("PLAN|FILE...");
   AddBuildOptions(cluster, options->builds);
   AddVerdictOptions(cluster, options->verdict);
-  cluster.AddOption("--seed", options->seed, "Seed of drawn delays and losses, not the plan's")
+  cluster
+      .AddOption("--seed", options->seed, "Seed of random delays and losses, instead of the plan's")
       .TypeName("N");
   cluster
       .AddOption("--runs", options->runs,
@@ -210,7 +211,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
       .TypeName("PATH");
   cluster.AddOption("--world-log", options->log, "Write each system call of all nodes to PATH")
       .TypeName("PATH");
-  cluster.AddFlag("-v", options->verbose, "Also show the daemons' logs, and who is in the group");
+  cluster.AddFlag("-v", options->verbose,
+                  "Also show the daemons' logs, and who is in the CPG group");
   cluster.AddOption("--jobs", options->jobs, "Without a plan: failures at a time (default: 2)")
       .InRange(int64_t{1}, int64_t{256})
       .TypeName("N");

@@ -37,7 +37,8 @@ ErrorOr<ClusterSearchSettings> SettingsOf(const ClusterSearchOptions& options) {
     settings.shard = ParseNumber<int64_t>(TakeTo(text, "/")).value_or(0) - 1;
     settings.shards = ParseNumber<int64_t>(text).value_or(0);
     if (settings.shard < 0 || settings.shard >= settings.shards) {
-      return Error("--shard=" + options.shard + ": is no part of a whole; expected such as 2/4");
+      return Error("--shard=" + options.shard +
+                   ": is not a shard; expected INDEX/COUNT, such as 2/4");
     }
   }
   if (!options.duration.empty()) {
@@ -46,7 +47,7 @@ ErrorOr<ClusterSearchSettings> SettingsOf(const ClusterSearchOptions& options) {
       return Error("--for=" + options.duration + ": " + DurationProblem(options.duration));
   }
   if (std::error_code error; std::filesystem::is_regular_file(options.folder, error)) {
-    return Error(options.folder + ": is a file; expected a folder for the findings");
+    return Error(options.folder + ": is a file; expected a directory for the findings");
   }
   return settings;
 }
@@ -99,7 +100,7 @@ ErrorOr<int> Tell(const ClusterSearchOptions& options, const ClusterResults& res
 
 void AddBuildOptions(CommandLine& line, BuildOptions& options) {
   line.AddOption("--corosync", options.corosync,
-                 "A build of corosync: a program or a folder (default: the machine's)")
+                 "A build of corosync: a program or a directory (default: the machine's)")
       .TypeName("BUILD");
   line.AddOption("--other", options.other, "A second build, for nodes with `build: other`")
       .TypeName("BUILD");
@@ -111,7 +112,7 @@ void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
       .TypeName("GLOB");
   line.AddFlag("--bisect", options.bisect, "broken",
                "For `git bisect run`: stop at the first finding, and end with 125 in place of 2; "
-               "--bisect=mended swaps 0 and 1, to find a correction");
+               "--bisect=mended swaps 0 and 1, to find a fix");
 }
 
 ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options) {
@@ -139,7 +140,7 @@ void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options) {
       .TypeName("N");
   line.AddOption("--for", options.duration, "How long to search, in real time, before shrinking")
       .TypeName("DURATION");
-  line.AddOption("--shard", options.shard, "Only this part of the runs, such as 2/4")
+  line.AddOption("--shard", options.shard, "Only this shard of the runs, such as 2/4")
       .TypeName("N/M");
   line.AddOption("--shrink-runs", options.shrink_runs, "Runs to shrink each finding (default: 40)")
       .InRange(int64_t{0}, int64_t{100'000})

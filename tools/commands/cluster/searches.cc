@@ -187,17 +187,17 @@ void AddRuns(CommandLine& command, const std::string& name, SearchLine& line,
 }
 
 void AddSeed(CommandLine& command, SearchLine& line) {
-  command.AddOption("--seed", line.seed, "What the plans are drawn from (default: 1)")
-      .TypeName("N");
+  command.AddOption("--seed", line.seed, "Seed of the generated plans (default: 1)").TypeName("N");
 }
 
 void AddFolder(CommandLine& command, const std::string& name, SearchLine& line) {
-  command.AddOption(name, line.common.folder, "Folder for the findings (default: cmapsim-findings)")
+  command
+      .AddOption(name, line.common.folder, "Directory for the findings (default: cmapsim-findings)")
       .TypeName("DIR");
 }
 
 void AddClusterFuzz(CommandLine& command, SearchLine& line) {
-  command.AddOption("plan", line.plan, "Your cluster (default: clusters are drawn, too)")
+  command.AddOption("plan", line.plan, "Your cluster (default: clusters are generated, too)")
       .TypeName("PLAN");
   command
       .AddOption("files", line.files,
@@ -246,10 +246,10 @@ struct ClusterCommand {
   ErrorOr<int> (*run)(SearchLine&, const Builds&);
 };
 constexpr ClusterCommand kClusterCommands[] = {
-    {"fuzz", "Search for troubles that break a cluster", &AddClusterFuzz, &FuzzClusters},
-    {"sweep", "Strike each trouble of a cluster's plan at each phase of each change of membership",
+    {"fuzz", "Search for failures that break a cluster", &AddClusterFuzz, &FuzzClusters},
+    {"sweep", "Inject each failure of a cluster's plan at each phase of each change of membership",
      &AddClusterSweep, &SweepCluster},
-    {"check", "Check a build of corosync with fixed and drawn clusters", &AddClusterCheck,
+    {"check", "Check a build of corosync with fixed and generated clusters", &AddClusterCheck,
      &CheckClusters},
     {"shrink", "Make a cluster's plan that shows a finding smaller, and print it",
      &AddClusterShrink, &ShrinkCluster}};

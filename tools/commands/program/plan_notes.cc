@@ -55,9 +55,9 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace) {
   std::vector<std::string> notes;
   for (const size_t i : NeverStruck(trace, plan.faults.size())) {
     notes.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
-                    ", never struck: the run did not reach it");
+                    ", never injected: the run did not reach it");
   }
-  Shorten(notes, "faults never struck");
+  Shorten(notes, "faults never injected");
   const std::map<int64_t, std::string_view> results = ResultsOfOthers(trace);
   std::vector<std::string> failed;
   std::vector<std::string> unreached;

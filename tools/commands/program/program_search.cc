@@ -125,43 +125,43 @@ ErrorOr<void> WriteReports(const ProgramSearch& search, const ProgramFindings& f
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
   line.AddOption("--plan", options.plan,
-                 "Of a program: first keys, what others do, and faults that are always there")
+                 "For programs: initial keys, steps of others, and faults for every run")
       .TypeName("FILE");
   line.AddFlag("--unfair", options.unfair,
-               "Of a program: also faults that no correct kernel and service show");
+               "For programs: also faults that no correct kernel and service show");
   line.AddOption("--env", options.variables,
-                 "Of a program: give it this variable; NAME alone takes its value here. Repeatable")
+                 "For programs: give it this variable; NAME alone takes its value here. Repeatable")
       .EachTakesOne()
       .TypeName("NAME=VALUE");
   line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", options.known,
-                 "Of a program: an earlier folder of findings; only new ones are findings")
+                 "For programs: an earlier directory of findings; only new ones are findings")
       .TypeName("DIR");
   line.AddOption("--for", options.duration, "How long to search, in real time")
       .TypeName("DURATION");
   line.AddOption("--snapshot", options.snapshot,
-                 "Of a program: where runs fork, so that what comes before is done once: main, "
+                 "For programs: where runs fork, so that what comes before is done once: main, "
                  "first-cmap-call, or a function of the program (default: first-cmap-call)")
       .TypeName("PLACE");
   line.AddOption("--cpu-limit", options.cpu_limit,
-                 "Of a program: processor time of one run (default: 2s)")
+                 "For programs: processor time of one run (default: 2s)")
       .TypeName("DURATION");
   line.AddOption("--memory-limit", options.memory_limit,
-                 "Of a program: memory of one run (default: 2GiB)")
+                 "For programs: memory of one run (default: 2GiB)")
       .TypeName("SIZE");
   line.AddOption("--output-limit", options.output_limit,
-                 "Of a program: what one run can print (default: 16MiB)")
+                 "For programs: what one run can print (default: 16MiB)")
       .TypeName("SIZE");
   line.AddOption("--format", options.format,
-                 "Of a program: form of the report on standard output (default: text)")
+                 "For programs: form of the report on standard output (default: text)")
       .OneOf({"text", "json", "junit"})
       .TypeName("text|json|junit");
-  line.AddOption("--json", options.json, "Of a program: also write the report there, as JSON")
+  line.AddOption("--json", options.json, "For programs: also write the report there, as JSON")
       .TypeName("FILE");
   line.AddOption("--junit", options.junit,
-                 "Of a program: also write the report there, as JUnit XML")
+                 "For programs: also write the report there, as JUnit XML")
       .TypeName("FILE");
 }
 
@@ -174,7 +174,7 @@ std::vector<ProgramRunner*> ProgramSearch::runners() const {
 ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const ProgramLine& options,
                                             int jobs, const PlanChange& change) {
   if (options.program.empty()) {
-    return Error("a program is required: expected it behind --, with its arguments");
+    return Error("a program is required: expected it after --, with its arguments");
   }
   const auto file = FindExecutable(options.program.front());
   if (!file) return Error(file.error());

@@ -105,7 +105,7 @@ ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
 ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string& folder) {
   const auto shard = ParseShard(options.shard);
   if (!shard) {
-    return Error("--shard=" + options.shard + ": expected which part of how many, such as 2/4");
+    return Error("--shard=" + options.shard + ": expected INDEX/COUNT, such as 2/4");
   }
   auto faults = Glob::Parse(options.faults);
   if (!faults) return Error("--faults=" + options.faults + ": " + faults.error());
@@ -133,7 +133,7 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
   const auto go_on = [&](const SweepState& state) {
     screen.Update({.runs = state.done,
                    .total = state.total,
-                   .reached = std::to_string(state.struck) + " faults struck",
+                   .reached = std::to_string(state.struck) + " faults injected",
                    .findings = state.findings,
                    .last_new = state.last_new});
     return !Interrupted() && (most == 0 || screen.Seconds() < most);
@@ -156,7 +156,8 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
                            std::to_string(counts.faults + report->pairs.faults);
   if (report->stopped()) {
     trouble = (Interrupted() ? "it was interrupted after " : "the time was over after ") + done +
-              " runs" + (Interrupted() ? "" : "; give it more with --for, or parts with --shard");
+              " runs" +
+              (Interrupted() ? "" : "; give it more with --for, or split it with --shard");
   }
   if (!trouble.empty()) trouble = "the sweep is not complete: " + trouble;
   return TellFindings(
@@ -187,14 +188,15 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   AddProgramOptions(line, options.program);
   line.AddOption("--again", options.again,
-                 "Of a program: strike only what a finding has, or a folder of them: is it mended?")
+                 "For programs: inject only the faults of a finding, or of a directory of them, to "
+                 "check a fix")
       .TypeName("DIR");
   line.AddOption(
           "--faults", options.faults,
-          "Of a program: strike only the faults that match, such as 'service.*' (default: *)")
+          "For programs: inject only the faults that match, such as 'service.*' (default: *)")
       .TypeName("GLOB");
   line.AddOption("--shard", options.shard,
-                 "Of a program: strike only this part of the faults, such as 2/4")
+                 "For programs: inject only this shard of the faults, such as 2/4")
       .TypeName("N/M");
 }
 

@@ -184,7 +184,7 @@ says cmap_dispatch
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}, {fault: host.poll.errno, errno: EINTR, nth: 99}]\n' >"$work/late.yaml"
 printf 'steps: [{op: initialize}]\n' >>"$work/late.yaml"
 call 0 replay "$work/late.yaml"
-says 'late.yaml: fault 1, host.poll.errno, never struck'
+says 'late.yaml: fault 1, host.poll.errno, never injected'
 [[ $err != *'fault 0'* ]] || fail "$last" 'a fault that struck is said not to have'
 
 # --- sweep

@@ -54,7 +54,7 @@ for script in 'v=$(corosync-cmapctl -g test.a) || echo none' 'corosync-cmapctl -
   status=0
   [[ $script == exec* ]] && status=1
   run $status --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$script"
-  [[ $err != *'never struck'* ]] || fail "$last" "$err"
+  [[ $err != *'never injected'* ]] || fail "$last" "$err"
   grep -q "$struck" "$work/trace" || fail "$last" 'the trace lacks the strike' "$(tail -5 "$work/trace")"
 done
 

@@ -33,7 +33,7 @@ steps:
   - {op: delete, by: peer, after: 1h, key: test.a}
 END
 run 0 --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
-says 'undone.yaml: fault 0, service.process.kill, never struck'
+says 'undone.yaml: fault 0, service.process.kill, never injected'
 says 'undone.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS; clients cannot change config.reload_in_progress'
 says 'undone.yaml: step 2, delete by a peer, was never reached'
 [[ $err != *'step 1'* ]] || fail "$last" "$err"
