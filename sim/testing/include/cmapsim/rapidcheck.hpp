@@ -1,4 +1,4 @@
-// Properties: RapidCheck draws what goes wrong, and when threads take turns.
+// Properties: RapidCheck generates the faults, and the schedule of the threads.
 //
 //   #include <cmapsim/rapidcheck.hpp>
 //
@@ -42,7 +42,7 @@ inline std::ostream& operator<<(std::ostream& out, const Fault& fault) {
   return out << "Inject(\"" << fault.fault << "\", " << fault.nth << ")";
 }
 
-// When threads take turns, and over which transport the client speaks.
+// The schedule of the threads, and the transport that the client uses.
 struct Schedule {
   uint64_t seed;
   int64_t one_in;  // before one in so many calls another thread goes on; 0: only when one waits

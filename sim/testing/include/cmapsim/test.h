@@ -103,8 +103,8 @@ void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const ch
 /* In a body: the service's map. ----------------------------------------------------------------
  *
  * Values are texts as in plans and traces: uint32:3000  int8:-1  string:"blue"  binary:00ff
- * (docs/reference/plans.md). The service itself makes the change, so read-only keys can change too. Clients
- * that track the key are notified. Only a running service can change its map. */
+ * (docs/reference/plans.md). The service itself makes the change, so read-only keys can change too.
+ * Clients that track the key are notified. Only a running service can change its map. */
 
 void cmapsim_set(const char* key, const char* value);
 /* The same for a string, without quotes and escapes. */
@@ -123,14 +123,14 @@ void cmapsim_continue(void); /* It goes on. */
 
 /* In a body: what goes wrong. -----------------------------------------------------------------
  *
- * `fault` is a fault's name with its fields, as in a plan (docs/reference/faults.md lists them). It strikes
- * the nth of its occurrences from now on, from 1; 0 strikes every one.
+ * `fault` is a fault's name with its fields, as in a plan (docs/reference/faults.md). It is
+ * injected at the nth of its occurrences from now on, from 1; with 0 at every one.
  *
  *   cmapsim_inject("service.process.kill", 2);
  *   cmapsim_inject("service.reply.error, error: CS_ERR_TRY_AGAIN", 1);
  *   cmapsim_inject("host.poll.errno, errno: EINTR", 0);
  *
- * Faults of the host strike the body's process. With `process` they strike all that run a program:
+ * Host faults are injected into the body's process, or with `process` into all that run a program:
  *
  *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
  */
@@ -149,7 +149,7 @@ void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* cont
 
 /* In a body: plans, traces and leaks. --------------------------------------------------------- */
 
-/* Runs the test with a plan's first keys, transport, faults, schedule and steps of others. This
+/* Runs the test with a plan's initial keys, transport, faults, schedule and steps of others. This
  * must be the body's first call: the body then begins again, with the plan. Relative paths count
  * from the working directory. */
 void cmapsim_load_plan(const char* path);
