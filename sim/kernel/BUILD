@@ -36,7 +36,6 @@ cc_binary(
         # kernel.lds sorts them.
         "-fdata-sections",
         "-ffunction-sections",
-        "-fno-asynchronous-unwind-tables",
         "-fno-exceptions",
         "-fno-profile-arcs",
         "-fno-rtti",

@@ -309,6 +309,9 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   Syscall(SYS_mmap, copy, size + kAsk.size(), PROT_READ | PROT_WRITE | PROT_EXEC,
           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
   std::memcpy(reinterpret_cast<void*>(copy), vdso, size);
+  // The copy lacks the sections, and a debugger would complain of that.
+  auto& copied = *reinterpret_cast<Elf64_Ehdr*>(copy);
+  copied.e_shoff = copied.e_shnum = copied.e_shstrndx = 0;
   std::memcpy(reinterpret_cast<void*>(copy + size), kAsk.data(), kAsk.size());
   call_kernel = reinterpret_cast<void (*)(uint64_t)>(copy + size);
   char* names = nullptr;

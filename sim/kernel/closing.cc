@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/kernel/scheduler.h"
+#include "sim/kernel/stops.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -25,11 +26,13 @@ int Explains(int noticed) {
 }  // namespace
 
 void BeginClosing(WorldEnd end, int thread) {
+  const int subject = end == WorldEnd::kCalls ? thread : Explains(thread);
+  StopFor(StopReason::kEnd, subject);
   const Nanos grace = TheScheduler().policy.grace_ns;
   if (TheEnd().closing != WorldEnd::kNone || grace == 0) EndWorld(end, thread);
   TheEnd().closing = end;
   TheEnd().closed_at = TheClock().now;
-  TheEnd().detail = end == WorldEnd::kCalls ? thread : Explains(thread);
+  TheEnd().detail = subject;
   const Thread& explains = ThreadAt(TheEnd().detail);
   TheEnd().waiting_call = explains.call;
   TheEnd().stopping_signal = explains.stopped ? explains.stop_signal : 0;

@@ -38,11 +38,27 @@
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/signals.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 
 // The few places where a register or the stack matters.
 asm(R"(
 .text
+
+# Tells an unwinder that the registers of the frame above are in a gregset_t, which is `offset` bytes
+# above the address in the register with the DWARF number `base`.
+.macro saved_at number, base, offset
+  .cfi_escape 0x10, \number, 3, 0x70 + \base, ((\offset) & 127) + 128, (\offset) >> 7
+.endm
+.macro frame_in base, offset
+  .cfi_escape 0x0f, 4, 0x70 + \base, ((\offset + 120) & 127) + 128, (\offset + 120) >> 7, 0x06
+  .set place, \offset
+  .irp number, 8, 9, 10, 11, 12, 13, 14, 15, 5, 4, 6, 3, 1, 0, 2, 7, 16
+  saved_at \number, \base, place
+  .set place, place + 8
+  .endr
+.endm
+
 .globl _start
 _start:
   test %rdi, %rdi  # Linux leaves it zero
@@ -71,11 +87,31 @@ CmapsimClone:
 .globl CmapsimResume
 CmapsimResume:
   mov %rdi, %rsp
+  .cfi_startproc simple
+  .cfi_signal_frame
+  frame_in 7, 40
+  nop  # an unwinder looks at the byte before a return address
 .globl CmapsimReturnFromSignal
 CmapsimReturnFromSignal:
-  movq $15, %rax  # by these bytes an unwinder knows the frame of a signal
+  movq $15, %rax  # by these bytes the program's own unwinder knows the frame of a signal
   syscall
   ud2
+  .cfi_endproc
+
+# long cmapsim_system_call(word, operation, value, timeout, registers): futex(2). A debugger shows
+# this name for a thread that waits, and none of the kernel's other frames.
+.globl cmapsim_system_call
+.type cmapsim_system_call, @function
+cmapsim_system_call:
+  .cfi_startproc simple
+  frame_in 8, 0
+  mov %rcx, %r10
+  mov $202, %eax
+  syscall
+  nop  # at a `ret`, gdb would not look at the description of the frame
+  ret
+  .cfi_endproc
+.size cmapsim_system_call, . - cmapsim_system_call
 
 .globl CmapsimOnSignal
 CmapsimOnSignal:
@@ -154,8 +190,11 @@ namespace {
 extern "C" [[noreturn]] void CmapsimEnter(uint64_t entry, uint64_t stack);
 
 void OnCall(int signal, siginfo_t* information, void* given) {
-  if (information->si_code <= 0) return OnFault(signal, information, given);  // it was sent
   auto& context = *static_cast<ucontext_t*>(given);
+  if (information->si_code <= 0) {  // it was sent
+    if (!StopIfInterrupted(context)) OnFault(signal, information, given);
+    return;
+  }
   // Linux's 32-bit entry has other numbers.
   if (information->si_arch != AUDIT_ARCH_X86_64) {
     EndWorld(WorldEnd::kUnknownCall, -information->si_syscall);
@@ -314,7 +353,13 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
                                              .auxiliary = reinterpret_cast<uint64_t*>(end + 1),
                                              .counted = counted});
 
-  MapShortcuts();
+  if (TheStops().request.is_for_debugger) {
+    AdmitDebugger();
+    // A core need not have it.
+    Syscall(SYS_madvise, kWorldAddress, kWorldSize, MADV_DONTDUMP);
+  } else {
+    MapShortcuts();  // they would overwrite breakpoints
+  }
   CatchAll();
   CmapsimEnter(program.entry, program.stack);
 }

@@ -23,6 +23,7 @@ SECTIONS {
     /* Switches */
     *(.text.*WaitInterrupted* .text.*TakeSignals* .text.*WaitE* .text.*WaitOn* .text.*NextE*
       .text.*WaitIndex* .text.*IsClosing* .text.*UnlockGate* .text.*GiveTurn*
+      .text.*ShowRegisters*
       .text.*BlockSignalsNow* .text.*AwaitTurn* .text.*SleepE* .text.*WakeE* .text.*WakeOn*
       .text.*WakeAt* .text.*MarkForPoll* .text.*Wakeup* .text.*IsStillIdle* .text.*NoteEvent*
       .text.*NoteReadyEpoll* .text.*StampOfEvents*)

@@ -207,6 +207,8 @@ struct {
   uint64_t arguments = 0;
   uint64_t variables = 0;
   uint64_t end = 0;
+  __u64* auxiliary = nullptr;  // by this vector a debugger finds the program and its libraries
+  uint32_t auxiliary_size = 0;
 } shown;
 
 bool IsSameForAll(uint64_t type) {
@@ -237,8 +239,8 @@ bool ShowWords() {
                             .arg_end = shown.variables,
                             .env_start = shown.variables,
                             .env_end = shown.end,
-                            .auxv = nullptr,
-                            .auxv_size = 0,
+                            .auxv = shown.auxiliary,
+                            .auxv_size = shown.auxiliary_size,
                             .exe_fd = ~0U};
   return Syscall(SYS_prctl, PR_SET_MM, PR_SET_MM_MAP, &map, sizeof map, 0) == 0;
 }
@@ -281,6 +283,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
     }
     *word++ = 0;
   }
+  uint64_t* const auxiliary = word;
   const auto put = [&](uint64_t type, uint64_t value) {
     *word++ = type;
     *word++ = value;
@@ -303,6 +306,11 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   put(AT_PLATFORM, platform);
   put(kIsCounted, start.counted ? 1 : 0);
   put(AT_NULL, 0);
+  if (TheStops().request.is_for_debugger) {
+    shown.auxiliary = reinterpret_cast<__u64*>(auxiliary);
+    shown.auxiliary_size = static_cast<uint32_t>(word - auxiliary) * sizeof *word;
+    ShowWords();
+  }
   return {entry, reinterpret_cast<uint64_t>(begin)};
 }
 

@@ -26,6 +26,7 @@
 #include "sim/kernel/snapshot/gate.h"
 #include "sim/kernel/snapshot/pages.h"
 #include "sim/kernel/snapshot/snapshot.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -149,6 +150,7 @@ int NextByOutside(int from) {
 
 void MoveTo(Nanos instant) {
   if (instant <= TheClock().now) return;
+  if (StopsAtCalls()) StopBeforeTime(instant);
   const timespec difference = TimeOf(instant - TheClock().now);
   if (TheConfig().real_time) Syscall(SYS_nanosleep, &difference, nullptr);
   TheClock().now = instant;
@@ -226,6 +228,7 @@ int Next(int from) {
 
 void GiveTurn(int to) {
   BlockSignalsNow();
+  ShowRegisters();  // the next one may stop at once
   const Nanos last_switch = std::exchange(TheScheduler().switched_at, TheClock().now);
   if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty()) {
     GiveUp(
@@ -274,11 +277,14 @@ void WatchProcessor(uint64_t& calls, Nanos& since) {
   if (pid <= 0 || Syscall(SYS_clock_gettime, ~pid * 8 + kOfProcess, &used) != 0) return;
   const Nanos now = used.tv_sec * kSecond + used.tv_nsec;
   if (std::exchange(calls, TheScheduler().calls) != TheScheduler().calls) since = now;
-  if (now - since > TheConfig().processor_limit) EndWorld(WorldEnd::kProcessor, turn);
+  if (now - since <= TheConfig().processor_limit) return;
+  if (!Interrupt(ThreadAt(turn))) EndWorld(WorldEnd::kProcessor, turn);
+  since = now;
 }
 
 void Sleep(void (*before)()) {
   Thread& me = Me();
+  ShowRegisters();
   std::atomic_ref(me.sleeps) = true;
   if (before != nullptr) before();
   // The first process of the world waits nearly all the time.
@@ -293,9 +299,11 @@ void Sleep(void (*before)()) {
   for (uint32_t go = 0; (go = me.go) != kHasTurn;) {
     if (go >= kFirstCheckpointRequest) {
       JoinCheckpoint();
+    } else if (go == kEndStop) {
+      EndStop();
     } else if (go != 0) {
       HandleRequest(go);
-    } else if (Syscall(SYS_futex, &me.go, FUTEX_WAIT, 0, timeout) == -ETIMEDOUT && me.go == 0) {
+    } else if (SleepOnGo(timeout) == -ETIMEDOUT && me.go == 0) {
       if (TakeFromTheDead()) break;
       if (watches) WatchProcessor(calls, since);
     }
@@ -459,6 +467,7 @@ void Forget(int pid) {
 
 void Leave(bool process, int status) {
   Thread& me = Me();
+  if (process) StopBeforeExit(status);
   const bool parked = process ? Park(status) : ParkThread();
   me.state = State::kFree;
   ReturnMemory(me);
@@ -488,6 +497,7 @@ void Leave(bool process, int status) {
 }
 
 void AwaitEndOf(int pid) {
+  StopForRelease(pid);
   const long fd = Syscall(SYS_pidfd_open, pid, 0);
   if (fd >= 0) {
     pollfd end = {static_cast<int>(fd), POLLIN, 0};

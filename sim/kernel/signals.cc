@@ -21,6 +21,7 @@
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/snapshot/snapshot.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -86,7 +87,10 @@ bool IsCrash(int signal) {
 // Linux ends the process by this signal, which is pending.
 [[noreturn]] void EndBy(int signal) {
   const LinuxAction standard = {};
-  if (IsCrash(signal)) RecordCrash(signal);
+  if (IsCrash(signal)) {
+    StopAtSignal(signal, /*was_sent=*/true);  // or it has stopped before
+    RecordCrash(signal);
+  }
   Leave(true, signal);
   if (FaultAction(signal) != nullptr) {
     Syscall(SYS_rt_sigaction, signal, &standard, nullptr, kMaskSize);
@@ -153,6 +157,7 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   if (signal == SIGBUS && information->si_code == BUS_ADRERR) GiveUpIfShmIsFull();
   LinuxAction& action = *FaultAction(signal);
   if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
+  if (information->si_code > 0 && StopAtFault(signal, context)) return;
   if (IsDefault(action) || IsIgnored(action)) {
     // Sent again, because this one is no longer pending.
     const SignalMask all = ~SignalMask{0};
@@ -170,6 +175,8 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   if ((action.flags & SA_RESETHAND) != 0) action = {};
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &blocked, nullptr, kMaskSize);
   handler(signal, information, given);
+  // One that has restored the default lets the same crash happen again.
+  if (!IsDefault(action)) ForgetCrash();
 }
 
 namespace {
@@ -331,7 +338,13 @@ void EndOrStopBySignal(const Call& call) {
   const SignalMask pending = Pending(call);
   if (pending == 0) return;
   for (int signal = 1; signal <= 64; ++signal) {
-    if ((pending & MaskOf(signal)) == 0 || !IsDefault(ActionOf(signal))) continue;
+    if ((pending & MaskOf(signal)) == 0) continue;
+    if (IsCrash(signal) && !IsIgnored(ActionOf(signal))) {
+      const bool is_own =
+          call.number == SYS_tgkill || call.number == SYS_tkill || call.number == SYS_kill;
+      StopAtSignal(signal, !is_own);
+    }
+    if (!IsDefault(ActionOf(signal))) continue;
     if (DefaultOf(signal) == ByDefault::kStops) StopBy(signal);
     if (IsCrash(signal) && FlushAtExit(signal, *call.context)) return;
     if (DefaultOf(signal) == ByDefault::kEnds) EndBy(signal);

@@ -8,6 +8,7 @@
 #include "sim/kernel/clock.h"
 #include "sim/kernel/closing.h"
 #include "sim/kernel/scheduler.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -42,6 +43,7 @@ void Pass(Nanos duration) {
 
 void CountInSlice(long result) {
   if (TheConfig().call_limit != 0 && ++TheScheduler().no_wait > TheConfig().call_limit) {
+    StopFor(StopReason::kEnd, Own().index);
     EndWorld(WorldEnd::kCalls, Own().index);
   }
   SchedulerState& scheduler = TheScheduler();
@@ -119,6 +121,7 @@ void EndTurn(uint64_t request) {
   Work& work = me.work;
   if (me.borrows || me.keeps_turn || TheEnd().closing != WorldEnd::kNone) return;
   work.of_turn = 0;
+  StopIfSpinning();
   if ((TheConfig().call_limit != 0 && work.still > TheConfig().call_limit) ||
       (TheConfig().idle_limit != 0 && work.busy > TheConfig().idle_limit)) {
     BeginClosing(WorldEnd::kCalls, Own().index);

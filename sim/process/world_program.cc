@@ -41,6 +41,7 @@ void NoteStrikesOfService() {
 void OnStrike() {
   NoteStrikesOfService();
   if (TheProgram().NoteStrike()) NoteStack("struck ");
+  OfferStop(StopReason::kFault);
 }
 
 void NoteEnd() {

@@ -23,6 +23,7 @@
 #include "sim/world/read_result.h"
 #include "sim/world/snapshot.h"
 #include "sim/world/spin_guard.h"
+#include "sim/world/watcher.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -118,6 +119,9 @@ ErrorOr<void> World::Fill() {
   auto filled = checkpoint.from >= 0 ? LoadCheckpoint(checkpoint.from, host_->facts(), *memory_)
                                      : Configure(spec_, host_->facts(), *memory_);
   memory_->checkpoint.wanted = checkpoint.into >= 0 ? checkpoint.place + 1 : 0;
+  // A checkpoint has the stops of the run that has saved it.
+  memory_->stops.request = spec_.watcher == nullptr ? StopRequest() : spec_.watcher->Request();
+  stops_seen_ = memory_->stops.count;
   return filled;
 }
 
@@ -197,7 +201,7 @@ void World::End() {
 ErrorOr<RunResult> World::Run(const Follower& follows) {
   WorldMemory& memory = *memory_;
   const Nanos begin_ns = RealNow();
-  const Nanos limit_ns = spec_.bounds.real_limit_ns;
+  const Nanos limit_ns = memory.stops.request.is_for_debugger ? 0 : spec_.bounds.real_limit_ns;
   std::optional<SpinGuard> guard;
   if (std::holds_alternative<OwnInitEntry>(spec_.entry))
     guard.emplace(memory.scheduler, spec_.bounds.cpu_limit_ns);
@@ -214,7 +218,9 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
       result.paused = true;
       return result;
     }
-    lives_ = !host_->Ended(end, tells ? 0 : kLookMs);
+    const bool has_waited = spec_.watcher != nullptr && AttendToStop();
+    lives_ = !host_->Ended(end, tells || has_waited ? 0 : kLookMs);
+    late = late || (lives_ && spec_.watcher != nullptr && !spec_.watcher->GoesOn(MomentOf(memory)));
     late = late || (limit_ns != 0 && RealNow() - begin_ns > limit_ns) ||
            (follows && !memory.checkpoint.restores && !follows(TraceOf(memory))) ||
            (lives_ && guard && !guard->Check());
@@ -222,6 +228,21 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
   }
   if (!lives_) snapshot_.reset();
   return Conclude(end, late);
+}
+
+// Returns whether it has waited for one.
+bool World::AttendToStop() {
+  StopState& stops = memory_->stops;
+  // Those are many. Other stops are rare, and can wait for the next look.
+  const bool waits = stops.request.Has(StopReason::kExit);
+  const timespec patience = {.tv_sec = 0, .tv_nsec = kMillisecond};
+  if (waits) syscall(SYS_futex, &stops.count, FUTEX_WAIT, stops_seen_, &patience);
+  if (stops.count == stops_seen_) return waits;
+  stops_seen_ = stops.count;
+  WorldStop stop(*memory_, memory_fd_, host_->facts().files);
+  spec_.watcher->OnStop(stop);
+  stop.End();
+  return true;
 }
 
 // Whether the child has ended before it came into the world.

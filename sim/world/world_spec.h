@@ -14,6 +14,8 @@
 namespace cmapsim {
 inline namespace world {
 
+class WorldWatcher;
+
 // The first process starts the service, and then executes this program.
 struct ExecEntry {
   std::string program;                 // a path
@@ -85,8 +87,9 @@ struct WorldSpec {
   Recording recording = {};
   SnapshotSpec snapshot = {};
   CheckpointSpec checkpoint = {};
-  bool real_time = false;  // virtual time passes no faster than real time
-  int output = -1;         // descriptors for standard output and error; -1: this process's
+  WorldWatcher* watcher = nullptr;  // watcher.h; not for a world with a snapshot
+  bool real_time = false;           // virtual time passes no faster than real time
+  int output = -1;                  // descriptors for standard output and error; -1: this process's
   int errors = -1;
   std::vector<std::pair<int, int>> descriptors = {};  // more, each with its number in the program
 };

@@ -121,7 +121,7 @@ void CountWork(LibcCall call) {
   PayCall();
   if (me.work.idle > kMostIdleCalls) ++TheProgram().untraced;
   if (client.last_task > 0 && IsFirstProcess() && OwnTurns().armed()) TakeTurns();
-  if (client.trace.full()) CallKernel(kTraceIsFull);
+  if (client.trace.full() && !TheStops().request.only_counts_lines) CallKernel(kTraceIsFull);
   ++client.shared.calls;
   me.libc_call = static_cast<int>(call) + 1;
 }
@@ -194,6 +194,7 @@ void SetCounted(int fd, bool counted) {
 }
 
 TraceWriter& WorldLine(char mark) {
+  OfferStop(StopReason::kLine);
   TraceWriter& trace = g_world_client->trace;
   const Nanos now = TheClock().now - TheInit().program_start;
   trace.Follow();

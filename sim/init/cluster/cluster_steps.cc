@@ -417,7 +417,7 @@ class ClusterSteps {
     }
     for (int i = 0; i < plan_.size(); ++i) {
       const Nanos spinning = At(i).Spinning();
-      if (spinning >= timing_.token) Note(i, EventKind::kSpins, {spinning});
+      if (spinning >= timing_.token) At(i).NoteSpin(spinning, Spin::kAtEnd);
     }
     Note(kNoNode, EventKind::kCalm);
     for (size_t i = 0; i < plan_.oracles.size(); ++i) {

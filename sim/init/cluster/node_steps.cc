@@ -339,7 +339,13 @@ void NodeSteps::LookForSpinning() {
   spinning_ += kClusterTick;
   if (spinning_ != kSecond) return;
   const Spin spin = MayOweClient() ? Spin::kClientWaits : Spin::kNoClient;
-  Note(index_, EventKind::kSpins, {spinning_, static_cast<int>(spin)});
+  NoteSpin(spinning_, spin);
+}
+
+void NodeSteps::NoteSpin(Nanos duration, Spin spin) const {
+  if (const Thread* const thread = SpinningThread(0))
+    OfferStop(StopReason::kSpin, static_cast<int>(thread - UsedThreads().data()));
+  Note(index_, EventKind::kSpins, {duration, static_cast<int>(spin)});
 }
 
 bool NodeSteps::MayOweClient() const {
@@ -353,16 +359,21 @@ Nanos NodeSteps::held_until() const {
   return std::max(paused_until_, node_.machine().frozen_until);
 }
 
-Nanos NodeSteps::Spinning(uint64_t idle_calls) const {
-  Nanos longest = 0;
+const Thread* NodeSteps::SpinningThread(uint64_t idle_calls) const {
+  const Thread* longest = nullptr;
   if (!runs()) return longest;
   for (const Thread* const thread : node_.Threads()) {
     const bool busy = thread->awaits == kNothing || (thread->awaits & kBusy) != 0;
     if (thread->process != node_.corosync().pid() || thread->stopped || !busy) continue;
     if (thread->work.idle < idle_calls) continue;
-    longest = std::max(longest, TheClock().now - thread->waited);
+    if (longest == nullptr || thread->waited < longest->waited) longest = thread;
   }
   return longest;
+}
+
+Nanos NodeSteps::Spinning(uint64_t idle_calls) const {
+  const Thread* const thread = SpinningThread(idle_calls);
+  return thread == nullptr ? 0 : TheClock().now - thread->waited;
 }
 
 bool NodeSteps::HasForeignDaemon() const {

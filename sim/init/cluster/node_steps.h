@@ -55,6 +55,7 @@ class NodeSteps {
   void AttendToServices();
   // At each tick: records a daemon that has not waited for a second.
   void LookForSpinning();
+  void NoteSpin(Nanos duration, Spin spin) const;
 
   [[nodiscard]] int log() const { return log_; }
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }
@@ -76,6 +77,8 @@ class NodeSteps {
   [[nodiscard]] bool HasForeignDaemon() const;
 
  private:
+  // The daemon's thread that has not waited for the longest time, or null.
+  [[nodiscard]] const Thread* SpinningThread(uint64_t idle_calls) const;
   void Start(const ClusterStep& step);
   void Stop();
   void StopCorosync();

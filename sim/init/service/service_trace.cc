@@ -46,6 +46,7 @@ void ServiceTrace::OnStrike(size_t fault, int64_t nth) {
   const std::string name = FaultName(faults_.at(fault));
   Line('*').Int(static_cast<int64_t>(fault)).Word(name).Field("nth", nth).End();
   if (ProgramState& state = TheProgram(); state.NoteStrike()) ++state.unnoted_strikes;
+  OfferStop(StopReason::kFault, TheStops().last_of_program);
 }
 
 void ServiceTrace::OnPoint(FaultKind kind, int64_t nth) {

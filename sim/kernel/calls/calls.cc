@@ -32,6 +32,7 @@
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/snapshot/gate.h"
 #include "sim/kernel/snapshot/snapshot.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 #include "sim/kernel/work.h"
 
@@ -205,6 +206,11 @@ long OwnCall(Call& call) {
 }
 
 long Execute(Call& call) {
+  if (call.number == kOwnCall && call.arguments[0] == kOfferStop) {
+    StopAsOffered(static_cast<StopReason>(call.arguments[1]));
+    return 0;
+  }
+  if (StopsAtCalls()) StopBeforeCall(call.number);
   const auto number = static_cast<size_t>(call.number);
   // When a program's heap grows depends on what cmapsim has put there: on the plan's faults.
   const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&

@@ -33,6 +33,7 @@
 #include "sim/kernel/names.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/snapshot/snapshot.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {
@@ -114,6 +115,7 @@ long Fork(const Wanted& wanted, int index) {
   Own().handler_stack_flags = parent.handler_stack_flags;
   Own().handler_stack_size = parent.handler_stack_size;
   static_cast<void>(CatchCalls());
+  AdmitDebugger();
   AwaitTurn();
   WorkedBefore() = TheProgram().worked;
   return 0;

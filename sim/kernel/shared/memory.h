@@ -26,6 +26,7 @@
 #include "sim/kernel/shared/program_state.h"
 #include "sim/kernel/shared/scheduler_state.h"
 #include "sim/kernel/shared/snapshot_state.h"
+#include "sim/kernel/shared/stop_state.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -171,6 +172,7 @@ struct WorldMemory {
   WorldConfig config;                     // the outside
   ScenarioState scenario;                 // the outside
   InitState init;                         // the first process
+  StopState stops;                        // stops.cc
   SchedulerState scheduler;               // scheduler.cc
   WakeupState wakeups;                    // descriptors/wakeups.cc
   ClockState clock;                       // clock.cc
@@ -217,6 +219,7 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline LogState& TheLog() { return TheMemory().log; }
 [[nodiscard]] inline SnapshotState& TheSnapshot() { return TheMemory().snapshot; }
 [[nodiscard]] inline CheckpointState& TheCheckpoint() { return TheMemory().checkpoint; }
+[[nodiscard]] inline StopState& TheStops() { return TheMemory().stops; }
 [[nodiscard]] inline AdoptedProcess& TheAdopted() { return TheMemory().adopted; }
 [[nodiscard]] inline ProgramState& TheProgram() { return TheMemory().program; }
 
@@ -238,6 +241,13 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 }
 // For code outside the kernel.
 [[nodiscard]] inline Thread& RunningThread() { return ThreadAt(TheScheduler().running); }
+// Likewise: stops the world if the outside has asked for that. It takes no virtual time. `subject`:
+// the index of a thread; by default this one.
+inline void OfferStop(StopReason reason, int subject = -1) {
+  if (!TheStops().request.Has(reason)) return;
+  TheStops().subject = subject;
+  CallKernel(kOfferStop, static_cast<long>(reason));
+}
 
 }  // namespace kernel
 }  // namespace cmapsim

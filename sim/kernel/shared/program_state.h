@@ -53,6 +53,7 @@ enum OwnRequest : uint64_t {
   kLoseUnsynced,        // of the calling thread's node (files/syncs.h)
   kTakeCheckpoint,      // checkpoint/checkpoint.h
   kStopClosedWatchdog,  // of the calling thread's node (devices/watchdog.h)
+  kOfferStop,           // the StopReason in the second argument (stops.h)
 };
 inline void CallKernel(OwnRequest request, long argument = 0) {
   long result = kOwnCall;

@@ -80,6 +80,8 @@ struct Thread {
   bool writes_pipe;    // its own end
   int lock_holder;     // the pid for whose lock on a file it waits
   uint64_t clear_tid;  // Linux clears this word when the thread ends
+  uint64_t registers;  // while it sleeps: where its process has the program's gregset_t
+  uint64_t own_data;   // and its register FS, if a debugger wants it
   std::array<char, 16> program;
 
   // A new thread or process has these from the thread that begins it.

@@ -1,0 +1,68 @@
+// Where a world stops so that the outside can look at its processes (sim/kernel/stops.h).
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+
+#include "sim/core/time.h"
+#include "sim/kernel/shared/config.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+enum class StopReason : uint32_t {
+  kNone,
+  kCrash,    // a process has got the signal of a crash, and no handler has run yet
+  kFault,    // a fault is injected
+  kTime,     // nothing has happened yet at StopRequest::at
+  kLine,     // the trace gets its line StopRequest::line
+  kSpin,     // a thread makes calls without a wait
+  kExit,     // a process ends that is not cmapsim's own
+  kFailure,  // StopRequest::failing ends with an error
+  kEnd,      // the world ends while its program runs: at a bound, or in a deadlock
+  kRelease,  // the process under the debugger has ended; its parent hears that only after the debugger
+};
+
+// The outside may change it during a stop. The kernel removes kTime, kLine and kEnd when it stops
+// for them.
+struct StopRequest {
+  uint32_t reasons = 0;
+  Nanos at = 0;  // since the start of the program; in a cluster, of the world
+  uint64_t line = 0;
+  FixedText<16> failing = {};  // the name of a program
+  bool is_for_debugger = false;
+  bool only_counts_lines = false;  // nobody reads the trace, so the run goes on when that is full
+
+  [[nodiscard]] bool Has(StopReason reason) const { return (reasons & BitOf(reason)) != 0; }
+  void Add(StopReason reason) { reasons |= BitOf(reason); }
+  void Remove(StopReason reason) { reasons &= ~BitOf(reason); }
+
+ private:
+  static uint32_t BitOf(StopReason reason) { return 1U << static_cast<uint32_t>(reason); }
+};
+
+// In Thread::go: this thread ends the stop. So the world waits for as long as a debugger holds it.
+inline constexpr uint32_t kEndStop = 8;
+
+struct StopState {
+  // Set by the outside.
+  StopRequest request;
+  int debugged_pid;  // 0: no debugger is attached
+  int holder_pid;    // the process that ends this stop
+
+  std::atomic<uint32_t> count;  // of the stops so far; a futex
+  std::atomic<StopReason> reason;
+  int stopper;  // the thread that has the turn
+  int subject;  // the thread that the stop is about
+  int signal;
+  bool is_fault;  // the signal comes from an instruction
+  bool was_sent;  // it comes from another process
+
+  uint64_t lines;  // in the first `counted` bytes of the trace
+  uint64_t counted;
+  int last_of_program;  // the thread of the program that has sent something last
+  bool interrupts;      // a thread that computes without end has been sent a signal
+};
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,191 @@
+#include "sim/kernel/stops.h"
+
+#include <asm/prctl.h>
+#include <linux/futex.h>
+#include <signal.h>
+#include <sys/prctl.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <string_view>
+#include <utility>
+
+#include "sim/kernel/clock.h"
+#include "sim/kernel/proc/process_table.h"
+#include "sim/kernel/scheduler.h"
+#include "sim/kernel/signals.h"
+#include "sim/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+namespace {
+
+extern "C" long cmapsim_system_call(void* word, long operation, long value, const timespec* timeout,
+                                    const greg_t* registers);  // entry.cc
+
+// Some runtimes handle thousands of such signals.
+constexpr int kMostCrashStops = 16;
+int crash_stops = 0;
+// Until then a further signal belongs to the same crash. A handler that jumps away never returns.
+Nanos crash_lasts_until = -1;
+
+void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAKE, 1); }
+
+void StopWith(const ucontext_t& context, StopReason reason) {
+  const greg_t* const before = std::exchange(Own().registers, context.uc_mcontext.gregs);
+  const SignalMask all = ~SignalMask{0};
+  SignalMask mask = 0;
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, &mask, kMaskSize);
+  StopFor(reason, Own().index);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &mask, nullptr, kMaskSize);
+  Own().registers = before;
+}
+
+bool BeginsCrash(int signal, bool is_fault, bool was_sent) {
+  StopState& stops = TheStops();
+  if (!stops.request.Has(StopReason::kCrash) || TheClock().now <= crash_lasts_until ||
+      ++crash_stops > kMostCrashStops) {
+    return false;
+  }
+  crash_lasts_until = TheClock().now + kSecond;
+  stops.signal = signal;
+  stops.is_fault = is_fault;
+  stops.was_sent = was_sent;
+  return true;
+}
+
+uint64_t CountLines() {
+  StopState& stops = TheStops();
+  const char* const trace = reinterpret_cast<const char*>(kWorldAddress) + kTraceAt;
+  const uint64_t size = reinterpret_cast<const SharedState*>(trace)->trace_size;
+  for (; stops.counted < size; ++stops.counted)
+    stops.lines += trace[kTraceTextOffset + stops.counted] == '\n' ? 1 : 0;
+  return stops.lines;
+}
+
+// A world with a program counts from its start.
+bool IsDue(Nanos instant) {
+  const StopRequest& request = TheStops().request;
+  return request.Has(StopReason::kTime) && (TheInit().program != 0 || TheConfig().can_halt) &&
+         instant - TheInit().program_start >= request.at;
+}
+
+}  // namespace
+
+void StopFor(StopReason reason, int subject) {
+  StopState& stops = TheStops();
+  if (!stops.request.Has(reason)) return;
+  if (reason == StopReason::kTime || reason == StopReason::kLine || reason == StopReason::kEnd)
+    stops.request.Remove(reason);
+  BlockSignalsNow();
+  Thread& me = Me();
+  ShowRegisters();
+  stops.stopper = Own().index;
+  stops.subject = subject;
+  stops.holder_pid = 0;
+  stops.reason = reason;
+  ++stops.count;
+  WakeWord(stops.count);
+  // Only the outside, or the holder, sets `go` now.
+  const timespec patience = TimeOf(100 * kMillisecond);
+  while (me.go != kEndStop) {
+    const bool is_late = SleepOnGo(&patience) == -ETIMEDOUT;
+    const int holder = std::atomic_ref(stops.holder_pid);
+    if (is_late && holder != 0 && IsOver(holder, holder)) break;
+  }
+  me.go = 0;
+  stops.reason = StopReason::kNone;
+}
+
+void StopBeforeCall(long number) {
+  const Thread& me = Me();
+  if (me.runs_init) return;
+  StopState& stops = TheStops();
+  // Each request of libqb sends at least a byte.
+  const bool asks = number == SYS_sendto || number == SYS_sendmsg || number == SYS_writev ||
+                    number == SYS_connect;
+  if (me.of_program && (asks || stops.last_of_program == 0)) stops.last_of_program = Own().index;
+  if (IsDue(TheClock().now)) StopFor(StopReason::kTime, Own().index);
+  if (stops.request.Has(StopReason::kLine) && CountLines() >= stops.request.line)
+    StopFor(StopReason::kLine, Own().index);
+}
+
+void StopAsOffered(StopReason reason) {
+  StopState& stops = TheStops();
+  if (reason == StopReason::kLine && CountLines() + 1 < stops.request.line) return;
+  StopFor(reason, stops.subject >= 0 ? stops.subject : Own().index);
+}
+
+void StopBeforeTime(Nanos instant) {
+  if (IsDue(instant)) StopFor(StopReason::kTime, Own().index);
+}
+
+void StopIfSpinning() {
+  if (Me().work.still > kMostIdleCalls / 2) StopFor(StopReason::kSpin, Own().index);
+}
+
+void StopBeforeExit(int status) {
+  const Thread& me = Me();
+  if (me.runs_init) return;
+  StopFor(StopReason::kExit, Own().index);
+  const bool fails = status >> 8 != 0;
+  if (fails && TheStops().request.failing.view() == me.program.data())
+    StopFor(StopReason::kFailure, Own().index);
+}
+
+void StopForRelease(int pid) {
+  if (pid == TheStops().debugged_pid) StopFor(StopReason::kRelease, Own().index);
+}
+
+void StopAtSignal(int signal, bool was_sent) {
+  if (BeginsCrash(signal, /*is_fault=*/false, was_sent)) StopFor(StopReason::kCrash, Own().index);
+}
+
+bool StopAtFault(int signal, const ucontext_t& context) {
+  if (!BeginsCrash(signal, /*is_fault=*/true, /*was_sent=*/false)) return false;
+  StopWith(context, StopReason::kCrash);
+  // A breakpoint's signal comes after its instruction.
+  return TheStops().debugged_pid == Me().pid && signal != SIGTRAP;
+}
+
+void ForgetCrash() { crash_lasts_until = -1; }
+
+bool Interrupt(const Thread& thread) {
+  if (!TheStops().request.Has(StopReason::kEnd) || std::exchange(TheStops().interrupts, true))
+    return false;
+  return Syscall(SYS_tgkill, thread.pid, thread.tid, kCallSignal) == 0;
+}
+
+bool StopIfInterrupted(const ucontext_t& context) {
+  if (!TheStops().interrupts) return false;
+  StopWith(context, StopReason::kEnd);
+  TheStops().interrupts = false;
+  // Whoever wants to stop there again lets it go on.
+  if (!TheStops().request.Has(StopReason::kEnd)) EndWorld(WorldEnd::kProcessor, Own().index);
+  return true;
+}
+
+void AdmitDebugger() {
+  if (TheStops().request.is_for_debugger) Syscall(SYS_prctl, PR_SET_PTRACER, PR_SET_PTRACER_ANY);
+}
+
+void ShowRegisters() {
+  Thread& me = Me();
+  me.registers = reinterpret_cast<uint64_t>(Own().registers);
+  if (TheStops().request.is_for_debugger) Syscall(SYS_arch_prctl, ARCH_GET_FS, &me.own_data);
+}
+
+void EndStop() {
+  Me().go = 0;
+  std::atomic<uint32_t>& go = ThreadAt(TheStops().stopper).go;
+  go = kEndStop;
+  WakeWord(go);
+}
+
+long SleepOnGo(const timespec* timeout) {
+  return cmapsim_system_call(&Me().go, FUTEX_WAIT, 0, timeout, Own().registers);
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,137 @@
+#include "sim/world/watcher.h"
+
+#include <fcntl.h>
+#include <linux/futex.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/core/process/proc.h"
+#include "sim/core/text.h"
+#include "sim/kernel/shared/memory.h"
+#include "sim/kernel/shared/record.h"
+#include "sim/world/world_host.h"
+
+namespace cmapsim {
+inline namespace world {
+
+namespace {
+
+// A world may have a namespace of processes. The last number is the one in there.
+int InnerNumber(const std::string& directory) {
+  const std::vector<int64_t> numbers = NumbersIn(FieldOf(directory + "/status", "NSpid:"));
+  return numbers.empty() ? 0 : static_cast<int>(numbers.back());
+}
+
+// Other worlds have the same numbers, but other memory. 0: it is not found.
+pid_t OuterPid(int pid, int memory_fd) {
+  struct stat own = {};
+  fstat(memory_fd, &own);
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc", error)) {
+    const pid_t outer = ParseNumber<pid_t>(entry.path().filename().string()).value_or(0);
+    if (outer == 0 || InnerNumber(entry.path()) != pid) continue;
+    struct stat theirs = {};
+    if (stat((entry.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
+        theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
+      return outer;
+    }
+  }
+  return 0;
+}
+
+std::string ProgramFileOf(const ProcessTable& table, int pid) {
+  for (uint32_t i = table.named; i-- > 0 && i + table.names.size() >= table.named;) {
+    const ProcessName& name = table.names[i % table.names.size()];
+    if (name.pid == pid) return &table.programs[name.program];
+  }
+  return {};
+}
+
+}  // namespace
+
+WorldMoment MomentOf(const WorldMemory& memory) {
+  return {memory.clock.now - memory.init.program_start, TraceOf(memory)};
+}
+
+const StopState& WorldStop::state() const { return memory_.stops; }
+StopRequest& WorldStop::request() { return memory_.stops.request; }
+int WorldStop::first_process() const { return memory_.init.program; }
+
+WorldMoment WorldStop::moment() const {
+  WorldMoment moment = MomentOf(memory_);
+  if (reason() == StopReason::kTime) moment.at = std::max(moment.at, state().request.at);
+  return moment;
+}
+
+StoppedThread WorldStop::ThreadOf(int index) const {
+  const Thread& thread = memory_.scheduler.threads.at(static_cast<size_t>(index));
+  return {.index = index,
+          .process = thread.process,
+          .number = thread.number,
+          .node = thread.node,
+          .program = thread.program.data(),
+          .node_name = memory_.nodes.all.at(static_cast<size_t>(thread.node)).name.data(),
+          .is_own = thread.runs_init,
+          .of_program = thread.of_program,
+          .waits_for_child = thread.state == State::kWaits && thread.awaits == kChild};
+}
+
+std::vector<StoppedThread> WorldStop::Threads() const {
+  std::vector<StoppedThread> threads;
+  for (int i = 0; i < memory_.scheduler.top; ++i) {
+    const State state = memory_.scheduler.threads[static_cast<size_t>(i)].state;
+    if (state != State::kFree && state != State::kLends) threads.push_back(ThreadOf(i));
+  }
+  std::ranges::sort(threads, {}, &StoppedThread::number);
+  return threads;
+}
+
+ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {
+  const auto& all = memory_.scheduler.threads;
+  const int pid = all.at(static_cast<size_t>(wanted.index)).pid;
+  ProcessView view = {.pid = OuterPid(pid, memory_fd_),
+                      .program = ProgramFileOf(memory_.processes, pid),
+                      .threads = {},
+                      .kernel = files_.kernel,
+                      .preload = files_.preload};
+  const int memory = open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
+  if (memory < 0) return Error("Linux does not show the memory of " + wanted.program);
+  for (const StoppedThread& one : Threads()) {
+    const Thread& thread = all[static_cast<size_t>(one.index)];
+    if (thread.pid != pid) continue;
+    ProcessView::Registers registers = {one.number, thread.registers, {}, thread.own_data};
+    // A new thread may not have got so far.
+    if (pread(memory, registers.values.data(), sizeof registers.values,
+              static_cast<off_t>(thread.registers)) > 0) {
+      view.threads.insert(one.index == wanted.index ? view.threads.begin() : view.threads.end(),
+                          registers);
+    }
+  }
+  close(memory);
+  if (view.threads.empty() || view.threads[0].number != wanted.number)
+    return Error(wanted.program + " has not begun to run");
+  return view;
+}
+
+void WorldStop::GiveToDebugger(const StoppedThread& thread) {
+  const Thread& held = memory_.scheduler.threads.at(static_cast<size_t>(thread.index));
+  memory_.stops.debugged_pid = held.pid;
+  memory_.stops.request.Add(StopReason::kRelease);
+  if (held.stopped) return;  // by SIGSTOP, so it cannot answer
+  holder_ = thread.index;
+  std::atomic_ref(memory_.stops.holder_pid) = held.pid;
+}
+
+void WorldStop::End() {
+  const int index = holder_ >= 0 ? holder_ : state().stopper;
+  std::atomic<uint32_t>& go = memory_.scheduler.threads.at(static_cast<size_t>(index)).go;
+  go = kEndStop;
+  syscall(SYS_futex, &go, FUTEX_WAKE, 1);
+}
+
+}  // namespace world
+}  // namespace cmapsim
