@@ -110,6 +110,7 @@ ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
                                           {"scenario", found.scenario},
                                           {"library", target.library},
                                           {"library sha256", target.library_sha256},
+                                          {"debug", DebugCommand(target, path)},
                                           {"replay", ReplayCommand(target, path)}});
     if (auto written = WriteFindingFile(path, head + FormatPlan(found.plan)); !written) {
       return written;

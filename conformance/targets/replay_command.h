@@ -55,5 +55,11 @@ inline namespace targets {
   return command + " " + AbsoluteWord(plan);
 }
 
+// The same in gdb. Empty: that is not possible for this target.
+[[nodiscard]] inline std::string DebugCommand(const TargetInfo& target, const std::string& plan) {
+  if (target.live() || target.is_driver) return {};
+  return OwnCommand() + " replay --gdb " + OptionOf(target) + " " + AbsoluteWord(plan);
+}
+
 }  // namespace targets
 }  // namespace cmapsim

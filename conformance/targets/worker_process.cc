@@ -209,11 +209,15 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
     const int ready = poll(&entry, 1, kWatchSliceMs);
     if (ready > 0) return {};
     if (ready < 0 && errno != EINTR) return SystemError("poll");
+    using enum WorkerDebugger::State;
+    const auto debugged = debugger_ == nullptr ? kGone : debugger_->Look(TraceText());
+    if (debugged == kAttached) continue;
+    Shared(mapping_).trap_size = 0;
     silent_ms += kWatchSliceMs;
     const bool hangs = options_.watch_calls
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
                            : silent_ms >= options_.silence_ms;
-    if (!hangs && !WasInterrupted()) continue;
+    if (!hangs && debugged != kEndsRun && !WasInterrupted()) continue;
     Kill();
     Reap();
     return Error(std::string(hangs ? "hang" : kInterrupted));
@@ -289,6 +293,8 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   std::memcpy(request_.data(), &size, sizeof size);
   std::memcpy(request_.data() + sizeof size, &header, sizeof header);
   Shared(mapping_).trace_size.store(0, std::memory_order_relaxed);
+  if (debugger_ != nullptr)
+    Shared(mapping_).trap_size = debugger_->Attach(pid_, options_.executable);
   // The log is only used for its last lines after a failure, so old output can go.
   constexpr off_t kMostLog = off_t{16} << 20;
   off_t log_size = lseek(log_.fd(), 0, SEEK_END);

@@ -46,6 +46,17 @@ struct WorkerOptions {
       180'000;  // without watching: longer than any case takes, with all its daemons
 };
 
+// Gets a worker before it runs a plan.
+class WorkerDebugger {
+ public:
+  virtual ~WorkerDebugger() = default;
+  // Returns SharedState::trap_size.
+  [[nodiscard]] virtual uint64_t Attach(pid_t worker, const std::string& executable) = 0;
+  enum class State : uint8_t { kAttached, kGone, kEndsRun };
+  // Is asked many times a second, with the trace so far. While it is attached, no worker hangs.
+  [[nodiscard]] virtual State Look(std::string_view trace) = 0;
+};
+
 class WorkerProcess {
  public:
   [[nodiscard]] static ErrorOr<std::unique_ptr<WorkerProcess>> Start(WorkerOptions options);
@@ -68,6 +79,8 @@ class WorkerProcess {
   [[nodiscard]] int died_of() const { return died() ? signal_ : 0; }
   // Interposed calls of the last Run.
   [[nodiscard]] uint64_t calls() const;
+  // For the following runs. Null: none.
+  void UseDebugger(WorkerDebugger* debugger) { debugger_ = debugger; }
   // The next Run starts a new worker.
   void End() { Bury(); }
   // What the worker said when it was ready.
@@ -96,6 +109,7 @@ class WorkerProcess {
   void AppendEnding(std::string_view ending);
 
   WorkerOptions options_;
+  WorkerDebugger* debugger_ = nullptr;
   pid_t pid_ = -1;
   pid_t launcher_ = -1;  // the thread that started it
   bool in_upkeep_ = false;

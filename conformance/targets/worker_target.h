@@ -46,6 +46,11 @@ class WorkerTarget : public Target {
   [[nodiscard]] Upkeep AwaitUpkeep() override;
   // The worker's process, for measuring it.
   [[nodiscard]] pid_t worker_pid() const { return worker_->pid(); }
+  // The next run is in a new worker, which the debugger gets.
+  void UseDebugger(WorkerDebugger* debugger) {
+    worker_->End();
+    worker_->UseDebugger(debugger);
+  }
   // The last lines that the client printed.
   [[nodiscard]] std::string LogTail(size_t lines) const { return worker_->LogTail(lines); }
   // What the worker said when it was ready.

@@ -171,7 +171,9 @@ class TraceWriter {
   }
   void Publish(char* end) {
     cursor_ = line_ = end;
-    shared_->trace_size.store(static_cast<uint64_t>(end - begin_), std::memory_order_release);
+    const auto size = static_cast<uint64_t>(end - begin_);
+    shared_->trace_size.store(size, std::memory_order_release);
+    if (size == shared_->trap_size.load(std::memory_order_relaxed)) asm volatile("int3");
   }
   [[nodiscard]] char* Name(std::string_view name) const {  // " <name>="
     char* at = cursor_;

@@ -52,6 +52,8 @@ struct SharedState {
   std::atomic<uint64_t> trace_size;  // bytes of text so far; whole lines only
   std::atomic<uint64_t> calls;  // interposed calls of this run so far: the watchdog's sign of life
   std::atomic<int64_t> now_ns;  // virtual time
+  // For a debugger: the line that makes the trace so long raises SIGTRAP. 0: none.
+  std::atomic<uint64_t> trap_size;
   // For programs: the preloaded library writes them.
   std::atomic<ProgramPhase> phase;
   std::atomic<uint32_t> connections_left;  // open when the program ended by itself

@@ -23,6 +23,7 @@ class SimulatedTarget : public WorkerTarget {
   [[nodiscard]] static ErrorOr<std::unique_ptr<SimulatedTarget>> Open(const TargetSpec& spec);
 
   [[nodiscard]] ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) override;
+  [[nodiscard]] bool has_needed_world() const { return in_worlds_ != nullptr; }
 
  private:
   SimulatedTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string executable)

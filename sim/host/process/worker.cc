@@ -152,6 +152,7 @@ int Main(int argc, char** argv, StackMemory& stack) {
     return 2;
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
+  prctl(PR_SET_PTRACER, getppid());  // for the command's gdb, where Yama allows only ancestors
   const MessageChannel command(kWorkerControlFd);
   const struct rlimit no_core = {0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
