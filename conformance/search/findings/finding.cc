@@ -1,5 +1,6 @@
 #include "conformance/search/findings/finding.h"
 
+#include <algorithm>
 #include <cctype>
 #include <filesystem>
 #include <system_error>
@@ -51,11 +52,21 @@ std::string Commented(std::string_view text) {
 std::string FindingHead(const FindingFacts& facts) {
   std::string head;
   for (const auto& [label, text] : facts) {
+    if (text.empty()) continue;
     head.append("# ").append(label).append(": ");
     for (const char c : text) head += c == '\n' || c == '\r' ? ' ' : c;
     head += '\n';
   }
   return head;
+}
+
+std::string WithoutMiddle(std::string_view text, size_t most) {
+  if (text.size() <= most) return std::string(text);
+  const std::string_view head = text.substr(0, text.rfind('\n', most / 2) + 1);
+  const size_t tail = std::min(text.find('\n', text.size() - most / 2), text.size() - 1) + 1;
+  return std::string(head) + "... lines " + std::to_string(std::ranges::count(head, '\n') + 1) +
+         " to " + std::to_string(std::ranges::count(text.substr(0, tail - 1), '\n') + 1) +
+         " are left out ...\n" + std::string(text.substr(tail));
 }
 
 ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {

@@ -53,9 +53,12 @@ struct KnownFindings {
 
 // Makes a comment of each line, for the head of a plan.
 [[nodiscard]] std::string Commented(std::string_view text);
-// Returns one comment "# label: text" for each fact, even if its text has several lines.
+// Returns one comment "# label: text" for each fact that has a text, even of several lines.
 using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
 [[nodiscard]] std::string FindingHead(const FindingFacts& facts);
+
+// Leaves out lines in the middle of a text of more than `most` bytes, and says which.
+[[nodiscard]] std::string WithoutMiddle(std::string_view text, size_t most);
 
 // Makes the file's folder, and writes the file completely or not at all.
 [[nodiscard]] ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text);

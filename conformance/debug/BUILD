@@ -1,0 +1,10 @@
+load("//tools/bazel:room.bzl", "cc_room")
+
+cc_room(
+    name = "debug",
+    deps = [
+        "//conformance/search",
+        "//sim/world",
+        "@system//:dw",
+    ],
+)

@@ -1,0 +1,255 @@
+#include "conformance/debug/unwind.h"
+
+#include <cxxabi.h>
+#include <dwarf.h>
+#include <elfutils/libdwfl.h>
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <map>
+#include <memory>
+#include <string_view>
+#include <utility>
+
+#include "conformance/debug/debug_package.h"
+#include "sim/core/process/proc.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace debug {
+
+namespace {
+
+using Session = std::unique_ptr<Dwfl, decltype(&dwfl_end)>;
+
+std::string_view BaseNameOf(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+
+// Demangles only C++ names, because a C name such as f would be read as a type.
+std::string Demangled(std::string_view symbol) {
+  const std::string name(symbol.substr(0, symbol.find('@')));
+  if (!name.starts_with("_Z")) return name;
+  int status = 0;
+  const std::unique_ptr<char, decltype(&std::free)> text(
+      abi::__cxa_demangle(name.c_str(), nullptr, nullptr, &status), &std::free);
+  return status == 0 && text ? text.get() : name;
+}
+
+// That of the C library takes longer to unpack than a sweep takes, and explains no finding.
+int FindDebugInformation(Dwfl_Module* module, void** data, const char* name, Dwarf_Addr base,
+                         const char* file, const char* link, GElf_Word sum, char** found) {
+  if (IsSystemLibrary(BaseNameOf(name))) return -1;
+  return dwfl_standard_find_debuginfo(module, data, name, base, file, link, sum, found);
+}
+
+Dwarf_Word NumberOf(Dwarf_Die& entry, unsigned name) {
+  Dwarf_Attribute attribute;
+  Dwarf_Word number = 0;
+  dwarf_formudata(dwarf_attr(&entry, name, &attribute), &number);
+  return number;
+}
+
+std::string PathOfSource(Dwarf_Die* unit, const char* file) {
+  Dwarf_Attribute attribute;
+  const char* const directory = dwarf_formstring(dwarf_attr(unit, DW_AT_comp_dir, &attribute));
+  if (file == nullptr) return {};
+  return file[0] == '/' || directory == nullptr ? file : std::string(directory) + "/" + file;
+}
+
+// Adds a frame for each inlined function at the instruction, and leaves the place of its call in
+// `frame`.
+void AddInlined(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallStack& stack) {
+  Dwarf_Die* scopes = nullptr;
+  if (dwarf_getscopes(&unit, instruction, &scopes) <= 0) return;
+  // Those are the scopes of the inlined function's definition; these are the ones of its callers.
+  Dwarf_Die innermost = scopes[0];
+  std::free(scopes);
+  const int count = dwarf_getscopes_die(&innermost, &scopes);
+  Dwarf_Files* files = nullptr;
+  dwarf_getsrcfiles(&unit, &files, nullptr);
+  for (int i = 0; i < count; ++i) {
+    if (dwarf_tag(&scopes[i]) != DW_TAG_inlined_subroutine) continue;
+    CallFrame& inlined = stack.frames.emplace_back(frame);
+    const char* const name = dwarf_diename(&scopes[i]);
+    inlined.function = name == nullptr ? "" : name;
+    frame.source = PathOfSource(
+        &unit, dwarf_filesrc(files, NumberOf(scopes[i], DW_AT_call_file), nullptr, nullptr));
+    frame.line = static_cast<int>(NumberOf(scopes[i], DW_AT_call_line));
+  }
+  if (count > 0) std::free(scopes);
+}
+
+// Programs that clang has built lack the index by which libdw finds a unit.
+Dwarf_Die* UnitOf(Dwfl_Module* module, Dwarf_Addr instruction, Dwarf_Addr& bias) {
+  Dwarf_Die* unit = dwfl_module_addrdie(module, instruction, &bias);
+  if (unit != nullptr && dwarf_haspc(unit, instruction - bias) > 0) return unit;
+  for (unit = nullptr; (unit = dwfl_module_nextcu(module, unit, &bias)) != nullptr;) {
+    if (dwarf_haspc(unit, instruction - bias) > 0) break;
+  }
+  return unit;
+}
+
+void AddFrames(Dwfl_Module* module, Dwarf_Addr instruction, uint64_t address, CallStack& stack) {
+  Dwarf_Addr start = 0;
+  CallFrame frame;
+  frame.module =
+      dwfl_module_info(module, nullptr, &start, nullptr, nullptr, nullptr, nullptr, nullptr);
+  frame.offset = instruction - start;
+  frame.address = address;
+  GElf_Off inside = 0;
+  GElf_Sym symbol = {};
+  const char* const name =
+      dwfl_module_addrinfo(module, instruction, &inside, &symbol, nullptr, nullptr, nullptr);
+  if (name != nullptr && inside < symbol.st_size) frame.function = Demangled(name);
+  Dwarf_Addr bias = 0;
+  Dwarf_Die* const unit = UnitOf(module, instruction, bias);
+  if (Dwarf_Line* const line =
+          unit == nullptr ? nullptr : dwarf_getsrc_die(unit, instruction - bias)) {
+    frame.source = PathOfSource(unit, dwarf_linesrc(line, nullptr, nullptr));
+    dwarf_lineno(line, &frame.line);
+    AddInlined(*unit, instruction - bias, frame, stack);
+  }
+  stack.frames.push_back(std::move(frame));
+}
+
+// For the frame that a reader wants first.
+void Advise(CallStack& stack) {
+  const CallFrame* const own = stack.OwnFrame();
+  if (own != nullptr && own->source.empty()) stack.advice = AdviceOnLines(own->module);
+}
+
+class Unwinder {
+ public:
+  explicit Unwinder(const ProcessView& view)
+      : view_(view), memory_(open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC)) {}
+  ~Unwinder() { close(memory_); }
+  Unwinder(const Unwinder&) = delete;
+  Unwinder& operator=(const Unwinder&) = delete;
+
+  CallStack Read() {
+    stack_.program = BaseNameOf(view_.program);
+    if (dwfl_linux_proc_report(session_.get(), view_.pid) != 0) return stack_;
+    dwfl_report_end(session_.get(), nullptr, nullptr);
+    static constexpr Dwfl_Thread_Callbacks kThreads = {
+        .next_thread = [](Dwfl*, void* self, void** thread) -> pid_t {
+          return std::exchange(*thread, self) == nullptr ? 1 : 0;
+        },
+        .get_thread = nullptr,
+        .memory_read =
+            [](Dwfl*, Dwarf_Addr address, Dwarf_Word* word, void* self) {
+              return static_cast<Unwinder*>(self)->ReadWord(address, *word);
+            },
+        .set_initial_registers =
+            [](Dwfl_Thread* thread, void* self) {
+              return static_cast<Unwinder*>(self)->Begin(thread);
+            },
+        .detach = nullptr,
+        .thread_detach = nullptr};
+    if (!dwfl_attach_state(session_.get(), nullptr, view_.pid, &kThreads, this)) return stack_;
+    dwfl_getthread_frames(
+        session_.get(), 1,
+        [](Dwfl_Frame* frame, void* self) -> int {
+          return static_cast<Unwinder*>(self)->Take(frame) ? DWARF_CB_OK : DWARF_CB_ABORT;
+        },
+        this);
+    Advise(stack_);
+    return stack_;
+  }
+
+ private:
+  bool ReadWord(Dwarf_Addr address, Dwarf_Word& word) const {
+    return pread(memory_, &word, sizeof word, static_cast<off_t>(address)) == sizeof word;
+  }
+
+  bool Begin(Dwfl_Thread* thread) {
+    constexpr int kInOrderOfDwarf[] = {REG_RAX, REG_RDX, REG_RCX, REG_RBX, REG_RSI, REG_RDI,
+                                       REG_RBP, REG_RSP, REG_R8,  REG_R9,  REG_R10, REG_R11,
+                                       REG_R12, REG_R13, REG_R14, REG_R15, REG_RIP};
+    std::vector<Dwarf_Word> words;
+    for (const int name : kInOrderOfDwarf)
+      words.push_back(static_cast<Dwarf_Word>(view_.threads[0].values[static_cast<size_t>(name)]));
+    // The program has called a wrong address, or the world's code for clocks.
+    Dwarf_Word& stack_pointer = words[7];
+    if (dwfl_addrmodule(session_.get(), words.back()) == nullptr &&
+        ReadWord(stack_pointer, words.back())) {
+      stack_pointer += sizeof(Dwarf_Word);
+      has_returned_ = true;
+    }
+    return dwfl_thread_state_registers(thread, 0, static_cast<unsigned>(words.size()),
+                                       words.data());
+  }
+
+  bool Take(Dwfl_Frame* frame) {
+    constexpr int kMostFrames = 100;
+    Dwarf_Addr address = 0;
+    bool is_exact = false;  // otherwise it is a return address, which is after the call
+    if (!dwfl_frame_pc(frame, &address, &is_exact)) return false;
+    const Dwarf_Addr instruction =
+        address - (is_exact && !std::exchange(has_returned_, false) ? 0 : 1);
+    Dwfl_Module* const module = dwfl_addrmodule(session_.get(), instruction);
+    if (module == nullptr) return ++frames_ < kMostFrames;
+    const std::string_view file = BaseNameOf(
+        dwfl_module_info(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr));
+    if (file != BaseNameOf(view_.kernel) && file != BaseNameOf(view_.preload))
+      AddFrames(module, instruction, address, stack_);
+    const bool is_main = !stack_.frames.empty() && stack_.frames.back().function == "main";
+    if (!stack_.frames.empty() && stack_.frames.back().function == "__libc_start_main") {
+      // A program without symbols has no `main`.
+      while (!stack_.frames.empty() && IsSystemLibrary(BaseNameOf(stack_.frames.back().module)))
+        stack_.frames.pop_back();
+      return false;
+    }
+    return !is_main && ++frames_ < kMostFrames;
+  }
+
+  static constexpr Dwfl_Callbacks kFiles = {.find_elf = &dwfl_linux_proc_find_elf,
+                                            .find_debuginfo = &FindDebugInformation,
+                                            .section_address = nullptr,
+                                            .debuginfo_path = nullptr};
+
+  const ProcessView& view_;
+  const int memory_;
+  Session session_{dwfl_begin(&kFiles), &dwfl_end};
+  CallStack stack_;
+  int frames_ = 0;
+  bool has_returned_ = false;
+};
+
+}  // namespace
+
+CallStack StackOf(const ProcessView& view) { return Unwinder(view).Read(); }
+
+CallStack StackOf(const WorldStop& stop, const StoppedThread& thread) {
+  const auto view = stop.View(thread);
+  CallStack stack = view ? StackOf(*view) : CallStack();
+  stack.program = thread.program.size() < 15 || !view ? thread.program : stack.program;
+  return stack;
+}
+
+CallStack StackOf(const std::vector<std::string>& frames) {
+  static constexpr Dwfl_Callbacks kFiles = {.find_elf = &dwfl_build_id_find_elf,
+                                            .find_debuginfo = &FindDebugInformation,
+                                            .section_address = &dwfl_offline_section_address,
+                                            .debuginfo_path = nullptr};
+  const Session session(dwfl_begin(&kFiles), &dwfl_end);
+  std::map<std::string, Dwfl_Module*> modules;
+  CallStack stack;
+  for (std::string_view frame : frames) {
+    const auto offset = ParseNumber<uint64_t>(TakeTo(frame, " ").substr(2), 16);
+    const std::string path(frame);
+    if (!modules.contains(path)) {
+      dwfl_report_begin_add(session.get());
+      modules[path] = dwfl_report_offline(session.get(), path.c_str(), path.c_str(), -1);
+      dwfl_report_end(session.get(), nullptr, nullptr);
+    }
+    if (!offset || modules[path] == nullptr) continue;
+    Dwarf_Addr start = 0;
+    dwfl_module_info(modules[path], nullptr, &start, nullptr, nullptr, nullptr, nullptr, nullptr);
+    AddFrames(modules[path], start + *offset, 0, stack);
+  }
+  Advise(stack);
+  return stack;
+}
+
+}  // namespace debug
+}  // namespace cmapsim

@@ -1,0 +1,92 @@
+#include "conformance/search/findings/call_frames.h"
+
+#include <algorithm>
+#include <charconv>
+#include <span>
+
+namespace cmapsim {
+inline namespace search {
+
+namespace {
+
+std::string FileNameIn(const std::string& path) { return path.substr(path.rfind('/') + 1); }
+
+bool BeginsWithOneOf(std::string_view text, std::span<const std::string_view> beginnings) {
+  return std::ranges::any_of(beginnings,
+                             [&](std::string_view one) { return text.starts_with(one); });
+}
+
+// Static programs, templates, Rust and Go have their language's library in their own file.
+bool IsOfLanguage(const CallFrame& frame) {
+  constexpr std::string_view kSources[] = {"/usr/include/", "/rustc/", "/usr/src/rustc"};
+  constexpr std::string_view kFunctions[] = {
+      "__", "_start", "std::", "core::", "runtime.", "syscall.", "rust_panic"};
+  constexpr std::string_view kWhole[] = {"abort", "raise", "gsignal", "pthread_kill", "exit"};
+  return IsSystemLibrary(FileNameIn(frame.module)) || BeginsWithOneOf(frame.source, kSources) ||
+         BeginsWithOneOf(frame.function, kFunctions) ||
+         std::ranges::count(kWhole, frame.function) != 0;
+}
+
+std::string OffsetOf(const CallFrame& frame) {
+  char digits[16];
+  const char* const end = std::to_chars(digits, digits + sizeof digits, frame.offset, 16).ptr;
+  return FileNameIn(frame.module) + "+0x" + std::string(static_cast<const char*>(digits), end);
+}
+
+std::string SourceOf(const CallFrame& frame) {
+  if (frame.source.empty()) return frame.function;
+  return frame.function + (frame.function.empty() ? "at " : " at ") + FileNameIn(frame.source) +
+         ":" + std::to_string(frame.line);
+}
+
+std::string TextOf(const CallFrame& frame) {
+  const std::string source = SourceOf(frame);
+  return source.empty() ? OffsetOf(frame) : source + " (" + OffsetOf(frame) + ")";
+}
+
+}  // namespace
+
+bool IsSystemLibrary(std::string_view file_name) {
+  return BeginsWithOneOf(file_name, kSystemLibraries);
+}
+
+const CallFrame* CallStack::OwnFrame() const {
+  const CallFrame* of_library = nullptr;
+  for (const CallFrame& frame : frames) {
+    const std::string file = FileNameIn(frame.module);
+    if (IsOfLanguage(frame) || BeginsWithOneOf(file, kClientLibraries)) continue;
+    // Whoever has the lines of a library cares for it.
+    if (!frame.source.empty() || file.find(".so") == file.npos) return &frame;
+    if (of_library == nullptr) of_library = &frame;
+  }
+  return of_library;
+}
+
+std::string CallStack::Function() const {
+  const auto frame = std::ranges::find_if_not(frames, &IsOfLanguage);
+  if (frame == frames.end()) return {};
+  // Neither the parameters, nor the suffix of a copy that the compiler has made.
+  const std::string& name = frame->function;
+  return name.substr(0, std::min({name.find(".isra"), name.find(".part"), name.find(".constprop"),
+                                  name.find(".cold"), name.find('(', name.rfind("::") + 1)}));
+}
+
+std::string PlaceOf(const CallStack& stack) {
+  const CallFrame* const own = stack.OwnFrame();
+  if (own == nullptr) return {};
+  return own->source.empty() ? TextOf(*own) : SourceOf(*own);
+}
+
+std::vector<std::string> LinesOf(const CallStack& stack) {
+  constexpr size_t kMostFrames = 24;
+  std::vector<std::string> lines;
+  for (const CallFrame& frame : stack.frames) {
+    if (lines.size() == kMostFrames) break;
+    lines.push_back("in " + TextOf(frame));
+  }
+  if (!stack.advice.empty()) lines.push_back(stack.advice);
+  return lines;
+}
+
+}  // namespace search
+}  // namespace cmapsim

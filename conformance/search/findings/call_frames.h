@@ -1,0 +1,54 @@
+// The call stack of a thread, with functions, files and lines, and how findings show it.
+//
+//   PlaceOf(stack) == "print_key at client.c:19"
+//   LinesOf(stack)    // "strlen (libc.so.6+0x156ad9)", "print_key at client.c:19 (client+0x11a9)"
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace search {
+
+// How the names of their files begin. Those from kFirstOfService on speak to one service each.
+inline constexpr std::array<std::string_view, 7> kClientLibraries = {
+    "libqb.so",  "libcorosync_common.so", "libcmap.so",      "libcfg.so",
+    "libcpg.so", "libquorum.so",          "libvotequorum.so"};
+inline constexpr size_t kFirstOfService = 2;
+inline constexpr std::array<std::string_view, 8> kSystemLibraries = {
+    "libc.so",     "libpthread.so", "ld-linux",   "libstdc++.so",
+    "libgcc_s.so", "linux-vdso",    "libasan.so", "libubsan.so"};
+[[nodiscard]] bool IsSystemLibrary(std::string_view file_name);
+
+struct CallFrame {
+  std::string module;    // the path of the program or library
+  uint64_t offset = 0;   // of the instruction in it
+  uint64_t address = 0;  // in the process: where the frame goes on
+  std::string function;  // empty: it is not known
+  std::string source;    // the path of its file; likewise
+  int line = 0;
+};
+
+struct CallStack {
+  std::string program;            // its name
+  std::vector<CallFrame> frames;  // from the innermost. An inlined function has one of its own
+  std::string advice;             // how to get the lines that are missing
+
+  // The innermost frame of the program's own code: not of corosync's client libraries, nor of the
+  // language's. Null: there is none.
+  [[nodiscard]] const CallFrame* OwnFrame() const;
+  // The innermost function outside the language's libraries. Empty: its name is not known.
+  [[nodiscard]] std::string Function() const;
+};
+
+// "print_key at client.c:19", "print_key (client+0x11a9)" or "client+0x11a9". Empty: the stack has
+// no own frame.
+[[nodiscard]] std::string PlaceOf(const CallStack& stack);
+// A line for each of the innermost frames, and one for the advice.
+[[nodiscard]] std::vector<std::string> LinesOf(const CallStack& stack);
+
+}  // namespace search
+}  // namespace cmapsim
