@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "conformance/programs/history.h"
+#include "conformance/search/findings/call_frames.h"
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
 #include "sim/plan/host_calls.h"
@@ -96,6 +97,22 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
 // lock has none.
 [[nodiscard]] std::string LinesOfRunFile(const std::string& name, std::string_view content);
 
+// Where a process was at some moment of a run.
+struct ProcessPlace {
+  CallStack stack;
+  Nanos at = 0;
+  int process = 0;
+};
+
+struct RunPlaces {
+  std::vector<ProcessPlace> faults;  // the first ones
+  std::optional<ProcessPlace> line;  // of the trace
+  std::optional<ProcessPlace> crash;
+  std::optional<ProcessPlace> spin;  // the first thread that makes many calls without a wait
+  // Where the world has ended the run, or else where the process with the fault has ended.
+  std::optional<ProcessPlace> end;
+};
+
 class ProgramRunner {
  public:
   virtual ~ProgramRunner() = default;
@@ -107,7 +124,9 @@ class ProgramRunner {
   [[nodiscard]] virtual ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& /*plan*/) {
     return {};
   }
-  // From now on, Run does so too. Returns false if it has done so before.
+  // Runs the plan, and reads call stacks. `line`: of the trace, from 1; 0: none.
+  [[nodiscard]] virtual RunPlaces Locate(const Plan& /*plan*/, int64_t /*line*/) { return {}; }
+  // From now on, Run is like RunAfresh. Returns false if it has done so before.
   [[nodiscard]] virtual bool StartAfresh() { return false; }
 };
 

@@ -4,19 +4,12 @@
 #include <array>
 #include <span>
 
+#include "conformance/search/findings/call_frames.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
-
-constexpr std::array<std::string_view, 7> kClientLibraries = {
-    "libqb.so",  "libcorosync_common.so", "libcmap.so",      "libcfg.so",
-    "libcpg.so", "libquorum.so",          "libvotequorum.so"};
-constexpr size_t kFirstOfService = 2;
-constexpr std::array<std::string_view, 8> kSystemLibraries = {
-    "libc.so",     "libpthread.so", "ld-linux",   "libstdc++.so",
-    "libgcc_s.so", "linux-vdso",    "libasan.so", "libubsan.so"};
 
 template <typename Names>
 bool IsOneOf(std::string_view frame, const Names& names) {

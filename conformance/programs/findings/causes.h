@@ -28,6 +28,7 @@ struct ProgramCause : Finding {
   Plan plan;                              // the baseline's plan with the trial
   ProgramOutcome run;
   ProgramOutcome baseline;  // of the plan without the trial
+  RunPlaces places;         // source_places.h
   bool repeated = false;    // a second run showed the finding again
 
   // Counts the run with this number. Returns whether it is the first.

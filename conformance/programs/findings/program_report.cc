@@ -1,10 +1,15 @@
 #include "conformance/programs/findings/program_report.h"
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
+#include <optional>
+#include <span>
 #include <system_error>
 
 #include "conformance/programs/findings/call_site.h"
+#include "conformance/programs/findings/divergence.h"
+#include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trials.h"
@@ -12,6 +17,7 @@
 #include "conformance/sweep/points.h"
 #include "sim/core/shell.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -26,8 +32,12 @@ std::string Called(const ProgramCause& cause) {
   const CallSite& site = cause.site;
   std::string text = site.function;
   // A call through libffi comes from a script. A call stack does not show the place in the script.
-  if (!site.program.empty() && !site.program.starts_with("libffi.so"))
-    text += (text.empty() ? "" : ", called ") + ("from " + site.program);
+  const std::string known = TextOfPlace(WhereInjected(cause));
+  // Without a function it has only the offset, as the site has.
+  const bool says_more = !known.empty() && (site.function.empty() || known.find(' ') != known.npos);
+  const std::string place = says_more ? known : site.program;
+  if (!place.empty() && place.find("libffi.so") == place.npos)
+    text += (text.empty() ? "" : ", called ") + ("from " + place);
   return text;
 }
 
@@ -43,7 +53,15 @@ std::string FaultsOf(const ProgramCause& cause) {
   return text;
 }
 
-// The id without its number.
+// What a crash adds to its id: "-in-print_key". Empty: the function's name is not known.
+std::string FunctionInId(const ProgramCause& cause) {
+  constexpr size_t kLongest = 80;
+  const bool has_crashed = cause.finding.kind == FindingKind::kCrash && cause.places.crash;
+  const std::string function = has_crashed ? cause.places.crash->stack.Function() : "";
+  return function.empty() ? "" : "-in-" + FileNameOf(function).substr(0, kLongest);
+}
+
+// The id without its number, and without that function.
 std::string PlainId(const ProgramCause& cause) {
   std::string id(FindingKindName(cause.finding.kind));
   if (!cause.site.function.empty()) id += "-" + cause.site.function;
@@ -78,16 +96,23 @@ std::string TroubleSentences(const Trial& trial) {
 std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      const std::string& folder) {
   const FindingKind kind = cause.finding.kind;
-  std::string text = "finding: " + Headline(cause) + "\nid: " + PlainId(cause) + "\n\n" +
-                     command.Text() + "\n" + std::string(FindingKindSentence(kind)) + "\n" +
-                     "Here " + cause.detail + ".\n\nWhat goes wrong:\n" +
-                     TroubleSentences(cause.trial);
+  std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
+                     "\n" + std::string(FindingKindSentence(kind)) + "\n" + "Here " + cause.detail +
+                     ".\n\nWhat goes wrong:\n" + TroubleSentences(cause.trial);
   text += "The same came of " + Count(cause.runs, "run") + " with: " + FaultsOf(cause) + ".\n";
-  if (!cause.run.struck.empty()) text += "\nWhere it is injected:\n";
-  for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
-  if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
+  if (const std::string places = FormatPlaces(cause); !places.empty()) {
+    text += places;
+  } else {
+    // Linux has not shown the processes, so there are only files and offsets.
+    if (!cause.run.struck.empty()) text += "\nWhere the fault is injected:\n";
+    for (const std::string& place : cause.run.struck) text += "  " + place + "\n";
+    if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
+  }
+  if (const std::string story = FormatDivergence(cause.baseline, cause.run); !story.empty())
+    text += "\nWhere the run leaves the baseline run:\n" + story;
   const std::string place = fs::absolute(folder).lexically_normal();
-  return text + "\nRepeat it:\n  " + command.cmapsim + " run" + command.run_words +
+  return text + "\nOpen it in gdb:\n  " + DebugCommandFor(cause, command, folder) +
+         "\n\nRepeat it:\n  " + command.cmapsim + " run" + command.run_words +
          " --plan=" + ShellWord(place + "/plan.yaml") + " -- " + command.TextAnywhere() +
          "\n\nAfter a change, see whether it is fixed:\n  " + command.cmapsim + " sweep" +
          command.run_words + " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() +
@@ -99,7 +124,9 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
 void RemoveOld(const std::string& folder, const std::vector<ProgramCause>& causes) {
   std::set<std::string> old = ReadFindingIds(folder).value_or(std::set<std::string>());
   for (const ProgramCause& one : causes) {
-    if (!one.known.empty()) old.erase(one.id);
+    if (one.known.empty()) continue;
+    old.erase(one.id);
+    old.erase(one.id.substr(0, one.id.size() - FunctionInId(one).size()));
   }
   std::error_code error;
   for (const std::string& id : old) fs::remove_all(fs::path(folder) / id, error);
@@ -112,25 +139,41 @@ std::string TrialText(const ProgramCause& cause) {
 
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                        const std::string& folder) {
+  // With these, the directory stays below 5 MB.
+  constexpr size_t kMostTrace = 3'000'000;
+  constexpr size_t kMostOutput = 500'000;
   const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
   const std::pair<std::string, std::string> files[] = {
       {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
                         FormatPlan(cause.plan)},
       {std::string(kTrialFile), TrialText(cause)},
       {std::string(kText), Describe(cause, command, folder)},
-      {"output.diff", "--- without the fault, standard output\n+++ with it\n" +
-                          DiffOf(cause.baseline.output, cause.run.output) +
-                          "--- without the fault, standard error\n+++ with it\n" +
-                          DiffOf(cause.baseline.errors, cause.run.errors) +
-                          (kept(cause.baseline) == kept(cause.run)
-                               ? ""
-                               : "--- without the fault, its files and its log\n+++ with it\n" +
-                                     DiffOf(kept(cause.baseline), kept(cause.run)))},
-      {"trace.txt", cause.run.trace}};
+      {"output.diff",
+       WithoutMiddle("--- without the fault, standard output\n+++ with it\n" +
+                         DiffOf(cause.baseline.output, cause.run.output) +
+                         "--- without the fault, standard error\n+++ with it\n" +
+                         DiffOf(cause.baseline.errors, cause.run.errors) +
+                         (kept(cause.baseline) == kept(cause.run)
+                              ? ""
+                              : "--- without the fault, its files and its log\n+++ with it\n" +
+                                    DiffOf(kept(cause.baseline), kept(cause.run))),
+                     kMostOutput)},
+      {"trace.txt", WithoutMiddle(cause.run.trace, kMostTrace)}};
   for (const auto& [name, text] : files) {
     if (auto written = WriteFindingFile(fs::path(folder) / name, text); !written) return written;
   }
   return {};
+}
+
+// The program that has connected to the service last for the first time.
+std::optional<std::string> LastClientIn(std::string_view trace) {
+  std::optional<std::string> name;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '|' && line.Word(0) == "program" && line.Word(3) == "client")
+      name = line.Word(1);
+  }
+  return name;
 }
 
 }  // namespace
@@ -150,16 +193,51 @@ std::string ProgramCommand::TextAnywhere() const {
   return whole.Text();
 }
 
-std::string ProgramCommand::Name() const { return program.substr(program.rfind('/') + 1); }
+std::string ProgramCommand::Name(std::string_view trace) const {
+  constexpr std::string_view kStarters[] = {"env", "nice", "nohup", "setsid", "stdbuf", "timeout"};
+  constexpr std::string_view kInterpreters[] = {"sh",   "bash", "dash", "python",
+                                                "perl", "ruby", "node", "lua"};
+  const auto is_one_of = [](const std::string& name, std::span<const std::string_view> names) {
+    return std::ranges::count(names, name.substr(0, name.find_last_not_of("0123456789.") + 1)) != 0;
+  };
+  std::string name = fs::path(program).filename();
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    const std::string& word = arguments[i];
+    const bool interprets = is_one_of(name, kInterpreters);
+    if (!interprets && !is_one_of(name, kStarters)) break;
+    // The script is the next word itself.
+    if (interprets && word.starts_with('-') && !word.starts_with("--") &&
+        (word.ends_with('c') || (word == "-e" && !name.ends_with("sh")))) {
+      return LastClientIn(trace).value_or(name);
+    }
+    if (word == "-u" && name == "env") ++i;
+    const bool is_setting = word.empty() || word.starts_with('-') || word.find('=') != word.npos ||
+                            (!interprets && std::isdigit(static_cast<unsigned char>(word[0])) != 0);
+    const std::string next = fs::path(word).filename();
+    if (!is_setting && next.find_first_not_of('.') != next.npos) name = next;
+  }
+  return name;
+}
 
 void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
   std::map<std::string, int> same;
   for (ProgramCause& cause : causes) {
-    cause.id = PlainId(cause);
-    const int number = ++same[cause.id];
-    if (number > 1) cause.id.append("-").append(std::to_string(number));
-    if (const KnownFinding* entry = known.Find(cause.id)) cause.known = entry->reason;
+    std::string plain = PlainId(cause);
+    const int number = ++same[plain];
+    if (number > 1) plain.append("-").append(std::to_string(number));
+    cause.id = plain + FunctionInId(cause);
+    // A build without symbols has the plain id, and so have stored expectations.
+    for (const std::string& id : {plain, cause.id}) {
+      if (const KnownFinding* entry = known.Find(id)) cause.known = entry->reason;
+    }
   }
+}
+
+std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
+                            const std::string& folder) {
+  const std::string plan = (fs::absolute(folder) / "plan.yaml").lexically_normal();
+  return command.cmapsim + " run" + DebugOptionsFor(cause) + command.run_words +
+         " --plan=" + ShellWord(plan) + " -- " + command.TextAnywhere();
 }
 
 ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::string& folder,
@@ -190,16 +268,24 @@ ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& folder) {
   return ids;
 }
 
-std::string FormatCauses(const std::vector<ProgramCause>& causes) {
+std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramCommand& command) {
   std::string text;
   for (const ProgramCause& cause : causes) {
     if (!cause.known.empty()) continue;
     text += "finding: " + Headline(cause) + " (" + Count(cause.runs, "run") + ")\n";
     text += "  " + cause.detail + "\n";
+    const ProcessPlace* const wrong = WhereWrong(cause);
+    if (cause.detail.find(TextOfPlace(wrong)) == std::string::npos)
+      text += "  " + SentenceOnWrongPlace(cause) + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
+    for (const ProcessPlace* const place : {WhereInjected(cause), wrong}) {
+      const std::string advice = place == nullptr ? "" : place->stack.advice;
+      if (text.find(advice) == text.npos) text += "  " + advice + "\n";
+    }
     text += cause.path.empty()
                 ? "  its plan, which could not be written:\n" + FormatPlan(cause.plan)
-                : "  " + cause.path + "\n";
+                : "  " + cause.path + "\n  debug: " + DebugCommandFor(cause, command, cause.path) +
+                      "\n";
   }
   return text;
 }

@@ -4,12 +4,12 @@
 //   const ProgramCommand command = {"/usr/sbin/corosync-cmapctl", {"-g", "totem.token"}};
 //   NameCauses(report.causes, known);
 //   auto written = WriteProgramFindings(command, folder, report.causes, true);
-//   std::string text = FormatCauses(report.causes);
+//   std::string text = FormatCauses(report.causes, command);
 //
 // A folder has
 //   plan.yaml      the shortest plan that shows the finding
 //   trial.yaml     what goes wrong in it, for `sweep --again`
-//   finding.txt    what happens, in words, and the command that repeats it
+//   finding.txt    what happens, where, and the commands that repeat it
 //   output.diff    what the program printed, beside what it prints without the fault
 //   trace.txt      the run, with the interposed calls
 #pragma once
@@ -35,12 +35,19 @@ struct ProgramCommand {
   [[nodiscard]] std::string Text() const;  // quoted for a shell
   // Like Text, but finds the program from any folder.
   [[nodiscard]] std::string TextAnywhere() const;
-  [[nodiscard]] std::string Name() const;  // the name of the program's file
+  // The name of the program or script, and not of what only starts it, such as env or python3. For
+  // `sh -c`, a trace of it tells which program uses CMAP.
+  [[nodiscard]] std::string Name(std::string_view trace = {}) const;
 };
 
 // Gives each cause an id that stays the same in each build of the program, and marks the known
 // ones: "wrong-answer-cmap_iter_next-error". The second cause with an id ends with "-2", and so on.
+// That of a crash then gets "-in-FUNCTION", if the build has symbols.
 void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
+
+// The command that opens the finding in gdb. `folder`: the finding's own.
+[[nodiscard]] std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
+                                          const std::string& folder);
 
 // Writes a folder for each cause that counts. `whole`: the search was complete, so the folders of
 // findings that it did not meet are removed. After an error, such as a full disk, the written files
@@ -53,7 +60,8 @@ inline constexpr std::string_view kTrialFile = "trial.yaml";
 [[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& folder);
 
 // Formats the causes that count. If a cause has no folder, the text has its plan.
-[[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes);
+[[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes,
+                                       const ProgramCommand& command);
 // Formats the defects of the client libraries, with one line for each cause.
 [[nodiscard]] std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes);
 

@@ -3,6 +3,7 @@ load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_
 cc_room(
     name = "runner",
     deps = [
+        "//conformance/debug",
         "//conformance/programs",
         "//sim/world/sandboxed",
     ],

@@ -12,6 +12,7 @@
 
 #include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/runner/inherited.h"
+#include "conformance/programs/runner/locator.h"
 #include "conformance/programs/runner/run_files.h"
 #include "conformance/programs/runner/written_files.h"
 #include "conformance/sweep/points.h"
@@ -390,6 +391,15 @@ ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
   spec.bounds = bounds;
   if (!run) return Error(run.error());
   return std::move(run->places);
+}
+
+RunPlaces WorldProgram::Locate(const Plan& plan, int64_t line) {
+  Locator locator(line);
+  prepared_.spec.watcher = &locator;
+  static_cast<void>(RunNew(plan, begins_.front()));
+  prepared_.spec.watcher = nullptr;
+  begins_.front().world.reset();
+  return locator.places();
 }
 
 int64_t WorldProgram::RunsFrom(SnapshotPlace place) const {

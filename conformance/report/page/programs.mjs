@@ -22,7 +22,8 @@ export function programHeadline(searches) {
 function whereAndWhen(finding) {
   return [
     finding.call && `in ${finding.call}`,
-    finding.from && `called from ${finding.from}`,
+    (finding.injected_in || finding.from) && `called from ${finding.injected_in || finding.from}`,
+    finding.wrong_in && `goes wrong in ${finding.wrong_in}`,
     `with ${Object.keys(finding.faults).slice(0, 3).join(', ')}${Object.keys(finding.faults).length > 3 ? ' and others' : ''}`,
     countOf(finding.runs, 'run'),
   ].filter(Boolean).join(' · ');

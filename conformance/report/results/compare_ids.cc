@@ -111,7 +111,16 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after, co
 }  // namespace
 
 const Cause* FindCauseOfId(const RecordedTarget& report, const std::string& id) {
-  const auto found = std::ranges::find(report.causes, id, &Cause::situation);
+  // Only a build with symbols has the function of a crash, after a second slash.
+  const auto has_function = [](const std::string& whole, const std::string& plain) {
+    return plain.find('/') != plain.npos && whole.starts_with(plain + "/");
+  };
+  auto found = std::ranges::find(report.causes, id, &Cause::situation);
+  if (found == report.causes.end()) {
+    found = std::ranges::find_if(report.causes, [&](const Cause& cause) {
+      return has_function(id, cause.situation) || has_function(cause.situation, id);
+    });
+  }
   return found == report.causes.end() ? nullptr : &*found;
 }
 

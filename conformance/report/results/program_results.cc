@@ -4,6 +4,7 @@
 #include <cmath>
 #include <span>
 
+#include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/lines.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/results/result_file.h"
@@ -67,7 +68,10 @@ RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& comman
           .again = command.cmapsim + " run --plan=" + plan + command.run_words + " -- " +
                    command.TextAnywhere(),
           .output = OutputToShow(cause),
-          .trace = LinesToShow(cause.run.trace)};
+          .trace = LinesToShow(cause.run.trace),
+          .injected_in = TextOfPlace(WhereInjected(cause)),
+          .wrong_in = TextOfPlace(WhereWrong(cause)),
+          .debug = cause.path.empty() ? "" : DebugCommandFor(cause, command, cause.path)};
 }
 
 std::string Failure(const ProgramCause& cause) {
@@ -76,6 +80,10 @@ std::string Failure(const ProgramCause& cause) {
     evidence += "fault: " + fault + ", in " + std::to_string(runs) + " runs\n";
   }
   if (!cause.site.function.empty()) evidence += "call: " + cause.site.function + "\n";
+  if (const std::string place = TextOfPlace(WhereInjected(cause)); !place.empty())
+    evidence += "injected in: " + place + "\n";
+  if (const std::string place = TextOfPlace(WhereWrong(cause)); !place.empty())
+    evidence += "wrong in: " + place + "\n";
   if (!cause.path.empty()) evidence += "directory: " + cause.path + "\n";
   return JunitElement("failure", {{"message", cause.detail}, {"type", cause.id}}, evidence);
 }

@@ -208,6 +208,9 @@ void Fields(auto& field, RecordedFinding& finding) {
   field("again", finding.again, Key::kLater);
   field("output", finding.output, Key::kLater);
   field("trace", finding.trace, Key::kLater);
+  field("injected_in", finding.injected_in, Key::kLater);
+  field("wrong_in", finding.wrong_in, Key::kLater);
+  field("debug", finding.debug, Key::kLater);
 }
 
 void Fields(auto& field, RecordedDefect& defect) {

@@ -81,6 +81,9 @@ struct RecordedFinding {
   std::string again;   // the command that shows it
   std::string output;  // how it differs from that without a fault
   std::vector<std::string> trace;
+  std::string injected_in = {};  // function, file and line; empty: unknown
+  std::string wrong_in = {};
+  std::string debug = {};  // the command that opens it in gdb
 };
 
 // A defect of the client libraries, which does not count.

@@ -18,6 +18,7 @@ constexpr size_t kCommandIndent = 4;
 bool HasCommand(std::string_view line) {
   line.remove_prefix(std::min(line.find_first_not_of(kBlank), line.size()));
   return line.starts_with("again: ") || line.starts_with("replay: ") ||
+         line.starts_with("debug: ") || line.starts_with("cmapsim: debug: ") ||
          (line.starts_with("cmapsim ") && line.find(" --") != line.npos);
 }
 

@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/runner/executable.h"
 #include "conformance/report/results/program_results.h"
 #include "conformance/report/terminal/wrap.h"
@@ -99,8 +100,8 @@ std::string FormatText(const ProgramResults& results, const ProgramFindings& fou
   size_t known = 0;
   for (const Finding& told : results.findings) known += told.known.empty() ? 0 : 1;
   return found.head + FormatLibraryCauses(results.of_libraries) +
-         (known == 0 ? "" : "known: " + Findings(known) + "\n") + FormatCauses(results.findings) +
-         results.outcome + "\n";
+         (known == 0 ? "" : "known: " + Findings(known) + "\n") +
+         FormatCauses(results.findings, results.command) + results.outcome + "\n";
 }
 
 ErrorOr<void> WriteReports(const ProgramSearch& search, const ProgramFindings& found,
@@ -146,10 +147,10 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                  "first-cmap-call, or a function of the program (default: first-cmap-call)")
       .TypeName("PLACE");
   line.AddOption("--cpu-limit", options.cpu_limit,
-                 "For programs: processor time of one run (default: 2s)")
+                 "For programs: processor time between two calls (default: 2s)")
       .TypeName("DURATION");
   line.AddOption("--memory-limit", options.memory_limit,
-                 "For programs: memory of one run (default: 2GiB)")
+                 "For programs: memory of each process (default: 2GiB)")
       .TypeName("SIZE");
   line.AddOption("--output-limit", options.output_limit,
                  "For programs: what one run can print (default: 16MiB)")
@@ -252,10 +253,14 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
   results.notes = found.baseline.told;
   results.seconds = found.seconds;
   results.findings = std::move(found.causes);
+  for (ProgramCause& cause : results.findings) {
+    if (!found.interrupted) LocateInSource(cause, *search.worlds.front());
+  }
   NameCauses(results.findings, search.known);
   results.of_libraries = std::move(found.of_libraries);
-  const auto written = WriteProgramFindings(search.command, folder + "/" + search.command.Name(),
-                                            results.findings, found.whole && found.trouble.empty());
+  const auto written = WriteProgramFindings(
+      search.command, folder + "/" + search.command.Name(found.baseline.run.trace),
+      results.findings, found.whole && found.trouble.empty());
   results.trouble = found.trouble.empty() && !written ? written.error() : found.trouble;
   const auto fresh =
       static_cast<size_t>(std::count_if(results.findings.begin(), results.findings.end(),

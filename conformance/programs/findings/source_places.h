@@ -1,0 +1,29 @@
+// The places of a finding in the program's source: where its fault is injected, where the run goes
+// wrong, and where gdb is to stop.
+#pragma once
+
+#include <string>
+
+#include "conformance/programs/findings/causes.h"
+
+namespace cmapsim {
+inline namespace programs {
+
+// Runs the cause's plan once more, and fills `places`.
+void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
+
+// Null: it is not known.
+[[nodiscard]] const ProcessPlace* WhereInjected(const ProgramCause& cause);
+[[nodiscard]] const ProcessPlace* WhereWrong(const ProgramCause& cause);
+// As PlaceOf. Empty for null.
+[[nodiscard]] std::string TextOfPlace(const ProcessPlace* place);
+
+// "it crashes in main at client.c:19". Empty: it is not known.
+[[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
+// The call stacks, for finding.txt. Empty: there are none.
+[[nodiscard]] std::string FormatPlaces(const ProgramCause& cause);
+// The options of `run` that open gdb, each after a blank.
+[[nodiscard]] std::string DebugOptionsFor(const ProgramCause& cause);
+
+}  // namespace programs
+}  // namespace cmapsim

@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Tests that a finding of a program leads to its source, and what its directory has.
+set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+client=fixtures/programs/debugged
+wrong=fixtures/programs/wrong
+at() { echo "debugged.c:$(grep -n "$1" $client.c | cut -d : -f 1)"; }
+errors=--faults='service.reply.error*'
+# opens TEXT: the command that the sweep has printed shows the text in gdb.
+opens() {
+  local command
+  command=$(sed -n 's/^  debug: //p' <<<"$out" | head -n 1)
+  CMAPSIM_GDB='gdb -nx -batch' expect "$1" "$2" env PATH="$PWD/tools:$PATH" sh -c "$command"
+}
+
+id=crash-cmap_get_string-service.reply.error-CS_ERR_NO_MEMORY
+search 1 "called from main at $(at 'reads here')" sweep "$errors" --json="$work/found.json" \
+  -- env A=1 $client totem.cluster_name
+prints "crash SIGSEGV in Width at $(at 'crashes here')"
+prints "findings/debugged/$id-in-Width"
+opens 1 'Width (text=0x0)'
+expect 0 "Width at $(at 'crashes here')" jq -r '.[0].findings[0].wrong_in' "$work/found.json"
+expect 0 'Where the run leaves the baseline run:' cat "$work/findings/debugged/$id-in-Width/finding.txt"
+prints ' * 0 service.reply.error'
+prints 'Standard output (- baseline, + this run):'
+
+# Expectations of a build without symbols, and of earlier versions, have no function.
+for known in "$id" "$id-in-Width"; do
+  echo "known: [{finding: $known, reason: later}]" >"$work/known.yaml"
+  search 0 'known: 1 finding' sweep "$errors" --expectations="$work/known.yaml" -- $client totem.cluster_name
+done
+strip -o "$work/stripped" $client
+search 1 'stripped has no debugging information; build it with -g' sweep "$errors" -- "$work/stripped" totem.cluster_name
+prints "findings/stripped/$id"$'\n'
+if [[ -e /var/lib/dpkg/info/corosync.list ]] && ! dpkg-query -W corosync-dbgsym &>/dev/null; then
+  search 1 'install the package corosync-dbgsym' sweep "$errors" -- corosync-cmapctl -g totem.version
+fi
+
+# The child spins, while its parent is idle.
+search 1 'finding: livelock' sweep --faults=service.connection.close \
+  -- sh -c "$wrong/retries_without_pause_wrong; exit"
+directory=$(echo "$work"/findings/retries_without_pause_wrong/livelock*)
+opens 1 'client.h:'
+says_in=$(sed -n '/^Where it loops/,/^$/p' "$directory/finding.txt")
+[[ $says_in == *'in retries_without_pause_wrong'*'retries_without_pause.cc:'* ]] || fail "$directory" "$says_in"
+(($(du -sb "$directory" | cut -f 1) < 5000000)) || fail "$directory" 'it has 5 MB or more'
+grep -q '^\.\.\. lines [0-9]* to [0-9]* are left out' "$directory/trace.txt" || fail "$directory" 'the trace is whole'
+
+finish
