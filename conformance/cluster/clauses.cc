@@ -95,7 +95,8 @@ const Clause* SentenceOfId(std::string_view id) {
 
 bool MatchesId(const std::string& glob, std::string_view id) {
   const Glob checked = Glob::Checked(glob);
-  return checked.Matches(id) || checked.Matches(ClauseOfId(id));
+  return checked.Matches(id) || checked.Matches(ClauseOfId(id)) ||
+         checked.Matches(id.substr(0, id.find('/', ClauseOfId(id).size() + 1)));
 }
 
 std::vector<ClusterClause> ClausesMatching(const std::string& glob) {

@@ -31,7 +31,8 @@ struct ClusterClause {
 [[nodiscard]] const ClauseRegister& VotequorumClauses();
 // What a manual page says of an id such as "quorum.votes/two_node". Null: it has no such sentence.
 [[nodiscard]] const Clause* SentenceOfId(std::string_view id);
-// Whether the glob matches the id, or its clause.
+// Whether the glob matches the id, its clause, or the id without the function that a crash has
+// after a second slash.
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
 // The clauses whose findings a right glob can match.
 [[nodiscard]] std::vector<ClusterClause> ClausesMatching(const std::string& glob);

@@ -106,7 +106,12 @@ std::string FormatClusterTrace(const ClusterTrace& trace) {
       if (event.at < next_message[event.node]) continue;
       next_message[event.node] = event.at + kSecond / 10;
     }
-    text += FormatEvent(event);
+    const auto phase = static_cast<size_t>(event.number(0));
+    const bool has_name = event.kind == EventKind::kPhase && phase < kPhaseNames.size();
+    text += FormatEvent(
+        has_name
+            ? ClusterEvent{event.at, event.node, event.kind, {}, std::string(kPhaseNames[phase])}
+            : event);
   }
   return text;
 }
@@ -121,6 +126,11 @@ std::optional<ClusterTrace> ParseClusterTrace(std::string_view text) {
   while (!text.empty()) {
     auto event = ParseEvent(next_line());
     if (!event) return std::nullopt;
+    if (event->kind == EventKind::kPhase && event->numbers.empty()) {
+      const auto* const name = std::ranges::find(kPhaseNames, std::exchange(event->text, {}));
+      if (name == kPhaseNames.end()) return std::nullopt;
+      event->numbers = {name - kPhaseNames.begin()};
+    }
     if (event->kind != EventKind::kName) {
       trace.events.push_back(std::move(*event));
     } else if (std::ssize(trace.names) < kMostPlannedNodes) {

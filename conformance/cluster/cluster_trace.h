@@ -51,7 +51,8 @@ struct ClusterTrace {
 [[nodiscard]] std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line);
 [[nodiscard]] ClusterTrace ReadEvents(const ClusterPlan& plan, std::string_view text);
 
-// Has no lines of the daemons' logs, and at most ten messages a second for each node.
+// Has no lines of the daemons' logs, and at most ten messages a second for each node. Phases
+// have their names; older traces number them.
 [[nodiscard]] std::string FormatClusterTrace(const ClusterTrace& trace);
 // Nothing: the text is something else.
 [[nodiscard]] std::optional<ClusterTrace> ParseClusterTrace(std::string_view text);

@@ -47,7 +47,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kFinding:
       return fmt::format("! {}: {}", FindingIn(event).id, FindingIn(event).text);
     case EventKind::kReport:
-      return verbose ? "" : "> " + event.text;
+      return verbose && event.number(0) == 0 ? "" : "> " + event.text;
     case EventKind::kLog:
     case EventKind::kSystemLog:
       return verbose ? "> " + event.text : "";

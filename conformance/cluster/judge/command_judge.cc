@@ -269,9 +269,10 @@ class CommandJudge : public EventJudge {
     const auto signal = static_cast<int>(event.number(2));
     if (WantedOf(key).status == kBySignal + signal || command.signals.contains(signal)) return;
     command.blamed = true;
-    verdicts_.Find(event, "program.crash/" + WordForId(event.text),
-                   fmt::format("{} crashes with {}, in {}", event.text, SignalName(signal),
-                               Quoted(TextOf(key))));
+    verdicts_.FindIn(event.text, event, "program.crash/" + WordForId(event.text),
+                     fmt::format("{} crashes with {}, in {}", event.text, SignalName(signal),
+                                 Quoted(TextOf(key))),
+                     /*names_function=*/true);
   }
 
   void OnStatus(const ClusterEvent& event, Command& command) {

@@ -84,6 +84,7 @@ class DaemonJudge : public EventJudge {
         Report(home.daemon.sanitizer.Finish(), home.daemon, event.at);
         if (event.kind == EventKind::kEnd) OnEnd(event, home);
         home.daemon.runs = false;
+        verdicts_.DropStack(event.node, kDaemonProgram);
         return;
       default:
         return;
@@ -214,9 +215,10 @@ class DaemonJudge : public EventJudge {
     } else if (daemon.joined || formed_) {
       const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
                                                   : fmt::format("status {}", WEXITSTATUS(status));
-      verdicts_.Find(event, "daemon.exit/" + WordForId(how) + (daemon.stops ? "-at-stop" : ""),
-                     "corosync ends with " + how + ", for no reason in the plan", 0,
-                     {daemon.last_lines.begin(), daemon.last_lines.end()});
+      verdicts_.FindIn(
+          kDaemonProgram, event, "daemon.exit/" + WordForId(how) + (daemon.stops ? "-at-stop" : ""),
+          "corosync ends with " + how + ", for no reason in the plan", /*names_function=*/false,
+          {daemon.last_lines.begin(), daemon.last_lines.end()});
     }
     if (!formed_) GiveUpOnStart(event, home);
   }
@@ -242,12 +244,14 @@ class DaemonJudge : public EventJudge {
 
   void JudgeCrash(const ClusterEvent& event, const DaemonLife& daemon, const std::string& signal) {
     if (daemon.assertion.empty()) {
-      return verdicts_.Find(event, "daemon.crash/" + signal + (daemon.stops ? "-at-stop" : ""),
-                            "corosync crashes with " + signal);
+      return verdicts_.FindIn(kDaemonProgram, event,
+                              "daemon.crash/" + signal + (daemon.stops ? "-at-stop" : ""),
+                              "corosync crashes with " + signal, /*names_function=*/true);
     }
     // "corosync: FILE:LINE: FUNCTION: Assertion `...' failed." Builds differ in the line.
     const std::string before = daemon.assertion.substr(0, daemon.assertion.find(": Assertion `"));
-    verdicts_.Find(event, "daemon.crash/" + before.substr(before.rfind(' ') + 1), daemon.assertion);
+    verdicts_.FindIn(kDaemonProgram, event, "daemon.crash/" + before.substr(before.rfind(' ') + 1),
+                     daemon.assertion);
   }
 
   void GiveUpOnStart(const ClusterEvent& event, const DaemonHome& home) {

@@ -199,11 +199,13 @@ class MembersJudge : public EventJudge {
     const std::string text = "corosync polls for a second without any wait";
     switch (static_cast<Spin>(event.number(1))) {
       case Spin::kClientWaits:
-        return verdicts_.Find(event, "daemon.spin/client-waits", text + ", while a client waits");
+        return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin/client-waits",
+                                text + ", while a client waits");
       case Spin::kNoClient:
-        return verdicts_.Find(event, "daemon.spin/no-client", text);
+        return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin/no-client", text);
       default:
-        return verdicts_.Find(event, "daemon.spin", "corosync never waits, though nothing happens");
+        return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin",
+                                "corosync never waits, though nothing happens");
     }
   }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -16,6 +17,7 @@
 #include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/plan_source.h"
 #include "conformance/cluster/settings.h"
+#include "conformance/search/findings/call_frames.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -25,6 +27,9 @@ struct ClusterTrouble {
   std::string line;
   std::string details = {};  // whole lines, such as those of a daemon's log
 };
+
+// The name of the program of each node's daemon, whatever its file is called.
+inline constexpr char kDaemonProgram[] = "corosync";
 
 // Collects what the judges find in one trace: each id once.
 class Verdicts {
@@ -39,6 +44,15 @@ class Verdicts {
       events_.push_back({at.at, at.node, EventKind::kReport, {}, line});
     }
   }
+  // The next FindIn for this program and node is about this stack. `is_cause`: its function has
+  // caused a crash, and no other process has sent the signal.
+  void KeepStack(int node, const std::string& program, CallStack stack, bool is_cause) {
+    stacks_[{node, program}] = {std::move(stack), is_cause};
+  }
+  void DropStack(int node, const std::string& program) { stacks_.erase({node, program}); }
+  // As Find, with the place in the program's source. `names_function`: the id gets that of a crash.
+  void FindIn(const std::string& program, const ClusterEvent& at, std::string id, std::string text,
+              bool names_function = false, const std::vector<std::string>& report = {});
   void Remark(const ClusterEvent& at, const std::string& text) {
     if (ids_.insert(text).second) events_.push_back({at.at, at.node, EventKind::kRemark, {}, text});
   }
@@ -59,6 +73,7 @@ class Verdicts {
   [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
  private:
+  std::map<std::pair<int, std::string>, std::pair<CallStack, bool>> stacks_;
   std::set<std::string> ids_;
   std::vector<ClusterEvent> events_;
   std::optional<ClusterTrouble> trouble_;

@@ -4,6 +4,7 @@ cc_room(
     name = "runner",
     deps = [
         "//conformance/cluster",
+        "//conformance/debug",
         "//conformance/report",
         "//sim/world/sandboxed",
     ],

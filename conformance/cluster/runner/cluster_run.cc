@@ -3,7 +3,9 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
+#include <fstream>
 #include <iterator>
 #include <optional>
 #include <string_view>
@@ -13,6 +15,7 @@
 #include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/cluster/runner/coverage.h"
 #include "conformance/cluster/runner/stack_setup.h"
+#include "conformance/debug/unwind.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
@@ -114,7 +117,56 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
   return {};
 }
 
+// Gives the judge the call stacks of crashes, and of daemons that fail or spin.
+class StackReader : public WorldWatcher {
+ public:
+  StackReader(ClusterJudge& judge, World::Follower follow, std::string daemon,
+              WorldWatcher* debugger)
+      : judge_(judge),
+        follow_(std::move(follow)),
+        daemon_(std::move(daemon)),
+        debugger_(debugger) {}
+
+  StopRequest Request() override {
+    StopRequest request = debugger_ == nullptr ? StopRequest() : debugger_->Request();
+    for (const StopReason reason : kReasons) request.Add(reason);
+    request.failing = daemon_;
+    return request;
+  }
+
+  void OnStop(WorldStop& stop) override {
+    follow_(stop.moment().trace);
+    if (std::ranges::count(kReasons, stop.reason()) != 0) {
+      const StoppedThread thread = stop.subject();
+      judge_.KeepStack(thread.node, thread.program == daemon_ ? kDaemonProgram : thread.program,
+                       StackOf(stop, thread), !stop.state().was_sent);
+    }
+    if (debugger_ != nullptr) debugger_->OnStop(stop);
+  }
+
+  bool GoesOn(const WorldMoment& moment) override {
+    return debugger_ == nullptr || debugger_->GoesOn(moment);
+  }
+
+ private:
+  static constexpr StopReason kReasons[] = {StopReason::kCrash, StopReason::kFailure,
+                                            StopReason::kSpin};
+
+  ClusterJudge& judge_;
+  const World::Follower follow_;
+  const std::string daemon_;
+  WorldWatcher* const debugger_;
+};
+
 }  // namespace
+
+std::string NameOfDaemon(const Builds& builds) {
+  // Such as that of libtool.
+  std::array<char, 2> begin = {};
+  std::ifstream(builds.first.daemon).read(begin.data(), begin.size());
+  if (begin == std::array{'#', '!'}) return kDaemonProgram;
+  return std::filesystem::path(builds.first.daemon).filename().string().substr(0, 15);
+}
 
 ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   const auto first = FindCorosyncBuild(options.corosync);
@@ -175,6 +227,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (options.follows) options.follows(judge.trace());
     return !judge.trouble() && !WasInterrupted();
   };
+  StackReader stacks(judge, follow, NameOfDaemon(builds), options.debugger);
   WorldSpec spec = {
       .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(), .disks = plan.disks},
       .variables = VariablesOfNodes(builds.first),
@@ -184,7 +237,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                 .daemons = {builds.other.daemon},
                 .tracks_syncs = plan.loses_unsynced()},
       .bounds = BoundsFor(plan),
-      .recording = {.logs = options.logs}};
+      .recording = {.logs = options.logs},
+      .watcher = &stacks};
   ClusterScenario scenario = {.plan = plan,
                               .timing = judged.rules.timing,
                               .daemons = {builds.first.daemon, builds.other.daemon},

@@ -33,6 +33,8 @@ struct Builds {
   std::string sha256 = {};    // of the first daemon
   std::string words = {};     // the options that name them, each after a space
 };
+// As StoppedThread::program.
+[[nodiscard]] std::string NameOfDaemon(const Builds& builds);
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
 
 [[nodiscard]] ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds);
@@ -44,6 +46,7 @@ struct ClusterRunOptions {
   // Gets the trace whenever it may have grown. Its verdicts are not yet in the order of time.
   std::function<void(const ClusterTrace&)> follows = {};
   CommonStart start = {};
+  WorldWatcher* debugger = nullptr;
 };
 
 struct ClusterRun {

@@ -8,6 +8,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/progress.h"
@@ -46,6 +47,7 @@ class Searcher {
  private:
   struct Found : ClusterCause {
     ClusterPlan smallest;  // of the runs that have shown it
+    std::string result;    // of that plan: FormatTraceAndLogs
   };
 
   static size_t RankOf(const ClusterPlan& plan) { return plan.steps.size() * plan.nodes.size(); }
@@ -69,7 +71,8 @@ class Searcher {
     if (run->trouble && Counting(settings_.clause, run->trace).empty()) {
       return run->trouble->line + "\n" + run->trouble->details;
     }
-    return FormatClusterTrace(run->trace);
+    return HasNews(plan, *run) || !start.store ? FormatTraceAndLogs(run->trace)
+                                               : FormatClusterTrace(run->trace);
   }
 
   [[nodiscard]] ClusterPlan PlanOf(int64_t index) const {
@@ -102,7 +105,7 @@ class Searcher {
 
   // Returns whether the search goes on.
   bool Take(int64_t index, const std::string& result) {
-    const auto trace = ParseClusterTrace(result);
+    const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
       progress_.Say("run " + std::to_string(index + 1) + ": " +
                     result.substr(0, result.size() - 1));
@@ -135,7 +138,7 @@ class Searcher {
       }
       found.id = finding.id;
       found.plan = FormatClusterPlan(plan);
-      found.trace = result;
+      found.result = result;
       found.smallest = plan;
     }
     return !settings_.stops_at_finding || std::ranges::none_of(found_, [&](auto& one) {
@@ -156,9 +159,9 @@ class Searcher {
     };
     auto done = InProcesses(std::ssize(all), settings_.jobs, shrink,
                             [&](int64_t i, const std::string& both) {
-                              ClusterCause& cause = *all[static_cast<size_t>(i)];
+                              Found& cause = *all[static_cast<size_t>(i)];
                               cause.plan = both.substr(0, both.find('\0'));
-                              cause.trace = both.substr(cause.plan.size() + 1);
+                              cause.result = both.substr(cause.plan.size() + 1);
                               progress_.Update(i + 1, std::ssize(all));
                               return true;
                             });
@@ -166,7 +169,11 @@ class Searcher {
     return done;
   }
 
-  ErrorOr<void> Write(ClusterCause& cause) {
+  ErrorOr<void> Write(Found& cause) {
+    const std::string name = settings_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
+                             std::to_string(search_.seed) + "/" + FileNameOf(cause.id);
+    cause.path = name + ".yaml";
+    cause.trace = TraceIn(cause.result);
     const ClusterTrace trace = ParseClusterTrace(cause.trace).value_or(ClusterTrace());
     bool is_its = false;  // the event is the finding, or of its report
     for (const ClusterEvent& event : trace.events) {
@@ -176,6 +183,7 @@ class Searcher {
       }
       is_its = event.kind == EventKind::kFinding && event.text.starts_with(cause.id + " ");
       if (!is_its) continue;
+      cause.debug = DebugCommandOf(trace, event, builds_.words, cause.path);
       cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
                      event.text.substr(cause.id.size() + 1);
     }
@@ -183,14 +191,12 @@ class Searcher {
       cause.detail = "it did not show again; do the plan's commands depend on the machine?";
       results_.trouble = cause.id + " is flaky";
     }
-    const std::string folder = settings_.folder + "/cluster-" + builds_.sha256.substr(0, 8) + "-" +
-                               std::to_string(search_.seed);
-    const std::string name = folder + "/" + FileNameOf(cause.id);
-    cause.path = name + ".yaml";
     cause.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(cause.path);
     const std::string head =
-        Commented(cause.id + ": " + cause.detail + "\nreplay: " + cause.replay);
-    if (auto written = WriteFindingFile(name + ".trace", cause.trace); !written) return written;
+        Commented(cause.id + ": " + cause.detail + "\nreplay: " + cause.replay +
+                  (cause.debug.empty() ? "" : "\ndebug: " + cause.debug));
+    if (auto written = WriteRunFiles(name, cause.result, cause.id, cause.replay); !written)
+      return written;
     return WriteFindingFile(cause.path, head + cause.plan);
   }
 

@@ -19,13 +19,14 @@ namespace {
 std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   std::vector<std::string> sentences;
   std::map<std::string, int> counts;
+  const Nanos formed = trace.formed();
   for (const ClusterEvent& event : trace.events) {
-    if (event.at < trace.formed() || event.node == kNoNode) continue;
+    if (event.at < formed || event.node == kNoNode) continue;
     const std::string node = trace.NameOf(event.node);
     const auto effect = static_cast<FenceEffect>(event.number(1));
     const bool is_fence = event.kind == EventKind::kFence;
     std::string sentence;
-    if (is_fence && (effect <= FenceEffect::kOff || effect == FenceEffect::kStorageOff)) {
+    if (is_fence && FencesNode(effect)) {
       sentence = node + " fences " + trace.NameOf(static_cast<int>(event.number(0)));
     } else if (event.kind == EventKind::kPower &&
                static_cast<PowerCause>(event.number(0)) != PowerCause::kFenced) {
@@ -88,9 +89,10 @@ QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
 // Whether a daemon has begun to form a membership in the last quarter of the run.
 bool HasUnsettledRing(const ClusterTrace& trace) {
   const Nanos end = trace.events.back().at;
+  const Nanos quarter = (end - trace.formed()) / 4;
   return trace.First(EventKind::kCalm) == nullptr &&
          std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
-           return event.kind == EventKind::kPhase && event.at > end - (end - trace.formed()) / 4;
+           return event.kind == EventKind::kPhase && event.at > end - quarter;
          });
 }
 

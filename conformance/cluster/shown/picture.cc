@@ -264,7 +264,7 @@ class Picture {
     const auto effect = static_cast<FenceEffect>(event.number(1));
     const int64_t target = event.number(0);
     const bool fails = effect == FenceEffect::kFails;
-    const bool fences = effect <= FenceEffect::kOff || effect == FenceEffect::kStorageOff;
+    const bool fences = FencesNode(effect);
     if (event.at < begin_ || target < 0 || target >= std::ssize(lanes_) || !(fails || fences))
       return;
     const double x = X(event.at);

@@ -95,6 +95,7 @@ std::string FormatClusterResults(const ClusterResults& results) {
     }
     for (const std::string& line : cause.report) text += "  > " + line + "\n";
     text += "  replay: " + cause.replay + "\n";
+    if (cause.counts() && !cause.debug.empty()) text += "  debug: " + cause.debug + "\n";
   }
   return text + "\nagain: " + results.command + "\n" + OutcomeLine(results) + "\n";
 }

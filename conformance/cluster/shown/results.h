@@ -23,6 +23,7 @@ struct ClusterCause : Finding {
   std::string trace;
   std::vector<std::string> report;       // lines of the daemon
   std::string replay;                    // a command
+  std::string debug;                     // the same in gdb
   std::vector<int64_t> numbers;          // of the runs, from 0
   std::vector<std::string> fixed_plans;  // among them
   bool is_expected = false;              // it is known, and does not count

@@ -56,7 +56,7 @@ enum class EventKind : uint8_t {
   kName,     // of the node
   kFinding,  // nodes; its id and its sentence
   kRemark,   // what is no finding, but worth a line
-  kReport,   // a line of the daemon that belongs to the finding before it
+  kReport,   // whether it is of a call stack, and not of a log; a line of the finding before it
   // Of the plan's commands and requests.
   kRuns,       // Source, index: a program or an oracle begins
   kCrash,      // Source, index, signal; the name of a process of the command
@@ -88,6 +88,9 @@ enum class PowerCause : uint8_t { kStep, kFenced, kWatchdog, kRestart, kPowerOff
 
 // kNothing: the agent reports success, but does nothing to the node.
 enum class FenceEffect : uint8_t { kReboot, kOff, kOn, kStorageOff, kStorageOn, kNothing, kFails };
+[[nodiscard]] constexpr bool FencesNode(FenceEffect effect) {
+  return effect <= FenceEffect::kOff || effect == FenceEffect::kStorageOff;
+}
 
 // Each but the last belongs to an operation that has succeeded, or that begins to end the service.
 enum class ResourceChange : uint8_t {

@@ -7,6 +7,7 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/shown/failure_table.h"
 #include "conformance/report/progress.h"
@@ -33,12 +34,13 @@ class FailureTrial {
                 Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8)) {}
 
   ErrorOr<int> Run() {
-    const auto first = RunCluster(file_.plan, builds_, {file_.source});
+    const auto first =
+        RunCluster(file_.plan, builds_, {.source = file_.source, .start = {&store_, 0}});
     if (!first) return Error(first.error());
     if (first->trouble) std::fputs(first->trouble->details.c_str(), stderr);
     const bool is_sound = Counting(options_.clause, first->trace).empty();
     if (first->trouble && is_sound) return Error("not judged: " + first->trouble->line);
-    auto done = Add("none", file_.plan, FormatClusterTrace(first->trace));
+    auto done = Add("none", file_.plan, FormatTraceAndLogs(first->trace));
     if (done && is_sound)
       done = TryAll(SingleFailures(file_.plan, file_.rings, ResourceStates(first->trace)));
     if (!done) return Error(done.error());
@@ -68,12 +70,11 @@ class FailureTrial {
   ErrorOr<void> TryAll(const std::vector<ClusterFailure>& failures) {
     Progress progress(stderr);
     progress.Begin("failures");
-    CheckpointStore store;
     ErrorOr<void> added;
     const auto run_one = [&](int64_t i) {
       const auto run = RunCluster(PlanWith(failures[static_cast<size_t>(i)]), builds_,
-                                  {.source = file_.source, .start = {&store, 0}});
-      return run ? FormatClusterTrace(run->trace) : run.error();
+                                  {.source = file_.source, .start = {&store_, 0}});
+      return run ? FormatTraceAndLogs(run->trace) : run.error();
     };
     auto done = InProcesses(
         std::ssize(failures), options_.jobs, run_one, [&](int64_t i, const std::string& result) {
@@ -87,7 +88,7 @@ class FailureTrial {
   // `result`: a trace, or why there is none.
   ErrorOr<void> Add(const std::string& failure, const ClusterPlan& plan,
                     const std::string& result) {
-    const auto trace = ParseClusterTrace(result);
+    const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) return Error(failure + ": " + result);
     const std::vector<ClusterFinding> findings = Counting(options_.clause, *trace);
     FailureRow& row = rows_.emplace_back(RowOfFailure(failure, *trace, findings));
@@ -102,7 +103,10 @@ class FailureTrial {
     unjudged_ += is_unjudged ? 1 : 0;
     if (row.verdict != "ok")
       details_ += "\n" + failure + "\n" + DetailsOf(*trace) + "  " + replay + "\n";
-    return WriteFindingFile(path + ".trace", result).and_then([&] {
+    if (const ClusterEvent* const first = trace->First(EventKind::kFinding))
+      details_ +=
+          "  debug: " + DebugCommandOf(*trace, *first, builds_.words, path + ".yaml") + "\n";
+    return WriteRunFiles(path, result, failure, replay.substr(replay.find(' ') + 1)).and_then([&] {
       return WriteFindingFile(
           path + ".yaml",
           Commented(failure + ": " + row.course + "\n" + replay) + FormatClusterPlan(plan));
@@ -129,6 +133,7 @@ class FailureTrial {
   const FailureOptions& options_;
   const std::string folder_;
   const std::string version_ = VersionOf(builds_);
+  CheckpointStore store_;
   std::vector<FailureRow> rows_;
   std::string details_;  // of the rows that are not ok
   int failing_ = 0;

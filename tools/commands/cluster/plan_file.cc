@@ -75,11 +75,13 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
 
 }  // namespace
 
-ErrorOr<ClusterPlanFile> ReadClusterPlan(const std::vector<std::string>& paths) {
+ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths) {
   // What an example names stands beside it.
-  std::string path = paths.front();
-  if (std::error_code error; !std::filesystem::exists(path, error))
-    path = FindShippedFile(path).value_or(path);
+  for (std::string& path : paths) {
+    if (std::error_code error; !std::filesystem::exists(path, error))
+      path = FindShippedFile(path).value_or(path);
+  }
+  const std::string& path = paths.front();
   auto text = paths.size() == 1 ? ReadFile(path) : std::string();
   if (!text) return Error("plan " + path + ": " + text.error());
   const bool is_of_files =

@@ -24,7 +24,7 @@ struct ClusterPlanFile {
 };
 // One plan, or the files of a real cluster: its corosync.conf, and perhaps its CIB and the settings
 // of its sbd.
-[[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(const std::vector<std::string>& paths);
+[[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths);
 
 // Prints a note for each part of the plan that will not have its likely intended effect.
 void SayNotes(const ClusterPlanFile& file, const Builds& builds);

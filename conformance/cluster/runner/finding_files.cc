@@ -1,0 +1,49 @@
+#include "conformance/cluster/runner/finding_files.h"
+
+#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/shown/picture.h"
+#include "conformance/cluster/story.h"
+#include "conformance/search/findings/finding.h"
+#include "conformance/targets/replay_command.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+std::string FormatTraceAndLogs(const ClusterTrace& trace) {
+  constexpr size_t kMostLog = 2'000'000;
+  if (trace.First(EventKind::kFinding) == nullptr) return FormatClusterTrace(trace);
+  ClusterStory story(/*verbose=*/true, [](const std::string& line) { return line; });
+  return FormatClusterTrace(trace) + '\0' + WithoutMiddle(story.Finish(trace), kMostLog);
+}
+
+std::string_view TraceIn(std::string_view both) { return both.substr(0, both.find('\0')); }
+
+ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
+                            const std::string& title, const std::string& replay) {
+  const std::string_view text = TraceIn(both);
+  auto written = WriteFindingFile(path + ".trace", text);
+  if (!written || text.size() == both.size()) return written;
+  const ShownRun run = {title, replay, ParseClusterTrace(text).value_or(ClusterTrace())};
+  return WriteFindingFile(path + ".log", both.substr(text.size() + 1)).and_then([&] {
+    return WriteFindingFile(path + ".html", FormatClusterPage({}, {run}));
+  });
+}
+
+std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding) {
+  const std::string id = FindingIn(finding).id;
+  const std::string_view clause = ClauseOfId(id);
+  const std::string node = finding.node == kNoNode ? "" : ",node=" + trace.NameOf(finding.node);
+  if (clause.ends_with(".crash")) return "crash" + node;
+  // The daemon may have ended when the finding is made.
+  const bool is_late = clause == "daemon.exit" || clause == "daemon.sanitizer";
+  return (is_late ? "end" : FormatSeconds(finding.at - trace.formed()) + "s") + node;
+}
+
+std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
+                           const std::string& options, const std::string& plan) {
+  return OwnCommand() + " cluster --gdb=" + ShellWord(DebugPlaceOf(trace, finding)) + options +
+         " " + AbsoluteWord(plan);
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,27 @@
+// What a search, and the table of failures, keep of a run that has a finding.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "conformance/cluster/runner/cluster_run.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// FormatClusterTrace, which lacks the logs; and if the run has a finding, a zero byte and all logs
+// on the one clock. Such a text comes from the process that has made the run.
+[[nodiscard]] std::string FormatTraceAndLogs(const ClusterTrace& trace);
+[[nodiscard]] std::string_view TraceIn(std::string_view both);
+
+// Writes PATH.trace; with logs also PATH.log, and the page PATH.html.
+[[nodiscard]] ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
+                                          const std::string& title, const std::string& replay);
+
+// The value of --gdb that stops at the finding, which is an event of the trace.
+[[nodiscard]] std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding);
+[[nodiscard]] std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,
+                                         const std::string& options, const std::string& plan);
+
+}  // namespace cluster
+}  // namespace cmapsim
