@@ -10,7 +10,6 @@ cc_room(
         "//conformance/report",
         "//conformance/report/page",
         "@system//:cli11",
-        "@system//:dw",
     ],
 )
 

@@ -11,6 +11,7 @@
 
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/targets/simulated/simulated_target.h"
 #include "sim/core/words.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
@@ -18,6 +19,7 @@
 #include "sim/trace/trace.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/debug/debugger.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
@@ -34,6 +36,7 @@ struct ReplayOptions {
   std::string level = "host";
   std::string expect;  // an ending or a digest; empty: any
   std::string configuration;
+  DebugOptions debug;
   std::vector<std::string> program;  // the client, in place of the plan's steps
 };
 
@@ -91,7 +94,7 @@ std::string_view WhyLimit(std::string_view limit) {
 }
 
 // What the program prints goes to standard error.
-ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
+ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options, Debugger& debugger) {
   const TargetOptions& target = options.run.target;
   if (!(target.library + target.driver + target.service_command + target.corosync_library_dir +
         options.run.service)
@@ -111,8 +114,11 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   world->spec.bounds = *bounds;
   world->spec.recording.traces = true;
   world->spec.output = STDERR_FILENO;
-  const auto ended = RunWorld(world->spec, std::cref(*plan));
+  if (options.debug.any()) debugger.UseProgram(world->spec);
+  ErrorOr<RunResult> ended;
+  const auto debugged = debugger.Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
   if (!ended) return Error(ended.error());
+  if (!debugged) return Error(debugged.error());
   for (const std::string& note : PlanNotes(*plan, ended->trace)) {
     Inform("cmapsim: note: " + options.run.plan + ": " + note);
   }
@@ -124,8 +130,38 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   return Replayed{trace, TraceDigest(trace)};
 }
 
+// A first run shows the line at which the next ones stop.
+ErrorOr<std::string> RunInDebugger(Target& target, const Plan& plan, TraceLevel level,
+                                   Debugger& debugger) {
+  const auto run = [&] {
+    return target.Run(plan, level).map([](std::string_view trace) { return std::string(trace); });
+  };
+  auto* const simulated = dynamic_cast<SimulatedTarget*>(&target);
+  auto trace = run();
+  if (!trace) return trace;
+  if (simulated == nullptr || simulated->has_needed_world()) {
+    return Error(
+        "--gdb: takes a library on the virtual host, or a program; expected no driver, no real "
+        "service, and no library that needs a world, or else the plan's C program after --");
+  }
+  const auto debugged = debugger.UsePlan(*trace).and_then([&] {
+    return debugger.Repeat([&] {
+      simulated->UseDebugger(&debugger);
+      trace = run();
+      simulated->UseDebugger(nullptr);
+    });
+  });
+  if (!debugged) return Error(debugged.error());
+  // gdb has left before the line, and so nobody has caught the signal for it.
+  return trace && trace->ends_with("= crash SIGTRAP\n") ? run() : trace;
+}
+
 ErrorOr<Replayed> Replay(const ReplayOptions& options) {
-  if (!options.program.empty()) return ReplayProgram(options);
+  const auto debugger = Debugger::Make(options.debug);
+  if (!debugger) return Error(debugger.error());
+  if (!options.program.empty()) return ReplayProgram(options, **debugger);
+  if (!options.debug.core.empty())
+    return Error("--core: is for a program after --; expected --gdb for a library");
   if (!options.configuration.empty()) {
     return Error(
         "--config: the steps of a plan need corosync's initial keys; expected it only with -- "
@@ -138,7 +174,8 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   const auto target = OpenTargetOf(*bench, options.run, *plan);
   if (!target) return Error(target.error());
   const TraceLevel level = options.level == "api" ? TraceLevel::kApi : TraceLevel::kHost;
-  const auto trace = (*target)->Run(*plan, level);
+  const auto trace = options.debug.any() ? RunInDebugger(**target, *plan, level, **debugger)
+                                         : ErrorOr<std::string>((*target)->Run(*plan, level));
   if (!trace) return Error(trace.error());
   for (const std::string& note : PlanNotes(*plan, *trace)) {
     Inform("cmapsim: note: " + options.run.plan + ": " + note);
@@ -146,7 +183,7 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
     Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
   }
-  return Replayed{std::string(*trace), TraceDigest(*trace)};
+  return Replayed{*trace, TraceDigest(*trace)};
 }
 
 int Run(const ReplayOptions& options) {
@@ -193,6 +230,7 @@ Command AddReplay(CommandLine& line) {
       .AddOption("--config", options->configuration,
                  "For programs: the configuration of --corosync")
       .TypeName("FILE");
+  AddDebugOptions(replay, options->debug);
   replay.TakeProgram(options->program);
   replay.SetFooter(
       "A program with its arguments may follow --; it is then the plan's client.\n\n"

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/debug/unwind.h"
 #include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/programs/runner/program_file.h"
@@ -19,11 +20,11 @@
 #include "sim/world/environment.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/debug/debugger.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/led_service.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
-#include "tools/commands/program/backtrace.h"
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
@@ -48,7 +49,27 @@ struct RunOptions {
   std::string same_as;
   RealCorosyncOptions corosync;
   BoundOptions bounds;
+  DebugOptions debug;
   std::vector<std::string> program;
+};
+
+// Also of a child, or of a static program, which RunResult::frames is not about.
+class LastCrash : public WorldWatcher {
+ public:
+  StopRequest Request() override {
+    StopRequest request;
+    request.Add(StopReason::kCrash);
+    return request;
+  }
+  void OnStop(WorldStop& stop) override { stack_ = StackOf(stop, stop.subject()); }
+
+  [[nodiscard]] CallStack StackIn(const RunResult& run) const {
+    if (run.crash == 0 && !run.ending.starts_with("crash")) return {};
+    return stack_.frames.empty() ? StackOf(run.frames) : stack_;
+  }
+
+ private:
+  CallStack stack_;
 };
 
 ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
@@ -99,7 +120,7 @@ void PrintKeys(const RunResult& run) {
 
 // Writes what the run has left, tells how it ended, and returns the command's exit status.
 int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
-           const RunBounds& bounds) {
+           const RunBounds& bounds, const CallStack& crash) {
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
       return FailWith(written.error());
@@ -110,9 +131,9 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   Inform("cmapsim: " + run.ending + " after " + RoundedDuration(run.end_ns) + " of virtual time, " +
          std::to_string(run.calls) + (run.counts_system_calls ? " system" : " interposed") +
          " calls" + (why.empty() ? "" : "; " + why));
-  for (const std::string& frame : DescribeFrames(run.frames)) {
-    Inform("cmapsim:   in " + frame);
-  }
+  if (!crash.frames.empty() && !run.ending.starts_with("crash"))
+    Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " has crashed:");
+  for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
   for (const std::string& sentence : run.told) {
     Inform("cmapsim: " + sentence);
   }
@@ -136,12 +157,19 @@ std::string ForOneRunOnly(const RunOptions& options) {
   if (!options.bounds.until.empty()) return "--until";
   if (!options.world_log.empty()) return "--world-log";
   if (!options.same_as.empty()) return "--same-as";
+  if (!options.debug.core.empty()) return "--core";
   return {};
 }
 
 // Runs a test program that uses cmapsim/test.h.
 int RunOwnTests(const RunOptions& options, const std::string& program,
                 std::vector<std::string> variables) {
+  if (!options.debug.place.empty()) {
+    return FailWith(
+        "--gdb: " + program +
+        " has tests with a world each; expected CMAPSIM_NO_FORK=1 gdb -ex 'handle SIGSYS "
+        "noprint' --args PROGRAM");
+  }
   if (const std::string option = ForOneRunOnly(options); !option.empty()) {
     return FailWith(option + ": " + program +
                     " has tests with a world each, and this option is for a single run; leave it "
@@ -196,15 +224,22 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
                     .lists_calls = options.list_calls,
                     .keys = options.dump_keys};
   spec.real_time = options.real_time;
-  auto ended = RunWorld(spec, std::cref(plan));
+  const auto debugger = Debugger::Make(options.debug);
+  if (!debugger) return FailWith(debugger.error());
+  LastCrash crash;
+  spec.watcher = &crash;
+  if (options.debug.any()) (*debugger)->UseProgram(spec);
+  ErrorOr<RunResult> ended;
+  const auto debugged = (*debugger)->Repeat([&] { ended = RunWorld(spec, std::cref(plan)); });
   if (!ended) return FailWith(ended.error());
+  if (!debugged) return FailWith(debugged.error());
   if (!options.world_log.empty()) {
     if (auto written = WriteOutput(options.world_log, ended->log); !written) {
       return FailWith(written.error());
     }
   }
   ended->told.insert(ended->told.end(), world->told.begin(), world->told.end());
-  const int status = Finish(options, plan, *ended, bounds);
+  const int status = Finish(options, plan, *ended, bounds, crash.StackIn(*ended));
   if (ended->corosync_failed) {
     return FailWith("corosync itself failed during the run, as said above");
   }
@@ -265,6 +300,7 @@ Command AddRun(CommandLine& line) {
   run.AddOption("--same-as", options->same_as,
                 "Name the first system call that differs from an earlier --world-log")
       .TypeName("FILE");
+  AddDebugOptions(run, options->debug);
   AddCorosyncOptions(run, options->corosync);
   run.AddOption("program", options->program, "After --: the program and its arguments")
       .Required()

@@ -63,6 +63,11 @@ TESTS = {
         "//fixtures/wrong:dec_does_nothing.so",
         "//fixtures/wrong:right.so",
     ],
+    "gdb_test": [
+        "//fixtures/clusters/daemon:defects.so",
+        "//fixtures/programs:debugged",
+        "//fixtures/programs:debugged.c",
+    ],
     "long_input_test": ["//fixtures/wrong:callback_twice.so"],
     "printed_commands_test": [
         "//fixtures/clusters",
@@ -82,6 +87,11 @@ TESTS = {
         "sweep/watch_directory.py",
     ],
     "program_findings_test": ["//fixtures/programs/wrong:watcher_right"],
+    "program_source_test": [
+        "//fixtures/programs:debugged",
+        "//fixtures/programs:debugged.c",
+        "//fixtures/programs/wrong",
+    ],
     "program_right_test": ["//fixtures/programs/right"],
     "program_scripts_test": [
         "//fixtures/programs/scripts",

@@ -8,12 +8,15 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
+#include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
+#include "tools/commands/cluster/cluster_debugger.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/each_failure.h"
 #include "tools/commands/cluster/plan_file.h"
@@ -31,6 +34,7 @@ struct ClusterOptions {
   std::vector<std::string> files;
   BuildOptions builds;
   VerdictOptions verdict;
+  DebugOptions debug;
   std::optional<uint64_t> seed;
   int64_t runs = 1;
   std::string trace;
@@ -60,8 +64,18 @@ void SayKnown(const std::vector<ClusterFinding>& findings, const Builds& builds)
   }
 }
 
-// Writes the trace and the last line, and returns the exit status.
-ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, const Builds& builds) {
+void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
+                      const std::string& words) {
+  if (options.debug.any() || options.files[0] == "-") return;
+  for (const ClusterEvent& event : trace.events) {
+    if (event.kind == EventKind::kFinding && MatchesId(options.verdict.clause, FindingIn(event).id))
+      Inform("cmapsim: debug: " + DebugCommandOf(trace, event, words, options.files[0]));
+  }
+}
+
+// Writes the trace and the last line, and returns the exit status. `seed`: if it is not the plan's.
+ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, const Builds& builds,
+                      std::optional<uint64_t> seed) {
   const ClusterTrace& trace = run.trace;
   if (auto written = WriteLog(options, run); !written) return Error(written.error());
   if (!options.trace.empty()) {
@@ -77,6 +91,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   if (const std::string outages = FormatOutages(trace); !outages.empty())
     Inform("cmapsim: " + outages);
   if (const std::string away = FormatTimesAway(trace); !away.empty()) Inform("cmapsim: " + away);
+  SayDebugCommands(options, trace, builds.words + (seed ? " --seed=" + std::to_string(*seed) : ""));
   SayKnown(findings, builds);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
@@ -95,18 +110,39 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
 
 ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
                      const Builds& builds) {
-  ClusterStory story(options.verbose, &Fitted);
+  const auto debugger = Debugger::Make(options.debug);
+  if (!debugger) return Error(debugger.error());
+  const bool has_gdb = !options.debug.place.empty();
+  if (has_gdb) {
+    const auto aimed =
+        RunCluster(file.plan, builds, {file.source}).and_then([&](const ClusterRun& first) {
+          return (*debugger)->UseCluster(DebuggedClusterOf(first.trace, builds));
+        });
+    if (!aimed) return Error(aimed.error());
+  }
   ErrorOr<void> written;
   const auto print = [&](const std::string& lines) {
     if (written && !lines.empty()) written = WriteOutput({}, lines);
   };
-  const auto follow = [&](const ClusterTrace& trace) { print(story.Continue(trace)); };
-  const auto run = RunCluster(file.plan, builds,
-                              {file.source, !options.log.empty(), /*is_single=*/true, follow});
+  ErrorOr<ClusterRun> run;
+  const auto debugged = (*debugger)->Repeat([&] {
+    ClusterStory story(options.verbose, &Fitted);
+    run = RunCluster(file.plan, builds,
+                     {.source = file.source,
+                      .logs = !options.log.empty(),
+                      .is_single = !has_gdb,  // each run must find the same files
+                      .follows =
+                          [&](const ClusterTrace& trace) {
+                            if (!(*debugger)->is_rewinding()) print(story.Continue(trace));
+                          },
+                      .debugger = options.debug.any() ? debugger->get() : nullptr});
+    if (run && run->trace.First(EventKind::kFormed) == nullptr && !(*debugger)->is_rewinding())
+      print(story.Finish(run->trace));
+  });
   if (!run) return Error(run.error());
-  if (run->trace.First(EventKind::kFormed) == nullptr) print(story.Finish(run->trace));
+  if (!debugged) return Error(debugged.error());
   if (!written) return Error(written.error());
-  return Conclude(options, *run, builds);
+  return Conclude(options, *run, builds, options.seed);
 }
 
 // Runs that follow each other form their cluster alike, and so go on from one checkpoint. A plan
@@ -144,7 +180,7 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& fi
              std::to_string(number) + "; --seed=" + std::to_string(plan.seed) + " repeats it");
       const std::string story = ClusterStory(options.verbose, &Fitted).Finish(run->trace);
       if (auto written = WriteOutput({}, story); !written) return Error(written.error());
-      return Conclude(options, *run, builds);
+      return Conclude(options, *run, builds, plan.seed);
     }
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
     if (run->trace.unjudged().empty()) continue;
@@ -173,6 +209,10 @@ ErrorOr<int> Cluster(const ClusterOptions& options) {
       (options.runs != 1 || options.verbose || !(options.trace + options.log).empty())) {
     return Error(
         "--runs, --trace, --world-log and -v are for one plan; each row of the table gets its own");
+  }
+  if (options.debug.any() && (file->is_of_files || options.runs != 1)) {
+    return Error(
+        "--gdb and --core are for one run; expected a plan, and --seed in place of --runs");
   }
   const auto builds = FindBuilds(options.builds);
   if (!builds) return Error(builds.error());
@@ -213,6 +253,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
       .TypeName("PATH");
   cluster.AddFlag("-v", options->verbose,
                   "Also show the daemons' logs, and who is in the CPG group");
+  AddDebugOptions(cluster, options->debug);
   cluster.AddOption("--jobs", options->jobs, "Without a plan: failures at a time (default: 2)")
       .InRange(int64_t{1}, int64_t{256})
       .TypeName("N");

@@ -1,0 +1,36 @@
+// Where --gdb, or `rewind` in gdb, stops a run.
+//
+//   ParseDebugPlace("12.5s,node=beta")    ParseDebugPlace("line=40")    ParseDebugPlace("crash")
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sim/core/error_or.h"
+#include "sim/core/time.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+// The value of --gdb without one.
+inline constexpr char kWhereItGoesWrong[] = "auto";
+
+struct DebugPlace {
+  enum Kind : uint8_t { kWrong, kCrash, kFault, kEnd, kTime, kLine };
+  Kind kind = kWrong;
+  Nanos at = 0;
+  int64_t line = 0;
+  std::string node = {};
+  std::string process = {};  // the name of its program, or its number
+};
+
+// Negative times and lines are for the caller to interpret.
+[[nodiscard]] ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text);
+// The line of a plan's trace at the place. Fails if the run does not come there.
+[[nodiscard]] ErrorOr<int64_t> LineAt(const DebugPlace& place, std::string_view trace);
+// "it does not crash"
+[[nodiscard]] std::string WhyNotReached(const DebugPlace& place);
+
+}  // namespace tools
+}  // namespace cmapsim
