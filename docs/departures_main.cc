@@ -1,8 +1,8 @@
-// Writes docs/corosync/departures.md from the expectations of corosync, or, with --print, prints it.
+// Writes docs/corosync/departures.md from the expectations of corosync. --print only prints it.
 //
 //   bazel run //docs:departures
 //
-// Started by Bazel: plans are found from the folder in which it runs, the document in the workspace.
+// Bazel starts it: the plans are in its working directory, and the document is in the workspace.
 #include <cstdlib>
 #include <fstream>
 #include <iostream>

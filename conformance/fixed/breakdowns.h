@@ -3,7 +3,11 @@
 // and a livelock a tenth of a second.
 //
 //   Breakdowns breakdowns;
-//   for (...) { if (breakdowns.Enough()) break; breakdowns.Count(outcome); breakdowns.CountService(trace); }
+//   for (...) {
+//     if (breakdowns.Enough()) break;
+//     breakdowns.Count(outcome);
+//     breakdowns.CountService(trace);
+//   }
 #pragma once
 
 #include <string>

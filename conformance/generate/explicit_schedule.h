@@ -1,10 +1,11 @@
-// Replaces a drawn schedule by the switches that it produced.
+// Replaces a generated schedule by the switches that it produced.
 //
-//   Plan plan = ...;                              // schedule: {one_in: 4}
+//   Plan plan = ...;  // schedule: {one_in: 4}
 //   auto trace = target.Run(plan, TraceLevel::kHost);
-//   const Plan same = ExplicitSchedule(plan, *trace);    // schedule: {switches: [...]}, the same API trace
+//   const Plan same = ExplicitSchedule(plan, *trace);  // schedule: {switches: [...]}
 //
-// Then shrinking can remove switches one by one. The trace must have the host level.
+// Both plans give the same API trace, and shrinking can remove the switches one by one. The trace
+// must have the host level.
 #pragma once
 
 #include <string_view>

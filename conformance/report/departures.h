@@ -1,7 +1,8 @@
-// Makes docs/corosync/departures.md from a target's expectations. It lists what the target does otherwise
-// than its manual pages say, and what it does where they are silent.
+// Makes docs/corosync/departures.md from a target's expectations. It lists where the target differs
+// from its manual pages, and what it does where they are silent.
 //
-//   std::string text = FormatDepartures(CorosyncExpectations(), [](const std::string& path) { return ... });
+//   std::string text =
+//       FormatDepartures(CorosyncExpectations(), [](const std::string& path) { return ... });
 //
 // Departures with the same situation and reason are grouped, with the shortest of their plans.
 #pragma once

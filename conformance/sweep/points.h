@@ -1,10 +1,12 @@
-// Lists the fault points of a run, and the faults that can strike at each of them.
+// Lists the fault points of a run, and the faults that can be injected at each of them.
 //
 //   const std::vector<Fault> faults = FaultsAfter({}, baseline.counts, {});
-//   // host.socket.errno EACCES nth=1, ..., host.poll.ready HUP nth=3, ..., service.process.kill nth=4
-//   const std::vector<Fault> signals = SignalsOf(baseline.counts);   // host.signal SIGUSR1 socket nth=1, ...
+//   // host.socket.errno EACCES nth=1, ..., host.poll.ready HUP nth=3, ...,
+//   // service.process.kill nth=4
+//   const std::vector<Fault> signals = SignalsOf(baseline.counts);
+//   // host.signal SIGUSR1 socket nth=1, ...
 //
-// A point is the nth occurrence of a call, or of an event that a fault of the service can strike.
+// A point is the nth occurrence of a call, or of an event that a fault of the service can affect.
 // The order of the faults is fixed: by call and kind as in the tables, then by nth, then by effect.
 #pragma once
 

@@ -4,8 +4,8 @@
 // The object lives in the client process of one case. The client sends these requests over
 // `worker`:
 //
-//   "N" + i32 step                 carry it out now; the answer is one byte: done, or kept until the
-//                                  service goes on
+//   "N" + i32 step                 carry it out now; the answer is one byte: done, or kept until
+//                                  the service goes on
 //   "L" + i32 step + i64 due_ns    carry it out at this instant of MonotonicNow; no answer
 //
 // The worker notes each finished step in LiveState, and the client writes the step's "@" line

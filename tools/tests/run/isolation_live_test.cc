@@ -1,5 +1,5 @@
-// Programs under cmapsim run beside a real corosync: in no way of having children do they reach it, whatever of
-// the two layers of isolation the surroundings allow. Without cmapsim each way does.
+// Programs under cmapsim run beside a real corosync. However they start children, they do not reach
+// it, whichever of the two layers of isolation the machine allows. Without cmapsim they all do.
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -282,8 +282,8 @@ TEST_P(IsolationInTest, FilesOfLibqbAreNotOpened) {
             "");
 }
 
-// libqb's transport over sockets. A daemon's own take nothing but from their client, so that without the command
-// nothing would be reached either.
+// libqb's transport over sockets. A daemon's sockets accept datagrams only from their client, so
+// nothing would reach them without the command either.
 TEST_P(IsolationInTest, DatagramsToNamesThatLibqbGivesAreRefused) {
   const auto text = RunInSandbox([&]() -> std::string {
     const std::string name = "/dev/shm/qb-71-94-31-Ab12Cd/qb-cmap-request";
