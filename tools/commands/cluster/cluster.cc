@@ -13,6 +13,7 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/runner/finding_files.h"
+#include "conformance/cluster/shown/failure_table.h"
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
@@ -91,6 +92,8 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   if (const std::string outages = FormatOutages(trace); !outages.empty())
     Inform("cmapsim: " + outages);
   if (const std::string away = FormatTimesAway(trace); !away.empty()) Inform("cmapsim: " + away);
+  if (trace.First(EventKind::kRest) != nullptr && trace.First(EventKind::kStep) != nullptr)
+    Inform("cmapsim: what happened: " + RowOfFailure("", trace, findings).course);
   SayDebugCommands(options, trace, builds.words + (seed ? " --seed=" + std::to_string(*seed) : ""));
   SayKnown(findings, builds);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);

@@ -48,6 +48,14 @@ in_order 'b is off: reset by its watchdog' 'b quorate: a b c' 'c is off: reset b
 pair 1 'watchdog: 6s
 steps: [{after: 2s, kill: b}]'
 in_order 'a ! fencing.healthy' '! fencing.all-off'
+# It is armed before the plan's time begins, even if the quorum comes after the node's first try.
+cluster 0 "nodes: [a, b, c]
+$quick
+watchdog: 60s
+boot: never
+steps: [{after: 100ms, cut: a}]"
+prints 'a is off: reset by its watchdog'
+says 'what happened: a is reset by its watchdog'
 
 # --- a shared disk, and its faults
 

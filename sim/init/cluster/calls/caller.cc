@@ -6,6 +6,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/init/cluster/calls/connection.h"
@@ -92,7 +94,10 @@ void BecomeWatchdogFeeder(int node, Nanos timeout) {
   const ClientCall wait = {"cpg_dispatch", {"1h"}};
   const ClientCall ask = {"quorum_getquorate"};
   if (Carry(join) != "CS_OK") _exit(0);
-  for (int watchdog = -1; Carry(send) == "CS_OK"; Sleep(timeout / 6)) {
+  const auto pause = [&](int watchdog) {
+    return std::min(timeout / 6, watchdog < 0 ? kSecond : kNever);
+  };
+  for (int watchdog = -1; Carry(send) == "CS_OK"; Sleep(pause(watchdog))) {
     for (std::string words; !words.starts_with("message");) {
       if ((words = Carry(wait)).starts_with("CS_")) _exit(0);
     }
