@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 
 #include "sim/core/process/process.h"
@@ -58,6 +59,23 @@ bool KeepsFenceAgent(const ClusterPlan& plan, const std::string& file) {
          });
 }
 
+// In place of ping(8), which needs a raw socket. It sends one request, whatever the options say.
+int RunPing(std::span<char* const> words) {
+  std::string host;
+  for (size_t i = 0; i < words.size(); ++i) {
+    const std::string_view word = words[i];
+    if (!word.starts_with('-')) host = word;
+    if (word.starts_with('-') && std::string_view("ciIlMpQsStwW").find(word.back()) != word.npos)
+      ++i;
+  }
+  const int answers = CountAnswering(host);
+  if (answers == 0) Sleep(kSecond);
+  std::printf("1 packets transmitted, %d received, %d%% packet loss\n", answers,
+              100 - 100 * answers);
+  std::fflush(stdout);
+  return answers > 0 ? 0 : 1;
+}
+
 }  // namespace
 
 void InstallAgents(const ClusterPlan& plan, const Node& node) {
@@ -69,6 +87,16 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
   std::filesystem::create_directories(std::filesystem::path(kAgentProgram).parent_path(), error);
   std::filesystem::create_symlink(TheConfig().init.view(), kAgentProgram, error);
   put("/usr/sbin/fence_cmapsim", FenceScript(/*of_storage=*/false));
+  // Heuristics of a quorum device use it, and so does crm.
+  constexpr char kPing[] = "/usr/bin/ping";
+  const auto has_own = [&](const std::vector<PlannedFile>& files) {
+    return std::ranges::any_of(files,
+                               [](const auto& file) { return file.path.ends_with("bin/ping"); });
+  };
+  if ((!plan.cib.empty() || plan.qnetd >= 0) && !has_own(plan.files) &&
+      !has_own(plan.nodes[static_cast<size_t>(node.index())].files)) {
+    put(kPing, std::string("#!/bin/sh\nexec ") + kAgentProgram + " ping \"$@\"\n");
+  }
   if (plan.cib.empty()) return;
   for (const std::filesystem::path& path : std::vector<std::filesystem::path>(
            std::filesystem::directory_iterator("/usr/sbin", error), {})) {
@@ -85,6 +113,7 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
 
 int RunAgent(std::span<char* const> words) {
   if (words.empty()) return 2;
+  if (words[0] == std::string_view("ping")) return RunPing(words.subspan(1));
   const ClusterPlan plan = DecodeScenario(ScenarioOf(TheMemory())).plan;
   if (words[0] == std::string_view("fence")) return RunFenceAgent(plan, words.subspan(1));
   return RunResourceAgent(plan, words.back());
