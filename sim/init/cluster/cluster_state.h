@@ -29,7 +29,8 @@ struct NodeStatus {
 
 struct ClusterState {
   size_t steps_taken;
-  Nanos changed_at;  // the power of a node, or the state of its pacemaker
+  Nanos changed_at;       // the power of a node, or the state of its pacemaker
+  int failed_operations;  // that pacemaker has logged
   int open_requests;
   std::array<PowerRequest, 256> requests;
   std::array<NodeStatus, kMostNodes> nodes;

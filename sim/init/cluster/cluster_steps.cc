@@ -221,7 +221,9 @@ class ClusterSteps {
       const ProbeState& probe_state = At(i).probe_state();
       const DaemonStatus status = {At(i).is_ready(), probe_state.quorate,
                                    std::popcount(probe_state.members & started)};
-      return IsReady(status, std::popcount(started)) &&
+      const bool lacks_watchdog =
+          plan_.watchdog != 0 && probe_state.quorate && DevicesAt(i).watchdog.due == 0;
+      return IsReady(status, std::popcount(started)) && !lacks_watchdog &&
              (plan_.talk == Talk::kNone || probe_state.group == started);
     };
     const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
@@ -252,6 +254,7 @@ class ClusterSteps {
     Note(kNoNode, EventKind::kStep, {number});
     TheCluster().steps_taken = static_cast<size_t>(number) + 1;
     noticed_by_ = std::max(noticed_by_, TheClock().now + TimeToNotice(step));
+    failed_before_ = TheCluster().failed_operations;
     power_.Take(step);
     if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
     if (step.changes_nodelist()) return ChangeNodelist(step, number);
@@ -333,10 +336,11 @@ class ClusterSteps {
     }
   }
 
-  // Gives the cluster time to come back, and asks each node what it sees.
-  bool ComesBack() {
+  // Gives the cluster time to come back, and asks each node what it sees. `since`: no token can
+  // have been lost later.
+  bool ComesBack(Nanos since) {
     const Nanos begin = TheClock().now;
-    while (Await([&] { return IsCalm(begin); }, begin + timing_.patience)) {
+    while (Await([&] { return IsCalm(since); }, begin + timing_.patience)) {
       const std::pair before(last_phase_, Running());
       const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
       // A process that is still joining would miss the last words of the others.
@@ -382,12 +386,28 @@ class ClusterSteps {
     return !is_over ? Rest::kBusy : is_at_rest() ? Rest::kAtRest : Rest::kUnstable;
   }
 
+  // If the only step has ended one instance of a resource, a monitor may see that long before its
+  // interval and its timeout are over.
+  void AwaitMonitor() {
+    if (plan_.steps.size() != 1) return;
+    const ClusterStep& step = StepAt(0);
+    const PlannedResource* const resource = plan_.FindResource(step.part);
+    if (step.verb != Verb::kFail || !step.operation.empty() || std::popcount(step.nodes) != 1 ||
+        resource == nullptr || resource->id != step.part || resource->is_fence_device()) {
+      return;
+    }
+    if (Await([&] { return TheCluster().failed_operations != failed_before_; }, noticed_by_))
+      noticed_by_ = TheClock().now;
+  }
+
   Rest LookAtResources() {
+    AwaitMonitor();
     // A node that has stood still has just gone on.
     for (const NodeSteps& node : nodes_) noticed_by_ = std::max(noticed_by_, node.held_until());
     const Rest rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
     for (int i = 0; i < plan_.size() && rest != Rest::kResetLoop; ++i) {
-      if (StatusOfNode(i).is_coordinator) At(i).RunService(Service::kSimulation, /*awaited=*/true);
+      if (StatusOfNode(i).is_coordinator && At(i).runs())
+        At(i).RunService(Service::kSimulation, /*awaited=*/true);
     }
     AwaitCommands();
     Note(kNoNode, EventKind::kRest, {static_cast<int>(rest)});
@@ -405,10 +425,11 @@ class ClusterSteps {
       trouble = "a command has started a corosync";
     }
     if (trouble != nullptr) {
-      Pass(TheClock().now + 2 * timing_.detect);
+      if (!awaits_rest) Pass(TheClock().now + 2 * timing_.detect);
       return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
     }
-    const bool comes_back = ComesBack();
+    const bool comes_back =
+        ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : TheClock().now);
     if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
     if (!comes_back) {
       if (!Reorders(Running())) return Note(kNoNode, EventKind::kRestless);
@@ -458,7 +479,8 @@ class ClusterSteps {
   const ClusterStep* awaited_ = nullptr;  // waits for its phase
   int seen_ = 0;
   int looks_ = 0;
-  uint64_t signals_ = 0;  // the scheduler's, which counts ends too, when it last looked for them
+  int failed_before_ = 0;  // ClusterState::failed_operations at the last step
+  uint64_t signals_ = 0;   // the scheduler's, which counts ends too, when it last looked for them
   Nanos second_ = 0;
   uint64_t carried_ = 0;  // when this second began
   uint64_t asked_ = 0;    // datagrams that steps have asked for

@@ -34,13 +34,15 @@ class FailureTrial {
                 Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8)) {}
 
   ErrorOr<int> Run() {
-    const auto first =
-        RunCluster(file_.plan, builds_, {.source = file_.source, .start = {&store_, 0}});
+    // It is at rest for as long as the others are before their step, and so saves their checkpoint.
+    ClusterPlan plain = file_.plan;
+    plain.until = kSecond;
+    const auto first = RunCluster(plain, builds_, {.source = file_.source, .start = {&store_, 0}});
     if (!first) return Error(first.error());
     if (first->trouble) std::fputs(first->trouble->details.c_str(), stderr);
     const bool is_sound = Counting(options_.clause, first->trace).empty();
     if (first->trouble && is_sound) return Error("not judged: " + first->trouble->line);
-    auto done = Add("none", file_.plan, FormatTraceAndLogs(first->trace));
+    auto done = Add("none", plain, FormatTraceAndLogs(first->trace));
     if (done && is_sound)
       done = TryAll(SingleFailures(file_.plan, file_.rings, ResourceStates(first->trace)));
     if (!done) return Error(done.error());

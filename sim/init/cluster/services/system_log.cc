@@ -50,8 +50,10 @@ std::string_view WithoutHead(std::string_view message) {
   for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
     const std::string_view line = WithoutHead({bytes.data(), static_cast<size_t>(size)});
     Note(node, EventKind::kSystemLog, {}, std::string(line));
-    if (const auto event = EventInLog(line, names))
+    if (const auto event = EventInLog(line, names)) {
       Note(node, event->kind, event->numbers, event->text);
+      if (event->kind == EventKind::kOperationFails) ++TheCluster().failed_operations;
+    }
     if (const auto state = NewControllerState(line); !state.empty()) FollowController(node, state);
   }
   _exit(1);
