@@ -66,6 +66,7 @@ std::array<std::string, 3> CourseOfResource(const ClusterTrace& trace, const Res
 
 struct QuorumCourse {
   NodeSet quorate = 0;  // in the end
+  NodeSet forming = 0;  // likewise; these have no working membership
   Nanos missing = 0;    // for so long no node was quorate, apart from frozen ones
 };
 
@@ -78,6 +79,10 @@ QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
       course.missing += event.at - last;
     last = std::max(last, event.at);
     states.Take(event);
+    if (event.kind == EventKind::kPhase) {
+      const bool is_ready = static_cast<Phase>(event.number(0)) == Phase::kReady;
+      course.forming = (course.forming & ~Only(event.node)) | (is_ready ? 0 : Only(event.node));
+    }
     const bool ends = event.kind == EventKind::kKill || event.kind == EventKind::kEnd;
     if (event.node == kNoNode || (!ends && event.kind != EventKind::kQuorum)) continue;
     course.quorate &= ~Only(event.node);
@@ -138,8 +143,12 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool has_quorum = quorum.quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
-    worst = {.total = quorum.missing, .lasts = !has_quorum};
-    if (has_quorum) {
+    const bool is_stalled = has_quorum && (quorum.quorate & ~quorum.forming) == 0;
+    worst = {.total = quorum.missing, .lasts = !has_quorum || is_stalled};
+    if (is_stalled) {
+      sentences.push_back("quorate, but without a working membership: " +
+                          trace.NamesOf(quorum.quorate));
+    } else if (has_quorum) {
       sentences.push_back((quorum.missing > 0 ? "no quorum, then quorate: " : "quorate: ") +
                           trace.NamesOf(quorum.quorate));
     }

@@ -26,6 +26,8 @@ same_files "differs from the row's trace" "${row[0]%.yaml}.trace" "$work/again.t
 call 0 cluster "$work/plain.conf" --findings="$work/rows"
 has_row 'alpha dies +no quorum +lasts +down'
 has_row 'alpha hangs +no quorum, then quorate: alpha beta +17[0-9.]+ s +ok'
+call 0 cluster "$examples/shop.conf" --findings="$work/rows"
+has_row 'alpha loses beta +quorate, but without a working membership.* lasts +down'
 printf 'totem {\nversion: 2\ninterface {\nmcastaddr: 239.1.1.1\n}\n}\n' >"$work/old.conf"
 call 2 cluster "$work/old.conf" "$examples/shop.xml"
 says 'old.conf:4: has no nodelist'
