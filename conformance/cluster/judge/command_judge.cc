@@ -193,7 +193,9 @@ class CommandJudge : public EventJudge {
   }
 
   void OnSystemLog(const ClusterEvent& event) {
-    if (TellsError(event.text)) errors_logged_[event.node].push_back(event.text);
+    std::vector<std::string>& errors = errors_logged_[event.node];
+    if (TellsError(event.text) && (errors.empty() || errors.back() != event.text))
+      errors.push_back(event.text);
     if (!HasAnyOf(event.text, {"Found fencing message - aborting start-up"})) return;
     commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused = true;
     verdicts_.Remark(event,
@@ -285,6 +287,9 @@ class CommandJudge : public EventJudge {
       return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
     if (!IsProgram(key)) return JudgeExpected(event, command);
+    // That is cmapsim's own question, and a DC that has just failed cannot answer it.
+    if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kSimulation)
+      return;
     // pacemaker takes its corosync with it then, so that excuses nothing.
     const bool stays_down = key.source == Source::kService && status == kPacemakerStaysDown;
     if (stays_down && !Has(fenced_alive_, key.node)) return Blame(event);

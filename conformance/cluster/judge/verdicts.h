@@ -87,6 +87,7 @@ struct ClusterCase {
   std::vector<std::string> files = {};    // the corosync.conf with which each node begins
   int own_lines = 0;                      // of those, how many are from the plan's `configuration`
   std::vector<std::string> secrets = {};  // of the CIB
+  std::map<std::string, std::string> constraints = {};  // ConstraintsByResource
   ScriptReader read_script = [](const std::string&) { return std::nullopt; };
 };
 

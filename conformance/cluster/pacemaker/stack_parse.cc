@@ -26,8 +26,7 @@ std::map<std::string, std::string> UsualSbd() {
   return {{"SBD_PACEMAKER", "yes"},
           {"SBD_STARTMODE", "always"},
           {"SBD_WATCHDOG_TIMEOUT", "5"},
-          {"SBD_TIMEOUT_ACTION", "flush,reboot"},
-          {"SBD_SYNC_RESOURCE_STARTUP", "yes"}};
+          {"SBD_TIMEOUT_ACTION", "flush,reboot"}};
 }
 
 // Whether a text below the node starts this daemon, and not only its tool or its `pkill`.
@@ -201,6 +200,11 @@ class StackReader {
     } else if (node != nullptr && node->text != "true") {
       ReadSbdFile(*node, variables);
     }
+    // sbd refuses to wait for a pacemaker that it does not watch.
+    const std::string watches = LowerCase(variables["SBD_PACEMAKER"]);
+    const bool is_alone =
+        watches == "no" || watches == "false" || watches == "0" || watches == "off";
+    variables.emplace("SBD_SYNC_RESOURCE_STARTUP", is_alone ? "no" : "yes");
     std::string& devices = variables["SBD_DEVICE"];
     if (devices.empty() && cib_ && cib_->needs_sbd_disk)
       devices = cib_->sbd_devices.empty() ? "/dev/sbd" : cib_->sbd_devices;
@@ -234,6 +238,12 @@ class StackReader {
     const bool is_address = IsIpAddress(host);
     const std::string name = is_address ? "qnetd" : host;
     auto found = std::ranges::find(plan_.nodes, host, &PlannedNode::address);
+    for (const char* const ring : {"nodelist.node.ring0_addr", "nodelist.node.ring1_addr"}) {
+      const std::vector<std::string> addresses = ValuesOf(ring);
+      const auto own = std::ranges::find(addresses, host);
+      if (own != addresses.end() && std::ssize(addresses) == std::popcount(plan_.members()))
+        found = plan_.nodes.begin() + (own - addresses.begin());
+    }
     if (found == plan_.nodes.end())
       found = std::ranges::find(plan_.nodes, name, &PlannedNode::name);
     if (found == plan_.nodes.end()) {

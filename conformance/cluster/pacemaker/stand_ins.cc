@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/cluster/services.h"
 
@@ -222,6 +223,21 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                     "device for one machine would fence that one in place of any other",
                     plan.cib, element.line, device->id));
   });
+  const auto is_in_its_node = [](const PlannedResource& device) {
+    constexpr std::string_view kControllers[] = {"ipmi", "_ilo", "drac",  "redfish",
+                                                 "_imm", "irmc", "riloe", "_rsa"};
+    return device.is_fence_device() && device.host < 0 && !device.is_real &&
+           std::ranges::any_of(kControllers, [&](std::string_view name) {
+             return device.agent.find(name) != std::string::npos;
+           });
+  };
+  if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
+      device != plan.resources.end()) {
+    notes.push_back(
+        fmt::format("fence devices answer here even if their node is dead; for one that loses its "
+                    "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
+                    device->id));
+  }
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
   if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");
   for (const CibNode& node : cib.nodes) {
@@ -230,6 +246,24 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
                                 plan.cib, node.line, node.name));
   }
   return notes;
+}
+
+std::map<std::string, std::string> ConstraintsByResource(Cib cib, const ClusterPlan& plan) {
+  std::map<std::string, std::string> ids;
+  cib.root.ForEach([&](XmlElement& constraint) {
+    if (!constraint.name.starts_with("rsc_") || constraint.name == "rsc_defaults") return;
+    std::vector<std::string> named = {constraint.Get("rsc"), constraint.Get("then")};
+    constraint.ForEach([&](const XmlElement& inner) {
+      if (inner.name == "resource_ref") named.push_back(inner.Get("id"));
+    });
+    for (const PlannedResource& resource : plan.resources) {
+      const auto is_it = [&](const std::string& id) {
+        return !id.empty() && resource.IsNamedBy(id);
+      };
+      if (std::ranges::any_of(named, is_it)) AddListed(ids[resource.id], constraint.Get("id"));
+    }
+  });
+  return ids;
 }
 
 std::string WithoutSecrets(std::string text, const std::vector<std::string>& secrets) {

@@ -218,6 +218,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   const auto stack = SetUpStack(plan, SettingsIn(*configuration), corosync->nodes);
   if (!stack) return Error(stack.error());
   judged.secrets = stack->secrets;
+  judged.constraints = stack->constraints;
   ClusterJudge judge(judged);
   size_t read = 0;
   const auto follow = [&](std::string_view events) {

@@ -97,7 +97,28 @@ with_cib 0 "$examples/fence-race.xml" 'steps:
   - {after: 5s, run: crm configure primitive two stonith:fence_cmapsim params host=beta, status: 0}
   - {after: 10s, run: stonith_admin --list-registered, prints: 4 fence devices}'
 
+# --- why a resource runs nowhere; ping; a DC that loses its corosync
+
+ban='<constraints><rsc_location id="not-beta" rsc="vip" node="beta" score="-INFINITY"/></constraints>'
+sed "s|<constraints/>|$ban|" "$examples/fence-race.xml" >"$work/banned.xml"
+with_cib 0 banned.xml 'hosts: [{name: gateway, address: 10.0.0.254}]
+steps:
+  - {run: ping -q -c 1 10.0.0.254, status: 0}
+  - {after: 1s, kill: gateway}
+  - {after: 2s, run: ping 10.0.0.254 -w 2, status: 1}
+  - {after: 5s, fail: vip, operation: start}
+  - {after: 6s, fail: vip}'
+in_order 'it has failed on alpha' 'not-beta)'
+says 'fence devices answer here even if their node is dead'
+with_cib 1 unfenced.xml 'steps: [{after: 1s, run: pkill -9 -x corosync, on: alpha}]'
+[[ $out != *crm_simulate* ]] || fail "$last" "$out"
+
 # --- what cannot be judged
+
+sed "s|^cib: |&$examples/|" "$examples/fence-loop.yaml" >"$work/loop.yaml"
+printf 'allow: fencing.loop\nresources: {vip: {runs_on: beta}}\n' >>"$work/loop.yaml"
+call 2 cluster "$work/loop.yaml"
+says_last 'where the resources are is not judged'
 
 sed 's/name="monitor" interval="10s"/& speed="3"/' "$examples/fence-race.xml" >"$work/invalid.xml"
 with_cib 2 invalid.xml ''

@@ -43,7 +43,7 @@ struct FencingFailures {
 class ResourceJudge : public EventJudge {
  public:
   ResourceJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
-      : plan_(judged.plan), trace_(trace), verdicts_(verdicts) {}
+      : plan_(judged.plan), constraints_(judged.constraints), trace_(trace), verdicts_(verdicts) {}
 
   void Take(const ClusterEvent& event) override {
     const NodeSet frozen = states_.frozen();
@@ -200,7 +200,14 @@ class ResourceJudge : public EventJudge {
   }
 
   void JudgeEnd(const ClusterEvent& at, Rest rest) {
-    if (rest == Rest::kResetLoop) return;
+    if (rest == Rest::kResetLoop) {
+      const auto has_place = [](const PlannedResource& one) {
+        return one.runs_on || one.promoted_on;
+      };
+      if (std::ranges::any_of(plan_.resources, has_place))
+        verdicts_.LeaveOut(at, kPlacesOfResources, "a node is reset again and again");
+      return;
+    }
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {
       return verdicts_.LeaveOut(at, kPlacesOfResources, "the cluster does not come to rest");
@@ -214,7 +221,10 @@ class ResourceJudge : public EventJudge {
     // The resources, by id and sentence of their finding. Without an id it is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : plan_.resources) {
-      if (resource.is_fence_device()) continue;
+      if (resource.is_fence_device()) {
+        TellFailedStarts(at, resource.id);
+        continue;
+      }
       const auto found = states_.all().find(resource.id);
       const ResourceState state = found == states_.all().end() ? ResourceState() : found->second;
       JudgePlace(at, resource.id, "runs", resource.runs_on, state.now().serving, state.most);
@@ -240,6 +250,15 @@ class ResourceJudge : public EventJudge {
     if (!states_.all().empty() || missing.empty()) return;
     GiveUp(std::string("pacemaker has started no resource") +
            (IsInMaintenance() ? ", since the CIB has maintenance-mode" : ""));
+  }
+
+  void TellFailedStarts(const ClusterEvent& at, const std::string& device) {
+    NodeSet nodes = 0;
+    for (int i = 0; i < plan_.size(); ++i)
+      nodes |= At(i).failed_starts.contains(device) ? Only(i) : 0;
+    if (nodes == 0) return;
+    verdicts_.Remark(
+        at, "the fence device " + device + " has failed to start on " + trace_.NamesOf(nodes));
   }
 
   void JudgePlace(const ClusterEvent& at, const std::string& id, std::string_view verb,
@@ -298,12 +317,18 @@ class ResourceJudge : public EventJudge {
       }
     }
     NodeSet failed = 0;
-    for (int i = 0; i < plan_.size(); ++i)
-      failed |= At(i).noticed.contains(resource.id) ? Only(i) : 0;
-    if (failed != 0)
-      return {"", ": it has failed on " + trace_.NamesOf(failed) +
-                      ", and the CIB allows no further try"};
-    return {"", ": constraints, node attributes or standby leave no node for that"};
+    NodeSet untried = 0;
+    for (int i = 0; i < plan_.size(); ++i) {
+      if (At(i).quorate) (At(i).noticed.contains(resource.id) ? failed : untried) |= Only(i);
+    }
+    const auto own = constraints_.find(resource.id);
+    const std::string named = own == constraints_.end() ? "" : " (the CIB has " + own->second + ")";
+    if (failed == 0)
+      return {"", ": constraints" + named + ", node attributes or standby leave no node for that"};
+    const std::string text = ": it has failed on " + trace_.NamesOf(failed);
+    if (untried == 0) return {"", text + ", and the CIB allows no further try"};
+    return {"", text + ", and pacemaker does not try " + trace_.NamesOf(untried) +
+                    ", because of its group, standby or constraints" + named};
   }
 
   [[nodiscard]] NodeSet NodesWithFailedStop(const std::string& id,
@@ -331,6 +356,7 @@ class ResourceJudge : public EventJudge {
   [[nodiscard]] const NodeView& At(int node) const { return nodes_.at(static_cast<size_t>(node)); }
 
   const ClusterPlan& plan_;
+  const std::map<std::string, std::string>& constraints_;
   const ClusterTrace& trace_;
   Verdicts& verdicts_;
   ResourceStates states_;
