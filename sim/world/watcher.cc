@@ -97,7 +97,8 @@ ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {
                       .program = ProgramFileOf(memory_.processes, pid),
                       .threads = {},
                       .kernel = files_.kernel,
-                      .preload = files_.preload};
+                      .preload = files_.preload,
+                      .preload_fd = kPreloadFd};
   const int memory = open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
   if (memory < 0) return Error("Linux does not show the memory of " + wanted.program);
   for (const StoppedThread& one : Threads()) {

@@ -55,6 +55,7 @@ struct ProcessView {
   std::vector<Registers> threads;  // the one that was asked for is the first
   std::string kernel;              // cmapsim's own files in it
   std::string preload;
+  int preload_fd = -1;  // by which its dynamic linker knows that one
 };
 
 // Where a run is: its virtual time, as StopRequest::at counts it, and its trace so far.

@@ -153,7 +153,8 @@ ErrorOr<std::string> RunInDebugger(Target& target, const Plan& plan, TraceLevel 
   });
   if (!debugged) return Error(debugged.error());
   // gdb has left before the line, and so nobody has caught the signal for it.
-  return trace && trace->ends_with("= crash SIGTRAP\n") ? run() : trace;
+  const auto ending = trace ? EndingOf(*trace) : std::nullopt;
+  return ending && ending->words == "crash SIGTRAP" ? run() : trace;
 }
 
 ErrorOr<Replayed> Replay(const ReplayOptions& options) {

@@ -27,7 +27,7 @@ enum class StopReason : uint32_t {
 // for them.
 struct StopRequest {
   uint32_t reasons = 0;
-  Nanos at = 0;  // since the start of the program; in a cluster, of the world
+  Nanos at = 0;  // since the start of the program, or of a world of several nodes
   uint64_t line = 0;
   FixedText<16> failing = {};  // the name of a program
   bool is_for_debugger = false;

@@ -11,11 +11,11 @@
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/debug/core_file.h"
+#include "conformance/debug/tracing.h"
 #include "conformance/debug/unwind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
-#include "sim/core/process/proc.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
@@ -42,11 +42,6 @@ std::string WhatHappens(const WorldStop& stop) {
     default:
       return "at the time";
   }
-}
-
-bool IsTraced(pid_t pid) {
-  const std::string tracer = FieldOf(ProcOf(pid) + "/status", "TracerPid:");
-  return !tracer.empty() && tracer != "0";
 }
 
 // Linux shows 15 bytes of a name.
@@ -199,7 +194,7 @@ ErrorOr<void> Debugger::Open(WorldStop& stop) {
   if (!thread) return Error(thread.error());
   const auto view = stop.View(*thread);
   if (!view) return Error(view.error() + "; expected a machine that allows ptrace");
-  if (auto allowed = GdbProcess::CheckPtrace(view->pid); !allowed) return allowed;
+  if (auto allowed = CheckPtrace(view->pid); !allowed) return allowed;
   Inform(fmt::format("cmapsim: {} s: {} (process {}{}) is stopped {}", FormatSeconds(now_),
                      thread->program, thread->process, cluster_ ? " on " + thread->node_name : "",
                      WhatHappens(stop)));
@@ -207,6 +202,7 @@ ErrorOr<void> Debugger::Open(WorldStop& stop) {
                             .program = view->program,
                             .kernel = view->kernel,
                             .preload = view->preload,
+                            .preload_fd = view->preload_fd,
                             .registers = view->threads[0].address,
                             .stack = StackOf(*view),
                             .gets_signal = stop.reason() == StopReason::kCrash &&
@@ -289,7 +285,7 @@ uint64_t Debugger::Attach(pid_t worker, const std::string& executable) {
   std::string_view rest = plan_trace_;
   TraceLine line;
   for (int64_t number = 0; number < place_.line; ++number) line = TakeLine(rest);
-  done_ = GdbProcess::CheckPtrace(worker).and_then([&] {
+  done_ = CheckPtrace(worker).and_then([&] {
     Inform(fmt::format("cmapsim: gdb stops at line {} of the trace: {}", place_.line, line.text));
     return gdb_.Attach({.pid = worker, .program = executable});
   });

@@ -3,22 +3,18 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
-#include <sys/ptrace.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
-#include <cerrno>
 #include <cstdlib>
-#include <cstring>
 #include <string_view>
 #include <utility>
 
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/kernel/shared/capacity.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -158,18 +154,6 @@ ErrorOr<void> GdbProcess::CheckInstalled() {
   return Error(program + " is not found; install the package gdb");
 }
 
-// A child is to the process what gdb will be. Linux detaches it when it ends.
-ErrorOr<void> GdbProcess::CheckPtrace(pid_t pid) {
-  const pid_t child = fork();
-  if (child == 0) _exit(ptrace(PTRACE_SEIZE, pid, nullptr, nullptr) == 0 ? 0 : errno);
-  const int status = child < 0 ? errno : ShellStatus(AwaitEnd(child));
-  if (status == 0) return {};
-  return Error(fmt::format(
-      "this machine refuses ptrace ({}); expected kernel.yama.ptrace_scope of 0 or 1, no other "
-      "debugger, and in a container --cap-add=SYS_PTRACE",
-      std::strerror(status < 128 ? status : EPERM)));
-}
-
 ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
   std::string script;
   if (std::exchange(program_, target.program) != target.program)
@@ -215,7 +199,7 @@ ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {
                       {ends[1], kSocketFd}}};
   // The process's dynamic linker knows that library by this descriptor.
   const int preload = open(target.preload.c_str(), O_RDONLY | O_CLOEXEC);
-  if (preload >= 0) start.descriptors.emplace_back(preload, kPreloadFd);
+  if (preload >= 0) start.descriptors.emplace_back(preload, target.preload_fd);
   const auto pid = Spawn(start);
   close(ends[1]);
   close(preload);

@@ -24,6 +24,7 @@ struct GdbTarget {
   // Of a world. A target without them runs until it gets a signal.
   std::string kernel = {};
   std::string preload = {};
+  int preload_fd = -1;
   uint64_t registers = 0;    // ProcessView::Registers::address of the thread to show
   CallStack stack = {};      // of that thread
   bool gets_signal = false;  // as soon as it goes on
@@ -37,7 +38,6 @@ class GdbProcess {
   GdbProcess& operator=(const GdbProcess&) = delete;
 
   [[nodiscard]] static ErrorOr<void> CheckInstalled();
-  [[nodiscard]] static ErrorOr<void> CheckPtrace(pid_t pid);
 
   // Starts gdb, or ends its wait after Accept. Returns when it has attached.
   [[nodiscard]] ErrorOr<void> Attach(const GdbTarget& target);

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Tests --gdb and --core of run, replay and cluster, with gdb in batch mode.
+# shellcheck disable=SC2016 # gdb numbers its values
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
@@ -7,7 +8,10 @@ source tools/tests/run_testing.sh
 client=fixtures/programs/debugged
 at() { echo "debugged.c:$(grep -n "$1" $client.c | cut -d : -f 1)"; }
 # commands COMMAND...: what gdb does next.
-commands() { export CMAPSIM_GDB="gdb -nx -batch$(printf " -ex '%s'" "$@")"; }
+commands() {
+  CMAPSIM_GDB="gdb -nx -batch$(printf " -ex '%s'" "$@")"
+  export CMAPSIM_GDB
+}
 
 # --- without gdb
 
