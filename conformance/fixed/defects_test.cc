@@ -1,5 +1,5 @@
 // Tests that each plan still shows its defect of libcmap 3.1.7 or libqb 2.0.6
-// (docs/corosync/observed.md). All are on the client's side, and need a fault or a second task to
+// (docs/corosync/findings.md). All are on the client's side, and need a fault or a second task to
 // show.
 #include <gtest/gtest.h>
 

@@ -90,7 +90,7 @@ TEST_P(Reach, EveryExercisedClauseIsNamedByAProperty) {
 }
 
 // The genuine library may crash if two tasks use one handle at once, or after a request that was
-// cut off (docs/corosync/observed.md).
+// cut off (docs/corosync/findings.md).
 bool MayCrash(const std::string& property) {
   return property.starts_with("threads/") || property.starts_with("faults/");
 }

@@ -170,7 +170,7 @@ class Judge {
     return ProgramFinding{FindingKind::kCrash, std::move(detail)};
   }
 
-  // A failed cmap_get_string may leave a pointer to freed memory (docs/corosync/observed.md).
+  // A failed cmap_get_string may leave a pointer to freed memory (docs/corosync/findings.md).
   [[nodiscard]] bool FreesLeftovers() const {
     if (run_.errors.find("free()") == std::string::npos) return false;
     return std::ranges::any_of(run_.history().calls, [](const Call& call) {
