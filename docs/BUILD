@@ -9,6 +9,7 @@ filegroup(
     name = "installed",
     srcs = glob([
         "**/*.md",
+        "**/*.png",
         "recipes/**",
         "schemas/*.json",
     ]) + ["man_page.sh"],
@@ -22,6 +23,7 @@ sh_test(
     srcs = ["commands_test.sh"],
     data = glob([
         "**/*.md",
+        "**/*.png",
         "recipes/**",
         "schemas/*.json",
     ]) + [
@@ -49,6 +51,28 @@ sh_test(
     # What they print of the machine's library is of its own memory, not of the sanitizer's.
     tags = ["no-asan"],
 )
+
+# The tutorials print what they show. pacemaker needs a second user, and the sandbox has one.
+[sh_test(
+    name = "tutorial_{}_test".format(name.replace("-", "_")),
+    timeout = "long",
+    srcs = ["tutorials_test.sh"],
+    args = ["docs/tutorials/{}.md".format(name)],
+    data = [
+        "tutorials/{}.md".format(name),
+        "//fixtures/clusters",
+        "//tools:cmapsim",
+        "@system//:corosync_daemon",
+    ],
+    tags = [
+        "no-asan",
+        "no-sandbox",
+    ],
+) for name in [
+    "check-a-build",
+    "find-a-defect",
+    "your-cluster",
+]]
 
 # Writes departures.md.
 cc_binary(

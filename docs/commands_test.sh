@@ -53,6 +53,7 @@ check_command() {
 }
 
 for document in "${documents[@]}"; do
+  [[ $document != */tutorials/* ]] || continue # tutorials_test.sh runs those
   in_console=
   while IFS= read -r line; do
     case $line in

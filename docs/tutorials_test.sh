@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# Does a tutorial in an empty directory, and compares the output: tutorials_test.sh PAGE
+#
+# - A block of code after a line that ends with "as `NAME`:" is saved in that file.
+# - In a `console` block, "$ " begins a command, which may end with "# exit status N". Lines that
+#   begin with "(gdb) " are its input. The others must be in its output, in this order; "..." in
+#   them stands for any text.
+set -uo pipefail
+mapfile -t lines <"$1"
+root=$PWD
+mkdir "${TEST_TMPDIR:?}"/{bin,tutorial}
+printf '#!/bin/bash\nexec -a cmapsim %q "$@"\n' "$root/tools/cmapsim" >"$TEST_TMPDIR/bin/cmapsim"
+chmod +x "$TEST_TMPDIR/bin/cmapsim"
+export PATH=$TEST_TMPDIR/bin:$PATH
+cd "$TEST_TMPDIR/tutorial" || exit 2
+
+failed=0 count=0 command='' input='' expected=()
+fail() {
+  printf 'FAILED %s: %s\n%s\n' "$command" "$1" "$(<../out)"
+  failed=1
+}
+
+run() {
+  local wanted=0 status=0 line pattern
+  [[ $command != *'# exit status '? ]] || wanted=${command: -1}
+  if [[ $command == export* ]]; then
+    eval "$command" >../out
+  else
+    bash -c "$command" <<<"$input" >../out 2>&1 || status=$?
+  fi
+  ((status == wanted)) || fail "exit status $status"
+  exec 3< <(sed 's/(gdb) //g' ../out | tr -s '[:blank:]' ' ')
+  for line in "${expected[@]}"; do
+    pattern=$(tr -s '[:blank:]' ' ' <<<"$line" | sed -e 's/[][\\*?()]/\\&/g' -e 's/\.\.\./*/g')
+    [[ $pattern =~ [^*\ ] ]] || continue
+    # shellcheck disable=SC2053 # it is a pattern
+    while IFS= read -r -u 3 got; do [[ $got != $pattern ]] || continue 2; done
+    fail "does not print next: $line"
+    break
+  done
+  count=$((count + 1))
+}
+finish_command() {
+  [[ -z $command ]] || run
+  command='' input='' expected=()
+}
+
+block='' file=''
+for line in "${lines[@]}"; do
+  if [[ $line == '```'* ]]; then
+    finish_command
+    [[ -z $block ]] || file=
+    if [[ -z $block ]]; then block=${line#'```'}; else block=; fi
+  elif [[ -z $block ]]; then
+    [[ ! $line =~ as\ \`([^\`]+)\`:$ ]] || { file=${BASH_REMATCH[1]} && : >"$file"; }
+  elif [[ -n $file ]]; then
+    printf '%s\n' "$line" >>"$file"
+  elif [[ $block == console && $line == '$ '* ]]; then
+    finish_command
+    command=${line#'$ '}
+  elif [[ $block == console && $line == '(gdb) '* ]]; then
+    input+=${line#'(gdb) '}$'\n'
+  elif [[ $block == console ]]; then
+    expected+=("$line")
+  fi
+done
+echo "$count commands"
+((count >= 4 && !failed))
