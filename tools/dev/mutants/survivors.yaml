@@ -61,5 +61,5 @@ open:
   ring_transport.TakeReply.constant.52446b8f: A reply just before the end of the service is dropped.
   socket_transport.NextEvent.constant.d36e0459: The control file says that fewer events wait than do.
   socket_transport.Receive.condition.308b9869: A signal ends the wait for a reply.
-  socket_transport.~SocketTransport.deletion.370d3ca9: An empty folder stays in /dev/shm.
-  stats_map.UpdateDue.operator.700fd21a: A wait for a statistic that never changes ends as a stall, not as a deadlock; only stats_map_test tells.
+  socket_transport.~SocketTransport.deletion.370d3ca9: An empty directory stays in /dev/shm.
+  stats_map.UpdateDue.operator.700fd21a: A wait for a statistic that never changes ends as a stall, not as a deadlock; only stats_map_test detects it.

@@ -71,10 +71,10 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
     lines = ['## Wrong daemons', '',
              f'`cmapsim check --cluster` detects {right(wrong)} of {len(wrong)} daemons with one '
              f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
-             f'Of the {len(real)} that take back a correction of corosync, it detects '
+             f'Of the {len(real)} that revert a fix of corosync, it detects '
              f'{right(real)}.',
              f'{right(harmless)} of {len(harmless)} harmless builds pass.', '',
-             '| daemon | defect | takes back | result |', '|---|---|---|---|']
+             '| daemon | defect | reverts | result |', '|---|---|---|---|']
     for daemon in daemons:
         words = results[daemon.name].words(daemon) if daemon.name in results else 'not run'
         cells = [daemon.name, daemon.effect, daemon.commit, ' '.join(words.split())]
