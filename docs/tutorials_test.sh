@@ -8,6 +8,7 @@
 set -uo pipefail
 mapfile -t lines <"$1"
 root=$PWD
+unset TEST_UNDECLARED_OUTPUTS_DIR # findings would go there
 mkdir "${TEST_TMPDIR:?}"/{bin,tutorial}
 printf '#!/bin/bash\nexec -a cmapsim %q "$@"\n' "$root/tools/cmapsim" >"$TEST_TMPDIR/bin/cmapsim"
 chmod +x "$TEST_TMPDIR/bin/cmapsim"
