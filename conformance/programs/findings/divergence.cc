@@ -31,9 +31,15 @@ std::vector<NumberedLine> ApiLinesOf(std::string_view trace) {
   return lines;
 }
 
+// Calls are numbered after the plan's steps, so a further step shifts all numbers.
+std::string_view WithoutNumber(std::string_view rest) {
+  return rest.substr(std::min(rest.find_first_not_of("0123456789"), rest.size()));
+}
+
 size_t CommonLines(const std::vector<NumberedLine>& a, const std::vector<NumberedLine>& b) {
   const auto is_same = [](const NumberedLine& one, const NumberedLine& other) {
-    return one.line.mark == other.line.mark && one.line.rest == other.line.rest;
+    return one.line.mark == other.line.mark &&
+           WithoutNumber(one.line.rest) == WithoutNumber(other.line.rest);
   };
   return static_cast<size_t>(std::ranges::mismatch(a, b, is_same).in1 - a.begin());
 }

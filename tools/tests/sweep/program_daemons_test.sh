@@ -31,7 +31,9 @@ END
 
 # The commands that a finding prints run beside the real corosync, too.
 finding=$(echo "$work"/findings/member/retries-multiply*/finding.txt)
-[[ $(grep -c -- ' --corosync ' "$finding") == 2 ]] || fail 'commands of a finding' "$(<"$finding")"
+[[ $(grep -c -- ' --corosync ' "$finding") == 3 ]] || fail 'commands of a finding' "$(<"$finding")"
+# Its steps shift the numbers of the calls, which is no difference from the baseline run.
+grep -q 'Both runs, with' "$finding" || fail 'the first difference' "$(<"$finding")"
 again=$(grep -e --again= "$finding" | sed "s| -- | --output=$work/again -- |")
 again=$(PATH=$PWD/tools:$PATH sh -c "$again" 2>&1)
 [[ $again == *'finding: retries multiply'* ]] || fail '--again' "$again"
