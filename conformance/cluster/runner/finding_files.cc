@@ -1,5 +1,7 @@
 #include "conformance/cluster/runner/finding_files.h"
 
+#include <cstdio>
+
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/shown/picture.h"
 #include "conformance/cluster/story.h"
@@ -22,7 +24,12 @@ ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
                             const std::string& title, const std::string& replay) {
   const std::string_view text = TraceIn(both);
   auto written = WriteFindingFile(path + ".trace", text);
-  if (!written || text.size() == both.size()) return written;
+  if (!written) return written;
+  if (text.size() == both.size()) {
+    // Those of an earlier run would show a finding that is gone.
+    for (const char* const ending : {".log", ".html"}) std::remove((path + ending).c_str());
+    return {};
+  }
   const ShownRun run = {title, replay, ParseClusterTrace(text).value_or(ClusterTrace())};
   return WriteFindingFile(path + ".log", both.substr(text.size() + 1)).and_then([&] {
     return WriteFindingFile(path + ".html", FormatClusterPage({}, {run}));
@@ -34,6 +41,7 @@ std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding)
   const std::string_view clause = ClauseOfId(id);
   const std::string node = finding.node == kNoNode ? "" : ",node=" + trace.NameOf(finding.node);
   if (clause.ends_with(".crash")) return "crash" + node;
+  if (clause == "program.exit") return "end" + node + ",process=" + id.substr(id.rfind('/') + 1);
   // The daemon may have ended when the finding is made.
   const bool is_late = clause == "daemon.exit" || clause == "daemon.sanitizer";
   return (is_late ? "end" : FormatSeconds(finding.at - trace.formed()) + "s") + node;

@@ -105,9 +105,11 @@ class FailureTrial {
     unjudged_ += is_unjudged ? 1 : 0;
     if (row.verdict != "ok")
       details_ += "\n" + failure + "\n" + DetailsOf(*trace) + "  " + replay + "\n";
-    if (const ClusterEvent* const first = trace->First(EventKind::kFinding))
-      details_ +=
-          "  debug: " + DebugCommandOf(*trace, *first, builds_.words, path + ".yaml") + "\n";
+    if (const ClusterEvent* const first = trace->First(EventKind::kFinding)) {
+      details_ += "  timeline: " + AbsoluteWord(path + ".html") +
+                  "\n  debug: " + DebugCommandOf(*trace, *first, builds_.words, path + ".yaml") +
+                  "\n";
+    }
     return WriteRunFiles(path, result, failure, replay.substr(replay.find(' ') + 1)).and_then([&] {
       return WriteFindingFile(
           path + ".yaml",

@@ -24,6 +24,11 @@ call 0 cluster "${row[0]}" --trace="$work/again.trace"
 same_files "differs from the row's trace" "${row[0]%.yaml}.trace" "$work/again.trace"
 
 call 0 cluster "$work/plain.conf" --findings="$work/rows"
+# A row without a finding loses the page of an earlier run.
+for trace in "$work"/rows/*/alpha-dies.trace; do echo old >"${trace%.trace}.html"; done
+before=$(grep -lx old "$work"/rows/*/alpha-dies.html | wc -l)
+call 0 cluster "$work/plain.conf" --findings="$work/rows"
+(($(grep -slx old "$work"/rows/*/alpha-dies.html | wc -l) == before - 1)) || fail "$last" 'an old page stays'
 has_row 'alpha dies +no quorum +lasts +down'
 has_row 'alpha hangs +no quorum, then quorate: alpha beta +17[0-9.]+ s +ok'
 call 0 cluster "$examples/shop.conf" --findings="$work/rows"
