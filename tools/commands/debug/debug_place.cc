@@ -97,7 +97,7 @@ std::string WhyNotReached(const DebugPlace& place) {
     case DebugPlace::kCrash:
       return who + " does not crash";
     case DebugPlace::kFault:
-      return "no fault is injected";
+      return "no fault is injected; for a step such as `service kill`, give its time";
     case DebugPlace::kEnd:
       return who + " does not end by itself";
     case DebugPlace::kTime:

@@ -76,8 +76,11 @@ define rewind
   if $argc == 1
     shell printf '%s\n' '$arg0' >&9; read -r answer <&9
   end
-  if $argc > 1
+  if $argc == 2
     shell printf '%s\n' '$arg0,$arg1' >&9; read -r answer <&9
+  end
+  if $argc > 2
+    shell printf '%s\n' '$arg0,$arg1,$arg2' >&9; read -r answer <&9
   end
   source /proc/self/fd/8
 end
