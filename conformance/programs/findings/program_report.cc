@@ -292,7 +292,7 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
 
 std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
   if (causes.empty()) return {};
-  std::string text = "libcmap and libqb do so to any program, which does not decide the result:\n";
+  std::string text = "defects of libcmap or libqb, which do not count against the program:\n";
   for (const ProgramCause& cause : causes) {
     text += "  " + Headline(cause) + " (" + Count(cause.runs, "run") + "), with " +
             FaultsOf(cause) + "\n";

@@ -146,7 +146,7 @@ run 0 --until=2h --plan="$work/change.yaml" -- "$clients/polls_other_descriptor_
 
 # --- a crash of libqb, which any client can cause
 sweep 0 --faults='host.malloc.*' -- "$clients/frees_twice_right"
-prints 'which does not decide the result'
+prints 'which do not count against the program'
 prints '  crash: cmap_initialize'
 
 # --- missing deletions
