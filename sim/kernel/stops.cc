@@ -29,6 +29,7 @@ constexpr int kMostCrashStops = 16;
 int crash_stops = 0;
 // Until then a further signal belongs to the same crash. A handler that jumps away never returns.
 Nanos crash_lasts_until = -1;
+greg_t faulting_instruction = 0;  // a fault at another one is another crash
 
 void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAKE, 1); }
 
@@ -143,6 +144,8 @@ void StopAtSignal(int signal, bool was_sent) {
 }
 
 bool StopAtFault(int signal, const ucontext_t& context) {
+  const greg_t instruction = context.uc_mcontext.gregs[REG_RIP];
+  if (std::exchange(faulting_instruction, instruction) != instruction) ForgetCrash();
   if (!BeginsCrash(signal, /*is_fault=*/true, /*was_sent=*/false)) return false;
   StopWith(context, StopReason::kCrash);
   // A breakpoint's signal comes after its instruction.

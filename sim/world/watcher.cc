@@ -34,10 +34,13 @@ pid_t OuterPid(int pid, int memory_fd) {
   for (const auto& entry : std::filesystem::directory_iterator("/proc", error)) {
     const pid_t outer = ParseNumber<pid_t>(entry.path().filename().string()).value_or(0);
     if (outer == 0 || InnerNumber(entry.path()) != pid) continue;
-    struct stat theirs = {};
-    if (stat((entry.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
-        theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
-      return outer;
+    // If its main thread has exited, Linux shows the process only by the number of another.
+    for (const auto& task : std::filesystem::directory_iterator(entry.path() / "task", error)) {
+      struct stat theirs = {};
+      if (stat((task.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
+          theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
+        return ParseNumber<pid_t>(task.path().filename().string()).value_or(0);
+      }
     }
   }
   return 0;

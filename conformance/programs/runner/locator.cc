@@ -31,8 +31,13 @@ void Locator::OnStop(WorldStop& stop) {
       if (!thread.is_own) places_.line = place();
       return;
     case StopReason::kCrash:
-      // An earlier signal of the same process was one that it has handled.
-      if (!places_.crash || places_.crash->process == thread.process) places_.crash = place();
+      // An earlier signal of the same process was one that it has handled. A finding names the
+      // signal of the first process, which may only repeat that of a child.
+      if (signal_ == 0 || places_.crash->process == thread.process ||
+          (thread.process == stop.first_process() && stop.state().signal != signal_)) {
+        places_.crash = place();
+        signal_ = stop.state().signal;
+      }
       return;
     case StopReason::kSpin:
       places_.spin = place();
@@ -42,6 +47,7 @@ void Locator::OnStop(WorldStop& stop) {
       places_.end = place();
       return;
     default:
+      if (places_.crash && places_.crash->process == thread.process) signal_ = 0;
       if (!has_closed_ && thread.process == with_fault) places_.end = place();
   }
 }

@@ -21,6 +21,7 @@ class Locator : public WorldWatcher {
  private:
   const int64_t line_;
   RunPlaces places_;
+  int signal_ = 0;  // of places_.crash; 0: its process has handled it, and has exited
   bool has_closed_ = false;
 };
 

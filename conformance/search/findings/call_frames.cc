@@ -20,8 +20,11 @@ bool BeginsWithOneOf(std::string_view text, std::span<const std::string_view> be
 bool IsOfLanguage(const CallFrame& frame) {
   constexpr std::string_view kSources[] = {"/usr/include/", "/rustc/", "/usr/src/rustc"};
   constexpr std::string_view kFunctions[] = {
-      "__", "_start", "std::", "core::", "runtime.", "syscall.", "rust_panic"};
+      "__rust", "__libc", "std::", "core::", "runtime.", "syscall.", "rust_panic"};
   constexpr std::string_view kWhole[] = {"abort", "raise", "gsignal", "pthread_kill", "exit"};
+  // With a source, such a name may be the user's.
+  constexpr std::string_view kReserved[] = {"__", "_start"};
+  if (frame.source.empty() && BeginsWithOneOf(frame.function, kReserved)) return true;
   return IsSystemLibrary(FileNameIn(frame.module)) || BeginsWithOneOf(frame.source, kSources) ||
          BeginsWithOneOf(frame.function, kFunctions) ||
          std::ranges::count(kWhole, frame.function) != 0;

@@ -40,7 +40,7 @@ std::string WhatHappens(const WorldStop& stop) {
     case StopReason::kLine:
       return fmt::format("at line {} of the trace", stop.state().request.line);
     default:
-      return "at the time";
+      return "at the requested time";
   }
 }
 
@@ -124,7 +124,10 @@ ErrorOr<void> Debugger::Repeat(const std::function<void()>& run) {
 
 StopRequest Debugger::Request() {
   StopRequest request = {.is_for_debugger = true, .only_counts_lines = only_counts_lines_};
-  if (!options_.core.empty()) request.Add(StopReason::kCrash);
+  if (!options_.core.empty()) {
+    request.Add(StopReason::kCrash);
+    request.Add(StopReason::kExit);
+  }
   if (options_.place.empty()) return request;
   const DebugPlace::Kind kind = place_.kind;
   if (kind <= DebugPlace::kCrash) request.Add(StopReason::kCrash);
@@ -149,7 +152,7 @@ bool Debugger::IsPlace(const WorldStop& stop) const {
     case StopReason::kCrash:
       return place_.kind <= DebugPlace::kCrash && Fits(subject);
     case StopReason::kExit:
-      return Fits(subject) &&
+      return place_.kind == DebugPlace::kEnd && Fits(subject) &&
              (!place_.process.empty() || (cluster_ ? IsNamed(subject, cluster_->daemon)
                                                    : subject.process == stop.first_process()));
     case StopReason::kSpin:
@@ -220,7 +223,7 @@ ErrorOr<void> Debugger::Open(WorldStop& stop) {
 ErrorOr<void> Debugger::WriteCore(const WorldStop& stop) {
   // An earlier signal of the same process was one that it has handled.
   const StoppedThread thread = stop.subject();
-  if (core_process_ != 0 && core_process_ != thread.process) return {};
+  if (core_process_ > 0 && core_process_ != thread.process) return {};
   core_process_ = thread.process;
   const auto view = stop.View(thread);
   const auto core = view ? CoreOf(*view, stop.state().signal) : Error(view.error());
@@ -245,6 +248,9 @@ void Debugger::OnStop(WorldStop& stop) {
   }
   if (stop.reason() == StopReason::kCrash && !options_.core.empty() && done_)
     done_ = WriteCore(stop);
+  // It has handled its signal, so a later crash replaces its core.
+  if (stop.reason() == StopReason::kExit && stop.subject().process == core_process_)
+    core_process_ = -1;
   if (is_reached_ || !IsPlace(stop)) return;
   is_reached_ = true;
   if (auto opened = Open(stop); !opened) done_ = Error("--gdb: " + opened.error());

@@ -47,6 +47,12 @@ ends 0 gdb -nx -batch -ex 'thread apply all bt' $client "$work/core"
 prints 'signal SIGSEGV'
 prints "Width (text=0x0) at fixtures/programs/$(at 'crashes here')"
 prints 'in Idle'
+# It is that of the deadly signal, not of one that is handled; and a process needs no main thread.
+for script in 'missing probe' "totem.cluster_name probe; exec $client missing" 'missing leave'; do
+  run 1 --core="$work/core" -- sh -c "$client $script"
+  ends 0 gdb -nx -batch -ex bt $client "$work/core"
+  prints 'Width (text=0x0)'
+done
 run 0 --core="$work/none" -- true
 says 'no process has crashed'
 
@@ -134,7 +140,7 @@ call 1 "${cluster[@]}" --gdb=crash,node=beta --trace="$work/seen"
 prints '#0  CountAlarm'
 prints 'qb_loop_run'
 says 'on beta) is stopped at SIGSEGV'
-says 'on beta) is stopped at the time'
+says 'on beta) is stopped at the requested time'
 says '0.500000 s: corosync (process 103 on gamma)'
 same_files 'gdb changes the trace' "$work/alone" "$work/seen"
 grep -q ' phase : gather$' "$work/alone" || fail "$last" 'the phases have no names'
