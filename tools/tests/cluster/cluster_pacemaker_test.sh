@@ -115,6 +115,11 @@ with_cib 1 unfenced.xml 'steps: [{after: 1s, run: pkill -9 -x corosync, on: alph
 
 # --- what cannot be judged
 
+# Without crm_simulate's answer nobody knows whether a resource that is down could run.
+with_cib 2 banned.xml 'files: {/usr/sbin/crm_simulate: {text: "#!/bin/sh\nexit 1\n", mode: 755}}
+steps: [{after: 5s, fail: vip, operation: start}, {after: 6s, fail: vip}]'
+says_last 'where the resources are is not judged'
+
 sed "s|^cib: |&$examples/|" "$examples/fence-loop.yaml" >"$work/loop.yaml"
 printf 'allow: fencing.loop\nresources: {vip: {runs_on: beta}}\n' >>"$work/loop.yaml"
 call 2 cluster "$work/loop.yaml"

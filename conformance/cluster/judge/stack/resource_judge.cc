@@ -86,6 +86,12 @@ class ResourceJudge : public EventJudge {
         has_lost_power_ = true;
         shutting_down_ &= ~Only(event.node);
         return;
+      case EventKind::kStatus:
+        if (static_cast<Source>(event.number(0)) == Source::kService &&
+            static_cast<Service>(event.number(1)) == Service::kSimulation && event.number(2) != 0) {
+          lacks_proposal_ = true;
+        }
+        return;
       case EventKind::kShutdown:
         shutting_down_ |= Only(event.node);
         return;
@@ -244,8 +250,15 @@ class ResourceJudge : public EventJudge {
     for (const auto& [reason, ids] : missing) {
       const std::string text = fmt::format("{} {} nowhere{}", fmt::join(ids, ", "),
                                            ids.size() == 1 ? "runs" : "run", reason.second);
-      if (reason.first.empty()) verdicts_.Remark(at, text);
-      if (!reason.first.empty()) verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
+      if (!reason.first.empty()) {
+        verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
+      } else if (lacks_proposal_) {
+        verdicts_.LeaveOut(at, kPlacesOfResources,
+                           fmt::format("pacemaker's scheduler does not say where {} could run",
+                                       fmt::join(ids, ", ")));
+      } else {
+        verdicts_.Remark(at, text);
+      }
     }
     if (!states_.all().empty() || missing.empty()) return;
     GiveUp(std::string("pacemaker has started no resource") +
@@ -368,6 +381,7 @@ class ResourceJudge : public EventJudge {
   NodeSet without_storage_ = 0;
   bool has_had_coordinator_ = false;
   bool has_lost_power_ = false;
+  bool lacks_proposal_ = false;  // crm_simulate has failed
   bool is_at_rest_ = false;
   bool is_unstable_ = false;
 };
