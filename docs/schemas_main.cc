@@ -12,7 +12,7 @@
 int main(int argc, char** argv) {
   const char* workspace = std::getenv("BUILD_WORKSPACE_DIRECTORY");
   if (argc > 2 || (argc == 1 && workspace == nullptr)) {
-    std::cerr << "usage: bazel run //docs:write_schemas [-- FOLDER]\n";
+    std::cerr << "usage: bazel run //docs:write_schemas [-- DIR]\n";
     return 2;
   }
   const std::string folder = argc == 2 ? argv[1] : std::string(workspace) + "/docs/schemas";

@@ -17,7 +17,8 @@ std::span<const ClusterClause> ClusterClauses() {
        "have detected the failure yet does not count."},
       {"quorum.agreed", kAtEnd, "All members of a partition are quorate, or none is."},
       {"quorum.majority", kAtEnd,
-       "The whole cluster is quorate. Without options of votequorum, just a majority is."},
+       "The whole cluster is quorate. Without options of votequorum, a partition is quorate if and "
+       "only if it has a majority."},
       {"quorum.votes", kAlways,
        "Each membership is quorate if votequorum(5) says that it must be, and is not if the page "
        "forbids it."},
@@ -27,7 +28,7 @@ std::span<const ClusterClause> ClusterClauses() {
        "On good links, a dead node is detected within `token` and `consensus`, and a leave at "
        "once."},
       {"members.stable", kOnGoodLinks,
-       "On good links, no membership ends without a reason, and new ones do not come without end."},
+       "On good links, no membership ends without a reason, and the membership settles."},
       {"members.return", kAtEnd,
        "After the last failure, all nodes that reach each other are members, and no others."},
       {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
@@ -53,28 +54,29 @@ std::span<const ClusterClause> ClusterClauses() {
       {"daemon.crash", kAlways, "No corosync crashes."},
       {"daemon.exit", kAlways, "No corosync exits without a reason in the plan."},
       {"daemon.sanitizer", kAlways, "No sanitizer reports an error in a corosync."},
-      {"daemon.hang", kAtEnd, "Each corosync answers, and has stopped if it was told to."},
+      {"daemon.hang", kAtEnd, "Each corosync answers, and has stopped if it was asked to."},
       {"daemon.spin", kAlways, "No corosync polls for a second without a wait."},
       {"daemon.storm", kAlways,
-       "The nodes send at most some 20,000 datagrams a second each, beyond the token and `say`."},
+       "The nodes send at most about 20,000 datagrams a second each, besides the token and `say`."},
       {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},
       {"program.exit", kAlways,
        "No program of the plan ends with an error, unless its corosync has gone or another command "
-       "has told it to end."},
+       "has terminated it."},
       {"program.sanitizer", kAlways,
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,
-       "No resource of the CIB runs, or is promoted, more often than it may. No two nodes have one "
+       "No resource of the CIB runs, or is promoted, on more nodes than allowed. No two nodes have "
+       "one "
        "of the files below /run that the plan's `once` names, checked every 50 ms."},
-      {"resource.nowhere", kAlways, "No resource runs nowhere though a node could run it."},
+      {"resource.nowhere", kAlways, "No resource stays stopped if a node could run it."},
       {"resource.place", kAlways, "Each resource runs, and is promoted, where the plan says."},
       {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},
       {"fencing.all-off", kAlways, "Fencing and watchdogs never leave all nodes off."},
       {"fencing.loop", kAlways,
        "No node is fenced or reset three times without a step in between."},
       {"fencing.healthy", kAlways,
-       "No node is fenced or reset to which nothing has happened, and which reaches a majority."},
-      {"fencing.fails", kAlways, "No fencing that pacemaker needs has failed to the end."},
+       "No node is fenced or reset while it is healthy and reaches a majority."},
+      {"fencing.fails", kAlways, "All fencing that pacemaker needs succeeds in the end."},
       {"command.expected", kAlways,
        "Each `run` and `call` does what its step says, and corosync accepts each `reload` and "
        "initial key. The plan's `oracles` exit with 0 when the cluster has recovered."},

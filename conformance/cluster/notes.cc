@@ -51,8 +51,8 @@ class CutFollower {
       }
     }
     if (step.verb == Verb::kCut && cut_ == before) {
-      notes_[index] = has_links ? "this cut cuts nothing: its links are cut already"
-                                : "this cut cuts nothing: it names no link between two nodes";
+      notes_[index] = has_links ? "this cut has no effect: its links are cut already"
+                                : "this cut has no effect: it names no link between two nodes";
     }
     for (const auto& [earlier, ways] : fresh_) {
       const auto left = std::ranges::count_if(ways, [&](auto& way) { return cut_.contains(way); });

@@ -154,7 +154,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   }
   if (has("two_node") && nodes == 2) rules.may_split = "two_node leaves the choice to fencing";
   if (has("last_man_standing") && !has("wait_for_all")) {
-    rules.may_split = "votequorum(5) demands wait_for_all beside last_man_standing";
+    rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
   }
   if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
   // The nodelist may have nodes that are no machines of the plan.

@@ -32,7 +32,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kRemark:
       return event.text;
     case EventKind::kMissed:
-      return "the next step has waited for its phase in vain";
+      return "the next step timed out waiting for its phase";
     case EventKind::kEnd:
       return EndText(static_cast<int>(event.number(0)));
     case EventKind::kOutput:

@@ -79,8 +79,8 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
       {"once: /tmp/a", "expected a file below /run"},
       {"hosts: [h]\nsteps: [{stop: h}]", R"(4:16: "h" has no corosync)"},
-      {"corosync: |\n  # x\n  token: 9", "5:1: the setting \"token\" stands outside every section"},
-      {"corosync: {two_node: 1}", "expected such as `quorum.two_node: 1`"},
+      {"corosync: |\n  # x\n  token: 9", "5:1: the setting \"token\" is outside any section"},
+      {"corosync: {two_node: 1}", "expected something like `quorum.two_node: 1`"},
       {"keys: [{key: größe, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
       {"keys: [{key: ab, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
       {"hosts: [beta]", R"(3:9: there is already a node "beta")"}};

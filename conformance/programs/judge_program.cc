@@ -224,7 +224,7 @@ class Judge {
     if (lasts && !signalled && ending_ != EndingKind::kDeadlock) return {};
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
-        (signalled ? "it goes on after SIGTERM: " : "it never ends: ") + run_.ending + Where()};
+        (signalled ? "it survives SIGTERM: " : "it never ends: ") + run_.ending + Where()};
   }
 
   MaybeFinding JudgeReactions() {
@@ -281,7 +281,7 @@ class Judge {
       const int64_t times = output_[line];
       if (times <= count || !baseline_.statements.IsOfMap(line)) continue;
       return ProgramFinding{FindingKind::kWrongAnswer,
-                            "it says nothing of an error, but prints " + QuotedLine(line) + " " +
+                            "it reports no error, but prints " + QuotedLine(line) + " " +
                                 std::to_string(times) + " times, not " + std::to_string(count)};
     }
     return {};
@@ -335,7 +335,7 @@ class Judge {
     if (lacking.empty()) return {};
     return ProgramFinding{FindingKind::kLostChange,
                           "it ends as " + run_.ending +
-                              " and says nothing, but the map has not: " + QuotedLines(lacking)};
+                              " and says nothing, but the map lacks: " + QuotedLines(lacking)};
   }
 
   // Tells whether another client changes the key of a line of the map while the program is late.
@@ -430,7 +430,7 @@ class Judge {
       if (more > 0) AddListed(left, std::to_string(more) + " " + std::string(name));
     }
     if (left.empty()) return {};
-    return ProgramFinding{FindingKind::kLeftOpen, "at its end are left: " + left};
+    return ProgramFinding{FindingKind::kLeftOpen, "leaked at exit: " + left};
   }
 
   [[nodiscard]] std::string Where() const {

@@ -26,25 +26,25 @@ inline namespace programs {
 // clang-format off
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
   X(kCrash,       "crash",             "A signal ends it, or a sanitizer reports an error.")            \
-  X(kWrongAnswer, "wrong answer",      "It goes on or ends with status 0, but its output lacks, cuts or repeats what it should print, or is out of date.") \
+  X(kWrongAnswer, "wrong answer",      "It keeps running or ends with status 0, but its output lacks, cuts or repeats what it should print, or is out of date.") \
   X(kLostChange,  "lost change",       "It ends with status 0 and says nothing, but the service's map lacks what it should have changed.") \
   X(kEmptied,     "emptied file",      "It reports an error, and leaves a file empty that has content otherwise.") \
-  X(kUnexpected,  "not as expected",   "Something does not hold that the user expects of every run.")    \
-  X(kStopped,     "silently stopped",  "It goes on, but does not react to a change any more.")          \
-  X(kNoRecovery,  "cannot recover",    "The service comes back, but the program does not hear of its changes any more.") \
+  X(kUnexpected,  "not as expected",   "A run breaks an --expect-* option or --check.")    \
+  X(kStopped,     "silently stopped",  "It keeps running, but does not react to a change any more.")          \
+  X(kNoRecovery,  "cannot recover",    "The service comes back, but the program does not notice its changes any more.") \
   X(kGivesUp,     "gives up",          "It does not repeat a request that corosync refuses while it synchronises.") \
-  X(kVouches,     "misses a standstill", "It tells others that corosync works while corosync stands still.") \
-  X(kOrphans,     "children left behind", "It ends, and its children go on.")                           \
+  X(kVouches,     "misses a standstill", "It keeps sending heartbeats while corosync is frozen.") \
+  X(kOrphans,     "children left behind", "It ends, and its children keep running.")                           \
   X(kMultiplies,  "retries multiply",  "While something is away, it tries more and more often.")        \
-  X(kNoEnd,       "no end after signal", "It goes on after the signal that ends it otherwise.")         \
+  X(kNoEnd,       "no end after signal", "It keeps running after the signal that ends it otherwise.")         \
   X(kHang,        "hang",              "It computes, or sleeps, without any call.")                     \
   X(kSpins,       "livelock",          "It makes calls without end, and waits for nothing.")            \
   X(kFloods,      "output without end", "It prints more and more.")                                     \
   X(kForks,       "processes without end", "It starts more and more processes.")                        \
-  X(kWaits,       "waits for ever",    "It waits for what never comes.")                                \
+  X(kWaits,       "waits for ever",    "It is blocked for ever.")                                \
   X(kMisuses,     "handle used after finalize", "It calls libcmap with a handle that it has finalized.")         \
-  X(kGrows,       "memory grows",      "It keeps memory each time that the same happens.")              \
-  X(kLeftOpen,    "left open",         "It goes on, and left connections, descriptors or files behind.")
+  X(kGrows,       "memory grows",      "It leaks memory each time the same event occurs.")              \
+  X(kLeftOpen,    "left open",         "It keeps running, and has leaked connections, descriptors or files.")
 // clang-format on
 
 enum class FindingKind : uint8_t {

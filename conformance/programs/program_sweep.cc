@@ -185,7 +185,7 @@ class ProgramSubject : public SweepSubject {
   // A program can be wrong without any fault.
   void JudgeBaseline() {
     if (baseline_.waits) {
-      of_singles_.Add(0, {FindingKind::kNoEnd, "it goes on after SIGTERM, without any fault"},
+      of_singles_.Add(0, {FindingKind::kNoEnd, "it survives SIGTERM, without any fault"},
                       baseline_.run, {});
     }
     std::string wrong = baseline_.daemon ? "" : JudgeShownValues(baseline_);

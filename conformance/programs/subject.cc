@@ -66,7 +66,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     }
     if (run.errors.empty() && run.output.empty()) {
       return fails +
-             " without a word; it may need arguments, a terminal, which is not there, or a "
+             " without a message; it may need arguments, a terminal, which is not there, or a "
              "--plan with its keys; if this is right, say --expect-exit=N";
     }
     return fails + "; expected " + ExitsText(exits) +

@@ -164,7 +164,7 @@ Outcome ResultOf(Reports reports, const Asking& asking) {
   }
   if (asking.shard.index > 0) {
     return {0, fmt::format("conforms in this share of the cases (shard {} of {}); the first shard "
-                           "answers for evidence",
+                           "checks the evidence",
                            asking.shard.index + 1, asking.shard.total)};
   }
   if (!few.empty()) {

@@ -260,7 +260,8 @@ class Summary {
     out_ +=
         fmt::format("situations: {} of {} met", coverage.all - coverage.unmet.size(), coverage.all);
     if (!coverage.unmet.empty() && IsWhole()) {
-      out_ += InRed(fmt::format("; not met: {}", fmt::join(coverage.unmet, ", ")), options_);
+      out_ +=
+          InRed(fmt::format("; no case reached: {}", fmt::join(coverage.unmet, ", ")), options_);
     }
     out_ += "\n";
   }

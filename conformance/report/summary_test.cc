@@ -138,7 +138,7 @@ TEST(Summary, NamesSituationsThatNoCaseMet) {
   const std::vector<TargetReport> reports = {Named("t, simulated, shm")};
   const std::string text = SummaryOf(reports);
   EXPECT_TRUE(Has(text, "\nsituations: 2 of ")) << text;
-  EXPECT_TRUE(Has(text, "; not met: ")) << text;
+  EXPECT_TRUE(Has(text, "; no case reached: ")) << text;
   const auto unmet = CoverageOf(reports).unmet;
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "deleted_tracker.only"), 0);
   EXPECT_EQ(std::count(unmet.begin(), unmet.end(), "deleted_tracker.first"), 1);
@@ -153,9 +153,9 @@ TEST(Summary, IgnoresSituationsThatOnlyDeparturesName) {
 TEST(Summary, NamesNoUnmetSituationsIfTheCheckWasCutShort) {
   TargetReport report = Named("t, simulated, shm");
   report.trouble = "interrupted";
-  EXPECT_FALSE(Has(SummaryOf({report}), "not met: "));
+  EXPECT_FALSE(Has(SummaryOf({report}), "no case reached: "));
   const CheckResults few = {.reports = {Named("t, simulated, shm")}, .asking = {.few_cases = 20}};
-  EXPECT_FALSE(Has(FormatSummary(few), "not met: "));
+  EXPECT_FALSE(Has(FormatSummary(few), "no case reached: "));
 }
 
 TEST(WrapLines, BreaksBetweenWords) {

@@ -306,7 +306,7 @@ std::string FormatTable(const CheckResults& check, const TextOptions& options) {
   }
   const std::string unmet = fmt::format("{}", fmt::join(CoverageOf(reports).unmet, ", "));
   if (asking.clause_glob == "*" && !unmet.empty() && !reports.empty()) {
-    text += "\nsituations that no case met: " + InRed(unmet, options) + "\n";
+    text += "\nsituations that no case reached: " + InRed(unmet, options) + "\n";
   }
   for (const std::string& line : skipped) AddListed(text, line + "\n", "\n");
   if (!reports.empty()) text += "\n" + OutcomeOf(reports, asking).line + "\n";

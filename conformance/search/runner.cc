@@ -421,7 +421,7 @@ class CheckRun {
                        std::filesystem::absolute(path).replace_extension(".c").lexically_normal());
     if (program) Note(WriteBeside(small, ".c", *program));
     if (shown_++ >= kFindingsShown) return;
-    options_.show("finding, made smaller: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
+    options_.show("finding, shrunk: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
                   IndentedApiTrace(*trace, kLinesShown) + "replay: " + ReplayCommand(info_, path));
   }
 

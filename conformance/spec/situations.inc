@@ -128,7 +128,7 @@ CMAPSIM_DEPARTURE(kSignalHandler, "signal.handler", kNone, "*", "a signal's hand
 CMAPSIM_DEPARTURE(kHandlerWithinCall, "signal.within_call", kNone, "*",
                   "a handler's request within another call")
 CMAPSIM_DEPARTURE(kAfterFault, "fault.before", kNone, "*", "after a fault")
-CMAPSIM_SITUATION(kFaultInCall, "fault.in_call", kNone, "*", "a fault struck in the call")
+CMAPSIM_SITUATION(kFaultInCall, "fault.in_call", kNone, "*", "a fault was injected into the call")
 CMAPSIM_DEPARTURE(kAfterCutOffRequest, "fault.request_cut_off", kNone, "*",
                   "after a request that was cut off")
 CMAPSIM_DEPARTURE(kTooManyOrders, "search.gave_up", kNone, "*", "too many orders to try")

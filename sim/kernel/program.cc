@@ -86,7 +86,7 @@ void MapFile(const char* file, uint64_t base, Mapped& mapped) {
   Elf64_Ehdr& header = mapped.header;
   if (fd < 0 || Syscall(SYS_pread64, fd, &header, sizeof header, 0) != sizeof header ||
       header.e_machine != EM_X86_64 || header.e_phnum > kMostSegments) {
-    Fail("is no program for this processor", file);
+    Fail("is not a program for this processor", file);
   }
   Syscall(SYS_pread64, fd, mapped.segments.data(), header.e_phnum * sizeof(Elf64_Phdr),
           header.e_phoff);

@@ -33,7 +33,7 @@ std::string Explain(const TraceEnding& ending) {
       return "a signal ended the body";
     case EndingKind::kUntil:
     case EndingKind::kLimit:
-      return "the body came to a bound";
+      return "the body reached a limit";
     case EndingKind::kExit:
       if (ending.detail == kLongjmp) {
         return "the body was left by longjmp, as a failed assertion of a test framework does";

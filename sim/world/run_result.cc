@@ -8,7 +8,7 @@ inline namespace world {
 
 std::string WhyNotExecuted(int error) {
   if (error == ENOEXEC) {
-    return "it is no program: expected an ELF file, or a script that begins with #!";
+    return "it is not a program: expected an ELF file, or a script that begins with #!";
   }
   if (error == ENOENT) {
     return "the dynamic linker that it names is not there (readelf -l shows it); build it for this "

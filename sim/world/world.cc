@@ -262,7 +262,7 @@ std::string World::WhyNotBegun() const {
   }
   if (!init.no_service) {
     const bool never_began = exec != nullptr && spec_.corosync && init.program == 0;
-    return never_began ? "corosync never got ready: it computes or makes calls without end" : "";
+    return never_began ? "corosync never became ready: it computes or makes calls without end" : "";
   }
   if (exec == nullptr) return "the service did not start, and has said why on standard error";
   return spec_.corosync ? "corosync was not ready, as said above, and so nothing else started"

@@ -71,7 +71,7 @@ template <typename Number>
 CLI::Validator Between(Number least, Number most) {
   const auto check = [range = CLI::Range(least, most), least, most](const std::string& text) {
     if (range(text).empty()) return std::string();
-    return Quoted(text) + " does not fit; expected a number from " + TextOf(least) + " to " +
+    return Quoted(text) + " is invalid; expected a number from " + TextOf(least) + " to " +
            TextOf(most);
   };
   return {check, ""};

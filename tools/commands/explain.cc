@@ -96,7 +96,7 @@ std::string ListClusterClauses(const std::string& word) {
     text += std::string(clause.id) + ", of clusters\n  " + std::string(clause.promise) + "\n";
     if (clauses.size() > 1) continue;
     text += clause.when == JudgedWhen::kAtEnd
-                ? "  It is judged at the end, when the cluster has had time to come back.\n"
+                ? "  It is judged at the end, when the cluster has had time to recover.\n"
                 : "  It is judged during the whole run.\n";
     if (const Clause* const rule = SentenceOfId(word)) {
       text += "\n" + rule->page + ", " + rule->place + ": \"" + rule->sentence + "\"\n  " +

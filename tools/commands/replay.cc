@@ -53,7 +53,8 @@ bool IsDigest(std::string_view text) {
 
 ErrorOr<void> CheckExpectation(const std::string& text) {
   if (text.empty() || IsDigest(text) || ParseEnding(text)) return {};
-  return Error("--expect=" + text + ": is no ending and no digest of 64 hexadecimal digits; " +
+  return Error("--expect=" + text +
+               ": is neither an ending nor a digest of 64 hexadecimal digits; " +
                Suggestion(text.substr(0, text.find(' ')), EndingNames()));
 }
 

@@ -287,10 +287,10 @@ Command AddRun(CommandLine& line) {
   run.AddFlag("--real-time", options->real_time, "Let virtual time pass no faster than real time");
   AddBoundOptions(run, options->bounds);
   run.AddFlag("--pass-status", options->pass_status,
-              "End with the program's own exit status; 128 and the signal's number after a crash");
+              "Exit with the program's status, or 128 plus the signal number after a crash");
   run.AddFlag(
       "--strict", options->strict,
-      "End with status 2 if a note was printed: a fault was never injected, a step of others "
+      "Exit with status 2 if a note was printed: a fault was never injected, a step of others "
       "failed or was not reached, or connections stayed open");
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");

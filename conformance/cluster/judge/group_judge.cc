@@ -191,8 +191,7 @@ class GroupJudge {
     if (is_first || odd.empty()) return;
     Find(event, "group.change",
          fmt::format(
-             "a change of the CPG group {} a process of {}, against its lists of those who join "
-             "and leave",
+             "a change of the CPG group {} a process of {}, contrary to its joined and left lists",
              hearer.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
          odd.front());
   }
@@ -293,7 +292,7 @@ class GroupJudge {
           event,
           "group.gap/" + HowLost({sender, missing}, event.node, NodeOfProcess(sender),
                                  last->second.second, event.at),
-          fmt::format("misses {} of {}, and did not hear that it left",
+          fmt::format("misses {} of {}, and was not notified that it left",
                       missing == number - 1 ? fmt::format("message {}", missing)
                                             : fmt::format("messages {} to {}", missing, number - 1),
                       NameOf(sender)),
@@ -314,7 +313,7 @@ class GroupJudge {
       const size_t place = places[message];
       if (place != 0 && place < std::exchange(reached, place)) {
         return Find(*event, "group.order",
-                    "gets messages in another order than " + NameOf(one.self), one.self);
+                    "gets messages in a different order from " + NameOf(one.self), one.self);
       }
     }
   }

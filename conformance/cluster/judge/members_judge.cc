@@ -295,15 +295,15 @@ class MembersJudge : public EventJudge {
   void JudgeAnswers(const ClusterEvent& answers, const NodeState& node) {
     const auto differs = [&](const std::string& id, const std::string& text) {
       verdicts_.Find(answers, "members.answers/" + id,
-                     fmt::format("{}, but its clients have heard \"{}quorate: {}\"", text,
+                     fmt::format("{}, but its clients last received \"{}quorate: {}\"", text,
                                  node.quorate ? "" : "not ", trace_.NamesOf(node.members)));
     };
     if ((answers.number(0) != 0) != node.quorate) {
       differs("quorum_getquorate", fmt::format("quorum_getquorate says {}", answers.number(0)));
     }
     if ((answers.number(1) != 0) != node.quorate) {
-      differs("flag", node.quorate ? "votequorum_getinfo lacks the flag of quorum"
-                                   : "votequorum_getinfo has the flag of quorum");
+      differs("flag", node.quorate ? "votequorum_getinfo lacks the quorate flag"
+                                   : "votequorum_getinfo has the quorate flag");
     }
     if (const auto voters = static_cast<NodeSet>(answers.number(2)); voters != node.members) {
       return differs("voters", "votequorum_getinfo calls these members: " + trace_.NamesOf(voters));

@@ -161,7 +161,7 @@ ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
   std::error_code error;
   const uintmax_t size = std::filesystem::file_size(path, error);
   if (error == std::errc::not_supported)
-    return Error(path + ": is no regular file; expected one that can be read again");
+    return Error(path + ": is not a regular file; expected one that can be read again");
   if (error) return Error(path + ": " + error.message());
   if (size > kLargest) return Error(path + ": is too large; expected at most 16 MiB");
   return ReadWhole(path).map_error([&](const std::string& why) { return path + ": " + why; });

@@ -109,8 +109,8 @@ std::string FormatTimesAway(const ClusterTrace& trace) {
   std::string text;
   for (const auto& [id, state] : states.all()) {
     const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);
-    text += (text.empty() ? "time away: " : ", ") + id + " " + FormatTenths(outages.total);
-    if (outages.lasts) text += " and still away";
+    text += (text.empty() ? "downtime: " : ", ") + id + " " + FormatTenths(outages.total);
+    if (outages.lasts) text += " and still down";
   }
   return text;
 }

@@ -109,7 +109,7 @@ class StackReader {
     if (!path.starts_with("/dev/") || path.starts_with("/dev/shm") || path.ends_with('/') ||
         path.starts_with("/dev/watchdog") ||
         std::filesystem::path(path).lexically_normal() != path) {
-      Fail(place, Quoted(path) + " is no path of a disk; expected one such as /dev/sdb");
+      Fail(place, Quoted(path) + " is not a disk path; expected one such as /dev/sdb");
     }
     if (std::ranges::count(plan_.disks, path) != 0) return;
     if (plan_.disks.size() == kMostPlannedDisks)

@@ -78,7 +78,7 @@ TEST(StackParse, SaysWhatIsWrong) {
       {"steps: [{slow: vip}]", "by"},
       {"resources: {web: {agent: real}}", "needs a service manager"},
       {"resources: {vip: {promoted_on: a}}", "is in no promotable clone"},
-      {"disks: /etc/passwd", "is no path of a disk"},
+      {"disks: /etc/passwd", "is not a disk path"},
       {"watchdog: 60s", "sbd has the watchdog"},
       {"sbd: {timeout: 5}", "a variable of sbd(8)"}};
   for (const auto& [fields, words] : cases) {

@@ -92,8 +92,8 @@ std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& even
     }
     case EventKind::kFenceResult:
       if (!Has(coordinators_, event.node)) return {};
-      if (event.number(1) != 0) return fmt::format("{} takes {} as fenced", node, target);
-      return fmt::format("{} has not got {} fenced: {}", node, target, event.text);
+      if (event.number(1) != 0) return fmt::format("{} considers {} fenced", node, target);
+      return fmt::format("{} could not fence {}: {}", node, target, event.text);
     case EventKind::kOperationFails: {
       std::string_view result = event.text;
       const std::string_view operation = TakeTo(result, " ");

@@ -242,7 +242,7 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");
   for (const CibNode& node : cib.nodes) {
     if (std::ranges::count(plan.nodes, node.name, &PlannedNode::name) != 0) continue;
-    notes.push_back(fmt::format("{}:{}: corosync has no node {}, so pacemaker takes it for lost",
+    notes.push_back(fmt::format("{}:{}: corosync has no node {}, so pacemaker treats it as lost",
                                 plan.cib, node.line, node.name));
   }
   return notes;

@@ -133,10 +133,11 @@ class Searcher {
       found.numbers.push_back(index * settings_.shards + settings_.shard);
       const ClusterPlan plan = PlanOf(index);
       if (!found.AddRuns(1, RankOf(plan))) continue;
-      if (found.runs == 1) {
-        progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id);
-      }
       found.id = finding.id;
+      if (found.runs == 1) {
+        progress_.SayFinding("found in run " + std::to_string(index + 1) + ": " + finding.id +
+                             (settings_.is_new(found) ? "" : " (known)"));
+      }
       found.plan = FormatClusterPlan(plan);
       found.result = result;
       found.smallest = plan;

@@ -59,9 +59,9 @@ path.finding { fill: var(--split); stroke: var(--ground); }
 </style>
 <h1>Clusters over virtual time</h1>
 <p class="key"><span><i class="quorate"></i>quorate</span> <span><i class="alone"></i>not quorate</span>
-<span><i class="split"></i>split brain, or a resource that is away or runs too often</span>
+<span><i class="split"></i>split brain, or a resource that is down or runs on too many nodes</span>
 <span><i class="off"></i>off</span> <span><i class="runs"></i>a resource runs</span>
-<span><i class="forming"></i>forms a membership</span> <span><i class="held"></i>stands still</span>
+<span><i class="forming"></i>forms a membership</span> <span><i class="held"></i>frozen</span>
 <span><i class="got"></i>gets messages</span></p>
 )";
 
@@ -217,7 +217,7 @@ class Picture {
     Lane& lane = At(node);
     lane.held_until = std::min(lane.held_until, at);
     const Nanos since = std::exchange(lane.held_since, -1);
-    if (since >= 0) above_ += Box("held", since, lane.held_until, Y(node) - 5, 4, "stands still");
+    if (since >= 0) above_ += Box("held", since, lane.held_until, Y(node) - 5, 4, "frozen");
   }
 
   void EndCoordinator(int node, Nanos at) {

@@ -56,7 +56,7 @@ NodeSet ReadNodeSet(const ClusterPlan& plan, const YamlNode& node, NodeSet among
 void CheckPath(const YamlNode& node, const std::string& path) {
   const std::string normal = std::filesystem::path(path).lexically_normal();
   if (!path.starts_with('/') || normal == "/")
-    Fail(node, Quoted(path) + " is no path of a node; expected one such as /etc/app.conf");
+    Fail(node, Quoted(path) + " is not a valid path on a node; expected one such as /etc/app.conf");
   for (const std::string_view top : {"/proc/", "/sys/"}) {
     if ((normal + "/").starts_with(top))
       Fail(node, Quoted(path) + " belongs to the kernel; expected a path on a disk");

@@ -260,7 +260,7 @@ class ClusterReader {
     if (const YamlNode* from = map["from"]) {
       file.from = BesidePlan(source_.file, ReadText(*from, "the path of a file"));
       if (std::error_code error; !std::filesystem::is_regular_file(file.from, error))
-        Fail(*from, file.from + ": is no file; expected its path from the plan's directory");
+        Fail(*from, file.from + ": is not a file; expected its path from the plan's directory");
     }
     if (const YamlNode* mode = map["mode"]) file.mode = ReadMode(*mode);
     if (!may_choose || map["on"] == nullptr) return files.push_back(std::move(file));

@@ -91,7 +91,7 @@ class SectionsReader {
     if (meant.empty() || value.empty()) meant = "totem.token";
     FailAt(node, name,
            "the setting " + Quoted(name) +
-               " stands outside every section, where corosync ignores it; expected such as `" +
+               " is outside any section, where corosync ignores it; expected something like `" +
                meant + ": " + (value.empty() ? "5000" : value) + "`");
   }
 

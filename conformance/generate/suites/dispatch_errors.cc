@@ -77,9 +77,10 @@ void ReceiveFails(Script& s) {
 
 void AddErrorSituations(std::vector<Property>& out) {
   const size_t first = out.size();
-  AddForEachMode(out, &ReceiveFails,
-                 {.name = "receive-fails",
-                  .sentence = "a call of the C library fails with the errno behind an error code"});
+  AddForEachMode(
+      out, &ReceiveFails,
+      {.name = "receive-fails",
+       .sentence = "a call of the C library fails with the errno that causes an error code"});
   for (size_t i = first; i < out.size(); ++i) {
     out[i].live = false;
     out[i].in_world = true;

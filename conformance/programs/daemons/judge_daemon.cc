@@ -150,9 +150,10 @@ class DaemonJudge {
       if (!usual.alive.contains(*name)) names += (names.empty() ? "" : ", ") + *name;
     }
     if (names.empty()) return {};
-    return Found(FindingKind::kOrphans,
-                 "it loses corosync and ends as " + run_.ending + ", but these go on: " + names,
-                 "children");
+    return Found(
+        FindingKind::kOrphans,
+        "it loses corosync and ends as " + run_.ending + ", but these keep running: " + names,
+        "children");
   }
 
   // After a short one, a daemon may have new connections before it notices the loss of the old.
@@ -229,7 +230,7 @@ class DaemonJudge {
         life_.events.lower_bound(LastChanges(signal_ns_)) == life_.events.end() &&
         std::ranges::all_of(usual_.held,
                             [&](auto& one) { return life_.held.contains(one.first); })) {
-      return {"it does not hear of a change of a key that it tracks", "events"};
+      return {"it does not notice a change of a key that it tracks", "events"};
     }
     return {};
   }
@@ -298,7 +299,7 @@ class DaemonJudge {
     if (!run || 4 * signs(LifeIn(run->trace, signal_ns_)) > sent) return {};
     return Found(FindingKind::kVouches,
                  "while corosync stands still for " + Seconds(stands_ns) + ", it sends " +
-                     std::to_string(sent) + " signs of life, which it holds back from a dead one",
+                     std::to_string(sent) + " heartbeats, but stops them when corosync is dead",
                  "standstill");
   }
 

@@ -46,7 +46,7 @@ std::string FaultsOf(const ProgramCause& cause) {
   size_t named = 0;
   for (const auto& [fault, runs] : cause.faults) {
     if (named++ == kFaultsNamed) {
-      return text + ", and " + std::to_string(cause.faults.size() - kFaultsNamed) + " others";
+      return text + ", and " + std::to_string(cause.faults.size() - kFaultsNamed) + " more";
     }
     AddListed(text, fault);
   }
@@ -90,7 +90,7 @@ std::string TroubleSentences(const Trial& trial) {
     text += "  Thread " + std::to_string(to.task) + " goes on before call " +
             std::to_string(to.at) + ".\n";
   }
-  return text.empty() ? "  Nothing: it is so without any fault.\n" : text;
+  return text.empty() ? "  Nothing: it also happens without a fault.\n" : text;
 }
 
 std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
@@ -98,8 +98,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
   const FindingKind kind = cause.finding.kind;
   std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
                      "\n" + std::string(FindingKindSentence(kind)) + "\n" + "Here " + cause.detail +
-                     ".\n\nWhat goes wrong:\n" + TroubleSentences(cause.trial);
-  text += "The same came of " + Count(cause.runs, "run") + " with: " + FaultsOf(cause) + ".\n";
+                     ".\n\nWhat the plan injects:\n" + TroubleSentences(cause.trial);
+  text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause) + ".\n";
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {

@@ -114,9 +114,9 @@ MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
                                               : " between two calls of cmap_get";
   const auto lacking = Lacking(Common(baseline.lines, moment.from_start), output);
   if (!lacking.empty()) {
-    return WrongAnswer("it says nothing of an error, but " + NotDone(baseline, lacking) + " if " +
-                           What(moment) + when,
-                       "between");
+    return WrongAnswer(
+        "it reports no error, but " + NotDone(baseline, lacking) + " if " + What(moment) + when,
+        "between");
   }
   if (moment.change().op == Op::kDelete) return {};
   const auto before = Lacking(baseline.lines, moment.from_start);
@@ -147,7 +147,7 @@ MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
   }
   if (before.empty() || after.empty() || HasAny(output, before) || HasAny(output, after)) return {};
   return WrongAnswer(
-      (odd.empty() ? "it says nothing of an error, but prints " + *moment.change().key +
+      (odd.empty() ? "it reports no error, but prints " + *moment.change().key +
                          " neither as it was nor as it is"
                    : "it prints " + QuotedLine(odd.front()) +
                          ", which is right neither for the old value nor for the new one") +
@@ -267,7 +267,7 @@ MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const 
   return ProgramFinding{
       baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
       "it " + NotDone(baseline, lacking) + " if " + *change.key +
-          " changes while it reads the key and calls cmap_track_add: track first, read then, and "
+          " changes while it reads the key and calls cmap_track_add: track first, then read, and "
           "let no older value replace that of a callback",
       kReadsBeforeTracks};
 }

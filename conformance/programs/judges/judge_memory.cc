@@ -44,10 +44,9 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
       })) {
     return {};
   }
-  return ProgramFinding{FindingKind::kWrongAnswer,
-                        "it has no memory for something that it has heard, says nothing, and " +
-                            NotDone(baseline, lacking),
-                        "dropped"};
+  return ProgramFinding{
+      FindingKind::kWrongAnswer,
+      "it has no memory for an event, says nothing, and " + NotDone(baseline, lacking), "dropped"};
 }
 
 MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {

@@ -167,7 +167,7 @@ MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial, const Pro
     if (surprised) continue;
     std::string text = "it ends as ";
     text.append(run.ending).append(" and leaves ").append(name).append(" at ").append(value);
-    text += ", which it sets only for the time of its work: take it back after an error, too";
+    text += ", which it sets only while it works: restore it after an error, too";
     return ProgramFinding{FindingKind::kLostChange, std::move(text), "undone " + name};
   }
   return {};

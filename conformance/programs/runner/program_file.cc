@@ -76,7 +76,7 @@ ErrorOr<bool> CheckElf(std::string_view head) {
                  ", and cmapsim is for x86-64; build it for that");
   }
   if (elf.e_type != ET_EXEC && elf.e_type != ET_DYN) {
-    return Error("is no program: expected an executable file");
+    return Error("is not a program: expected an executable file");
   }
   return !IsStatic(head, elf);
 }

@@ -180,7 +180,7 @@ class GoneJudge {
     const auto found = [](const std::string& what) {
       return ProgramFinding{
           FindingKind::kWrongAnswer,
-          "corosync has gone for ever, but it goes on to " + what + " as if the value were current",
+          "corosync stays down, but it goes on to " + what + " as if the value were current",
           kValueNotRead};
     };
     // A line that a later change would replace is one that the program prints after that time.
@@ -321,7 +321,7 @@ class GoneJudge {
     if (lines.empty()) return {};
     const auto found = [&key](const std::string& what) {
       return ProgramFinding{FindingKind::kWrongAnswer,
-                            "corosync has gone for ever, but it stays the leader: it " + what +
+                            "corosync stays down, but it stays the leader: it " + what +
                                 ", which needs the key " + key,
                             "leader"};
     };

@@ -125,7 +125,7 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run, ProgramRunner& runner) {
   const int signal = LostSignal(trial);
   const std::string when = " if " + SignalName(signal) +
-                           " comes before it waits, when it has looked at its flag: use ppoll, "
+                           " comes before it waits, after it has checked its flag: use ppoll, "
                            "signalfd, a pipe or a timeout";
   if (!Has(baseline.survived, signal)) {
     const bool paused = trial.faults.front().kind == FaultKind::kHostDelay;

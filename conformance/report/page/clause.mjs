@@ -46,7 +46,7 @@ function reasons(cell, sentences) {
 }
 
 function situationTable(met, name) {
-  const caption = 'Situations that were met';
+  const caption = 'Situations reached';
   return h('div', {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': caption}, h('table', {class: 'plain'},
     h('caption', {class: 'unseen'}, caption),
     h('thead', {}, h('tr', {}, ['met', 'documented', 'compatible', 'cases', 'what came out'].map((title) =>

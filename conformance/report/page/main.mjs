@@ -47,7 +47,7 @@ function showClauses() {
   document.getElementById('count').textContent = isFiltered(filter)
     ? `${shown.length} of ${data.clauses.length} clauses` : `${data.clauses.length} clauses`;
   document.getElementById('matrix').replaceChildren(
-    shown.length > 0 ? matrix(shown, data.targets, openClause, openAll) : h('p', {}, 'No clause is like that.'));
+    shown.length > 0 ? matrix(shown, data.targets, openClause, openAll) : h('p', {}, 'No clause matches.'));
 }
 
 function choice(name, title, options) {

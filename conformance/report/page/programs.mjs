@@ -33,7 +33,7 @@ function whereAndWhen(finding) {
 function findingEvidence(finding, operations) {
   return h('div', {class: 'body'},
     finding.known && h('p', {}, `Known: ${finding.known}`),
-    finding.output && h('section', {}, h('h3', {}, 'What it prints'), copyable(finding.output, 'Difference of the output')),
+    finding.output && h('section', {}, h('h3', {}, 'What it prints'), copyable(finding.output, 'Output diff')),
     finding.trace?.length > 0 && h('section', {}, h('h3', {}, 'What happens around the fault'),
       sequence(finding.trace, finding.plan, operations, `Trace of ${finding.id}`)),
     finding.again && h('section', {}, h('h3', {}, 'See it again'),
@@ -58,7 +58,7 @@ export function programPanel(search, operations) {
   return h('section', {class: 'panel program'},
     testedList([['command', h('code', {}, search.program.join(' '))],
       ...search.identity.files.filter((file) => file.role !== 'libcorosync_common').map(fileRow),
-      [search.search, `${countOf(search.counts.runs ?? 0, 'run')}${struck}, beside a simulated service`]]),
+      [search.search, `${countOf(search.counts.runs ?? 0, 'run')}${struck}`]]),
     search.trouble && h('p', {}, sentence(search.trouble)),
     part('What is wrong', freshOf(search)),
     part('Known findings', search.findings.filter((finding) => finding.known)),

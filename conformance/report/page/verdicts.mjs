@@ -10,7 +10,7 @@ const VERDICTS = {
   'expected fail': {sign: '≈', tone: 'known', means: 'A known departure: corosync breaks this promise too.'},
   'pass': {sign: '✓', tone: 'good', means: 'The target keeps the promise.'},
   'inconclusive': {sign: '~', tone: 'unsure', means: 'No case decided it.'},
-  'not reached': {sign: '·', tone: 'none', means: 'No case came to it.'},
+  'not reached': {sign: '·', tone: 'none', means: 'No case reached it.'},
   'skipped': {sign: '–', tone: 'none', means: 'Something was missing, or no run can show it.'},
 };
 

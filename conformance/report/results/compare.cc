@@ -31,7 +31,7 @@ constexpr KindWords kKinds[] = {
     {Kind::kNewlyFailing, "newly failing"},          {Kind::kFixed, "fixed"},
     {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "known departures new"},
     {Kind::kNotReached, "newly not reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
-    {Kind::kByDraw, "perhaps by the draw"},
+    {Kind::kByDraw, "possibly by chance"},
 };
 
 std::string Cases(int64_t cases) { return Count(cases, "case"); }
@@ -306,7 +306,7 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
     if (change.target != target) {
       target = change.target;
       shown = 0;
-      text += fmt::format("\n{}: plans that run otherwise, before and now\n", target);
+      text += fmt::format("\n{}: plans whose traces differ, before and now\n", target);
     }
     if (++shown > kShown) {
       ++left_out;

@@ -54,9 +54,9 @@ ErrorOr<void> FindingFolder::WriteDrawn(CaseFinding& finding, const Plan& plan) 
 
 ErrorOr<void> FindingFolder::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk,
                                          bool reproduced) const {
-  FindingFacts facts = {{"made smaller", std::to_string(shrunk.accepted) + " times, by trying " +
-                                             std::to_string(shrunk.tried) + " plans" +
-                                             (shrunk.complete ? "" : ", then the time was up")}};
+  FindingFacts facts = {{"shrunk", std::to_string(shrunk.accepted) + " times, by trying " +
+                                       std::to_string(shrunk.tried) + " plans" +
+                                       (shrunk.complete ? "" : ", then the time was up")}};
   if (!reproduced)
     facts.emplace_back("note", "it did not fail in this way when it was run once more");
   return Write(finding, finding.id, FindingHead(facts) + FormatPlan(shrunk.plan));

@@ -20,6 +20,7 @@ struct Reworded {
 
 constexpr auto kReworded = std::to_array<Reworded>({
     {"a length that is not its type's", "a length that does not fit the type"},
+    {"a fault struck in the call", "a fault was injected into the call"},
     {"another name", "another name that no key can have"},
     {"keys or trackers came or went meanwhile", "keys or trackers were added or deleted meanwhile"},
     {"no iterator of the connection", "an iterator that is not the connection's"},

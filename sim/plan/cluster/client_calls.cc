@@ -134,7 +134,7 @@ ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text) {
     if (!call) return Error(call.error());
     calls.push_back(std::move(*call));
   }
-  if (calls.empty()) return Error("calls nothing; expected such as quorum_getquorate");
+  if (calls.empty()) return Error("calls nothing; expected something like quorum_getquorate");
   return calls;
 }
 

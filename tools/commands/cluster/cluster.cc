@@ -237,7 +237,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   cluster
       .AddOption("plan", options->files,
                  "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
-                 "perhaps the settings of sbd, to try each single failure")
+                 "optionally sbd's settings, to try each single failure")
       .Required()
       .TypeName("PLAN|FILE...");
   AddBuildOptions(cluster, options->builds);
@@ -247,7 +247,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
       .TypeName("N");
   cluster
       .AddOption("--runs", options->runs,
-                 "Run so many times, each with another seed, until something is found")
+                 "Run this many times, each with a different seed, until something is found")
       .InRange(int64_t{1}, int64_t{1'000'000'000})
       .TypeName("N");
   cluster.AddOption("--trace", options->trace, "Write the events to PATH, for `cmapsim report`")

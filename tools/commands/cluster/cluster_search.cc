@@ -111,7 +111,7 @@ void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
   line.AddOption("--clause", options.clause, "Only findings whose id matches count (default: *)")
       .TypeName("GLOB");
   line.AddFlag("--bisect", options.bisect, "broken",
-               "For `git bisect run`: stop at the first finding, and end with 125 in place of 2; "
+               "For `git bisect run`: stop at the first finding, and exit with 125 instead of 2; "
                "--bisect=mended swaps 0 and 1, to find a fix");
 }
 

@@ -56,10 +56,10 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
     if (!text) return Error(text.error());
     const std::string_view field = FieldOfFile(*text);
     if (field.empty() || !fields.emplace(field, path).second) {
-      return Error(
-          path + (field.empty() ? ": is of no kind that is known" : ": is the second of its kind") +
-          "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and perhaps "
-          "the settings of sbd");
+      return Error(path +
+                   (field.empty() ? ": is of an unknown type" : ": is the second of its kind") +
+                   "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and "
+                   "optionally sbd's settings");
     }
   }
   if (!fields.contains("configuration"))

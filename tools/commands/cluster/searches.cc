@@ -231,7 +231,7 @@ void AddClusterCheck(CommandLine& command, SearchLine& line) {
 void AddClusterShrink(CommandLine& command, SearchLine& line) {
   line.runs = 200;
   command.AddOption("plan", line.plan, "A plan that shows a finding").Required().TypeName("PLAN");
-  AddRuns(command, "--runs", line, "At most so many runs (default: 200)");
+  AddRuns(command, "--runs", line, "Maximum number of runs (default: 200)");
   command
       .AddOption("--clause", line.common.verdict.clause, "The finding to keep (default: the first)")
       .TypeName("GLOB");

@@ -61,7 +61,7 @@ ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text) {
     const std::string_view word = TakeTo(text, ", ");
     if (Take(word, place)) continue;
     return Error(Quoted(word) +
-                 " does not fit; expected one of crash, fault, end, a time such as 90s or 12.5s, "
+                 " is invalid; expected one of crash, fault, end, a time such as 90s or 12.5s, "
                  "and line=N, and perhaps ,node=NAME and ,process=NAME");
   } while (!text.empty());
   return place;

@@ -48,7 +48,7 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
   }
   if (run.ending.ends_with("output")) {
     return "it wrote more than " + FormatSize(bounds.output_limit) +
-           "; --output-limit=SIZE sets another bound, 0 none";
+           "; --output-limit=SIZE changes the limit, and 0 disables it";
   }
   if (run.ending.ends_with("processes")) {
     return "it and its children were more than " + std::to_string(MostThreadsFor(1)) +
@@ -56,11 +56,11 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
   }
   if (run.ending.ends_with("cpu-time")) {
     return "it computed for more than " + FormatDuration(bounds.cpu_limit_ns) +
-           " without a call; --cpu-limit=DURATION sets another bound, 0 none";
+           " without a call; --cpu-limit=DURATION changes the limit, and 0 disables it";
   }
   return "it took more than " + FormatDuration(bounds.real_limit_ns) +
-         " of real time, which says nothing about the program; --real-limit=DURATION sets another "
-         "bound, 0 none, and --until=DURATION ends the run sooner";
+         " of real time, which says nothing about the program; --real-limit=DURATION changes the "
+         "limit, 0 disables it, and --until=DURATION ends the run sooner";
 }
 
 std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_plan) {
@@ -76,10 +76,11 @@ std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_
                  "steps write to its standard input)"
                : "it waits for what never comes";
   }
-  if (Is(run, EndingKind::kStall)) return "it waits in slices, up to the plan's horizon";
+  if (Is(run, EndingKind::kStall)) return "it keeps waking and waiting, up to the plan's horizon";
   if (run.ending == "livelock calls") {
     return "it makes calls without end and never waits: more than " +
-           std::to_string(bounds.call_limit) + "; --call-limit=N sets another bound, 0 none";
+           std::to_string(bounds.call_limit) +
+           "; --call-limit=N changes the limit, and 0 disables it";
   }
   if (Is(run, EndingKind::kLivelock)) return "it starts processes without end";
   if (Is(run, EndingKind::kHang)) return "it sleeps where its world does not see it";

@@ -96,7 +96,7 @@ says '--plan: there is no value after ='
 refuses check --service=corosyn
 says '--service: "corosyn" is unknown; did you mean "corosync"?'
 refuses check --cases=-5
-says '--cases: "-5" does not fit; expected a number from 1 to'
+says '--cases: "-5" is invalid; expected a number from 1 to'
 refuses replay ''
 says 'plan is empty'
 refuses --versio

@@ -46,7 +46,7 @@ while IFS='|' read -r text message; do
   says 'plan.yaml:5:'
   says "$message"
 done <<'END'
-files: {app.conf: x}|is no path of a node
+files: {app.conf: x}|is not a valid path on a node
 files: {/proc/version: x}|belongs to the kernel
 files: {/etc/corosync/corosync.conf: x}|cmapsim writes this file
 files: {/etc/app: {from: missing}}|is no file

@@ -22,7 +22,7 @@ steps:
   - {after: 5s, cut: a, and: a}'
 for line in 'a not quorate: a' 'b not quorate: b' 'c quorate: c'; do prints "$line"; done
 says 'plan.yaml:5: corosync does not know the setting totem.tokn; did you mean totem.token?'
-says 'plan.yaml:13: this cut cuts nothing'
+says 'plan.yaml:13: this cut has no effect'
 cluster 2 'nodes: [3]'
 says "expected \`nodes: 3\`"
 for setting in 'token: 5s' 'crypto_cipher: rot13' 'token: 10' 'transport: pigeon'; do

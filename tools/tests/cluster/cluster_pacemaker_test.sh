@@ -26,7 +26,7 @@ call 0 cluster "$examples/sbd-disk.yaml"
 in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'
 call 0 cluster "$examples/promotable.yaml"
 in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync ends' 'fences beta'
-says 'time away: data '
+says 'downtime: data '
 
 # with_cib STATUS CIB PLAN OPTION...: for alpha and beta.
 with_cib() {

@@ -18,7 +18,7 @@ commands() {
 CMAPSIM_GDB=no-gdb run 2 --gdb -- $client totem.cluster_name
 [[ $err == 'cmapsim: --gdb: no-gdb is not found; install the package gdb' ]] || fail "$last" "$err"
 run 2 --gdb=soon -- true
-says '"soon" does not fit; expected one of crash, fault, end'
+says '"soon" is invalid; expected one of crash, fault, end'
 commands bt
 run 2 --gdb=crash -- $client totem.cluster_name
 says 'the program does not crash'

@@ -87,7 +87,7 @@ says 'cmapsim: crash SIGKILL'
 : >"$work/empty"
 chmod +x "$work/empty"
 run 2 -- "$work/empty"
-says 'it is no program: expected an ELF file, or a script that begins with #!'
+says 'it is not a program: expected an ELF file, or a script that begins with #!'
 
 # --- standard input, and many connections
 

@@ -148,7 +148,7 @@ says 'corosync on node1 ended with Segmentation fault'
 printf '#!/bin/sh\nwhile :; do :; done\n' >"$work/spins"
 chmod +x "$work/spins"
 run 2 --corosync="$work/spins" --cpu-limit=1s -- true
-says 'corosync never got ready'
+says 'corosync never became ready'
 run 2 --corosync=/nonexistent -- true
 says '--corosync=/nonexistent: No such file or directory'
 

@@ -128,7 +128,7 @@ while IFS='|' read -r client faults finding words; do
   prints '1 finding'
   sweep 0 --faults="$faults" --plan="$work/soon.yaml" -- "$clients/${client}_right"
 done <<'END'
-drops_events|host.malloc*|wrong answer|it has no memory for something that it has heard
+drops_events|host.malloc*|wrong answer|it has no memory for an event
 keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
 listener_ends|service.reply.*|silently stopped|long after the fault it does not print
 registers_once|service kill*|lost change|does not set app.node1 again

@@ -216,7 +216,7 @@ class ResourceJudge : public EventJudge {
     }
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {
-      return verdicts_.LeaveOut(at, kPlacesOfResources, "the cluster does not come to rest");
+      return verdicts_.LeaveOut(at, kPlacesOfResources, "the cluster does not settle");
     }
     is_at_rest_ = true;
     is_unstable_ = rest == Rest::kUnstable;
@@ -308,7 +308,7 @@ class ResourceJudge : public EventJudge {
       }
       const std::string though = ", though it could on " + trace_.NamesOf(node.members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
-      if (node.quorate) return {"blocked", though + ": pacemaker does not carry its decision out"};
+      if (node.quorate) return {"blocked", though + ": pacemaker does not execute its transition"};
       // Quorum is meant to be lost with several nodes, but hardly with one.
       if (std::popcount(plan_.members() & ~node.members) <= 1 && IsOnlyLoss(node.members))
         return {"no-quorum", though + ": there is no quorum"};
@@ -339,7 +339,7 @@ class ResourceJudge : public EventJudge {
     if (failed == 0)
       return {"", ": constraints" + named + ", node attributes or standby leave no node for that"};
     const std::string text = ": it has failed on " + trace_.NamesOf(failed);
-    if (untried == 0) return {"", text + ", and the CIB allows no further try"};
+    if (untried == 0) return {"", text + ", and the CIB allows no retry"};
     return {"", text + ", and pacemaker does not try " + trace_.NamesOf(untried) +
                     ", because of its group, standby or constraints" + named};
   }

@@ -51,7 +51,7 @@ TEST(ResourceJudge, CountsAFrozenNodeWhenItGoesOn) {
   Made frozen(2);
   frozen.Event(1, "a", EventKind::kHeld, {50 * kSecond, 1});
   frozen.Vip(9, "b", kStarted);
-  EXPECT_EQ(FormatTimesAway(frozen.Judged(40)), "time away: vip 8.0 s");
+  EXPECT_EQ(FormatTimesAway(frozen.Judged(40)), "downtime: vip 8.0 s");
   EXPECT_EQ(frozen.Ids("resource.", 40), "");
   EXPECT_EQ(frozen.Ids("resource.", 60), "resource.once/running");
 }

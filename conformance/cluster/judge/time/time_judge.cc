@@ -187,7 +187,7 @@ class TimeJudge : public EventJudge {
     const auto phase = static_cast<Phase>(event.number(0));
     if (phase == Phase::kGather && IsCalm()) {
       verdicts_.Find(event, "members.stable/no-reason",
-                     "gives its membership up, though no node or link has failed");
+                     "abandons its membership, though no node or link has failed");
     }
     last_phase_ = now_;
     node.is_synchronising = phase >= Phase::kMembership;
@@ -261,7 +261,7 @@ class TimeJudge : public EventJudge {
                    notice.is_leave ? "members.prompt/leave" : "members.prompt/death",
                    fmt::format("has no new membership {} after it has lost {}{}",
                                FormatTenths(bound), trace_.NamesOf(notice.lost & At(node).members),
-                               notice.is_leave ? ", which has left in good order" : ""),
+                               notice.is_leave ? ", which has left cleanly" : ""),
                    notice.owing);
   }
 

@@ -45,7 +45,7 @@ class VotesJudge : public EventJudge {
     if (is_by_hand_) return GiveUp(event, "the plan's files, keys or programs may change votes");
     // The page does not say what becomes of their settings when nodes come or go.
     if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {
-      return GiveUp(event, "the nodelist changes beside a tie breaker or a device");
+      return GiveUp(event, "the nodelist changes with a tie breaker or a device");
     }
     model_->Pass(event.at);
     Report();

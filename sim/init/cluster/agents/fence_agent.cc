@@ -26,7 +26,7 @@ constexpr FenceParameter kFenceParameters[] = {
     {"action", "reboot", "The action"},
     {"port", "", "The node to fence"},
     {"plug", "", "The same as port"},
-    {"nodename", "", "The same, and it goes first"},
+    {"nodename", "", "The same; takes precedence"},
     {"delay", "0", "Seconds before the agent begins to fence"},
     {"duration", "1", "Seconds from the request until the power is off"},
     {"host", "", "The machine of the plan at which the device is; by default each node reaches it"},
