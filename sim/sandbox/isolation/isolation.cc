@@ -15,7 +15,7 @@
 
 #include "sim/sandbox/isolation/call_filter.h"
 #include "sim/sandbox/isolation/launcher.h"
-#include "sim/sandbox/isolation/messages.h"
+#include "sim/sandbox/messages.h"
 #include "sim/sandbox/processes.h"
 
 namespace cmapsim {

@@ -22,8 +22,8 @@
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/sandbox/isolation/messages.h"
 #include "sim/sandbox/isolation/supervisor.h"
+#include "sim/sandbox/messages.h"
 #include "sim/sandbox/processes.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "sim/sandbox/isolation/messages.h"
+#include "sim/sandbox/messages.h"
 
 #include <sys/socket.h>
 
