@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <memory>
@@ -71,7 +72,7 @@ void AddInlined(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallS
     if (dwarf_tag(&scopes[i]) != DW_TAG_inlined_subroutine) continue;
     CallFrame& inlined = stack.frames.emplace_back(frame);
     const char* const name = dwarf_diename(&scopes[i]);
-    inlined.function = name == nullptr ? "" : name;
+    inlined.function = name == nullptr ? "" : ShortNameOf(name);
     frame.source = PathOfSource(
         &unit, dwarf_filesrc(files, NumberOf(scopes[i], DW_AT_call_file), nullptr, nullptr));
     frame.line = static_cast<int>(NumberOf(scopes[i], DW_AT_call_line));
@@ -100,7 +101,7 @@ void AddFrames(Dwfl_Module* module, Dwarf_Addr instruction, uint64_t address, Ca
   GElf_Sym symbol = {};
   const char* const name =
       dwfl_module_addrinfo(module, instruction, &inside, &symbol, nullptr, nullptr, nullptr);
-  if (name != nullptr && inside < symbol.st_size) frame.function = Demangled(name);
+  if (name != nullptr && inside < symbol.st_size) frame.function = ShortNameOf(Demangled(name));
   Dwarf_Addr bias = 0;
   Dwarf_Die* const unit = UnitOf(module, instruction, bias);
   if (Dwarf_Line* const line =
@@ -152,11 +153,30 @@ class Unwinder {
           return static_cast<Unwinder*>(self)->Take(frame) ? DWARF_CB_OK : DWARF_CB_ABORT;
         },
         this);
+    if (stack_.has_left_main) AddMain();
     Advise(stack_);
     return stack_;
   }
 
  private:
+  void AddMain() {
+    const auto add = [](Dwfl_Module* module, void**, const char* file, Dwarf_Addr,
+                        void* given) -> int {
+      auto& self = *static_cast<Unwinder*>(given);
+      if (BaseNameOf(file) != BaseNameOf(self.view_.program)) return DWARF_CB_OK;
+      for (int i = dwfl_module_getsymtab(module); i-- > 0;) {
+        GElf_Sym symbol = {};
+        GElf_Addr address = 0;
+        const char* const name =
+            dwfl_module_getsym_info(module, i, &symbol, &address, nullptr, nullptr, nullptr);
+        if (name != nullptr && name == std::string_view("main"))
+          AddFrames(module, address, 0, self.stack_);
+      }
+      return DWARF_CB_ABORT;
+    };
+    dwfl_getmodules(session_.get(), add, this, 0);
+  }
+
   bool ReadWord(Dwarf_Addr address, Dwarf_Word& word) const {
     return pread(memory_, &word, sizeof word, static_cast<off_t>(address)) == sizeof word;
   }
@@ -194,9 +214,11 @@ class Unwinder {
       AddFrames(module, instruction, address, stack_);
     const bool is_main = !stack_.frames.empty() && stack_.frames.back().function == "main";
     if (!stack_.frames.empty() && stack_.frames.back().function == "__libc_start_main") {
+      const bool exits = std::ranges::count(stack_.frames, "exit", &CallFrame::function) != 0;
       // A program without symbols has no `main`.
       while (!stack_.frames.empty() && IsSystemLibrary(BaseNameOf(stack_.frames.back().module)))
         stack_.frames.pop_back();
+      stack_.has_left_main = exits && stack_.frames.empty();
       return false;
     }
     return !is_main && ++frames_ < kMostFrames;

@@ -53,6 +53,28 @@ bool IsSystemLibrary(std::string_view file_name) {
   return BeginsWithOneOf(file_name, kSystemLibraries);
 }
 
+std::string ShortNameOf(std::string_view function) {
+  constexpr std::string_view kUnnamed = "(anonymous namespace)::";
+  constexpr size_t kHashOfRust = sizeof "::h0123456789abcdef" - 1;
+  std::string name(function);
+  for (const char* const suffix :
+       {" [clone", ".isra", ".part.", ".constprop", ".cold", ".lto_priv", ".llvm."})
+    name.resize(std::min(name.find(suffix), name.size()));
+  for (size_t at = 0; (at = name.find(kUnnamed)) != name.npos;) name.erase(at, kUnnamed.size());
+  if (name.ends_with(") const")) name.resize(name.rfind(' '));
+  if (const size_t hash = name.rfind("::h");
+      hash != name.npos && name.size() - hash == kHashOfRust &&
+      name.find_first_not_of("0123456789abcdef", hash + 3) == name.npos) {
+    name.resize(hash);
+  }
+  if (!name.ends_with(')') || name == "operator()") return name;
+  for (size_t depth = 0, at = name.size(); at-- > 0;) {
+    if (name[at] == ')') ++depth;
+    if (name[at] == '(' && --depth == 0) return name.substr(0, at);
+  }
+  return name;
+}
+
 const CallFrame* CallStack::OwnFrame() const {
   const CallFrame* of_library = nullptr;
   for (const CallFrame& frame : frames) {
@@ -67,11 +89,7 @@ const CallFrame* CallStack::OwnFrame() const {
 
 std::string CallStack::Function() const {
   const auto frame = std::ranges::find_if_not(frames, &IsOfLanguage);
-  if (frame == frames.end()) return {};
-  // Neither the parameters, nor the suffix of a copy that the compiler has made.
-  const std::string& name = frame->function;
-  return name.substr(0, std::min({name.find(".isra"), name.find(".part"), name.find(".constprop"),
-                                  name.find(".cold"), name.find('(', name.rfind("::") + 1)}));
+  return frame == frames.end() || has_left_main ? "" : frame->function;
 }
 
 std::string PlaceOf(const CallStack& stack) {
@@ -85,7 +103,7 @@ std::vector<std::string> LinesOf(const CallStack& stack) {
   std::vector<std::string> lines;
   for (const CallFrame& frame : stack.frames) {
     if (lines.size() == kMostFrames) break;
-    lines.push_back("in " + TextOf(frame));
+    lines.push_back((stack.has_left_main ? "after the return from " : "in ") + TextOf(frame));
   }
   if (!stack.advice.empty()) lines.push_back(stack.advice);
   return lines;

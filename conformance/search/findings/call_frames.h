@@ -23,6 +23,10 @@ inline constexpr std::array<std::string_view, 8> kSystemLibraries = {
     "libgcc_s.so", "linux-vdso",    "libasan.so", "libubsan.so"};
 [[nodiscard]] bool IsSystemLibrary(std::string_view file_name);
 
+// A function's name without its parameters, and without what depends on the build:
+// "(anonymous namespace)::Table::Add(int) [clone .cold]" is "Table::Add".
+[[nodiscard]] std::string ShortNameOf(std::string_view function);
+
 struct CallFrame {
   std::string module;    // the path of the program or library
   uint64_t offset = 0;   // of the instruction in it
@@ -36,6 +40,7 @@ struct CallStack {
   std::string program;            // its name
   std::vector<CallFrame> frames;  // from the innermost. An inlined function has one of its own
   std::string advice;             // how to get the lines that are missing
+  bool has_left_main = false;     // its only frame is then the beginning of main, if that is known
 
   // The innermost frame of the program's own code: not of corosync's client libraries, nor of the
   // language's. Null: there is none.
