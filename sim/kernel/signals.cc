@@ -251,6 +251,11 @@ extern "C" [[gnu::used]] void* CmapsimHandlerOf(int signal, siginfo_t* informati
 
 }  // namespace
 
+bool HasHandler(int signal) {
+  const LinuxAction action = ActionOf(signal);
+  return !IsDefault(action) && !IsIgnored(action);
+}
+
 bool FlushAtExit(int signal, ucontext_t& context) {
   const uint64_t handler = std::exchange(Me().exit_handler, 0);
   if (handler == 0) return false;

@@ -75,5 +75,8 @@ void ContinueThreadsOf(int pid);
 // The restorer of all handlers: the return from a signal must be an instruction of the kernel.
 extern "C" void CmapsimReturnFromSignal();
 
+// Whether the program has one for this signal.
+[[nodiscard]] bool HasHandler(int signal);
+
 }  // namespace kernel
 }  // namespace cmapsim

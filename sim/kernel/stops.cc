@@ -30,6 +30,8 @@ int crash_stops = 0;
 // Until then a further signal belongs to the same crash. A handler that jumps away never returns.
 Nanos crash_lasts_until = -1;
 greg_t faulting_instruction = 0;  // a fault at another one is another crash
+int crash_signal = 0;
+uint64_t handler_frame = 0;  // the handler of the last fault runs below this address
 
 void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAKE, 1); }
 
@@ -43,14 +45,21 @@ void StopWith(const ucontext_t& context, StopReason reason) {
   Own().registers = before;
 }
 
+bool RunsHandlerOfFault() {
+  constexpr uint64_t kLargestHandler = 512 << 10;
+  const greg_t* const registers = Own().registers;
+  return registers == nullptr ||
+         handler_frame - static_cast<uint64_t>(registers[REG_RSP]) < kLargestHandler;
+}
+
 bool BeginsCrash(int signal, bool is_fault, bool was_sent) {
   StopState& stops = TheStops();
   if (!stops.request.Has(StopReason::kCrash) || TheClock().now <= crash_lasts_until ||
-      ++crash_stops > kMostCrashStops) {
+      (HasHandler(signal) && ++crash_stops > kMostCrashStops)) {
     return false;
   }
   crash_lasts_until = TheClock().now + kSecond;
-  stops.signal = signal;
+  stops.signal = crash_signal = signal;
   stops.is_fault = is_fault;
   stops.was_sent = was_sent;
   return true;
@@ -129,10 +138,22 @@ void StopIfSpinning() {
 void StopBeforeExit(int status) {
   const Thread& me = Me();
   if (me.runs_init) return;
+  StopState& stops = TheStops();
+  if (stops.request.reasons == 0) return;
+  stops.status = status;
   StopFor(StopReason::kExit, Own().index);
-  const bool fails = status >> 8 != 0;
-  if (fails && TheStops().request.failing.view() == me.program.data())
+  const auto is_me = [&](const auto& name) { return name.view() == me.program.data(); };
+  const bool is_planned = me.command.exists && me.command.source == stops.request.failing_source;
+  if (status >> 8 != 0 && (is_planned || std::ranges::any_of(stops.request.failing, is_me)))
     StopFor(StopReason::kFailure, Own().index);
+}
+
+void StopAfterOutput(std::string_view bytes) {
+  const StopRequest& request = TheStops().request;
+  if (request.Has(StopReason::kOutput) && Me().of_program &&
+      !std::ranges::search(bytes, request.text.view()).empty()) {
+    StopFor(StopReason::kOutput, Own().index);
+  }
 }
 
 void StopForRelease(int pid) {
@@ -140,10 +161,12 @@ void StopForRelease(int pid) {
 }
 
 void StopAtSignal(int signal, bool was_sent) {
+  if (!was_sent && signal != crash_signal && !RunsHandlerOfFault()) ForgetCrash();
   if (BeginsCrash(signal, /*is_fault=*/false, was_sent)) StopFor(StopReason::kCrash, Own().index);
 }
 
 bool StopAtFault(int signal, const ucontext_t& context) {
+  handler_frame = reinterpret_cast<uint64_t>(&context);
   const greg_t instruction = context.uc_mcontext.gregs[REG_RIP];
   if (std::exchange(faulting_instruction, instruction) != instruction) ForgetCrash();
   if (!BeginsCrash(signal, /*is_fault=*/true, /*was_sent=*/false)) return false;

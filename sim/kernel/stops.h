@@ -7,6 +7,7 @@
 #include <ucontext.h>
 
 #include <cstdint>
+#include <string_view>
 
 #include "sim/kernel/shared/memory.h"
 
@@ -29,6 +30,7 @@ void StopBeforeTime(Nanos instant);
 void StopIfSpinning();
 // `status`: as from wait.
 void StopBeforeExit(int status);
+void StopAfterOutput(std::string_view bytes);
 // This process ends, or is about to.
 void StopForRelease(int pid);
 

@@ -27,7 +27,7 @@ int InnerNumber(const std::string& directory) {
 }
 
 // Other worlds have the same numbers, but other memory. 0: it is not found.
-pid_t OuterPid(int pid, int memory_fd) {
+pid_t OuterPid(int pid, int tid, int memory_fd) {
   struct stat own = {};
   fstat(memory_fd, &own);
   std::error_code error;
@@ -35,7 +35,9 @@ pid_t OuterPid(int pid, int memory_fd) {
     const pid_t outer = ParseNumber<pid_t>(entry.path().filename().string()).value_or(0);
     if (outer == 0 || InnerNumber(entry.path()) != pid) continue;
     // If its main thread has exited, Linux shows the process only by the number of another.
+    // gdb then gets only that thread.
     for (const auto& task : std::filesystem::directory_iterator(entry.path() / "task", error)) {
+      if (const int inner = InnerNumber(task.path()); inner != pid && inner != tid) continue;
       struct stat theirs = {};
       if (stat((task.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
           theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
@@ -80,7 +82,10 @@ StoppedThread WorldStop::ThreadOf(int index) const {
           .node_name = memory_.nodes.all.at(static_cast<size_t>(thread.node)).name.data(),
           .is_own = thread.runs_init,
           .of_program = thread.of_program,
-          .waits_for_child = thread.state == State::kWaits && thread.awaits == kChild};
+          .waits_for_child = thread.state == State::kWaits && thread.awaits == kChild,
+          .command = thread.command.exists
+                         ? std::optional(std::pair(thread.command.source, thread.command.index))
+                         : std::nullopt};
 }
 
 std::vector<StoppedThread> WorldStop::Threads() const {
@@ -93,11 +98,17 @@ std::vector<StoppedThread> WorldStop::Threads() const {
   return threads;
 }
 
+std::string WorldStop::FileOf(const StoppedThread& thread) const {
+  return ProgramFileOf(memory_.processes,
+                       memory_.scheduler.threads.at(static_cast<size_t>(thread.index)).pid);
+}
+
 ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {
   const auto& all = memory_.scheduler.threads;
-  const int pid = all.at(static_cast<size_t>(wanted.index)).pid;
-  ProcessView view = {.pid = OuterPid(pid, memory_fd_),
-                      .program = ProgramFileOf(memory_.processes, pid),
+  const Thread& own = all.at(static_cast<size_t>(wanted.index));
+  const int pid = own.pid;
+  ProcessView view = {.pid = OuterPid(pid, own.tid, memory_fd_),
+                      .program = FileOf(wanted),
                       .threads = {},
                       .kernel = files_.kernel,
                       .preload = files_.preload,

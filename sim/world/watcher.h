@@ -13,8 +13,10 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/core/error_or.h"
@@ -40,6 +42,7 @@ struct StoppedThread {
   bool is_own = false;  // of cmapsim
   bool of_program = false;
   bool waits_for_child = false;
+  std::optional<std::pair<int, int>> command = {};  // of a cluster's plan: Source and index
 };
 
 // A process as the machine has it.
@@ -79,6 +82,8 @@ class WorldStop {
   [[nodiscard]] int first_process() const;
   [[nodiscard]] StoppedThread subject() const { return ThreadOf(state().subject); }
   [[nodiscard]] std::vector<StoppedThread> Threads() const;
+  // The path of its program; of a script, that of the interpreter.
+  [[nodiscard]] std::string FileOf(const StoppedThread& thread) const;
   // Fails if Linux does not show the process to this one.
   [[nodiscard]] ErrorOr<ProcessView> View(const StoppedThread& thread) const;
 
@@ -87,6 +92,8 @@ class WorldStop {
   void End();
 
  private:
+  friend class WatcherLink;
+
   [[nodiscard]] StoppedThread ThreadOf(int index) const;
 
   WorldMemory& memory_;

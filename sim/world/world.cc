@@ -233,11 +233,13 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
 // Returns whether it has waited for one.
 bool World::AttendToStop() {
   StopState& stops = memory_->stops;
-  // Those are many. Other stops are rare, and can wait for the next look.
-  const bool waits = stops.request.Has(StopReason::kExit);
+  // Those are many. Other stops are rare and can wait for the next look, but may come in bursts.
+  const bool waits = stops.request.Has(StopReason::kExit) || quick_looks_ > 0;
+  quick_looks_ = std::max(quick_looks_ - 1, 0);
   const timespec patience = {.tv_sec = 0, .tv_nsec = kMillisecond};
   if (waits) syscall(SYS_futex, &stops.count, FUTEX_WAIT, stops_seen_, &patience);
   if (stops.count == stops_seen_) return waits;
+  quick_looks_ = kLookMs;
   stops_seen_ = stops.count;
   WorldStop stop(*memory_, memory_fd_, host_->facts().files);
   spec_.watcher->OnStop(stop);

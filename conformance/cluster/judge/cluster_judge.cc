@@ -60,7 +60,7 @@ void ClusterJudge::Finish(const std::string& ending) {
   if (trouble()) {
     verdicts_.LeaveOut({now_}, kRestOfRun, trouble()->line);
   } else if (ending != "exit 0") {
-    verdicts_.Find({now_}, "run.ends", "the world ends with " + ending);
+    verdicts_.FindIn(kEndOfWorld, {now_}, "run.ends", "the world ends with " + ending);
     verdicts_.LeaveOut({now_}, kRestOfRun, "the world has ended");
   } else if (has(kStorm)) {
     verdicts_.LeaveOut({now_}, kRestOfRun, "a storm of datagrams ends the run");

@@ -30,8 +30,8 @@ class ClusterJudge {
   // The run ends for a reason that is not among its events. The first trouble counts.
   void GiveUp(const std::string& why) { verdicts_.GiveUp({why}); }
   // As in Verdicts. It is read before the event that it belongs to.
-  void KeepStack(int node, const std::string& program, CallStack stack, bool is_cause) {
-    verdicts_.KeepStack(node, program, std::move(stack), is_cause);
+  void KeepStack(int node, const std::string& program, KeptStack stack) {
+    verdicts_.KeepStack(node, program, std::move(stack));
   }
   // `ending`: of the world.
   void Finish(const std::string& ending);

@@ -327,9 +327,10 @@ class CommandJudge : public EventJudge {
 
   void Blame(const ClusterEvent& status) {
     const std::string text = TextOf(KeyOf(status));
-    verdicts_.Find(status, "program.exit/" + WordForId(ProgramIn(text)),
-                   fmt::format("{} ends with status {}", Quoted(text), status.number(2)), 0,
-                   LastErrorsOn(status.node));
+    verdicts_.FindIn(FailureOfCommand(status.number(0), status.number(1), status.number(2)), status,
+                     "program.exit/" + WordForId(ProgramIn(text)),
+                     fmt::format("{} ends with status {}", Quoted(text), status.number(2)),
+                     /*names_function=*/false, LastErrorsOn(status.node));
   }
 
   const ClusterPlan& plan_;

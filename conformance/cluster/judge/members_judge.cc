@@ -246,23 +246,27 @@ class MembersJudge : public EventJudge {
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         if (!node.runs) continue;
         if (reason == "stop" && node.stops) {
-          return verdicts_.Find(at, "daemon.hang/at-stop", late + "has not ended after SIGTERM");
+          return verdicts_.FindIn(kBlockedDaemon, at, "daemon.hang/at-stop",
+                                  late + "has not ended after SIGTERM");
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
           const std::string how = recoveries_.keeps_node_out() ? "failed-list"
                                   : alone                      ? "forming-alone"
                                                                : "forming";
-          return verdicts_.Find(at, "members.return/" + how, late + "still forms memberships");
+          return verdicts_.FindIn(kBlockedDaemon, at, "members.return/" + how,
+                                  late + "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
-          return verdicts_.Find(at, "members.return/synchronising", late + "still synchronises");
+          return verdicts_.FindIn(kBlockedDaemon, at, "members.return/synchronising",
+                                  late + "still synchronises");
         }
         if (reason == "apart" && node.members != (node.reach & running)) {
           const bool more = (node.members & ~(node.reach & running)) != 0;
-          return verdicts_.Find(at, more ? "members.return/stale" : "members.return/apart",
-                                late + "has the members " + trace_.NamesOf(node.members) +
-                                    ", but reaches " + trace_.NamesOf(node.reach & running));
+          return verdicts_.FindIn(kBlockedDaemon, at,
+                                  more ? "members.return/stale" : "members.return/apart",
+                                  late + "has the members " + trace_.NamesOf(node.members) +
+                                      ", but reaches " + trace_.NamesOf(node.reach & running));
         }
       }
     }
@@ -271,7 +275,8 @@ class MembersJudge : public EventJudge {
   void JudgeCalm(const ClusterEvent& at, const NodeState& node) {
     const std::string members = trace_.NamesOf(node.members);
     if (!node.cmap) {
-      verdicts_.Find(at, "daemon.hang/no-answer", "corosync does not answer a client of CMAP");
+      verdicts_.FindIn(kBlockedDaemon, at, "daemon.hang/no-answer",
+                       "corosync does not answer a client of CMAP");
     } else if (*node.cmap != node.members) {
       verdicts_.Find(
           at, "members.cmap",

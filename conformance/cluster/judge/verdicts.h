@@ -31,6 +31,21 @@ struct ClusterTrouble {
 // The name of the program of each node's daemon, whatever its file is called.
 inline constexpr char kDaemonProgram[] = "corosync";
 
+// In place of a program's name: the process of a command that has exited with this status.
+[[nodiscard]] inline std::string FailureOfCommand(int64_t source, int64_t index, int64_t status) {
+  return std::to_string(source) + "/" + std::to_string(index) + "/" + std::to_string(status);
+}
+// Likewise, with kNoNode: the process that has made the world end, and a daemon that is blocked.
+inline constexpr char kEndOfWorld[] = "/end";
+inline constexpr char kBlockedDaemon[] = "/blocked";
+
+struct KeptStack {
+  CallStack stack;
+  bool is_cause = false;  // its function has caused a crash, and no other process sent the signal
+  int process = 0;        // 0: the finding says which it is
+  std::string who = {};   // "client on alpha"
+};
+
 // Collects what the judges find in one trace: each id once.
 class Verdicts {
  public:
@@ -44,10 +59,9 @@ class Verdicts {
       events_.push_back({at.at, at.node, EventKind::kReport, {}, line});
     }
   }
-  // The next FindIn for this program and node is about this stack. `is_cause`: its function has
-  // caused a crash, and no other process has sent the signal.
-  void KeepStack(int node, const std::string& program, CallStack stack, bool is_cause) {
-    stacks_[{node, program}] = {std::move(stack), is_cause};
+  // The next FindIn for this program and node is about this stack.
+  void KeepStack(int node, const std::string& program, KeptStack stack) {
+    stacks_[{node, program}] = std::move(stack);
   }
   void DropStack(int node, const std::string& program) { stacks_.erase({node, program}); }
   // As Find, with the place in the program's source. `names_function`: the id gets that of a crash.
@@ -73,7 +87,7 @@ class Verdicts {
   [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
  private:
-  std::map<std::pair<int, std::string>, std::pair<CallStack, bool>> stacks_;
+  std::map<std::pair<int, std::string>, KeptStack> stacks_;
   std::set<std::string> ids_;
   std::vector<ClusterEvent> events_;
   std::optional<ClusterTrouble> trouble_;

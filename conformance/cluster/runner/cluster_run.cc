@@ -14,8 +14,8 @@
 
 #include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/cluster/runner/coverage.h"
+#include "conformance/cluster/runner/stack_reader.h"
 #include "conformance/cluster/runner/stack_setup.h"
-#include "conformance/debug/unwind.h"
 #include "conformance/fixed/read_file.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
@@ -116,47 +116,6 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
   }
   return {};
 }
-
-// Gives the judge the call stacks of crashes, and of daemons that fail or spin.
-class StackReader : public WorldWatcher {
- public:
-  StackReader(ClusterJudge& judge, World::Follower follow, std::string daemon,
-              WorldWatcher* debugger)
-      : judge_(judge),
-        follow_(std::move(follow)),
-        daemon_(std::move(daemon)),
-        debugger_(debugger) {}
-
-  StopRequest Request() override {
-    StopRequest request = debugger_ == nullptr ? StopRequest() : debugger_->Request();
-    for (const StopReason reason : kReasons) request.Add(reason);
-    request.failing = daemon_;
-    return request;
-  }
-
-  void OnStop(WorldStop& stop) override {
-    follow_(stop.moment().trace);
-    if (std::ranges::count(kReasons, stop.reason()) != 0) {
-      const StoppedThread thread = stop.subject();
-      judge_.KeepStack(thread.node, thread.program == daemon_ ? kDaemonProgram : thread.program,
-                       StackOf(stop, thread), !stop.state().was_sent);
-    }
-    if (debugger_ != nullptr) debugger_->OnStop(stop);
-  }
-
-  bool GoesOn(const WorldMoment& moment) override {
-    return debugger_ == nullptr || debugger_->GoesOn(moment);
-  }
-
- private:
-  static constexpr StopReason kReasons[] = {StopReason::kCrash, StopReason::kFailure,
-                                            StopReason::kSpin};
-
-  ClusterJudge& judge_;
-  const World::Follower follow_;
-  const std::string daemon_;
-  WorldWatcher* const debugger_;
-};
 
 }  // namespace
 

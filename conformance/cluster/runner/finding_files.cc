@@ -40,11 +40,17 @@ std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding)
   const std::string id = FindingIn(finding).id;
   const std::string_view clause = ClauseOfId(id);
   const std::string node = finding.node == kNoNode ? "" : ",node=" + trace.NameOf(finding.node);
-  if (clause.ends_with(".crash")) return "crash" + node;
-  if (clause == "program.exit") return "end" + node + ",process=" + id.substr(id.rfind('/') + 1);
-  // The daemon may have ended when the finding is made.
-  const bool is_late = clause == "daemon.exit" || clause == "daemon.sanitizer";
-  return (is_late ? "end" : FormatSeconds(finding.at - trace.formed()) + "s") + node;
+  std::string process;
+  const ClusterEvent* const end = trace.events.data() + trace.events.size();
+  for (const ClusterEvent* line = &finding + 1; line < end && line->kind == EventKind::kReport;
+       ++line) {
+    if (line->number(1) != 0) process = ",process=" + std::to_string(line->number(1));
+  }
+  if (clause.ends_with(".crash")) return "crash" + node + process;
+  // The process has ended when such a finding is made.
+  if (clause.ends_with(".exit") || clause == "daemon.sanitizer" || clause == "run.ends")
+    return "end" + node + process;
+  return FormatSeconds(finding.at - trace.formed()) + "s" + (process.empty() ? node : process);
 }
 
 std::string DebugCommandOf(const ClusterTrace& trace, const ClusterEvent& finding,

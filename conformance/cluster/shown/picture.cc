@@ -254,7 +254,7 @@ class Picture {
             std::popcount(nodes) <= (state.most_promoted > 0 ? state.most_promoted : state.most);
         const std::string verb = state.most_promoted > 0 ? "promoted on " : "on ";
         Band(is_right ? "runs" : "split", placement.since, to, y,
-             nodes == 0 ? "away" : verb + trace_.NamesOf(nodes));
+             nodes == 0 ? "down" : verb + trace_.NamesOf(nodes));
       }
     }
   }

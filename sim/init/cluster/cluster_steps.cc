@@ -431,6 +431,7 @@ class ClusterSteps {
     const bool comes_back =
         ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : TheClock().now);
     if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
+    for (const NodeSteps& node : nodes_) node.ShowIfHanging();
     if (!comes_back) {
       if (!Reorders(Running())) return Note(kNoNode, EventKind::kRestless);
       return Note(kNoNode, EventKind::kUnjudged, {},

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -346,6 +347,17 @@ void NodeSteps::NoteSpin(Nanos duration, Spin spin) const {
   if (const Thread* const thread = SpinningThread(0))
     OfferStop(StopReason::kSpin, static_cast<int>(thread - UsedThreads().data()));
   Note(index_, EventKind::kSpins, {duration, static_cast<int>(spin)});
+}
+
+void NodeSteps::ShowIfHanging() const {
+  if (!runs() || held_until() > TheClock().now) return;
+  for (const Thread* const thread : node_.Threads()) {
+    const bool is_idle = thread->call == SYS_epoll_wait || thread->call == SYS_epoll_pwait;
+    if (thread->number == node_.corosync().pid() && !is_idle && !thread->stopped &&
+        thread->state == State::kWaits && thread->deadline > TheClock().now + kClusterTick) {
+      OfferStop(StopReason::kHang, static_cast<int>(thread - UsedThreads().data()));
+    }
+  }
 }
 
 bool NodeSteps::MayOweClient() const {

@@ -56,6 +56,8 @@ class NodeSteps {
   // At each tick: records a daemon that has not waited for a second.
   void LookForSpinning();
   void NoteSpin(Nanos duration, Spin spin) const;
+  // After the last look: lets the outside see where its daemon is, if that is blocked.
+  void ShowIfHanging() const;
 
   [[nodiscard]] int log() const { return log_; }
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }

@@ -39,6 +39,7 @@
 #include "sim/kernel/network.h"
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"
+#include "sim/kernel/stops.h"
 #include "sim/kernel/syscall.h"
 #include "sim/kernel/work.h"
 
@@ -280,8 +281,10 @@ long Write(Call& call) {
     NoteChange(status);
     CountOutput(static_cast<uint64_t>(result));
   }
-  if (fd == 2 && result > 0 && call.number == SYS_write) {
-    RecordErrorOutput({call.Pointer<const char>(1), static_cast<size_t>(result)});
+  if (result > 0 && call.number == SYS_write) {
+    const std::string_view bytes(call.Pointer<const char>(1), static_cast<size_t>(result));
+    if (fd == 2) RecordErrorOutput(bytes);
+    StopAfterOutput(bytes);
   }
   Wake(kData);
   if (fd <= 2) WakeOn(kInitNode, kData);  // the first process reads the daemons' logs

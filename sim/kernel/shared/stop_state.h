@@ -1,6 +1,7 @@
 // Where a world stops so that the outside can look at its processes (sim/kernel/stops.h).
 #pragma once
 
+#include <array>
 #include <atomic>
 #include <cstdint>
 
@@ -17,9 +18,12 @@ enum class StopReason : uint32_t {
   kTime,     // nothing has happened yet at StopRequest::at
   kLine,     // the trace gets its line StopRequest::line
   kSpin,     // a thread makes calls without a wait
+  kHang,     // at the end of a run, a daemon is blocked outside its main loop
   kExit,     // a process ends that is not cmapsim's own
-  kFailure,  // StopRequest::failing ends with an error
-  kEnd,      // the world ends while its program runs: at a bound, or in a deadlock
+  kFailure,  // a process of StopRequest::failing or failing_source exits with an error
+  kOutput,  // the program has written StopRequest::text; to show where, its stdout is line-buffered
+  kCall,    // the client of a live case is about to enter its library
+  kEnd,     // the world ends while its program runs: at a bound, or in a deadlock
   kRelease,  // the process under the debugger has ended; its parent hears that only after the debugger
 };
 
@@ -29,7 +33,9 @@ struct StopRequest {
   uint32_t reasons = 0;
   Nanos at = 0;  // since the start of the program, or of a world of several nodes
   uint64_t line = 0;
-  FixedText<16> failing = {};  // the name of a program
+  std::array<FixedText<16>, 8> failing = {};  // names of programs
+  int failing_source = -1;                    // PlannedCommand::source
+  FixedText<128> text = {};
   bool is_for_debugger = false;
   bool only_counts_lines = false;  // nobody reads the trace, so the run goes on when that is full
 
@@ -55,6 +61,7 @@ struct StopState {
   int stopper;  // the thread that has the turn
   int subject;  // the thread that the stop is about
   int signal;
+  int status;     // of kExit and kFailure, as from wait
   bool is_fault;  // the signal comes from an instruction
   bool was_sent;  // it comes from another process
 

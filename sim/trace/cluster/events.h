@@ -56,7 +56,7 @@ enum class EventKind : uint8_t {
   kName,     // of the node
   kFinding,  // nodes; its id and its sentence
   kRemark,   // what is no finding, but worth a line
-  kReport,   // whether it is of a call stack, and not of a log; a line of the finding before it
+  kReport,   // 1 if it is of a call stack, perhaps its process; a line of the finding before it
   // Of the plan's commands and requests.
   kRuns,       // Source, index: a program or an oracle begins
   kCrash,      // Source, index, signal; the name of a process of the command

@@ -21,7 +21,7 @@ done
 call 1 cluster "$examples/fence-loop.yaml"
 in_order 'beta boots' 'beta fences alpha' 'alpha boots' 'alpha fences beta' '! fencing.loop'
 call 0 cluster "$examples/diskless-sbd.yaml"
-in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta takes alpha as fenced' 'vip starts on beta'
+in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta considers alpha fenced' 'vip starts on beta'
 call 0 cluster "$examples/sbd-disk.yaml"
 in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'
 call 0 cluster "$examples/promotable.yaml"

@@ -65,7 +65,7 @@ class ResourceJudge : public EventJudge {
       const bool stays_away = outages.lasts && is_at_rest_;
       if (outages.longest <= *resource.longest_outage && !stays_away) continue;
       verdicts_.Find({now}, "resource.outage/" + WordForId(resource.id),
-                     fmt::format("{} is away {}; the plan allows {}", resource.id,
+                     fmt::format("{} is down {}; the plan allows {}", resource.id,
                                  stays_away ? "to the end" : "for " + FormatTenths(outages.longest),
                                  FormatTenths(*resource.longest_outage)));
     }
