@@ -178,16 +178,17 @@ class Judge {
     });
   }
 
-  // Returns the first function that was called with a finalized handle, such as "cmap_finalize".
-  static std::string MisuseIn(std::string_view trace) {
+  // Returns the first function that was called with a finalized handle, such as "cmap_finalize",
+  // and its line.
+  static std::pair<std::string, int64_t> MisuseIn(std::string_view trace) {
     std::set<std::string_view> finalized;
     std::map<std::string_view, std::string_view> open;  // handles, by the call of finalize
-    while (!trace.empty()) {
+    for (int64_t number = 1; !trace.empty(); ++number) {
       const TraceLine line = TakeLine(trace);
       if (line.mark != '>' && line.mark != '<') continue;
       const std::string_view handle = FieldIn(line.rest, "handle");
       if (line.mark == '>' && !handle.empty()) {
-        if (finalized.count(handle) != 0) return "cmap_" + std::string(line.Word(1));
+        if (finalized.count(handle) != 0) return {"cmap_" + std::string(line.Word(1)), number};
         if (line.Word(1) == "finalize") open[line.Word(0)] = handle;
       } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
         finalized.erase(handle);
@@ -199,11 +200,13 @@ class Judge {
   }
 
   MaybeFinding JudgeHandles() const {
-    const std::string function = MisuseIn(run_.trace);
-    if (function.empty() || !MisuseIn(baseline_.run.trace).empty()) return {};
+    const auto [function, line] = MisuseIn(run_.trace);
+    if (function.empty() || !MisuseIn(baseline_.run.trace).first.empty()) return {};
     return ProgramFinding{FindingKind::kMisuses,
                           "it calls " + function + " with a handle that it has finalized before",
-                          function};
+                          function,
+                          {},
+                          line};
   }
 
   // Tells whether the program aborted with a message, as GLib does when memory runs out.

@@ -35,7 +35,7 @@ inline namespace programs {
   X(kGivesUp,     "gives up",          "It does not repeat a request that corosync refuses while it synchronises.") \
   X(kVouches,     "misses a standstill", "It keeps sending heartbeats while corosync is frozen.") \
   X(kOrphans,     "children left behind", "It ends, and its children keep running.")                           \
-  X(kMultiplies,  "retries multiply",  "While something is away, it tries more and more often.")        \
+  X(kMultiplies,  "retries multiply",  "While something is down, it tries more and more often.")        \
   X(kNoEnd,       "no end after signal", "It keeps running after the signal that ends it otherwise.")         \
   X(kHang,        "hang",              "It computes, or sleeps, without any call.")                     \
   X(kSpins,       "livelock",          "It makes calls without end, and waits for nothing.")            \
@@ -64,6 +64,7 @@ struct ProgramFinding {
   // Why this is a defect of the client libraries, whatever the program does. Empty: it is the
   // program's.
   std::string library = {};
+  int64_t line = 0;  // of the trace, from 1, if one call is the mistake
 };
 using MaybeFinding = std::optional<ProgramFinding>;
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -178,7 +179,7 @@ std::string QuotedLine(const std::string& line) {
 
 std::string QuotedLines(const std::vector<std::string>& lines) {
   std::string text = QuotedLine(lines.front());
-  if (lines.size() > 1) text += " and " + std::to_string(lines.size() - 1) + " more lines";
+  if (lines.size() > 1) text += " and " + Count(lines.size() - 1, "more line");
   return text;
 }
 

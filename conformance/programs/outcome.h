@@ -111,6 +111,16 @@ struct RunPlaces {
   std::optional<ProcessPlace> spin;  // the first thread that makes many calls without a wait
   // Where the world has ended the run, or else where the process with the fault has ended.
   std::optional<ProcessPlace> end;
+  std::optional<ProcessPlace> next;    // the next call of the thread with the fault, from elsewhere
+  std::optional<ProcessPlace> call;    // that the finding is about
+  std::optional<ProcessPlace> output;  // where it writes the wrong text
+};
+
+// The lines are those of the trace, from 1; 0: none.
+struct WantedPlaces {
+  int64_t line = 0;
+  int64_t next_from = 0;    // the call with the fault has returned here
+  std::string output = {};  // to find this, the run has other buffering
 };
 
 class ProgramRunner {
@@ -124,8 +134,10 @@ class ProgramRunner {
   [[nodiscard]] virtual ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& /*plan*/) {
     return {};
   }
-  // Runs the plan, and reads call stacks. `line`: of the trace, from 1; 0: none.
-  [[nodiscard]] virtual RunPlaces Locate(const Plan& /*plan*/, int64_t /*line*/) { return {}; }
+  // Runs the plan, and reads call stacks.
+  [[nodiscard]] virtual RunPlaces Locate(const Plan& /*plan*/, const WantedPlaces& /*wanted*/) {
+    return {};
+  }
   // From now on, Run is like RunAfresh. Returns false if it has done so before.
   [[nodiscard]] virtual bool StartAfresh() { return false; }
 };

@@ -161,6 +161,7 @@ void CountCalls() {
     NoteEnd();
     if (IsFirstProcess()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });
+  if (TheStops().request.Has(StopReason::kOutput)) std::setvbuf(stdout, nullptr, _IOLBF, 0);
   Thread& me = RunningThread();
   me.exit_handler = reinterpret_cast<uint64_t>(&FlushAtExit);
   me.work = {};  // the dynamic linker takes no time

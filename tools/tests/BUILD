@@ -67,6 +67,7 @@ TESTS = {
         "//fixtures/clusters/daemon:defects.so",
         "//fixtures/programs:debugged",
         "//fixtures/programs:debugged.c",
+        "//fixtures/wrong:dec_does_nothing.so",
     ],
     "long_input_test": ["//fixtures/wrong:callback_twice.so"],
     "printed_commands_test": [
@@ -91,6 +92,7 @@ TESTS = {
         "//fixtures/programs:debugged",
         "//fixtures/programs:debugged.c",
         "//fixtures/programs/wrong",
+        "//fixtures/programs/wrong:sources",
     ],
     "program_right_test": ["//fixtures/programs/right"],
     "program_scripts_test": [

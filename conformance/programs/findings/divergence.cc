@@ -83,6 +83,10 @@ std::string FormatDivergence(const ProgramOutcome& baseline, const ProgramOutcom
   std::string text;
   if (common < lines.size()) {
     const size_t before = std::min(common, kLinesBefore);
+    text +=
+        "  Each line has the virtual time in ns, and a mark: > call, < return, ! callback, ~ its "
+        "end,\n"
+        "  * injected fault, @ step of the plan, = end of the run.\n";
     if (before > 0) {
       text += "  Both runs, with the line numbers of trace.txt:\n" +
               Excerpt(std::span(lines).subspan(common - before, before), true);

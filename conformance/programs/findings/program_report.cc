@@ -56,8 +56,9 @@ std::string FaultsOf(const ProgramCause& cause) {
 // What a crash adds to its id: "-in-print_key". Empty: the function's name is not known.
 std::string FunctionInId(const ProgramCause& cause) {
   constexpr size_t kLongest = 80;
-  const bool has_crashed = cause.finding.kind == FindingKind::kCrash && cause.places.crash;
-  const std::string function = has_crashed ? cause.places.crash->stack.Function() : "";
+  const auto& place = cause.places.crash ? cause.places.crash : cause.places.end;
+  const std::string function =
+      cause.finding.kind == FindingKind::kCrash && place ? place->stack.Function() : "";
   return function.empty() ? "" : "-in-" + FileNameOf(function).substr(0, kLongest);
 }
 
@@ -100,6 +101,8 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      "\n" + std::string(FindingKindSentence(kind)) + "\n" + "Here " + cause.detail +
                      ".\n\nWhat the plan injects:\n" + TroubleSentences(cause.trial);
   text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause) + ".\n";
+  if (cause.faults.size() > 1)
+    text += "The id names one of these, and the plan may have another.\n";
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {
@@ -112,11 +115,11 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
     text += "\nWhere the run leaves the baseline run:\n" + story;
   const std::string place = fs::absolute(folder).lexically_normal();
   return text + "\nOpen it in gdb:\n  " + DebugCommandFor(cause, command, folder) +
-         "\n\nRepeat it:\n  " + command.cmapsim + " run" + command.run_words +
-         " --plan=" + ShellWord(place + "/plan.yaml") + " -- " + command.TextAnywhere() +
-         "\n\nAfter a change, see whether it is fixed:\n  " + command.cmapsim + " sweep" +
-         command.run_words + " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() +
-         "\n";
+         "\n\nRepeat it:\n  " + command.cmapsim + " run" + BoundOptionsFor(cause) +
+         command.run_words + " --plan=" + ShellWord(place + "/plan.yaml") + " -- " +
+         command.TextAnywhere() + "\n\nAfter a change, see whether it is fixed:\n  " +
+         command.cmapsim + " sweep" + command.run_words + " --again=" + ShellWord(place) + " -- " +
+         command.TextAnywhere() + "\n";
 }
 
 // Removes old folders of findings, and nothing else. A folder of a known finding stays, because the
@@ -236,8 +239,8 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
 std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
                             const std::string& folder) {
   const std::string plan = (fs::absolute(folder) / "plan.yaml").lexically_normal();
-  return command.cmapsim + " run" + DebugOptionsFor(cause) + command.run_words +
-         " --plan=" + ShellWord(plan) + " -- " + command.TextAnywhere();
+  return command.cmapsim + " run" + DebugOptionsFor(cause) + BoundOptionsFor(cause) +
+         command.run_words + " --plan=" + ShellWord(plan) + " -- " + command.TextAnywhere();
 }
 
 ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::string& folder,

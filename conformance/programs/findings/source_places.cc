@@ -2,9 +2,14 @@
 
 #include <algorithm>
 #include <fstream>
+#include <string_view>
+#include <vector>
 
 #include "conformance/programs/findings/divergence.h"
+#include "conformance/programs/lines.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
+#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -21,12 +26,74 @@ bool EndsWhereWrong(FindingKind kind) {
   return kind == kCrash || (kind >= kNoEnd && kind <= kWaits);
 }
 
-std::string VerbFor(const ProgramCause& cause) {
-  if (cause.finding.kind == FindingKind::kCrash) return "crashes";
-  if (cause.finding.kind == FindingKind::kSpins || cause.finding.kind == FindingKind::kHang)
-    return "loops";
-  const std::string& ending = cause.run.ending;
-  return ending.starts_with("exit") ? "exits" : "is last";
+bool IsInOwnCode(const std::optional<ProcessPlace>& place) {
+  return place && place->stack.OwnFrame() != nullptr && !place->stack.has_left_main;
+}
+
+struct WrongPlace {
+  const ProcessPlace* place;
+  std::string verb;
+};
+
+WrongPlace WrongPlaceOf(const ProgramCause& cause) {
+  using enum FindingKind;
+  const RunPlaces& places = cause.places;
+  const FindingKind kind = cause.finding.kind;
+  const bool exits = cause.run.ending.starts_with("exit");
+  if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
+  if (kind == kSpins && places.spin) return {&*places.spin, "loops"};
+  // A sanitizer exits where it finds an error.
+  if (kind == kCrash && IsInOwnCode(places.end)) return {&*places.end, "crashes"};
+  if (EndsWhereWrong(kind) && !exits && IsInOwnCode(places.end))
+    return {&*places.end, kind == kNoEnd || kind == kWaits ? "waits" : "loops"};
+  if (IsInOwnCode(places.call))
+    return {&*places.call, kind == kNoEnd ? "waits" : "makes that call"};
+  if (IsInOwnCode(places.output)) return {&*places.output, "prints that"};
+  if (places.next) return {&*places.next, "makes its next call"};
+  if (IsInOwnCode(places.end)) return {&*places.end, exits ? "exits" : "waits"};
+  const ProcessPlace* const injected = WhereInjected(cause);
+  if (injected != nullptr) return {injected, "continues after the call"};
+  return {PointerTo(places.end), "exits"};
+}
+
+// The line of the trace at which the CMAP call around line `number` returns, or else `number`.
+int64_t EndOfCallAt(std::string_view trace, int64_t number) {
+  std::vector<std::string_view> open;
+  for (int64_t at = 1; !trace.empty(); ++at) {
+    const TraceLine line = TakeLine(trace);
+    if (at <= number && (line.mark == '>' || line.mark == '!')) open.push_back(line.Word(0));
+    if (at < number && (line.mark == '<' || line.mark == '~')) std::erase(open, line.Word(0));
+    if (at < number) continue;
+    if (open.empty() || (line.mark == '~' && line.Word(0) == open.back())) break;
+    if (line.mark == '!' || (line.mark == '<' && line.Word(0) == open.back())) return at;
+  }
+  return number;
+}
+
+// The line of the trace in which the program makes its mistake. 0: there is no single one.
+int64_t LineOfWrongCall(const ProgramCause& cause) {
+  if (cause.finding.kind != FindingKind::kNoEnd) return cause.finding.line;
+  // It has slept through its signal.
+  std::string_view trace = cause.run.trace;
+  for (int64_t number = 1; !trace.empty(); ++number) {
+    if (ParseNumber<Nanos>(TakeLine(trace).time).value_or(0) - kSecond > cause.run.first_strike())
+      return number;
+  }
+  return 0;
+}
+
+// The first line of its output that the finding quotes, unless as a missing one.
+std::string WrongOutputOf(const ProgramCause& cause) {
+  std::string found;
+  size_t first = std::string::npos;
+  if (cause.finding.kind != FindingKind::kWrongAnswer) return found;
+  for (const std::string& line : SplitLines(cause.run.output + "\n" + cause.run.errors)) {
+    const size_t at = cause.detail.find(QuotedLine(line));
+    if (line.empty() || at >= first || cause.detail.substr(0, at).ends_with("not print ")) continue;
+    first = at;
+    found = line;
+  }
+  return found;
 }
 
 std::string LineOfSource(const CallFrame* frame) {
@@ -52,10 +119,20 @@ std::string Section(const std::string& title, const ProcessPlace& place) {
 }  // namespace
 
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
-  cause.places = runner.Locate(cause.plan, FirstOtherLine(cause.baseline, cause.run));
+  const int64_t line = FirstOtherLine(cause.baseline, cause.run);
+  if (!cause.finding.library.empty()) {
+    cause.places = runner.Locate(cause.plan, {line});
+    return;
+  }
+  cause.places = runner.Locate(cause.plan, {line, EndOfCallAt(cause.run.trace, line)});
+  if (const int64_t call = LineOfWrongCall(cause); call > 0)
+    cause.places.call = runner.Locate(cause.plan, {call}).line;
+  if (const std::string output = WrongOutputOf(cause); !output.empty())
+    cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
   // The judge knows only files and offsets.
   const std::string raw = SiteOf(cause.run.where).program;
-  const ProcessPlace* const wrong = WhereWrong(cause);
+  const ProcessPlace* const wrong =
+      EndsWhereWrong(cause.finding.kind) ? WhereWrong(cause) : PointerTo(cause.places.end);
   const CallFrame* const own = wrong == nullptr ? nullptr : wrong->stack.OwnFrame();
   const size_t at = cause.detail.find(raw);
   if (raw.empty() || at == std::string::npos || own == nullptr || own->function.empty()) return;
@@ -67,12 +144,7 @@ const ProcessPlace* WhereInjected(const ProgramCause& cause) {
   return places.faults.empty() ? PointerTo(places.line) : &places.faults.front();
 }
 
-const ProcessPlace* WhereWrong(const ProgramCause& cause) {
-  const RunPlaces& places = cause.places;
-  if (cause.finding.kind == FindingKind::kCrash && places.crash) return &*places.crash;
-  if (cause.finding.kind == FindingKind::kSpins && places.spin) return &*places.spin;
-  return PointerTo(places.end);
-}
+const ProcessPlace* WhereWrong(const ProgramCause& cause) { return WrongPlaceOf(cause).place; }
 
 std::string TextOfPlace(const ProcessPlace* place) {
   return place == nullptr ? "" : PlaceOf(place->stack);
@@ -81,7 +153,8 @@ std::string TextOfPlace(const ProcessPlace* place) {
 std::string SentenceOnWrongPlace(const ProgramCause& cause) {
   const ProcessPlace* const wrong = WhereWrong(cause);
   const std::string place = TextOfPlace(wrong);
-  return place.empty() ? "" : wrong->stack.program + " " + VerbFor(cause) + " in " + place;
+  return place.empty() ? ""
+                       : wrong->stack.program + " " + WrongPlaceOf(cause).verb + " in " + place;
 }
 
 std::string FormatPlaces(const ProgramCause& cause) {
@@ -91,9 +164,14 @@ std::string FormatPlaces(const ProgramCause& cause) {
   if (cause.places.faults.empty() && cause.places.line)
     text += Section("Where the program is when the run leaves the baseline", *cause.places.line);
   const ProcessPlace* const wrong = WhereWrong(cause);
-  // The stack of one that has returned from main says nothing.
-  if (TextOfPlace(wrong).empty()) return text;
-  return text + Section("Where it " + VerbFor(cause), *wrong);
+  if (TextOfPlace(wrong).empty() || wrong == WhereInjected(cause)) return text;
+  return text + Section("Where it " + WrongPlaceOf(cause).verb, *wrong);
+}
+
+std::string BoundOptionsFor(const ProgramCause& cause) {
+  if (cause.finding.kind == FindingKind::kHang) return " --cpu-limit=2s";
+  if (cause.finding.kind == FindingKind::kFloods) return " --output-limit=1MiB";
+  return cause.run.ending.starts_with("livelock") ? " --call-limit=250000" : "";
 }
 
 std::string DebugOptionsFor(const ProgramCause& cause) {
@@ -103,9 +181,9 @@ std::string DebugOptionsFor(const ProgramCause& cause) {
   if (kind == FindingKind::kCrash && cause.places.crash) return " --gdb=crash";
   if (kind == FindingKind::kSpins && cause.places.spin)
     return " --gdb=" + FormatDuration(wrong->at) + process;
-  if (kind == FindingKind::kHang) return " --gdb=end --cpu-limit=2s";
-  if (kind == FindingKind::kFloods) return " --gdb=end --output-limit=1MiB";
-  if (EndsWhereWrong(kind)) return " --gdb=end" + process;
+  if (kind == FindingKind::kHang || kind == FindingKind::kFloods) return " --gdb=end";
+  if (EndsWhereWrong(kind) && wrong == PointerTo(cause.places.end)) return " --gdb=end" + process;
+  if (cause.finding.line > 0) return " --gdb=line=" + std::to_string(cause.finding.line);
   if (!cause.places.faults.empty()) return " --gdb=fault";
   if (!cause.places.line) return " --gdb=end";
   return " --gdb=line=" + std::to_string(FirstOtherLine(cause.baseline, cause.run));

@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Runs the cause's plan once more, and fills `places`.
+// Runs the cause's plan again, and fills `places`.
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 
 // Null: it is not known.
@@ -22,6 +22,8 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 [[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
 // The call stacks, for finding.txt. Empty: there are none.
 [[nodiscard]] std::string FormatPlaces(const ProgramCause& cause);
+// The bounds with which `run` ends as the run of the search has, each after a blank.
+[[nodiscard]] std::string BoundOptionsFor(const ProgramCause& cause);
 // The options of `run` that open gdb, each after a blank.
 [[nodiscard]] std::string DebugOptionsFor(const ProgramCause& cause);
 

@@ -1,5 +1,7 @@
 #include "conformance/programs/runner/locator.h"
 
+#include <algorithm>
+#include <span>
 #include <utility>
 
 #include "conformance/debug/unwind.h"
@@ -7,49 +9,93 @@
 namespace cmapsim {
 inline namespace programs {
 
+namespace {
+
+ProcessPlace PlaceAt(const WorldStop& stop) {
+  const StoppedThread thread = stop.subject();
+  return {StackOf(stop, thread), stop.moment().at, thread.process};
+}
+
+std::span<const CallFrame> OwnFrames(const CallStack& stack) {
+  const CallFrame* const own = stack.OwnFrame();
+  if (own == nullptr || stack.has_left_main) return {};
+  return {own, stack.frames.data() + stack.frames.size()};
+}
+
+}  // namespace
+
+Locator::Locator(WantedPlaces wanted) : wanted_(std::move(wanted)), crash_(&PlaceAt) {}
+
 StopRequest Locator::Request() {
   using enum StopReason;
-  StopRequest request = {.line = static_cast<uint64_t>(line_)};
-  for (const StopReason reason : {kCrash, kFault, kSpin, kExit, kEnd}) request.Add(reason);
-  if (line_ > 0) request.Add(kLine);
+  StopRequest request = crash_.Request();
+  for (const StopReason reason : {kFault, kSpin, kExit, kEnd}) request.Add(reason);
+  request.line = static_cast<uint64_t>(wanted_.line);
+  request.text = wanted_.output;
+  if (wanted_.line > 0) request.Add(kLine);
+  if (!wanted_.output.empty()) request.Add(kOutput);
   return request;
+}
+
+// With a line that has passed, the world stops at each call.
+void Locator::OnLine(WorldStop& stop) {
+  constexpr int kMostSteps = 2000;
+  constexpr int kMostOwnSteps = 12;
+  const StoppedThread thread = stop.subject();
+  if (!places_.line && thread.of_program && !thread.is_own) {
+    places_.line = PlaceAt(stop);
+    if (places_.faults.empty()) thread_ = thread.number;
+    if (wanted_.next_from == 0) return;
+    stop.request().line = static_cast<uint64_t>(wanted_.next_from);
+  } else if (thread.number == thread_) {
+    const ProcessPlace place = PlaceAt(stop);
+    const auto now = OwnFrames(place.stack);
+    const auto then = OwnFrames((places_.faults.empty() ? *places_.line : places_.faults[0]).stack);
+    if (!now.empty() && !std::ranges::equal(now, then, {}, &CallFrame::offset, &CallFrame::offset))
+      places_.next = place;
+    if (places_.next || ++own_steps_ == kMostOwnSteps) return;
+  }
+  if (++steps_ < kMostSteps) stop.request().Add(StopReason::kLine);
 }
 
 void Locator::OnStop(WorldStop& stop) {
   constexpr size_t kMostFaults = 4;
+  crash_.OnStop(stop);
   const StoppedThread thread = stop.subject();
-  const auto place = [&] {
-    return ProcessPlace{StackOf(stop, thread), stop.moment().at, thread.process};
-  };
   const int with_fault = places_.faults.empty() ? stop.first_process() : places_.faults[0].process;
   switch (stop.reason()) {
     case StopReason::kFault:
-      if (!thread.is_own) places_.faults.push_back(place());
+      if (thread.is_own) return;
+      if (places_.faults.empty()) thread_ = thread.number;
+      places_.faults.push_back(PlaceAt(stop));
       if (places_.faults.size() == kMostFaults) stop.request().Remove(StopReason::kFault);
       return;
     case StopReason::kLine:
-      if (!thread.is_own) places_.line = place();
-      return;
-    case StopReason::kCrash:
-      // An earlier signal of the same process was one that it has handled. A finding names the
-      // signal of the first process, which may only repeat that of a child.
-      if (signal_ == 0 || places_.crash->process == thread.process ||
-          (thread.process == stop.first_process() && stop.state().signal != signal_)) {
-        places_.crash = place();
-        signal_ = stop.state().signal;
-      }
-      return;
+      return OnLine(stop);
+    case StopReason::kOutput:
+      // Until the run differs from the baseline run, the same text is right.
+      if (wanted_.line > 0 && !places_.line && places_.faults.empty()) return;
+      places_.output = PlaceAt(stop);
+      return stop.request().Remove(StopReason::kOutput);
     case StopReason::kSpin:
-      places_.spin = place();
+      places_.spin = PlaceAt(stop);
       return stop.request().Remove(StopReason::kSpin);
     case StopReason::kEnd:
       has_closed_ = true;
-      places_.end = place();
+      places_.end = PlaceAt(stop);
+      return;
+    case StopReason::kExit:
+      if (!has_closed_ && thread.process == with_fault) places_.end = PlaceAt(stop);
       return;
     default:
-      if (places_.crash && places_.crash->process == thread.process) signal_ = 0;
-      if (!has_closed_ && thread.process == with_fault) places_.end = place();
+      return;
   }
+}
+
+RunPlaces Locator::places() const {
+  RunPlaces places = places_;
+  places.crash = crash_.kept();
+  return places;
 }
 
 }  // namespace programs

@@ -1,8 +1,7 @@
 // Reads the call stacks of a finding during one more run of its plan.
 #pragma once
 
-#include <cstdint>
-
+#include "conformance/debug/crash_keeper.h"
 #include "conformance/programs/outcome.h"
 #include "sim/world/watcher.h"
 
@@ -11,17 +10,22 @@ inline namespace programs {
 
 class Locator : public WorldWatcher {
  public:
-  explicit Locator(int64_t line) : line_(line) {}
+  explicit Locator(WantedPlaces wanted);
 
   StopRequest Request() override;
   void OnStop(WorldStop& stop) override;
 
-  [[nodiscard]] const RunPlaces& places() const { return places_; }
+  [[nodiscard]] RunPlaces places() const;
 
  private:
-  const int64_t line_;
+  void OnLine(WorldStop& stop);
+
+  const WantedPlaces wanted_;
   RunPlaces places_;
-  int signal_ = 0;  // of places_.crash; 0: its process has handled it, and has exited
+  CrashKeeper<ProcessPlace> crash_;
+  int thread_ = 0;  // that has got the fault: its number
+  int steps_ = 0;   // in the search for its next call
+  int own_steps_ = 0;
   bool has_closed_ = false;
 };
 

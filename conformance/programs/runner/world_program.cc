@@ -393,8 +393,8 @@ ErrorOr<std::vector<CallPlace>> WorldProgram::FindPlaces(const Plan& plan) {
   return std::move(run->places);
 }
 
-RunPlaces WorldProgram::Locate(const Plan& plan, int64_t line) {
-  Locator locator(line);
+RunPlaces WorldProgram::Locate(const Plan& plan, const WantedPlaces& wanted) {
+  Locator locator(wanted);
   prepared_.spec.watcher = &locator;
   static_cast<void>(RunNew(plan, begins_.front()));
   prepared_.spec.watcher = nullptr;

@@ -54,7 +54,7 @@ class WorldProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<ProgramOutcome> Run(const Plan& plan) override;
   [[nodiscard]] ErrorOr<ProgramOutcome> RunAfresh(const Plan& plan) override;
   [[nodiscard]] ErrorOr<std::vector<CallPlace>> FindPlaces(const Plan& plan) override;
-  [[nodiscard]] RunPlaces Locate(const Plan& plan, int64_t line) override;
+  [[nodiscard]] RunPlaces Locate(const Plan& plan, const WantedPlaces& wanted) override;
   // Also concerns the programs that were made together with this one.
   [[nodiscard]] bool StartAfresh() override { return !jobs_->afresh.exchange(true); }
 

@@ -65,8 +65,8 @@ RecordedFinding RecordOf(const ProgramCause& cause, const ProgramCommand& comman
           .folder = cause.path,
           .sentence = std::string(FindingKindSentence(cause.finding.kind)),
           .plan = FormatPlan(cause.plan),
-          .again = command.cmapsim + " run --plan=" + plan + command.run_words + " -- " +
-                   command.TextAnywhere(),
+          .again = command.cmapsim + " run --plan=" + plan + BoundOptionsFor(cause) +
+                   command.run_words + " -- " + command.TextAnywhere(),
           .output = OutputToShow(cause),
           .trace = LinesToShow(cause.run.trace),
           .injected_in = TextOfPlace(WhereInjected(cause)),

@@ -253,11 +253,13 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
   results.notes = found.baseline.told;
   results.seconds = found.seconds;
   results.findings = std::move(found.causes);
-  for (ProgramCause& cause : results.findings) {
-    if (!found.interrupted) LocateInSource(cause, *search.worlds.front());
+  results.of_libraries = std::move(found.of_libraries);
+  for (auto* const causes : {&results.findings, &results.of_libraries}) {
+    for (ProgramCause& cause : *causes) {
+      if (!found.interrupted) LocateInSource(cause, *search.worlds.front());
+    }
   }
   NameCauses(results.findings, search.known);
-  results.of_libraries = std::move(found.of_libraries);
   const auto written = WriteProgramFindings(
       search.command, folder + "/" + search.command.Name(found.baseline.run.trace),
       results.findings, found.whole && found.trouble.empty());

@@ -38,6 +38,20 @@ if [[ -e /var/lib/dpkg/info/corosync.list ]] && ! dpkg-query -W corosync-dbgsym 
   search 1 'install the package corosync-dbgsym' sweep "$errors" -- corosync-cmapctl -g totem.version
 fi
 
+# Findings without a crash have a second place too.
+while IFS='|' read -r name faults words code; do
+  line=$(grep -n -- "$code" "$wrong/$name.cc" | head -n 1 | cut -d : -f 1)
+  search 1 "${name}_wrong $words in main at $name.cc:$line"$'\n' sweep --faults="$faults" -- "$wrong/${name}_wrong"
+done <<'END'
+error_is_absence|service.reply.error*|prints that|no version is set
+finalizes_twice|service.reply.error*|makes that call|^  cmap_finalize
+misses_signal|host.signal*|waits|[ (]poll(
+list_is_complete|service.reply.error*|makes its next call|cmap_iter_finalize
+END
+# So do defects of the libraries.
+search 0 'which do not count' sweep --faults='host.send.*' -- "$wrong/list_is_complete_wrong"
+[[ $out != *'_wrong+0x'* ]] || fail "$last" "$out"
+
 # The child spins, while its parent is idle.
 search 1 'finding: livelock' sweep --faults=service.connection.close \
   -- sh -c "$wrong/retries_without_pause_wrong; exit"
@@ -47,5 +61,10 @@ says_in=$(sed -n '/^Where it loops/,/^$/p' "$directory/finding.txt")
 [[ $says_in == *'in retries_without_pause_wrong'*'retries_without_pause.cc:'* ]] || fail "$directory" "$says_in"
 (($(du -sb "$directory" | cut -f 1) < 5000000)) || fail "$directory" 'it has 5 MB or more'
 grep -q '^\.\.\. lines [0-9]* to [0-9]* are left out' "$directory/trace.txt" || fail "$directory" 'the trace is whole'
+
+# The command that repeats a livelock ends as one, and not by the plan's later SIGTERM.
+search 1 'finding: livelock' sweep --faults='service kill*' -- "$wrong/ignores_dispatch_wrong"
+command=$(sed -n '/^Repeat it:/{n;p;q}' "$work"/findings/ignores_dispatch_wrong/livelock*/finding.txt)
+expect 1 'cmapsim: livelock' env PATH="$PWD/tools:$PATH" sh -c "$command"
 
 finish
