@@ -4,7 +4,7 @@
 //   LD_LIBRARY_PATH=DIR cmapsim_live_worker --control-fd=N --trace-fd=N --library=DIR/libcmap.so.4
 //       [--corosync=PATH | --service-command=COMMAND] [--corosync-library-dir=DIR]
 //       [--transport=shm|socket] [--clock=virtual|real] [--job=N]
-//       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N]
+//       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N] [--watcher-fd=N]
 //
 // On the virtual clock it begins worlds (live_worlds.h, sim/init/persistent/persistent_world.h),
 // whose first process is this program again.
@@ -53,6 +53,7 @@
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/child_host.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/watcher_link.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -65,6 +66,7 @@ struct Options {
   int trace_fd = -1;
   int peer_fd = -1;
   int succession_fd = -1;
+  int watcher_fd = -1;  // sim/world/watcher_link.h
   int job = 0;
   std::string library;
   std::string driver;  // a shell command, in place of a library
@@ -91,6 +93,7 @@ bool ParseMilliseconds(const std::string& text, std::chrono::milliseconds& out) 
 bool ParseArgument(const std::string& name, const std::string& value, Options& options) {
   if (name == "--control-fd") return ParseInt(value, options.control_fd);
   if (name == "--trace-fd") return ParseInt(value, options.trace_fd);
+  if (name == "--watcher-fd") return ParseInt(value, options.watcher_fd);
   if (name == "--job") return ParseInt(value, options.job);
   if (name == "--log-fd") return ParseInt(value, options.log_fd);
   if (name == kLivePeerArgument) return ParseInt(value, options.peer_fd);
@@ -309,15 +312,21 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
     return 1;
   }
   WorldFiles files = WorldFiles().Below(self.parent_path().parent_path().parent_path());
-  files.preload = "/dev/null";  // no calls are counted by it
+  const bool is_watched = fcntl(options.watcher_fd, F_SETFD, FD_CLOEXEC) == 0;
+  // No calls are counted by it.
+  files.preload = is_watched ? ShimPath() : "/dev/null";
+  WatcherLink link(options.watcher_fd);
   const WorldSpec spec = {
       .entry = OwnInitEntry{std::move(words)},
       .variables = OwnVariables(),
       .files = {.changes = FileSpec::kPrivate, .daemons = {options.daemon.binary}},
-      .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond}};
-  // A checkpoint would not repeat what a start does to the machine's files.
-  const auto status = RunLiveWorlds(ChildHost::InSandbox(files, options.control_fd, options.job),
-                                    spec, /*can_copy=*/WritableDirectories().empty());
+      .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond},
+      .watcher = is_watched ? &link : nullptr};
+  // A checkpoint would not repeat what a start does to the machine's files. And a debugger needs
+  // the files that a process has mapped.
+  const auto status =
+      RunLiveWorlds(ChildHost::InSandbox(files, options.control_fd, options.job), spec,
+                    /*can_copy=*/WritableDirectories().empty() && !is_watched);
   if (!status) {
     static_cast<void>(control.Send("E" + status.error()));
     return 1;
@@ -361,7 +370,7 @@ int Main(int argc, char** argv) {
   mallopt(M_MMAP_THRESHOLD, kUsualThreshold);
   // A start takes at most a second on an idle machine.
   options->daemon.ready_timeout = std::chrono::seconds(60);
-  options->daemon.shim = ShimPath();
+  options->daemon.shim = options->watcher_fd >= 0 ? NameOfPreload() : ShimPath();
   const MessageChannel control(options->control_fd);
   const int log_fd = OpenLog(*options);
   for (const int fd : {options->control_fd, options->trace_fd, log_fd}) {

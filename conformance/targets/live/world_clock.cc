@@ -83,6 +83,7 @@ class WorldEnvironment final : public LiveEnvironment {
   void BeforeCall() override {
     if (++entries_ > kEntriesMax + kEntriesOfAStep * steps_.size()) StopCalling(state_);
     LetOthersFinish();
+    OfferStopAtCall();
   }
   void AwaitInFlight() override { LetOthersFinish(); }
   void AwaitStepsDue(Nanos /*now_ns*/) override { LetOthersFinish(); }

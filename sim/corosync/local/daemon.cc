@@ -118,7 +118,10 @@ void Daemon::PreloadShim() const {
   if (orders_ == nullptr) return;
   const int shim = open(options_.shim.c_str(), O_RDONLY);
   if (shim < 0 || fcntl(orders_fd_, F_SETFD, 0) != 0) return;
-  setenv("LD_PRELOAD", ("/proc/self/fd/" + std::to_string(shim)).c_str(), 1);
+  const std::string descriptors = "/proc/self/fd/";
+  const std::string name =
+      options_.shim.starts_with(descriptors) ? options_.shim : descriptors + std::to_string(shim);
+  setenv("LD_PRELOAD", name.c_str(), 1);
   setenv(kOrdersVariable, std::to_string(orders_fd_).c_str(), 1);
 }
 

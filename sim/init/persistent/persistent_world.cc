@@ -145,6 +145,10 @@ void BeginAnew(uint64_t seed) {
   LetOthersFinish();
 }
 
+void OfferStopAtCall() { OfferStop(StopReason::kCall); }
+
+std::string NameOfPreload() { return "/proc/self/fd/" + std::to_string(kPreloadFd); }
+
 void OfferCheckpoint() {
   // It needs a world at rest, without a pending signal.
   LetOthersFinish();

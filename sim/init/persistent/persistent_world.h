@@ -9,6 +9,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <string>
 
 #include "sim/core/time.h"
 
@@ -83,6 +84,10 @@ void HideTime(Nanos duration_ns, pid_t suspended);
 void BeginAnew(uint64_t seed);
 // Saves the world if the outside wants a checkpoint, and returns in each world that is restored.
 void OfferCheckpoint();
+// A client is about to enter its library, where a debugger may want to stop the world.
+void OfferStopAtCall();
+// The name that WorldFiles::preload has in each process of the world, and in its debugger.
+[[nodiscard]] std::string NameOfPreload();
 // Whether time or process numbers are nearly used up.
 [[nodiscard]] bool IsWorn();
 
