@@ -7,7 +7,6 @@
 #include <cstring>
 #include <string>
 
-#include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
 
 namespace cmapsim {
@@ -24,11 +23,6 @@ ErrorOr<void> CheckPtrace(pid_t pid) {
                std::strerror(status < kBySignal ? status : EPERM) +
                "); expected kernel.yama.ptrace_scope of 0 or 1, no other debugger, and in a "
                "container --cap-add=SYS_PTRACE");
-}
-
-bool IsTraced(pid_t pid) {
-  const std::string tracer = FieldOf(ProcOf(pid) + "/status", "TracerPid:");
-  return !tracer.empty() && tracer != "0";
 }
 
 }  // namespace debug

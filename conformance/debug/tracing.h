@@ -10,7 +10,6 @@ inline namespace debug {
 
 // Whether a debugger that this process starts may attach. The error says what to change.
 [[nodiscard]] ErrorOr<void> CheckPtrace(pid_t pid);
-[[nodiscard]] bool IsTraced(pid_t pid);
 
 }  // namespace debug
 }  // namespace cmapsim

@@ -45,6 +45,7 @@ struct TargetInfo {
   // Tells whether plans run beside a service in its own process.
   [[nodiscard]] bool live() const { return service != "sim"; }
   [[nodiscard]] bool in_world() const { return live() && !real_time; }
+  [[nodiscard]] bool takes_gdb() const { return !is_driver && !real_time; }
 };
 
 // Counts daemons that a live target lost outside of the client's run, while it set or restored

@@ -74,6 +74,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   signal_ = 0;
   ended_ = false;
   in_upkeep_ = false;
+  Shared(mapping_).trace_size = 0;
   int sockets[2];
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets) != 0) {
     return SystemError("cannot make a socket pair");
@@ -105,6 +106,14 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
     words.insert(words.end(), {"--control-fd=3", "--trace-fd=4", "--log-fd=5"});
   }
   words.insert(words.end(), options_.arguments.begin(), options_.arguments.end());
+  std::vector<std::pair<int, int>> descriptors = {{kDevNull, STDIN_FILENO},
+                                                  {control, kWorkerControlFd},
+                                                  {trace_.fd(), kWorkerTraceFd},
+                                                  {log_.fd(), kWorkerLogFd}};
+  if (const int link = debugger_ == nullptr ? -1 : debugger_->NewLink(); link >= 0) {
+    descriptors.emplace_back(link, kWorkerLogFd + 1);
+    words.push_back("--watcher-fd=" + std::to_string(descriptors.back().second));
+  }
   // The worker gets nothing of the caller's environment, because that could reach a trace.
   std::vector<std::string> variables = {"LC_ALL=C", "TZ=UTC", "PATH=" + options_.path,
                                         "LD_BIND_NOW=1"};
@@ -122,10 +131,7 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   }
   auto pid = Spawn({.words = std::move(words),
                     .variables = std::move(variables),
-                    .descriptors = {{kDevNull, STDIN_FILENO},
-                                    {control, kWorkerControlFd},
-                                    {trace_.fd(), kWorkerTraceFd},
-                                    {log_.fd(), kWorkerLogFd}},
+                    .descriptors = std::move(descriptors),
                     .own_group = options_.watch_calls});
   if (options_.watch_calls && before != -1) personality(static_cast<unsigned long>(before));
   return pid;
@@ -210,7 +216,8 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
     if (ready > 0) return {};
     if (ready < 0 && errno != EINTR) return SystemError("poll");
     using enum WorkerDebugger::State;
-    const auto debugged = debugger_ == nullptr ? kGone : debugger_->Look(TraceText());
+    const auto debugged =
+        debugger_ == nullptr ? kGone : debugger_->Look([this] { return TraceText(); });
     if (debugged == kAttached) continue;
     Shared(mapping_).trap_size = 0;
     silent_ms += kWatchSliceMs;

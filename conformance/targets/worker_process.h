@@ -13,6 +13,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -50,11 +51,14 @@ struct WorkerOptions {
 class WorkerDebugger {
  public:
   virtual ~WorkerDebugger() = default;
+  // A socket for the worker that starts next, which has worlds (sim/world/watcher_link.h). It stays
+  // the debugger's. -1: the worker itself is debugged.
+  [[nodiscard]] virtual int NewLink() = 0;
   // Returns SharedState::trap_size.
   [[nodiscard]] virtual uint64_t Attach(pid_t worker, const std::string& executable) = 0;
   enum class State : uint8_t { kAttached, kGone, kEndsRun };
   // Is asked many times a second, with the trace so far. While it is attached, no worker hangs.
-  [[nodiscard]] virtual State Look(std::string_view trace) = 0;
+  [[nodiscard]] virtual State Look(const std::function<std::string_view()>& trace) = 0;
 };
 
 class WorkerProcess {

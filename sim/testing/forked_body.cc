@@ -12,10 +12,10 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
 #include <memory>
 #include <utility>
 
+#include "sim/core/process/proc.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/testing/body.h"
 #include "sim/testing/crash_places.h"
@@ -136,14 +136,10 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
 
 void AdviseDebugger() {
   static bool advised = false;
-  std::ifstream status("/proc/self/status");
-  for (std::string line; !advised && std::getline(status, line);) {
-    if (!line.starts_with("TracerPid:") || line.ends_with("\t0")) continue;
-    advised = true;
-    std::fputs(
-        "cmapsim: each system call of a test raises SIGSYS; in gdb, say: handle SIGSYS noprint\n",
-        stderr);
-  }
+  if (!IsTraced("/proc/self") || std::exchange(advised, true)) return;
+  std::fputs(
+      "cmapsim: each system call of a test raises SIGSYS; in gdb, say: handle SIGSYS noprint\n",
+      stderr);
 }
 
 BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {

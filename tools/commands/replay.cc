@@ -11,7 +11,6 @@
 
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/targets/simulated/simulated_target.h"
 #include "sim/core/words.h"
 #include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
@@ -20,6 +19,7 @@
 #include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/debug/debugger.h"
+#include "tools/commands/debug/plan_debugger.h"
 #include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 #include "tools/commands/plan_options.h"
@@ -95,7 +95,9 @@ std::string_view WhyLimit(std::string_view limit) {
 }
 
 // What the program prints goes to standard error.
-ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options, Debugger& debugger) {
+ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
+  const auto debugger = Debugger::Make(options.debug);
+  if (!debugger) return Error(debugger.error());
   const TargetOptions& target = options.run.target;
   if (!(target.library + target.driver + target.service_command + target.corosync_library_dir +
         options.run.service)
@@ -115,9 +117,10 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options, Debugger& debugger
   world->spec.bounds = *bounds;
   world->spec.recording.traces = true;
   world->spec.output = STDERR_FILENO;
-  if (options.debug.any()) debugger.UseProgram(world->spec);
+  if (auto used = (*debugger)->UseProgram(world->spec, *plan); !used) return Error(used.error());
   ErrorOr<RunResult> ended;
-  const auto debugged = debugger.Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
+  const auto debugged =
+      (*debugger)->Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
   if (!ended) return Error(ended.error());
   if (!debugged) return Error(debugged.error());
   for (const std::string& note : PlanNotes(*plan, ended->trace)) {
@@ -131,37 +134,8 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options, Debugger& debugger
   return Replayed{trace, TraceDigest(trace)};
 }
 
-// A first run shows the line at which the next ones stop.
-ErrorOr<std::string> RunInDebugger(Target& target, const Plan& plan, TraceLevel level,
-                                   Debugger& debugger) {
-  const auto run = [&] {
-    return target.Run(plan, level).map([](std::string_view trace) { return std::string(trace); });
-  };
-  auto* const simulated = dynamic_cast<SimulatedTarget*>(&target);
-  auto trace = run();
-  if (!trace) return trace;
-  if (simulated == nullptr || simulated->has_needed_world()) {
-    return Error(
-        "--gdb: takes a library on the virtual host, or a program; expected no driver, no real "
-        "service, and no library that needs a world, or else the plan's C program after --");
-  }
-  const auto debugged = debugger.UsePlan(*trace).and_then([&] {
-    return debugger.Repeat([&] {
-      simulated->UseDebugger(&debugger);
-      trace = run();
-      simulated->UseDebugger(nullptr);
-    });
-  });
-  if (!debugged) return Error(debugged.error());
-  // gdb has left before the line, and so nobody has caught the signal for it.
-  const auto ending = trace ? EndingOf(*trace) : std::nullopt;
-  return ending && ending->words == "crash SIGTRAP" ? run() : trace;
-}
-
 ErrorOr<Replayed> Replay(const ReplayOptions& options) {
-  const auto debugger = Debugger::Make(options.debug);
-  if (!debugger) return Error(debugger.error());
-  if (!options.program.empty()) return ReplayProgram(options, **debugger);
+  if (!options.program.empty()) return ReplayProgram(options);
   if (!options.debug.core.empty())
     return Error("--core: is for a program after --; expected --gdb for a library");
   if (!options.configuration.empty()) {
@@ -176,7 +150,7 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   const auto target = OpenTargetOf(*bench, options.run, *plan);
   if (!target) return Error(target.error());
   const TraceLevel level = options.level == "api" ? TraceLevel::kApi : TraceLevel::kHost;
-  const auto trace = options.debug.any() ? RunInDebugger(**target, *plan, level, **debugger)
+  const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));
   if (!trace) return Error(trace.error());
   for (const std::string& note : PlanNotes(*plan, *trace)) {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/debug/crash_keeper.h"
 #include "conformance/debug/unwind.h"
 #include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/prepared_world.h"
@@ -53,24 +54,11 @@ struct RunOptions {
   std::vector<std::string> program;
 };
 
-// Also of a child, or of a static program, which RunResult::frames is not about.
-class LastCrash : public WorldWatcher {
- public:
-  StopRequest Request() override {
-    StopRequest request;
-    request.Add(StopReason::kCrash);
-    return request;
-  }
-  void OnStop(WorldStop& stop) override { stack_ = StackOf(stop, stop.subject()); }
-
-  [[nodiscard]] CallStack StackIn(const RunResult& run) const {
-    if (run.crash == 0 && !run.ending.starts_with("crash")) return {};
-    return stack_.frames.empty() ? StackOf(run.frames) : stack_;
-  }
-
- private:
-  CallStack stack_;
-};
+// RunResult::frames is not about a child, or a static program.
+CallStack StackOfCrash(const RunResult& run, const CallStack& seen) {
+  if (run.crash == 0 && !run.ending.starts_with("crash")) return {};
+  return seen.frames.empty() ? StackOf(run.frames) : seen;
+}
 
 ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
   std::vector<std::string> variables;
@@ -226,9 +214,9 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
   spec.real_time = options.real_time;
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return FailWith(debugger.error());
-  LastCrash crash;
+  CrashKeeper<CallStack> crash([](const WorldStop& stop) { return StackOf(stop, stop.subject()); });
   spec.watcher = &crash;
-  if (options.debug.any()) (*debugger)->UseProgram(spec);
+  if (auto used = (*debugger)->UseProgram(spec, plan); !used) return FailWith(used.error());
   ErrorOr<RunResult> ended;
   const auto debugged = (*debugger)->Repeat([&] { ended = RunWorld(spec, std::cref(plan)); });
   if (!ended) return FailWith(ended.error());
@@ -239,7 +227,8 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
     }
   }
   ended->told.insert(ended->told.end(), world->told.begin(), world->told.end());
-  const int status = Finish(options, plan, *ended, bounds, crash.StackIn(*ended));
+  const int status = Finish(options, plan, *ended, bounds,
+                            StackOfCrash(*ended, crash.kept().value_or(CallStack())));
   if (ended->corosync_failed) {
     return FailWith("corosync itself failed during the run, as said above");
   }

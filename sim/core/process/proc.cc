@@ -68,5 +68,10 @@ Nanos ProcessCpuTime(pid_t pid) {
   return pid > 0 && clock_getcpuclockid(pid, &clock) == 0 ? RealNow(clock) : 0;
 }
 
+bool IsTraced(const std::string& folder) {
+  const std::string tracer = FieldOf(folder + "/status", "TracerPid:");
+  return !tracer.empty() && tracer != "0";
+}
+
 }  // namespace core
 }  // namespace cmapsim

@@ -36,6 +36,8 @@ struct ProcStat {
 };
 // `folder` is that of a process or of a thread.
 [[nodiscard]] ProcStat StatOf(const std::string& folder);
+// Whether a debugger is attached to it.
+[[nodiscard]] bool IsTraced(const std::string& folder);
 
 // Asks the process's clock, which is finer than StatOf. `pid` is of the caller's namespace.
 [[nodiscard]] Nanos ProcessCpuTime(pid_t pid);

@@ -117,10 +117,12 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   if (!debugger) return Error(debugger.error());
   const bool has_gdb = !options.debug.place.empty();
   if (has_gdb) {
+    CrashLog crashes;
     const auto aimed =
-        RunCluster(file.plan, builds, {file.source}).and_then([&](const ClusterRun& first) {
-          return (*debugger)->UseCluster(DebuggedClusterOf(first.trace, builds));
-        });
+        RunCluster(file.plan, builds, {.source = file.source, .debugger = &crashes})
+            .and_then([&](const ClusterRun& first) {
+              return (*debugger)->UseCluster(DebuggedClusterOf(first.trace, crashes, builds));
+            });
     if (!aimed) return Error(aimed.error());
   }
   ErrorOr<void> written;

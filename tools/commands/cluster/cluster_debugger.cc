@@ -39,7 +39,7 @@ ErrorOr<DebugPlace> Resolve(const ClusterTrace& trace, DebugPlace place) {
       return Error("the run has no finding; expected a place, such as --gdb=fault or --gdb=10s");
     DebugPlace found = ParseDebugPlace(DebugPlaceOf(trace, *finding)).value_or(place);
     if (!place.node.empty()) found.node = place.node;
-    found.process = place.process;
+    if (!place.node.empty() || !place.process.empty()) found.process = place.process;
     return found;
   }
   if (place.kind == DebugPlace::kFault) {
@@ -59,9 +59,10 @@ ErrorOr<DebugPlace> Resolve(const ClusterTrace& trace, DebugPlace place) {
 
 }  // namespace
 
-DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const Builds& builds) {
+DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const CrashLog& crashes,
+                                  const Builds& builds) {
   return {NameOfDaemon(builds), trace.formed(),
-          [trace](const DebugPlace& place) { return Resolve(trace, place); }};
+          [trace](const DebugPlace& place) { return Resolve(trace, place); }, crashes};
 }
 
 }  // namespace tools

@@ -7,7 +7,8 @@
 namespace cmapsim {
 inline namespace tools {
 
-[[nodiscard]] DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const Builds& builds);
+[[nodiscard]] DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const CrashLog& crashes,
+                                                const Builds& builds);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -23,12 +23,11 @@ struct DebugPlace {
   int64_t line = 0;
   std::string node = {};
   std::string process = {};  // the name of its program, or its number
+  std::string clause = {};   // with kWrong: the one that a library's plan breaks
 };
 
 // Negative times and lines are for the caller to interpret.
 [[nodiscard]] ErrorOr<DebugPlace> ParseDebugPlace(std::string_view text);
-// The line of a plan's trace at the place. Fails if the run does not come there.
-[[nodiscard]] ErrorOr<int64_t> LineAt(const DebugPlace& place, std::string_view trace);
 // "it does not crash"
 [[nodiscard]] std::string WhyNotReached(const DebugPlace& place);
 

@@ -1,7 +1,7 @@
-// --gdb and --core: stops a run at a place, and gives one of its processes to gdb.
+// --gdb and --core: stops the world of a program or a cluster, and gives a process to gdb.
 //
 //   auto debugger = Debugger::Make(options);
-//   debugger->UseProgram(spec);
+//   auto used = debugger->UseProgram(spec, plan);
 //   auto stopped = debugger->Repeat([&] { result = RunWorld(spec, plan); });   // for each `rewind`
 #pragma once
 
@@ -10,13 +10,14 @@
 #include <optional>
 #include <string>
 
-#include "conformance/targets/worker_process.h"
+#include "conformance/debug/crash_keeper.h"
 #include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
 #include "sim/world/watcher.h"
 #include "sim/world/world_spec.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/debug/debug_place.h"
-#include "tools/commands/debug/gdb_process.h"
+#include "tools/commands/debug/gdb_session.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -34,59 +35,52 @@ struct DebuggedCluster {
   std::string daemon;  // the name of its program
   Nanos formed = 0;    // the times that people see count from here
   // Turns the places that only its trace knows into times.
-  std::function<ErrorOr<DebugPlace>(DebugPlace)> resolve;
+  GdbSession::Resolver resolve;
+  CrashLog crashes = {};
 };
 
-class Debugger : public WorldWatcher, public WorkerDebugger {
+class Debugger : public WorldWatcher {
  public:
+  explicit Debugger(DebugOptions options);
   [[nodiscard]] static ErrorOr<std::unique_ptr<Debugger>> Make(const DebugOptions& options);
 
-  // One of these says what runs.
-  void UseProgram(WorldSpec& spec);
+  // One of these says what runs. The plan must live as long as this object.
+  [[nodiscard]] ErrorOr<void> UseProgram(WorldSpec& spec, const Plan& plan);
   [[nodiscard]] ErrorOr<void> UseCluster(DebuggedCluster cluster);
-  // `trace`: of a run without gdb, at the level that the user sees.
-  [[nodiscard]] ErrorOr<void> UsePlan(std::string trace);
 
-  // Calls `run` once, and again after each `rewind`, until gdb has ended. Fails if gdb could not
-  // be opened at the place that the option names.
+  // As GdbSession::Repeat, and then writes the core.
   [[nodiscard]] ErrorOr<void> Repeat(const std::function<void()>& run);
 
   // The run is being ended, and what it says about that is of no use.
-  [[nodiscard]] bool is_rewinding() const { return rewinds_ || !done_; }
+  [[nodiscard]] bool is_rewinding() const { return session_.is_rewinding(); }
 
   StopRequest Request() override;
   void OnStop(WorldStop& stop) override;
-  bool GoesOn(const WorldMoment& moment) override;
-
-  uint64_t Attach(pid_t worker, const std::string& executable) override;
-  State Look(std::string_view trace) override;
+  bool GoesOn(const WorldMoment& moment) override { return session_.GoesOn(moment); }
 
  private:
-  [[nodiscard]] ErrorOr<void> Aim(DebugPlace place);
-  [[nodiscard]] bool Fits(const StoppedThread& thread) const;
-  [[nodiscard]] bool IsPlace(const WorldStop& stop) const;
-  [[nodiscard]] ErrorOr<StoppedThread> Choose(const WorldStop& stop) const;
-  [[nodiscard]] ErrorOr<void> Open(WorldStop& stop);
-  [[nodiscard]] ErrorOr<void> WriteCore(const WorldStop& stop);
-  void Serve(int timeout_ms);
-  void Follow(const WorldMoment& moment);
+  struct Core {
+    std::string program;
+    std::string bytes;
+  };
 
-  DebugOptions options_;
+  [[nodiscard]] const DebugPlace& place() const { return session_.place(); }
+  [[nodiscard]] bool Fits(const StoppedThread& thread) const;
+  [[nodiscard]] bool IsCrash(const StoppedThread& thread);
+  [[nodiscard]] bool IsPlace(const WorldStop& stop);
+  [[nodiscard]] ErrorOr<StoppedThread> Choose(const WorldStop& stop) const;
+  [[nodiscard]] static ErrorOr<Core> ReadCore(const WorldStop& stop);
+  [[nodiscard]] ErrorOr<void> WriteCore() const;
+
+  const DebugOptions options_;
   std::optional<DebuggedCluster> cluster_;
-  std::string plan_trace_;
-  GdbProcess gdb_;
+  GdbSession session_;
   MemoryFile no_input_{"cmapsim-no-input"};
-  DebugPlace place_;
-  std::optional<StoppedThread> last_;  // that gdb has had
-  pid_t attached_ = 0;
-  int core_process_ = 0;
-  ErrorOr<void> done_;  // what has failed in this run
+  CrashLog crashes_;                    // of a whole run
+  std::function<void()> find_crashes_;  // empty: they are known
+  CrashLog so_far_;
+  CrashKeeper<ErrorOr<Core>> core_;
   bool only_counts_lines_ = false;
-  bool is_reached_ = false;
-  bool rewinds_ = false;
-  Nanos now_ = 0;  // of the run, as the user counts
-  int64_t lines_ = 0;
-  size_t counted_ = 0;  // bytes of the trace
 };
 
 }  // namespace tools

@@ -9,10 +9,12 @@
 
 #include <array>
 #include <cstdlib>
+#include <filesystem>
 #include <string_view>
 #include <utility>
 
 #include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 
@@ -43,6 +45,12 @@ define cmapsim-select
   if $r8 == $arg0
     set $cmapsim_thread = $_thread
   end
+end
+define cmapsim-find
+  if $cmapsim_level < 0 && (unsigned long)$pc >= $arg0 && (unsigned long)$pc < $arg1
+    set $cmapsim_level = $cmapsim_frames
+  end
+  set $cmapsim_frames = $cmapsim_frames + 1
 end
 define cmapsim-back-into-call
   if $_thread != 0
@@ -87,7 +95,7 @@ end
 document rewind
 Run again from the start, and stop at another place. Breakpoints stay.
 Usage: rewind [PLACE]
-PLACE is as for --gdb: crash, fault, end, 12.5s or line=40, perhaps with ,node=NAME and ,process=NAME.
+PLACE is as for --gdb: crash, fault, end, 12.5s or line=40, optionally with ,node=NAME and ,process=NAME.
 -2s and line=-10 count back from here. Without PLACE it goes one step back.
 end
 source /proc/self/fd/7
@@ -130,7 +138,7 @@ std::string Quietly(const std::string& command) {
 
 std::string ShowOwnFrame(const GdbTarget& target) {
   const CallFrame* const own = target.stack.OwnFrame();
-  if (own == nullptr) return {};
+  if (own == nullptr || target.stack.has_left_main) return {};
   std::string script = fmt::format("while $pc != {:#x}\n  up-silently\nend\n", own->address);
   // The frames of inlined functions have their caller's address.
   for (const CallFrame* inner = own;
@@ -139,6 +147,31 @@ std::string ShowOwnFrame(const GdbTarget& target) {
   }
   return script +
          (target.gets_signal ? "" : fmt::format("set $cmapsim_shown = {:#x}\n", own->address));
+}
+
+// Several files may define it, and the first call is that of the plan.
+std::string RunInto(const std::string& function) {
+  return Quietly("tbreak " + function) + "continue\n";
+}
+
+std::string ShowFrameOfLibrary(const GdbTarget& target) {
+  std::error_code error;
+  const std::string own = std::filesystem::canonical(target.library, error);
+  const std::string maps = ReadWhole(ProcOf(target.pid) + "/maps").value_or("");
+  std::string script = "set $cmapsim_level = -1\n";
+  for (const std::string& file : {own, std::string("/libcmap.so")}) {
+    for (std::string_view lines = maps; !lines.empty();) {
+      std::string_view line = TakeTo(lines, "\n");
+      const std::string_view begin = TakeTo(line, "-");
+      const std::string_view end = TakeTo(line, " ");
+      if (!line.starts_with("r-x") || line.find(file) == line.npos) continue;
+      script += fmt::format(
+          "set $cmapsim_frames = 0\nframe apply 100 -q -s -- with language c -- cmapsim-find 0x{} "
+          "0x{}\n",
+          begin, end);
+    }
+  }
+  return script + "if $cmapsim_level > 0\n  select-frame level $cmapsim_level\nend\nframe\n";
 }
 
 }  // namespace
@@ -166,8 +199,9 @@ ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
   script += Quietly(fmt::format("attach {}", target.pid));
   script += fmt::format("shell echo '{}' >&9\n", kAttached);
   if (target.kernel.empty()) {
-    script +=
-        std::string(runs() ? "" : kPassTrackedWrites) + "set $cmapsim_address = -1\ncontinue\n";
+    script += std::string(runs() ? "" : kPassTrackedWrites) + "set $cmapsim_address = -1\n" +
+              Quietly("continue");
+    script += target.function.empty() ? ShowFrameOfLibrary(target) : RunInto(target.function);
   } else {
     script += fmt::format(
         "set $cmapsim_thread = $_thread\nthread apply all -q cmapsim-select "
@@ -175,7 +209,7 @@ ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
         target.registers);
     script += Quietly("thread $cmapsim_thread") + "set $cmapsim_ret = $pc + 1\n";
     if (target.gets_signal) script += "continue\n";
-    script += ShowOwnFrame(target) + "frame\n";
+    script += target.function.empty() ? ShowOwnFrame(target) + "frame\n" : RunInto(target.function);
   }
   Send(attach_, script);
   if (auto started = runs() ? ErrorOr<void>() : Start(target); !started) return started;

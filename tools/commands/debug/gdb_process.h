@@ -21,6 +21,8 @@ inline namespace tools {
 struct GdbTarget {
   pid_t pid = 0;
   std::string program;
+  std::string function = {};  // that it is about to call: gdb goes on to there
+  std::string library = {};   // on the virtual host: its innermost frame is shown
   // Of a world. A target without them runs until it gets a signal.
   std::string kernel = {};
   std::string preload = {};

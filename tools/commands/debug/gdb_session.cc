@@ -1,0 +1,142 @@
+#include "tools/commands/debug/gdb_session.h"
+
+#include <fmt/format.h>
+#include <signal.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/cluster/cluster_trace.h"
+#include "conformance/debug/tracing.h"
+#include "conformance/debug/unwind.h"
+#include "conformance/report/terminal/wrap.h"
+#include "sim/core/process/proc.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+ErrorOr<void> GdbSession::Begin(const std::string& place) {
+  const auto parsed = ParseDebugPlace(place);
+  if (!parsed) return Error("--gdb=" + place + ": " + parsed.error());
+  if (auto found = GdbProcess::CheckInstalled(); !found) return Error("--gdb: " + found.error());
+  place_ = *parsed;
+  is_wanted_ = true;
+  return {};
+}
+
+ErrorOr<void> GdbSession::Use(Resolver resolve, std::optional<Nanos> formed) {
+  resolve_ = std::move(resolve);
+  formed_ = formed;
+  return Aim(place_);
+}
+
+ErrorOr<void> GdbSession::Aim(const DebugPlace& place) {
+  if (place.line < 0) return Error("--gdb: expected the number of a line, from 1");
+  if (const Nanos start = -formed_.value_or(0); place.at < start)
+    return Error("--gdb: the run begins after that time; expected " + FormatSeconds(start) +
+                 "s or later");
+  const auto resolved = resolve_(place);
+  if (!resolved) return Error("--gdb: " + resolved.error());
+  place_ = *resolved;
+  return {};
+}
+
+ErrorOr<void> GdbSession::Repeat(const std::function<void()>& run) {
+  do {
+    is_reached_ = !is_wanted_;
+    rewinds_ = false;
+    now_ = lines_ = 0;
+    counted_ = 0;
+    run();
+    if (!is_reached_) done_ = Error("--gdb: " + WhyNotReached(place_));
+    if (!done_ && gdb_.runs()) {
+      Inform("cmapsim: " + std::exchange(done_, {}).error());
+      gdb_.Abandon();
+    }
+    while (gdb_.runs() && !rewinds_) Serve(-1);
+  } while (rewinds_);
+  return done_;
+}
+
+void GdbSession::Open(const GdbTarget& target, const std::string& message) {
+  is_reached_ = true;
+  done_ = CheckPtrace(target.pid).and_then([&] {
+    Inform("cmapsim: " + message);
+    if (!target.stack.advice.empty()) Inform("cmapsim: " + target.stack.advice);
+    if (target.stack.has_left_main)
+      Inform("cmapsim: main has returned; `rewind -1us` goes back into it");
+    if (attached_ == 0) Inform("cmapsim: in gdb, `rewind` goes back; `help rewind` says how");
+    attached_ = target.pid;
+    return gdb_.Attach(target);
+  });
+  if (!done_) done_ = Error("--gdb: " + done_.error());
+}
+
+void GdbSession::Open(WorldStop& stop, const ErrorOr<StoppedThread>& thread,
+                      const std::string& what, const std::string& function) {
+  is_reached_ = true;
+  const auto view = thread.and_then([&](const StoppedThread& one) { return stop.View(one); });
+  if (!view) {
+    done_ =
+        Error("--gdb: " + view.error() + (thread ? "; expected a machine that allows ptrace" : ""));
+    return;
+  }
+  const StopState& state = stop.state();
+  Open({.pid = view->pid,
+        .program = view->program,
+        .function = function,
+        .kernel = view->kernel,
+        .preload = view->preload,
+        .preload_fd = view->preload_fd,
+        .registers = view->threads[0].address,
+        .stack = function.empty() ? StackOf(*view) : CallStack(),
+        .gets_signal =
+            stop.reason() == StopReason::kCrash && state.is_fault && state.signal != SIGTRAP},
+       fmt::format("{} s: {} (process {}{}) is stopped {}", FormatSeconds(now_), thread->program,
+                   thread->process, formed_ ? " on " + thread->node_name : "", what));
+  if (!done_) return;
+  last_ = *thread;
+  stop.GiveToDebugger(*thread);
+}
+
+void GdbSession::AwaitRelease() {
+  while (!rewinds_ && IsTraced(ProcOf(attached_))) Serve(1);
+}
+
+bool GdbSession::Interrupt(const StoppedThread& thread) const {
+  return is_reached_ && last_ && thread.process == last_->process && IsTraced(ProcOf(attached_)) &&
+         kill(attached_, SIGINT) == 0;
+}
+
+void GdbSession::Follow(const WorldMoment& moment) {
+  // At a stop for a time, the clock has not moved there yet.
+  const Nanos at = moment.at - formed_.value_or(0);
+  now_ = is_reached_ ? std::max(now_, at) : at;
+  const std::string_view more = moment.trace.substr(std::min(counted_, moment.trace.size()));
+  lines_ += std::ranges::count(more, '\n');
+  counted_ += more.size();
+}
+
+bool GdbSession::GoesOn(const WorldMoment& moment) {
+  Follow(moment);
+  if (is_reached_ && !is_rewinding()) Serve(0);
+  return !is_rewinding();
+}
+
+void GdbSession::Serve(int timeout_ms) {
+  const std::optional<std::string> words = gdb_.TakeRewind(timeout_ms);
+  if (!words) return;
+  auto place = ParseDebugPlace(!words->empty() ? *words : formed_ ? "-1s" : "line=-1");
+  if (place && place->at < 0) place->at = std::max(place->at + now_, -formed_.value_or(0));
+  // A stop for a line comes just before it, or just after.
+  const bool is_there = place_.kind == DebugPlace::kLine && lines_ <= place_.line;
+  if (place && place->line < 0 && !formed_)
+    place->line = std::max<int64_t>(place->line + (is_there ? place_.line : lines_ + 1), 1);
+  const auto aimed = place ? Aim(*place) : Error("rewind: " + place.error());
+  if (!aimed) Inform("cmapsim: " + aimed.error());
+  rewinds_ = aimed.has_value();
+  return rewinds_ ? gdb_.Accept() : gdb_.Refuse();
+}
+
+}  // namespace tools
+}  // namespace cmapsim

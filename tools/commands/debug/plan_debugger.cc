@@ -1,0 +1,184 @@
+#include "tools/commands/debug/plan_debugger.h"
+
+#include <fmt/format.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+#include <vector>
+
+#include "conformance/targets/simulated/simulated_target.h"
+#include "sim/core/text.h"
+#include "sim/plan/host_calls.h"
+#include "sim/trace/ending.h"
+#include "sim/world/watcher_link.h"
+#include "tools/commands/debug/gdb_session.h"
+#include "tools/commands/debug/plan_place.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+namespace {
+
+constexpr std::string_view kClientProcess = "client";
+
+WorldMoment MomentAfter(std::string_view trace) {
+  std::string_view lines = trace;
+  return {lines.empty() ? 0 : ParseNumber<Nanos>(TakeLastLine(lines).time).value_or(0), trace};
+}
+
+// A first run without gdb shows the line at which the next ones stop.
+class PlanDebugger : public WorkerDebugger {
+ public:
+  PlanDebugger(GdbSession& session, const TargetInfo& target, const Plan& plan, std::string trace)
+      : session_(session),
+        target_(target),
+        trace_(std::move(trace)),
+        observations_(Judge(plan, trace_, {.live = target.live(), .in_world = target.in_world()})) {
+    for (std::string_view rest = trace_; !rest.empty();) lines_.push_back(TakeLine(rest));
+  }
+  ~PlanDebugger() override { CloseLink(); }
+  PlanDebugger(const PlanDebugger&) = delete;
+  PlanDebugger& operator=(const PlanDebugger&) = delete;
+
+  [[nodiscard]] ErrorOr<DebugPlace> Resolve(const DebugPlace& place) {
+    const bool is_known = place.process.empty() || place.process == kClientProcess ||
+                          (target_.live() && place.process == "corosync");
+    if (!place.node.empty() || !is_known)
+      return Error(
+          "a library's plan has no nodes, and only the process client, and corosync if the service "
+          "is real");
+    auto line = LineAt(place, lines_, observations_);
+    if (!line) return Error(line.error());
+    // A world stops only where a call begins.
+    while (target_.live() && *line > 1 && !ShowsCrash(Line(*line)) &&
+           FunctionCalledIn(Line(*line)).empty())
+      --*line;
+    if (!place.process.empty()) wants_client_ = place.process == kClientProcess;
+    return DebugPlace{.kind = DebugPlace::kLine, .line = *line};
+  }
+
+  int NewLink() override {
+    CloseLink();
+    if (!target_.live() || socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link_.data()) != 0)
+      return -1;
+    StopRequest request = {.is_for_debugger = true};
+    request.Add(ShowsCrash(wanted()) ? StopReason::kCrash : StopReason::kCall);
+    WatcherLink(link_[0]).Ask(request);
+    return link_[1];
+  }
+
+  uint64_t Attach(pid_t worker, const std::string& executable) override {
+    if (target_.live() || session_.is_reached()) return 0;
+    const TraceLine& line = wanted();
+    session_.Open({.pid = worker,
+                   .program = executable,
+                   .function = FunctionCalledIn(line),
+                   .library = target_.library},
+                  "gdb stops " + Where());
+    if (session_.is_rewinding() || ShowsCrash(line)) return 0;
+    // The command itself writes the last line of a worker that does not come so far.
+    const bool is_missing = line.mark == '=' && (line.Word(0) == "hang" || line.Word(0) == "exit");
+    return static_cast<uint64_t>(line.text.data() - trace_.data()) +
+           (is_missing ? 0 : line.text.size() + 1);
+  }
+
+  State Look(const std::function<std::string_view()>& trace) override {
+    constexpr int kNextStopMs = 20;
+    const auto on_stop = [&](WorldStop& stop) {
+      session_.Follow(MomentAfter(trace()));
+      OnStop(stop);
+    };
+    while (target_.live() && WatcherLink(link_[0]).Attend(on_stop, kNextStopMs)) {
+    }
+    if (!session_.GoesOn(MomentAfter(trace()))) return State::kEndsRun;
+    return session_.has_gdb() ? State::kAttached : State::kGone;
+  }
+
+  // A worker then no longer waits at a stop.
+  void CloseLink() {
+    for (int& end : link_) {
+      if (end >= 0) close(std::exchange(end, -1));
+    }
+  }
+
+ private:
+  [[nodiscard]] const TraceLine& Line(int64_t number) const {
+    return lines_.at(static_cast<size_t>(number - 1));
+  }
+  [[nodiscard]] const TraceLine& wanted() const { return Line(session_.place().line); }
+  [[nodiscard]] std::string Where() const {
+    return fmt::format("at line {} of the trace: {}", session_.place().line, wanted().text);
+  }
+
+  // The client and the peer run the worker's program.
+  static ErrorOr<StoppedThread> ServiceIn(const WorldStop& stop) {
+    const std::string worker = stop.FileOf(stop.subject());
+    for (const StoppedThread& thread : stop.Threads()) {
+      if (stop.FileOf(thread) != worker && !thread.waits_for_child) return thread;
+    }
+    return Error("the service does not run then; expected process=client, or an earlier line");
+  }
+
+  void OnStop(WorldStop& stop) {
+    if (stop.reason() == StopReason::kRelease) return session_.AwaitRelease();
+    if (session_.is_reached()) return;
+    if (stop.reason() == StopReason::kCrash)
+      return session_.Open(stop, stop.subject(), "at " + SignalName(stop.state().signal));
+    if (session_.lines() < session_.place().line) return;
+    stop.request().Remove(StopReason::kCall);
+    if (wants_client_)
+      return session_.Open(stop, stop.subject(), Where(), FunctionCalledIn(wanted()));
+    session_.Open(stop, ServiceIn(stop),
+                  Where() +
+                      "\ncmapsim: `rbreak ^message_handler_req_lib_cmap` and `continue` lead to "
+                      "the request; process=client chooses the library");
+  }
+
+  GdbSession& session_;
+  const TargetInfo& target_;
+  const std::string trace_;
+  const std::vector<Observation> observations_;
+  std::vector<TraceLine> lines_;
+  std::array<int, 2> link_ = {-1, -1};
+  bool wants_client_ = false;
+};
+
+}  // namespace
+
+ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel level,
+                                  const std::string& place) {
+  GdbSession session;
+  if (auto begun = session.Begin(place); !begun) return Error(begun.error());
+  const auto run = [&] { return ErrorOr<std::string>(target.Run(plan, level)); };
+  auto trace = run();
+  if (!trace) return trace;
+  auto* const worker = dynamic_cast<WorkerTarget*>(&target);
+  const auto* const simulated = dynamic_cast<SimulatedTarget*>(&target);
+  if (worker == nullptr || !target.info().takes_gdb() ||
+      (simulated != nullptr && simulated->has_needed_world())) {
+    return Error(simulated == nullptr ? "--gdb: expected a library in virtual time, and no driver; "
+                                        "or the plan's C program after --"
+                                      : "--gdb: this library needs a world; expected "
+                                        "--service=served, and --gdb=PLACE,process=client");
+  }
+  PlanDebugger debugger(session, target.info(), plan, *trace);
+  const auto debugged =
+      session.Use([&](const DebugPlace& one) { return debugger.Resolve(one); }).and_then([&] {
+        return session.Repeat([&] {
+          worker->UseDebugger(&debugger);
+          trace = run();
+          debugger.CloseLink();
+          worker->UseDebugger(nullptr);
+        });
+      });
+  if (!debugged) return Error(debugged.error());
+  // gdb has left before the line, and so nobody has caught the signal for it.
+  const auto ending = trace ? EndingOf(*trace) : std::nullopt;
+  return ending && ending->words == "crash SIGTRAP" ? run() : trace;
+}
+
+}  // namespace tools
+}  // namespace cmapsim

@@ -1,0 +1,25 @@
+// Finds the line of a trace at which --gdb stops a library's plan.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/judge/judge.h"
+#include "sim/trace/line.h"
+#include "tools/commands/debug/debug_place.h"
+
+namespace cmapsim {
+inline namespace tools {
+
+// From 1. Fails if the run does not come there.
+[[nodiscard]] ErrorOr<int64_t> LineAt(const DebugPlace& place, const std::vector<TraceLine>& trace,
+                                      const std::vector<Observation>& observations);
+// "cmap_get". Empty: no call of the library begins in this line.
+[[nodiscard]] std::string FunctionCalledIn(const TraceLine& line);
+// Whether it is the ending of a run in which the client has crashed, or a signal ended the service.
+[[nodiscard]] bool ShowsCrash(const TraceLine& line);
+
+}  // namespace tools
+}  // namespace cmapsim
