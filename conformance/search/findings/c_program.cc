@@ -22,9 +22,10 @@ constexpr std::string_view kHead = R"(
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
-static void said(int step, const char *call, cs_error_t result) {
+static int said(int step, const char *call, cs_error_t result) {
   printf("%d %s: ", step, call);
   switch (result) {
 )";
@@ -36,6 +37,25 @@ constexpr std::string_view kNamedResults =
 constexpr std::string_view kHeadsEnd = R"(    default: printf("%d", (int)result); break;
   }
   printf("\n");
+  return result == CS_OK;
+}
+)";
+// For plans that read values.
+constexpr std::string_view kShowValue = R"(
+#define SHOW(tag, ctype, format) \
+  if (type == CMAP_VALUETYPE_##tag && len == sizeof(ctype)) { \
+    ctype number; memcpy(&number, data, len); printf(#tag " %" format "\n", number); return; }
+void show(const char *name, cmap_value_types_t type, const void *data, size_t len) {
+  printf("  %s: ", name);
+  if (data == NULL || len == 0) { printf("none\n"); return; }
+  SHOW(INT8, int8_t, PRId8) SHOW(INT16, int16_t, PRId16) SHOW(INT32, int32_t, PRId32)
+  SHOW(UINT8, uint8_t, PRIu8) SHOW(UINT16, uint16_t, PRIu16) SHOW(UINT32, uint32_t, PRIu32)
+  SHOW(INT64, int64_t, PRId64) SHOW(UINT64, uint64_t, PRIu64)
+  SHOW(FLOAT, float, ".9g") SHOW(DOUBLE, double, ".17g")
+  const int shown = len < 64 ? (int)len : 64;
+  if (type == CMAP_VALUETYPE_STRING) printf("\"%.*s\"", shown, (const char *)data);
+  else for (int i = 0; i < shown; ++i) printf("%02x", ((const unsigned char *)data)[i]);
+  printf(", %zu bytes\n", len);
 }
 )";
 
@@ -47,7 +67,7 @@ struct StepInC {
   const char* call;
   const char* output = "";
   const char* before = "";
-  const char* after = "";
+  const char* if_ok = "";  // prints its outputs
 };
 // clang-format off
 constexpr StepInC kStepsInC[] = {
@@ -56,22 +76,22 @@ constexpr StepInC kStepsInC[] = {
     {Page::kFinalize, false, "cmap_finalize({handle})"},
     {Page::kContextSet, false, "cmap_context_set({handle}, (const void *)(uintptr_t)UINT64_C({context}))"},
     {Page::kContextGet, false, "cmap_context_get({handle}, {out})", "&context",
-     "const void *context = NULL;", "(void)context;"},
-    {Page::kFdGet, false, "cmap_fd_get({handle}, {out})", "&fd", "int fd = -1;", "(void)fd;"},
+     "const void *context = NULL;", R"(printf("  context: %" PRIuPTR "\n", (uintptr_t)context);)"},
+    {Page::kFdGet, false, "cmap_fd_get({handle}, {out})", "&fd", "int fd = -1;", R"(printf("  fd: %d\n", fd);)"},
     {Page::kDispatch, false, "cmap_dispatch({handle}, {mode})"},
     {Page::kSet, false, "cmap_set({handle}, {key}, {value})", "", "{variable}"},
     {Page::kSet, true, "cmap_{op}({handle}, {key}, {value})"},
     {Page::kGet, false, "cmap_get({handle}, {key}, {buffer}, {len}, {type})", "",
-     "static char value[{size}]; size_t len = {given_len}; cmap_value_types_t type = CMAP_VALUETYPE_UINT8;",
-     "(void)value; (void)len; (void)type;"},
-    {Page::kGet, true, "cmap_{op}({handle}, {key}, {out})", "&value", "{variable}", "{release}"},
+     "static char value[{size}]; size_t len = {given_len}; cmap_value_types_t type = CMAP_VALUETYPE_BINARY;",
+     R"(printf("  type: %d, length: %zu\n", (int)type, len); show("value", type, {buffer}, len < sizeof value ? len : sizeof value);)"},
+    {Page::kGet, true, "cmap_{op}({handle}, {key}, {out})", "&value", "{variable}", "{show}"},
     {Page::kDelete, false, "cmap_delete({handle}, {key})"},
     {Page::kInc, false, "cmap_inc({handle}, {key})"},
     {Page::kDec, false, "cmap_dec({handle}, {key})"},
     {Page::kIterInit, false, "cmap_iter_init({handle}, {key}, {out})", "&iterator[{iterator}]"},
     {Page::kIterNext, false, "cmap_iter_next({handle}, {iter}, {out}, {len}, {type})", "key",
      R"(char key[CMAP_KEYNAME_MAXLEN + 1] = ""; size_t len = 0; cmap_value_types_t type = CMAP_VALUETYPE_UINT8;)",
-     "(void)key; (void)len; (void)type;"},
+     R"(printf("  key: %s, type: %d, length: %zu\n", key, (int)type, len);)"},
     {Page::kIterFinalize, false, "cmap_iter_finalize({handle}, {iter})"},
     {Page::kTrackAdd, false, "cmap_track_add({handle}, {key}, {mask}, {notify}, NULL, {out})", "&tracker[{tracker}]"},
     {Page::kTrackDelete, false, "cmap_track_delete({handle}, {track})"},
@@ -187,10 +207,14 @@ Passed PassedBy(const Step& step) {
   return {is_text ? Literal(step.value->bytes.c_str()) : NumberOf(*step.value)};
 }
 
-std::string Block(const std::string& before, const std::string& statement,
-                  const std::string& after) {
-  if (before.empty()) return statement;
-  return "{ " + before + " " + statement + (after.empty() ? "" : " ") + after + " }";
+std::string ShowTyped(ValueType type) {
+  return "show(\"value\", " + TypeOf(type) +
+         (type == ValueType::kString ? ", value, value ? strlen(value) + 1 : 0); free(value);"
+                                     : ", &value, sizeof value);");
+}
+
+std::string Block(const std::string& before, const std::string& statement) {
+  return before.empty() ? statement : "{ " + before + "\n    " + statement + " }";
 }
 
 std::string Statement(const Step& step) {
@@ -209,8 +233,8 @@ std::string Statement(const Step& step) {
         arg("iter", HandleOf(step.raw_iterator, "iterator", step.iterator)),
         arg("key", step.key ? Literal(*step.key) : "NULL"), arg("value", passed.arguments),
         arg("variable", passed.variable), arg("map", step.mode), arg("mode", ModeOf(step.mode)),
-        arg("release", RowOf(step.op).type == ValueType::kString ? "free(value);" : "(void)value;"),
-        arg("context", step.context), arg("mask", MaskOf(step.track)),
+        arg("show", ShowTyped(RowOf(step.op).type)), arg("context", step.context),
+        arg("mask", MaskOf(step.track)),
         arg("notify", step.null_notify ? "NULL" : fmt::format("notify_{}", step.id)),
         arg("buffer", step.buffer_size ? "value" : "NULL"),
         arg("size", std::max<uint64_t>(size, 1)), arg("given_len", step.value_len.value_or(size)),
@@ -220,9 +244,10 @@ std::string Statement(const Step& step) {
         arg("s", step.duration_ns / kSecond), arg("ns", step.duration_ns % kSecond));
   };
   const std::string call = fill(row.call, step.null_output ? "NULL" : fill(row.output));
+  const std::string said = fmt::format("said({}, \"{}\", {})", step.id, OpName(step.op), call);
+  const std::string if_ok = fill(row.if_ok);
   return Block(fill(row.before),
-               fmt::format("said({}, \"{}\", {});", step.id, OpName(step.op), call),
-               fill(row.after));
+               if_ok.empty() ? said + ";" : fmt::format("if ({}) {{\n      {} }}", said, if_ok));
 }
 
 std::string Body(const std::vector<Step>& steps, const std::string& indent) {
@@ -270,8 +295,9 @@ class Program {
     // A backslash at the end would continue the comment.
     for (const char c : shows) comment += c == '\n' || c == '\\' ? ' ' : c;
     comment += fmt::format(
-        ".\n// Each line that it prints is a call or a callback, with the number of the plan's "
-        "step.\n// Run it as root beside a running corosync:\n"
+        ".\n// It prints each call and callback with the number of the plan's step, and the values "
+        "below it.\n// It does not judge them, so its exit status is 0.\n// Run it as root on a "
+        "machine with a running corosync:\n"
         "//   cc -Wall -Wextra -Werror -o {} {}{} -lcmap && {}\n",
         ShellWord(program), named ? "" : "-x c ", ShellWord(file), ShellWord(run));
     std::string main_body;
@@ -279,16 +305,16 @@ class Program {
     for (const FirstKey& key : plan_.keys.value_or(std::vector<FirstKey>())) {
       const Passed passed = ForSet(key.value);
       const std::string call = "(void)cmap_set(peer, " + Literal(key.key) + ", " + passed.arguments;
-      main_body += "  " + Block(passed.variable, call + ");", "") + "\n";
+      main_body += "  " + Block(passed.variable, call + ");") + "\n";
     }
     main_body += Body(plan_.steps, "  ");
     std::string head(kHead);
     for (std::string_view names = kNamedResults; !names.empty();) {
       head += fmt::format("    case CS_{0}: printf(\"CS_{0}\"); break;\n", TakeTo(names, " "));
     }
-    return comment + head + std::string(kHeadsEnd) + Variables() + Notifies() +
-           "\nint main(void) {\n  setvbuf(stdout, NULL, _IOLBF, 0);\n" + main_body +
-           "  return 0;\n}\n";
+    return comment + head + std::string(kHeadsEnd) + std::string(ReadsValues() ? kShowValue : "") +
+           Variables() + Notifies() + "\nint main(void) {\n  setvbuf(stdout, NULL, _IOLBF, 0);\n" +
+           main_body + "  return 0;\n}\n";
   }
 
  private:
@@ -296,6 +322,12 @@ class Program {
     return (plan_.keys && !plan_.keys->empty()) ||
            std::any_of(steps_.begin(), steps_.end(),
                        [](const Step* step) { return step->by == Actor::kPeer; });
+  }
+
+  [[nodiscard]] bool ReadsValues() const {
+    return Uses({Op::kTrackAdd}) || std::ranges::any_of(steps_, [](const Step* step) {
+             return PageOf(step->op) == Page::kGet;
+           });
   }
 
   // Declares an array that has all slots of this kind.
@@ -344,11 +376,13 @@ class Program {
 
   [[nodiscard]] std::string NotifyBody(const Step& step) const {
     std::string text = fmt::format(
-        "  (void)handle; (void)track; (void)user_data; (void)new_value; (void)old_value;\n"
+        "  (void)handle; (void)track; (void)user_data;\n"
         "  printf(\"callback of {}: %s %s\\n\", event == CMAP_TRACK_ADD ? \"ADD\" :\n"
         "         event == CMAP_TRACK_DELETE ? \"DELETE\" : event == CMAP_TRACK_MODIFY ? "
         "\"MODIFY\" : "
-        "\"?\", key ? key : \"NULL\");\n",
+        "\"?\", key ? key : \"NULL\");\n"
+        "  show(\"new\", new_value.type, new_value.data, new_value.len);\n"
+        "  show(\"old\", old_value.type, old_value.data, old_value.len);\n",
         step.id);
     if (step.on_callback.empty()) return text;
     text += "  static int callbacks;\n  ++callbacks;\n";

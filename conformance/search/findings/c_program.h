@@ -5,8 +5,8 @@
 //   if (!program) std::cerr << program.error();        // "it needs faults"
 //
 // The program compiles without warnings (cc -Wall -Wextra -Werror file.c -lcmap). It prints a line
-// for each call that returned and for each callback, with the step of the plan. The plan's peer is
-// a second connection.
+// for each call that returned and for each callback, with the step of the plan and its values. The
+// plan's peer is a second connection.
 #pragma once
 
 #include <string>

@@ -8,6 +8,7 @@
 #include <cstdlib>
 
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/core/text.h"
 #include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 #include "sim/trace/trace.h"
@@ -173,6 +174,7 @@ TEST(CProgram, DoesTheSameAsTheTraceBesideARealCorosync) {
   if (!std::filesystem::exists(kCorosync)) GTEST_SKIP() << "install the package corosync";
   if (const auto unavailable = SandboxUnavailable()) GTEST_SKIP() << *unavailable;
   int number = 0;
+  std::string values;
   for (const char* const text : kPlans) {
     const Plan plan = PlanOf(text);
     auto target = OpenForTest(Transport::kShm);
@@ -189,8 +191,16 @@ TEST(CProgram, DoesTheSameAsTheTraceBesideARealCorosync) {
       return OutputOf(binary);
     });
     ASSERT_TRUE(printed) << printed.error();
-    EXPECT_EQ(*printed, CProgramOutput(plan, *trace)) << *trace;
+    std::string calls;
+    for (std::string_view rest = *printed; !rest.empty();) {
+      const std::string_view line = TakeTo(rest, "\n");
+      (line.starts_with("  ") ? values : calls).append(line) += '\n';
+    }
+    EXPECT_EQ(calls, CProgramOutput(plan, *trace)) << *trace;
   }
+  for (const char* const value : {"value: UINT32 7", "value: UINT8 3", "value: \"x\", 2 bytes",
+                                  "key: test.t,", "context: 5", "new: UINT8 2\n  old: UINT8 1"})
+    EXPECT_NE(values.find(value), values.npos) << value << " is not in\n" << values;
 }
 
 }  // namespace
