@@ -14,6 +14,7 @@
 #include "conformance/report/error_codes_by_mode.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
+#include "conformance/targets/replay_command.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -294,18 +295,21 @@ class Summary {
     struct Told {
       const Cause* cause = nullptr;
       std::string targets;
+      std::string debug;
     };
     InOrder<std::string, Told> told;  // by clause
     for (const TargetReport& report : reports_) {
       for (const Cause& cause : report.causes) {
         Told& one = told[cause.clause];
+        if (one.cause == nullptr && !cause.plan.empty())
+          one.debug = DebugCommand(report.target, cause.plan, "clause=" + cause.clause);
         if (one.cause == nullptr) one.cause = &cause;
         AddListed(one.targets, ShortName(report), "; ");
       }
     }
     size_t number = 0;
     for (const auto& [clause, one] : told) {
-      const auto& [cause, targets] = one;
+      const auto& [cause, targets, debug] = one;
       if (number == kCausesShown) {
         out_ += fmt::format("\nand {} more (-v)\n", Count(told.size() - number, "cause"));
         break;
@@ -314,6 +318,7 @@ class Summary {
                           cause->cases, Count(cause->of, "case"), targets);
       if (!cause->detail.empty()) out_ += fmt::format("   {}\n", cause->detail);
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
+      if (!debug.empty()) out_ += fmt::format("   debug: {}\n", debug);
       if (!cause->also.empty())
         out_ += "   by the same cases: " + Few(cause->also, kAlsoNamed) + "\n";
     }

@@ -381,7 +381,7 @@ class CheckRun {
       Failing failing = *shrunk.finding.failing;
       const SearchJob& job = *shrunk.finding.job;
       // In live runs, one more run of a plan that hangs its daemon takes seconds.
-      const bool late = live() && shown_ >= kFindingsShown && Clock::now() > shrunk.deadline;
+      const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
       // The words about a finding must be those of the plan that is shown.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
         const auto observations = options_.judge(shrunk.plan.plan, *trace, judging());
@@ -414,15 +414,20 @@ class CheckRun {
   void Keep(const CaseFinding& small, const Plan& plan) {
     const std::string* const trace = KeepTrace(small, plan);
     if (trace == nullptr) return;
+    ++kept_;
     const std::string& path = small.path;
     // If the finding needs no faults or tasks, a C program can show it without cmapsim.
     const auto program =
-        FormatCProgram(plan, small.id + ": " + small.failing.seen.outcome,
+        FormatCProgram(plan, small.id + ": " + small.detail,
                        std::filesystem::absolute(path).replace_extension(".c").lexically_normal());
     if (program) Note(WriteBeside(small, ".c", *program));
-    if (shown_++ >= kFindingsShown) return;
+    // One defect often breaks several clauses.
+    if (std::ssize(shown_) >= kFindingsShown || IsListed(plan, shown_)) return;
+    shown_.push_back(plan);
+    const std::string debug = DebugCommand(info_, path, "clause=" + small.id);
     options_.show("finding, shrunk: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
-                  IndentedApiTrace(*trace, kLinesShown) + "replay: " + ReplayCommand(info_, path));
+                  IndentedApiTrace(*trace, kLinesShown) + "replay: " + ReplayCommand(info_, path) +
+                  (debug.empty() ? "" : "\ndebug: " + debug));
   }
 
   [[nodiscard]] Result ResultOf(const SearchJob& job, std::string_view clause,
@@ -506,7 +511,8 @@ class CheckRun {
   // The plans that results name: shrunk ones with their steps as their rank, and flaky ones.
   std::map<std::pair<const Property*, std::string_view>, CaseFinding> examples_;
   mutable std::optional<std::pair<Plan, std::string>> last_run_;  // of TraceOf
-  int shown_ = 0;
+  std::vector<Plan> shown_;
+  int kept_ = 0;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;
   std::set<const FixedCase*> flaky_fixed_;

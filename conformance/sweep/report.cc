@@ -53,7 +53,7 @@ std::string FormatGroup(const std::string& name, const std::vector<const SweptFi
   std::string text = "finding: " + name + " (" + Count(runs, "time") + ")\n";
   if (errors.size() > group.size()) text += "  with" + errors + "\n";
   text += "  " + first.scenario + ": " + first.detail + "\n";
-  return first.path.empty() ? text : text + "  " + first.path + "\n";
+  return first.path.empty() ? text : text + "  " + first.path + "\n  debug: " + first.debug + "\n";
 }
 
 // A finding with two faults is known if it is known for one of them.
@@ -105,12 +105,16 @@ ErrorOr<void> WriteFindings(UnitReport& report, const std::string& folder,
   for (auto& [id, found] : report.found) {
     if (!found.known.empty()) continue;
     const std::string path = folder + "/sweep/" + FileNameOf(id) + ".yaml";
+    found.debug = DebugCommand(target, path,
+                               id.starts_with("crash")     ? "crash"
+                               : found.plan.faults.empty() ? "auto"
+                                                           : "fault");
     const std::string head = FindingHead({{"finding", id},
                                           {"detail", found.detail},
                                           {"scenario", found.scenario},
                                           {"library", target.library},
                                           {"library sha256", target.library_sha256},
-                                          {"debug", DebugCommand(target, path)},
+                                          {"debug", found.debug},
                                           {"replay", ReplayCommand(target, path)}});
     if (auto written = WriteFindingFile(path, head + FormatPlan(found.plan)); !written) {
       return written;

@@ -45,8 +45,9 @@ struct SweepOptions {
 // Its id is its signature.
 struct SweptFinding : Finding {
   std::string scenario;
-  Plan plan;             // the shortest plan that shows the finding
-  std::string known_as;  // the glob of the entry that knows it
+  Plan plan;               // the shortest plan that shows the finding
+  std::string known_as;    // the glob of the entry that knows it
+  std::string debug = {};  // the command that opens it in gdb
 };
 
 struct ClassCounts {  // of "poll", "service.reply.error", ...

@@ -44,8 +44,9 @@ inline namespace targets {
                           : "--library=" + AbsoluteWord(target.library);
 }
 
-[[nodiscard]] inline std::string ReplayCommand(const TargetInfo& target, const std::string& plan) {
-  std::string command = OwnCommand() + " replay " + OptionOf(target);
+[[nodiscard]] inline std::string ReplayCommand(const TargetInfo& target, const std::string& plan,
+                                               const std::string& options = {}) {
+  std::string command = OwnCommand() + " replay" + options + " " + OptionOf(target);
   if (target.service.starts_with(kByCommand)) {
     command += " --service-command=" + ShellWord(target.service.substr(kByCommand.size()));
   } else if (target.live()) {
@@ -55,10 +56,10 @@ inline namespace targets {
   return command + " " + AbsoluteWord(plan);
 }
 
-// The same in gdb. Empty: that is not possible for this target.
-[[nodiscard]] inline std::string DebugCommand(const TargetInfo& target, const std::string& plan) {
-  if (target.live() || target.is_driver) return {};
-  return OwnCommand() + " replay --gdb " + OptionOf(target) + " " + AbsoluteWord(plan);
+// The same in gdb. Empty: that is not possible for this target. `place`: as for --gdb.
+[[nodiscard]] inline std::string DebugCommand(const TargetInfo& target, const std::string& plan,
+                                              const std::string& place) {
+  return target.takes_gdb() ? ReplayCommand(target, plan, " " + ShellWord("--gdb=" + place)) : "";
 }
 
 }  // namespace targets

@@ -41,7 +41,7 @@ ErrorOr<void> FindingFolder::Write(CaseFinding& finding, const std::string& whic
   facts.emplace_back("library sha256", target_.library_sha256);
   facts.emplace_back("property", finding.property + ", seed " + std::to_string(seed_) + ", case " +
                                      std::to_string(finding.failing.case_index));
-  facts.emplace_back("debug", DebugCommand(target_, path));
+  facts.emplace_back("debug", DebugCommand(target_, path, "clause=" + finding.id));
   facts.emplace_back("replay", ReplayCommand(target_, path));
   auto written = WriteFindingFile(path, FindingHead(facts) + text);
   if (written) finding.path = path;

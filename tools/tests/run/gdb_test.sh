@@ -22,6 +22,10 @@ says '"soon" is invalid; expected one of crash, fault, end'
 commands bt
 run 2 --gdb=crash -- $client totem.cluster_name
 says 'the program does not crash'
+run 2 --gdb=-5s -- true
+says 'the run begins after that time'
+run 0 --gdb=1.5ms -- $client totem.cluster_name
+says '0.001500 s: debugged'
 run 2 --gdb=5s,process=other -- $client totem.cluster_name
 says 'no such process runs then; there are debugged ('
 
@@ -53,8 +57,9 @@ for script in 'missing probe' "totem.cluster_name probe; exec $client missing" '
   ends 0 gdb -nx -batch -ex bt $client "$work/core"
   prints 'Width (text=0x0)'
 done
-run 0 --core="$work/none" -- true
+run 0 --core="$work/none" -- $client totem.cluster_name probe
 says 'no process has crashed'
+[[ ! -e $work/none ]] || fail "$last" 'a signal that is handled has left a core'
 
 # --- a client
 
@@ -68,6 +73,21 @@ for how in abort deadlock hang; do
   run 1 --gdb --cpu-limit=1s -- $client totem.cluster_name $how
   prints "\"$how\""
 done
+
+# Signals that the program survives are no crash.
+commands bt
+for script in 'missing probe' 'missing probes' "totem.cluster_name probe; $client missing" 'missing leave'; do
+  run 1 --gdb=crash -- sh -c "$client $script"
+  prints 'Width (text=0x0)'
+done
+run 1 --gdb -- $client totem.cluster_name probe-abort
+says 'is stopped at SIGABRT'
+run 1 --gdb -- $client totem.cluster_name probe-deadlock
+prints 'pthread_join(thread, NULL);'
+commands 'rewind -1us'
+run 0 --gdb=end -- $client totem.cluster_name
+says 'main has returned'
+prints ' in main ('
 
 # Forth and back. Looking changes nothing, also in a child whose end its parent waits for.
 script="$client totem.cluster_name; $client totem.transport"
@@ -83,7 +103,7 @@ same_files 'gdb changes the trace' "$work/alone" "$work/seen"
 
 commands 'rewind soon' 'rewind 1h' 'rewind 5s' 'print round'
 run 0 --gdb=25s -- $client totem.cluster_name
-says 'rewind: "soon" does not fit'
+says 'rewind: "soon" is invalid'
 says 'the run ends before that time'
 prints '$1 = 0'
 
@@ -97,6 +117,10 @@ call 0 replay --gdb=fault "$work/plan.yaml" -- $client totem.cluster_name
 prints "$(at 'reads here')"
 prints 'abort();'
 prints '$1 = 0x0'
+printf 'cmapsim: 1\nsteps: [{op: set, by: peer, after: 1s, key: a.b, value: uint8:1}, {op: service, action: kill, after: 15s}]\n' >"$work/plan.yaml"
+commands 'print round'
+run 1 --gdb=fault --plan="$work/plan.yaml" -- $client totem.cluster_name
+prints '$1 = 1'
 run 0 --trace="$work/alone" -- $client totem.cluster_name
 line=$(grep -n ' > .* finalize' "$work/alone" | cut -d : -f 1)
 commands 'echo one\n' rewind
@@ -114,6 +138,44 @@ call 0 replay --gdb=1h $plan
 prints ' in cmap_dispatch ('
 prints ' in cmap_initialize ('
 prints "$digest"
+
+# opens STATUS: runs the first command for gdb that the last one has printed.
+opens() {
+  ends "$1" env PATH="$PWD/tools:$PATH" sh -c "$(sed -n 's/^[a-z: ]*debug: //p' <<<"$out"$'\n'"$err" | head -n 1)"
+}
+
+# The defect shows in a later cmap_get, but gdb opens in cmap_dec.
+call 1 check --library=fixtures/wrong/dec_does_nothing.so --service=sim --transport=shm --cases=100 \
+  --clause=cmap_dec.decreases --findings="$work/findings"
+commands 'info symbol $pc'
+opens 0
+[[ $out =~ cmap_dec[^$'\n']*dec_does_nothing.so ]] || fail "$last" "$out"
+printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: EACCES}]\nsteps: [{op: initialize}]\n' >"$work/plan.yaml"
+call 0 replay --gdb=fault "$work/plan.yaml"
+prints 'cmap_initialize + '
+
+# --- a library and a real corosync
+
+live=(replay --service=corosync "$work/plan.yaml")
+printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: set, key: a.b, value: uint8:1}, {op: dec, key: a.b}]\n' >"$work/plan.yaml"
+if "$cmapsim" "${live[@]}" >"$work/alone"; then
+  commands 'break qb_ipcs_response_send' continue 'shell sleep 3' delete 'rewind line=3 process=client' 'info symbol $pc'
+  call 0 "${live[@]}" --gdb
+  says 'corosync (process '
+  says ' > 2 dec '
+  prints '"corosync" hit Breakpoint 1'
+  prints 'cmap_set in section'
+  prints "$(tail -n 1 "$work/alone")"
+  printf '#!/bin/sh\nDEFECT=crash LD_PRELOAD="$LD_PRELOAD":%q exec corosync "$@"\n' \
+    "$PWD/fixtures/clusters/daemon/defects.so" >"$work/daemon"
+  chmod +x "$work/daemon"
+  printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: sleep, duration: 3s}, {op: dec, key: a.b}]\n' >"$work/plan.yaml"
+  commands bt
+  call 0 "${live[@]}" --gdb --corosync="$work/daemon"
+  prints '#0  CountAlarm'
+else
+  echo 'SKIPPED: a live check cannot run here'
+fi
 
 # --- corosync on the second of three nodes
 
@@ -135,7 +197,7 @@ ends 0 gdb -nx -batch -ex bt "$(PATH=$PATH:/usr/sbin command -v corosync)" "$wor
 prints 'qb_loop_run'
 call 1 "${cluster[@]}" --clause=daemon.crash/SIGSEGV
 says 'cluster --gdb=crash,node=beta '
-commands bt 'rewind -1s' 'rewind fault,node=gamma' bt 'rewind crash'
+commands bt 'rewind -1s' 'rewind fault process=corosync node=gamma' bt 'rewind crash'
 call 1 "${cluster[@]}" --gdb=crash,node=beta --trace="$work/seen"
 prints '#0  CountAlarm'
 prints 'qb_loop_run'
@@ -154,5 +216,32 @@ for node in alpha beta gamma; do
   grep -q "^[-0-9.]* $node > .*TOTEM" "$found.log" || fail "$last" "no log of $node"
 done
 grep -q '<svg' "$found.html" || fail "$last" 'no page'
+
+# --- other findings of a cluster
+
+commands 'print how'
+for how in 'exit|in main at '"$(at 'exit(3)')" 'return|returned by main at '"$(at '^int main')"; do
+  cat >"$work/plan.yaml" <<END
+cmapsim: 1
+nodes: [alpha]
+programs: ['false; env A=1 $PWD/$client totem.cluster_name ${how%|*}; exit']
+until: 40s
+END
+  call 1 cluster "$work/plan.yaml" --trace="$work/alone"
+  grep -q "status 3, ${how#*|}$" "$work/alone" || fail "$last" "$out"
+  opens 1
+  says 'debugged (process '
+done
+printf 'cmapsim: 1\nnodes: [beta, {name: alpha, files: {/etc/defect: hang}}]\ncorosync: {totem.transport: udpu}\nuntil: 5s\n' >"$work/plan.yaml"
+call 1 "${cluster[@]}" --clause=members.return
+prints '> corosync on alpha, process '
+prints '> in epoll_wait at defects.c:'
+opens 1
+prints 'defects.c:'
+sed -i s/hang/loop/ "$work/plan.yaml"
+call 1 "${cluster[@]}"
+prints '> corosync on alpha, process '
+prints '> in epoll_wait at defects.c:'
+says ' --gdb=end,process='
 
 finish
