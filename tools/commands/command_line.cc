@@ -17,6 +17,16 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
+// CLI11 shows a flag with an optional value as --gdb{auto}.
+class HelpFormatter : public CLI::Formatter {
+ public:
+  std::string make_option_name(const CLI::Option* option, bool is_positional) const override {
+    const std::string name = Formatter::make_option_name(option, is_positional);
+    const size_t brace = name.find('{');
+    return brace == name.npos ? name : name.substr(0, brace) + "[=" + option->get_type_name() + "]";
+  }
+};
+
 std::vector<std::string> OptionNames(const CLI::App& app) {
   std::vector<std::string> names;
   for (const CLI::Option* const option : app.get_options()) {
@@ -119,7 +129,9 @@ CommandOption& CommandOption::InRange(double least, double most) {
 }
 
 CommandLine::CommandLine(const std::string& description, const std::string& name)
-    : own_(std::make_unique<CLI::App>(description, name)), app_(own_.get()) {}
+    : own_(std::make_unique<CLI::App>(description, name)), app_(own_.get()) {
+  app_->formatter(std::make_shared<HelpFormatter>());
+}
 
 CommandLine::CommandLine(CLI::App* subcommand) : app_(subcommand) {}
 

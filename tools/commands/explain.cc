@@ -14,7 +14,9 @@
 #include "conformance/cluster/known_defects.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
+#include "conformance/programs/judge_program.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/findings/finding.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/situations.h"
@@ -85,6 +87,17 @@ std::string ListFaults(const Glob& glob) {
   return text;
 }
 
+// `word`: a kind of finding as a sweep prints it, a glob of them, or the id of a finding.
+std::string ListProgramFindings(const std::string& word, const Glob& glob) {
+  std::string text;
+  for (const FindingKind kind : AllFindingKinds()) {
+    const std::string name(FindingKindName(kind));
+    if (glob.Matches(name) || (word + "-").starts_with(FileNameOf(name) + "-"))
+      text += name + ", a finding in a program\n  " + std::string(FindingKindSentence(kind)) + "\n";
+  }
+  return text;
+}
+
 // `word`: a glob of clauses, their first part such as "quorum", or the id of a finding.
 std::string ListClusterClauses(const std::string& word) {
   constexpr size_t kWidth = 80;
@@ -127,6 +140,7 @@ std::string Unknown(const std::string& word) {
     if (row.OfCall()) known.push_back(row.name);
   }
   for (const std::string_view name : FaultNames()) known.push_back(name);
+  for (const FindingKind kind : AllFindingKinds()) known.push_back(FindingKindName(kind));
   for (const std::string_view id : SituationIds()) known.push_back(id);
   std::string message = "unknown clause, situation or fault " + Quoted(word);
   if (const auto near = NearestWord(word, known)) {
@@ -165,7 +179,8 @@ int Run(const std::string& word) {
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return FailWith("explain " + word + ": " + glob.error());
-  } else if (text = ListClauses(word) + ListClusterClauses(word) + ListFaults(*glob);
+  } else if (text = ListClauses(word) + ListClusterClauses(word) +
+                    ListProgramFindings(word, *glob) + ListFaults(*glob);
              text.empty()) {
     return FailWith(Unknown(word));
   }
@@ -180,7 +195,8 @@ Command AddExplain(CommandLine& line) {
   CommandLine& explain = line.AddSubcommand("explain", "Explain a clause, a situation or a fault");
   explain
       .AddOption("clause-situation-or-fault", *word,
-                 "Id of a clause or a situation, or name of a fault; a glob of ids, or the name of "
+                 "Id of a clause or a situation, or name of a fault or a finding; a glob of ids, "
+                 "or the name of "
                  "a page, lists clauses; \"situations\" lists those")
       .Required()
       .TypeName("CLAUSE|SITUATION|FAULT");

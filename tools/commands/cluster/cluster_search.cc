@@ -112,7 +112,8 @@ void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
       .TypeName("GLOB");
   line.AddFlag("--bisect", options.bisect, "broken",
                "For `git bisect run`: stop at the first finding, and exit with 125 instead of 2; "
-               "--bisect=mended swaps 0 and 1, to find a fix");
+               "--bisect=mended swaps 0 and 1, to find a fix")
+      .TypeName("mended");
 }
 
 ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options) {

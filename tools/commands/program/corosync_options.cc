@@ -22,7 +22,8 @@ std::string RealCorosyncOptions::Words() const {
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddFlag("--corosync", options.build, kMachinesCorosync,
-               "The real corosync serves the program: the machine's, or --corosync=BUILD");
+               "The real corosync serves the program: the machine's, or --corosync=BUILD")
+      .TypeName("BUILD");
   line.AddOption("--config", options.configuration,
                  "The configuration of that corosync; each of its nodes is in the world")
       .TypeName("FILE");

@@ -20,6 +20,8 @@ refuses() {
 call 0 --help
 help=$out
 for word in check compare report replay run sweep fuzz serve shrink explain; do prints "  $word "; done
+call 0 run --help
+prints '--gdb[=PLACE]  '
 call 0 check --help
 prints --transport
 check_help=$out
@@ -107,6 +109,10 @@ says 'is a file; expected a directory'
 # --- explain
 refuses explain cmap_dispach
 says 'did you mean "cmap_dispatch"?'
+call 0 explain livelock
+prints 'livelock, a finding in a program'
+call 0 explain wrong-answer-cmap_get-service.process.kill
+prints 'wrong answer, a finding'
 call 0 explain 'service.reply.*'
 prints service.reply.delay
 call 0 explain cmap_dispatch.one
