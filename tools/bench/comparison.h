@@ -3,12 +3,12 @@
 // machine.
 //
 //   Compare({.figure = "whole scenario, shm",
-//            .instead = "beside corosync",
+//            .instead = "with corosync",
 //            .open = [] { return Sides{.ours = ..., .instead = ...}; }});
 //   ...
 //   benchmark::RunSpecifiedBenchmarks(&reporter);    // a ComparisonReporter
 //
-//   whole scenario, shm: 58,300 a second, beside corosync 156: 374 times (344 to 427)
+//   whole scenario, shm: 58,300 a second, with corosync 156: 374 times (344 to 427)
 //
 // With --benchmark_out=FILE the library writes the same figures as JSON.
 #pragma once

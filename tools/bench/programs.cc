@@ -52,7 +52,7 @@ tl::expected<Sides, std::string> ASweep() {
 }  // namespace
 
 void ComparePrograms() {
-  Compare({.figure = "runs of corosync-cmapctl -g", .instead = "beside corosync", .open = ARun});
+  Compare({.figure = "runs of corosync-cmapctl -g", .instead = "with corosync", .open = ARun});
   Compare({.figure = "runs of a sweep of corosync-cmapctl -g, one job",
            .instead = "with strace -e inject",
            .open = ASweep});

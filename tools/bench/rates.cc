@@ -93,7 +93,7 @@ void PrintCaseCosts() {
   std::printf("system calls a scenario: %g\npage faults a scenario: %g\n", most.system_calls,
               most.page_faults);
   std::printf(
-      "system calls of the worker for one plan sent and one trace returned, which is beside it: "
+      "system calls of the worker for one plan sent and one trace returned: "
       "%lld\n",
       static_cast<long long>(most.exchange_calls));
 }

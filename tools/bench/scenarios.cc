@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr char kBesideCorosync[] = "beside corosync";
+constexpr char kBesideCorosync[] = "with corosync";
 
 // Connects, tracks, sets, dispatches, deletes and finalizes. Without the deletion a real daemon
 // would keep the key. Then the next run would set the same value again, and wait for ever for the

@@ -131,14 +131,13 @@ void RegisterChecks() {
             kCases});
 }
 
-// Each is compared with runs of the same command beside corosync, without any fault.
+// Each is compared with runs of the same command with corosync, without any fault.
 void RegisterSweeps() {
   const auto add = [](const std::string& figure, const std::string& options,
                       const std::string& command) {
     constexpr int kRuns = 20;
     Register({figure, "sweep --output=$d " + options + " -- " + command, kSweepRuns,
-              "runs beside corosync",
-              [command] { return CommandsBesideCorosync(command, kRuns); }});
+              "runs with corosync", [command] { return CommandsBesideCorosync(command, kRuns); }});
   };
   const std::string get = kGet;
   add("sweep -- " + get, "", get);
