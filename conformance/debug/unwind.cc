@@ -8,10 +8,12 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "conformance/debug/debug_package.h"
 #include "sim/core/process/proc.h"
@@ -54,30 +56,42 @@ std::string PathOfSource(Dwarf_Die* unit, const char* file) {
   Dwarf_Attribute attribute;
   const char* const directory = dwarf_formstring(dwarf_attr(unit, DW_AT_comp_dir, &attribute));
   if (file == nullptr) return {};
-  return file[0] == '/' || directory == nullptr ? file : std::string(directory) + "/" + file;
+  // clang names its headers as /usr/bin/../lib/gcc/...
+  return (std::filesystem::path(directory == nullptr ? "" : directory) / file).lexically_normal();
+}
+
+// From the innermost. dwarf_getscopes looks neither into namespaces, where clang and rustc put
+// their functions, nor into the classes of lambdas.
+void FindScopes(Dwarf_Die& parent, Dwarf_Addr instruction, std::vector<Dwarf_Die>& scopes) {
+  Dwarf_Die child;
+  for (int end = dwarf_child(&parent, &child); end == 0 && scopes.empty();
+       end = dwarf_siblingof(&child, &child)) {
+    FindScopes(child, instruction, scopes);
+    if (dwarf_haspc(&child, instruction) > 0) scopes.push_back(child);
+  }
 }
 
 // Adds a frame for each inlined function at the instruction, and leaves the place of its call in
 // `frame`.
 void AddInlined(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallStack& stack) {
-  Dwarf_Die* scopes = nullptr;
-  if (dwarf_getscopes(&unit, instruction, &scopes) <= 0) return;
-  // Those are the scopes of the inlined function's definition; these are the ones of its callers.
-  Dwarf_Die innermost = scopes[0];
-  std::free(scopes);
-  const int count = dwarf_getscopes_die(&innermost, &scopes);
+  std::vector<Dwarf_Die> scopes;
+  FindScopes(unit, instruction, scopes);
   Dwarf_Files* files = nullptr;
   dwarf_getsrcfiles(&unit, &files, nullptr);
-  for (int i = 0; i < count; ++i) {
-    if (dwarf_tag(&scopes[i]) != DW_TAG_inlined_subroutine) continue;
+  for (Dwarf_Die& scope : scopes) {
+    const char* const name = dwarf_diename(&scope);
+    // The C++ library cannot demangle Rust's symbols.
+    const bool is_mangled =
+        frame.function.starts_with("_R") || frame.function.find('$') != std::string::npos;
+    if (dwarf_tag(&scope) == DW_TAG_subprogram && is_mangled && name != nullptr)
+      frame.function = name;
+    if (dwarf_tag(&scope) != DW_TAG_inlined_subroutine) continue;
     CallFrame& inlined = stack.frames.emplace_back(frame);
-    const char* const name = dwarf_diename(&scopes[i]);
     inlined.function = name == nullptr ? "" : ShortNameOf(name);
     frame.source = PathOfSource(
-        &unit, dwarf_filesrc(files, NumberOf(scopes[i], DW_AT_call_file), nullptr, nullptr));
-    frame.line = static_cast<int>(NumberOf(scopes[i], DW_AT_call_line));
+        &unit, dwarf_filesrc(files, NumberOf(scope, DW_AT_call_file), nullptr, nullptr));
+    frame.line = static_cast<int>(NumberOf(scope, DW_AT_call_line));
   }
-  if (count > 0) std::free(scopes);
 }
 
 // Programs that clang has built lack the index by which libdw finds a unit.

@@ -88,7 +88,9 @@ const CallFrame* CallStack::OwnFrame() const {
 }
 
 std::string CallStack::Function() const {
-  const auto frame = std::ranges::find_if_not(frames, &IsOfLanguage);
+  const auto frame = std::ranges::find_if(frames, [](const CallFrame& one) {
+    return !IsOfLanguage(one) && one.function != "operator()";  // all lambdas have that name
+  });
   return frame == frames.end() || has_left_main ? "" : frame->function;
 }
 
