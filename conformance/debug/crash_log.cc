@@ -1,6 +1,5 @@
 #include "conformance/debug/crash_log.h"
 
-#include <signal.h>
 #include <sys/wait.h>
 
 #include <algorithm>
@@ -12,10 +11,13 @@ namespace {
 
 int ProcessOf(const CrashSignal& crash) { return crash.thread.process; }
 
-CrashSignal::Effect EffectOfEnd(const CrashSignal& crash, int status, Nanos at) {
-  if (WIFSIGNALED(status) && (WTERMSIG(status) == crash.signal || WTERMSIG(status) == SIGABRT))
-    return CrashSignal::kKills;
-  return status != 0 && at - crash.at <= kSecond ? CrashSignal::kFails : CrashSignal::kHandled;
+CrashSignal::Effect EffectOfEnd(const CrashSignal& crash, const StopState& end, Nanos at) {
+  if (WIFSIGNALED(end.status) && WTERMSIG(end.status) == crash.signal) return CrashSignal::kKills;
+  const bool follows = end.handling == FaultHandling::kInHandler ||
+                       (end.handling == FaultHandling::kNone && at - crash.at <= kSecond);
+  if (follows && WIFSIGNALED(end.status)) return CrashSignal::kKills;
+  return crash.signal == 0 || (follows && end.status != 0) ? CrashSignal::kFails
+                                                           : CrashSignal::kHandled;
 }
 
 }  // namespace
@@ -33,11 +35,12 @@ void CrashLog::OnStop(WorldStop& stop) {
   const auto last = std::ranges::find(signals_, thread.process, &ProcessOf);
   const bool has_last = last != signals_.end();
   if (stop.reason() == StopReason::kExit && has_last)
-    last->effect = EffectOfEnd(*last, state.status, stop.moment().at);
+    last->effect = EffectOfEnd(*last, state, stop.moment().at);
   if (stop.reason() != StopReason::kCrash) return;
   const int nth = has_last ? last->nth + 1 : 1;
   if (has_last) signals_.erase(last);
-  signals_.push_back({thread, nth, state.signal, stop.moment().at, state.is_fault});
+  signals_.push_back({thread, nth, state.signal, stop.moment().at, state.is_fault,
+                      state.signal == 0 ? CrashSignal::kFails : CrashSignal::kUnknown});
   first_process_ = stop.first_process();
   stop.request().Add(StopReason::kExit);
 }

@@ -20,13 +20,13 @@ inline namespace debug {
 struct CrashSignal {
   enum Effect : uint8_t {
     kKills,
-    kFails,    // the process exits with an error at once, as after a sanitizer's report
+    kFails,    // the process exits with an error at once, or a sanitizer reports one
     kUnknown,  // it has not ended
     kHandled,
   };
   StoppedThread thread;
-  int nth = 0;  // of its process, from 1
-  int signal = 0;
+  int nth = 0;     // of its process, from 1
+  int signal = 0;  // 0: a sanitizer's report
   Nanos at = 0;
   bool is_fault = false;  // an instruction has caused it
   Effect effect = kUnknown;

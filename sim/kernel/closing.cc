@@ -27,7 +27,7 @@ int Explains(int noticed) {
 
 void BeginClosing(WorldEnd end, int thread) {
   const int subject = end == WorldEnd::kCalls ? thread : Explains(thread);
-  StopFor(StopReason::kEnd, subject);
+  StopAtEnd(subject);
   const Nanos grace = TheScheduler().policy.grace_ns;
   if (TheEnd().closing != WorldEnd::kNone || grace == 0) EndWorld(end, thread);
   TheEnd().closing = end;

@@ -174,9 +174,9 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   const auto handler = reinterpret_cast<void (*)(int, siginfo_t*, void*)>(action.handler);
   if ((action.flags & SA_RESETHAND) != 0) action = {};
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &blocked, nullptr, kMaskSize);
+  EnterHandler(context);
   handler(signal, information, given);
-  // One that has restored the default lets the same crash happen again.
-  if (!IsDefault(action)) ForgetCrash();
+  LeaveHandler(IsDefault(action));
 }
 
 namespace {

@@ -30,8 +30,8 @@ int crash_stops = 0;
 // Until then a further signal belongs to the same crash. A handler that jumps away never returns.
 Nanos crash_lasts_until = -1;
 greg_t faulting_instruction = 0;  // a fault at another one is another crash
-int crash_signal = 0;
-uint64_t handler_frame = 0;  // the handler of the last fault runs below this address
+bool has_reported = false;        // a sanitizer
+uint64_t handler_frame = 0;       // the handler of the last fault runs below this address
 
 void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAKE, 1); }
 
@@ -45,21 +45,23 @@ void StopWith(const ucontext_t& context, StopReason reason) {
   Own().registers = before;
 }
 
-bool RunsHandlerOfFault() {
+FaultHandling HandlingOfFault() {
   constexpr uint64_t kLargestHandler = 512 << 10;
   const greg_t* const registers = Own().registers;
-  return registers == nullptr ||
-         handler_frame - static_cast<uint64_t>(registers[REG_RSP]) < kLargestHandler;
+  if (handler_frame == 0 || registers == nullptr) return FaultHandling::kNone;
+  return handler_frame - static_cast<uint64_t>(registers[REG_RSP]) < kLargestHandler
+             ? FaultHandling::kInHandler
+             : FaultHandling::kJumpedOut;
 }
 
 bool BeginsCrash(int signal, bool is_fault, bool was_sent) {
   StopState& stops = TheStops();
   if (!stops.request.Has(StopReason::kCrash) || TheClock().now <= crash_lasts_until ||
-      (HasHandler(signal) && ++crash_stops > kMostCrashStops)) {
+      (signal != 0 && HasHandler(signal) && ++crash_stops > kMostCrashStops)) {
     return false;
   }
   crash_lasts_until = TheClock().now + kSecond;
-  stops.signal = crash_signal = signal;
+  stops.signal = signal;
   stops.is_fault = is_fault;
   stops.was_sent = was_sent;
   return true;
@@ -131,6 +133,19 @@ void StopBeforeTime(Nanos instant) {
   if (IsDue(instant)) StopFor(StopReason::kTime, Own().index);
 }
 
+void StopAtEnd(int subject) {
+  const Thread& joiner = ThreadAt(subject);
+  const auto waits_for_futex = [](const Thread& thread) {
+    return thread.state == State::kWaits && (thread.awaits & kFutex) != 0;
+  };
+  for (const Thread& thread : UsedThreads()) {
+    if (thread.pid == joiner.pid && waits_for_futex(joiner) && waits_for_futex(thread) &&
+        joiner.futex == thread.clear_tid)
+      subject = static_cast<int>(&thread - UsedThreads().data());
+  }
+  StopFor(StopReason::kEnd, subject);
+}
+
 void StopIfSpinning() {
   if (Me().work.still > kMostIdleCalls / 2) StopFor(StopReason::kSpin, Own().index);
 }
@@ -141,6 +156,7 @@ void StopBeforeExit(int status) {
   StopState& stops = TheStops();
   if (stops.request.reasons == 0) return;
   stops.status = status;
+  stops.handling = HandlingOfFault();
   StopFor(StopReason::kExit, Own().index);
   const auto is_me = [&](const auto& name) { return name.view() == me.program.data(); };
   const bool is_planned = me.command.exists && me.command.source == stops.request.failing_source;
@@ -148,12 +164,14 @@ void StopBeforeExit(int status) {
     StopFor(StopReason::kFailure, Own().index);
 }
 
-void StopAfterOutput(std::string_view bytes) {
+void StopAfterOutput(int fd, std::string_view bytes) {
   const StopRequest& request = TheStops().request;
-  if (request.Has(StopReason::kOutput) && Me().of_program &&
-      !std::ranges::search(bytes, request.text.view()).empty()) {
+  const auto has = [&](std::string_view text) { return !std::ranges::search(bytes, text).empty(); };
+  if (request.Has(StopReason::kOutput) && Me().of_program && has(request.text.view()))
     StopFor(StopReason::kOutput, Own().index);
-  }
+  if (fd != 2 || !request.Has(StopReason::kCrash) || has_reported || Me().runs_init) return;
+  has_reported = has("Sanitizer: ") || has(": runtime error: ");
+  if (has_reported) StopAtSignal(0, /*was_sent=*/false);
 }
 
 void StopForRelease(int pid) {
@@ -161,21 +179,30 @@ void StopForRelease(int pid) {
 }
 
 void StopAtSignal(int signal, bool was_sent) {
-  if (!was_sent && signal != crash_signal && !RunsHandlerOfFault()) ForgetCrash();
+  const FaultHandling handling = HandlingOfFault();
+  if (handling == FaultHandling::kInHandler && crash_stops <= kMostCrashStops) return;
+  if (handling == FaultHandling::kJumpedOut) LeaveHandler(/*crashes_again=*/false);
   if (BeginsCrash(signal, /*is_fault=*/false, was_sent)) StopFor(StopReason::kCrash, Own().index);
 }
 
 bool StopAtFault(int signal, const ucontext_t& context) {
-  handler_frame = reinterpret_cast<uint64_t>(&context);
   const greg_t instruction = context.uc_mcontext.gregs[REG_RIP];
-  if (std::exchange(faulting_instruction, instruction) != instruction) ForgetCrash();
+  if (std::exchange(faulting_instruction, instruction) != instruction) crash_lasts_until = -1;
   if (!BeginsCrash(signal, /*is_fault=*/true, /*was_sent=*/false)) return false;
   StopWith(context, StopReason::kCrash);
   // A breakpoint's signal comes after its instruction.
   return TheStops().debugged_pid == Me().pid && signal != SIGTRAP;
 }
 
-void ForgetCrash() { crash_lasts_until = -1; }
+void EnterHandler(const ucontext_t& context) {
+  handler_frame = reinterpret_cast<uint64_t>(&context);
+}
+
+void LeaveHandler(bool crashes_again) {
+  handler_frame = 0;
+  crash_lasts_until =
+      crashes_again && crash_stops <= kMostCrashStops ? TheClock().now + kSecond : -1;
+}
 
 bool Interrupt(const Thread& thread) {
   if (!TheStops().request.Has(StopReason::kEnd) || std::exchange(TheStops().interrupts, true))

@@ -27,10 +27,12 @@ void StopBeforeCall(long number);
 // For OfferStop.
 void StopAsOffered(StopReason reason);
 void StopBeforeTime(Nanos instant);
+// If the subject only joins a thread that waits for a lock, the stop is about that one.
+void StopAtEnd(int subject);
 void StopIfSpinning();
 // `status`: as from wait.
 void StopBeforeExit(int status);
-void StopAfterOutput(std::string_view bytes);
+void StopAfterOutput(int fd, std::string_view bytes);
 // This process ends, or is about to.
 void StopForRelease(int pid);
 
@@ -39,8 +41,9 @@ void StopAtSignal(int signal, bool was_sent);
 // The same for a signal that an instruction has caused. Returns true if the instruction is to run
 // again, so that the debugger sees the signal.
 [[nodiscard]] bool StopAtFault(int signal, const ucontext_t& context);
-// The program's handler has returned, so that was no crash.
-void ForgetCrash();
+// Around the program's handler. One that has restored the default lets the same crash happen again.
+void EnterHandler(const ucontext_t& context);
+void LeaveHandler(bool crashes_again);
 
 // Makes the thread, which computes without end, stop where it is. False: nobody wants that.
 [[nodiscard]] bool Interrupt(const Thread& thread);

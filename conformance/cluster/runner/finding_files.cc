@@ -46,10 +46,9 @@ std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding)
        ++line) {
     if (line->number(1) != 0) process = ",process=" + std::to_string(line->number(1));
   }
-  if (clause.ends_with(".crash")) return "crash" + node + process;
+  if (clause.ends_with(".crash") || clause.ends_with(".sanitizer")) return "crash" + node + process;
   // The process has ended when such a finding is made.
-  if (clause.ends_with(".exit") || clause == "daemon.sanitizer" || clause == "run.ends")
-    return "end" + node + process;
+  if (clause.ends_with(".exit") || clause == "run.ends") return "end" + node + process;
   return FormatSeconds(finding.at - trace.formed()) + "s" + (process.empty() ? node : process);
 }
 

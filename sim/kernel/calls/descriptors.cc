@@ -284,7 +284,7 @@ long Write(Call& call) {
   if (result > 0 && call.number == SYS_write) {
     const std::string_view bytes(call.Pointer<const char>(1), static_cast<size_t>(result));
     if (fd == 2) RecordErrorOutput(bytes);
-    StopAfterOutput(bytes);
+    StopAfterOutput(fd, bytes);
   }
   Wake(kData);
   if (fd <= 2) WakeOn(kInitNode, kData);  // the first process reads the daemons' logs

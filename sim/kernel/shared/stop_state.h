@@ -13,7 +13,7 @@ inline namespace kernel {
 
 enum class StopReason : uint32_t {
   kNone,
-  kCrash,    // a process has got the signal of a crash, and no handler has run yet
+  kCrash,    // the signal of a crash, before any handler; or the start of a sanitizer's report
   kFault,    // a fault is injected
   kTime,     // nothing has happened yet at StopRequest::at
   kLine,     // the trace gets its line StopRequest::line
@@ -50,6 +50,9 @@ struct StopRequest {
 // In Thread::go: this thread ends the stop. So the world waits for as long as a debugger holds it.
 inline constexpr uint32_t kEndStop = 8;
 
+// Where a process is since its last fault. After kJumpedOut it has left the handler by longjmp.
+enum class FaultHandling : uint8_t { kNone, kInHandler, kJumpedOut };
+
 struct StopState {
   // Set by the outside.
   StopRequest request;
@@ -58,12 +61,13 @@ struct StopState {
 
   std::atomic<uint32_t> count;  // of the stops so far; a futex
   std::atomic<StopReason> reason;
-  int stopper;  // the thread that has the turn
-  int subject;  // the thread that the stop is about
-  int signal;
-  int status;     // of kExit and kFailure, as from wait
-  bool is_fault;  // the signal comes from an instruction
-  bool was_sent;  // it comes from another process
+  int stopper;             // the thread that has the turn
+  int subject;             // the thread that the stop is about
+  int signal;              // 0: a sanitizer's report
+  FaultHandling handling;  // at kExit
+  int status;              // of kExit and kFailure, as from wait
+  bool is_fault;           // the signal comes from an instruction
+  bool was_sent;           // it comes from another process
 
   uint64_t lines;  // in the first `counted` bytes of the trace
   uint64_t counted;

@@ -27,6 +27,7 @@ namespace {
 std::string WhatHappens(const WorldStop& stop) {
   switch (stop.reason()) {
     case StopReason::kCrash:
+      if (stop.state().signal == 0) return "at a sanitizer's report";
       return "at " + SignalName(stop.state().signal);
     case StopReason::kFault:
       return "at the injected fault";
@@ -66,7 +67,8 @@ void AddDebugOptions(CommandLine& line, DebugOptions& options) {
   line.AddFlag(
           "--gdb", options.place, kWhereItGoesWrong,
           "Open gdb where the run goes wrong, or with --gdb=PLACE at crash, fault, end, a time "
-          "such as 12.5s, or line=N of the trace; add ,node=NAME and ,process=NAME to choose")
+          "such as 12.5s, line=N of the trace, or clause=ID of a library's plan; add ,node=NAME "
+          "and ,process=NAME to choose")
       .TypeName("PLACE");
   line.AddOption("--core", options.core, "Write a core of the process that crashes to PATH")
       .TypeName("PATH");
@@ -177,8 +179,10 @@ ErrorOr<StoppedThread> Debugger::Choose(const WorldStop& stop) const {
   // The lowest comes first. After `rewind` that is the process from before.
   const auto rank = [&](const StoppedThread& thread) {
     const bool is_other = last && !has_named && thread.number != last->number;
-    return std::array{!Fits(thread), is_other,
-                      is_other && (thread.node != last->node || thread.program != last->program),
+    return std::array{!Fits(thread),
+                      is_other,
+                      is_other && thread.node != last->node,
+                      is_other && thread.program != last->program,
                       cluster_ ? !IsNamed(thread, cluster_->daemon) : !thread.of_program,
                       thread.waits_for_child};
   };

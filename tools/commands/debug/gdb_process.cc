@@ -64,7 +64,7 @@ define cmapsim-return
   if $cmapsim_shown != 0 && $_thread == $cmapsim_thread
     eval "pipe tbreak *%lu thread %d | cat >/dev/null", $cmapsim_shown, $cmapsim_thread
     pipe continue | grep 'signal\|exited'
-    with language c -- cmapsim-back-into-call
+    pipe with language c -- cmapsim-back-into-call | cat >/dev/null
   end
 end
 define hook-next
@@ -165,10 +165,10 @@ std::string ShowFrameOfLibrary(const GdbTarget& target) {
       const std::string_view begin = TakeTo(line, "-");
       const std::string_view end = TakeTo(line, " ");
       if (!line.starts_with("r-x") || line.find(file) == line.npos) continue;
-      script += fmt::format(
-          "set $cmapsim_frames = 0\nframe apply 100 -q -s -- with language c -- cmapsim-find 0x{} "
-          "0x{}\n",
-          begin, end);
+      script +=
+          "set $cmapsim_frames = 0\n" +
+          Quietly(fmt::format("frame apply 100 -q -s -- with language c -- cmapsim-find 0x{} 0x{}",
+                              begin, end));
     }
   }
   return script + "if $cmapsim_level > 0\n  select-frame level $cmapsim_level\nend\nframe\n";

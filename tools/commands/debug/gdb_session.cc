@@ -64,7 +64,10 @@ void GdbSession::Open(const GdbTarget& target, const std::string& message) {
     Inform("cmapsim: " + message);
     if (!target.stack.advice.empty()) Inform("cmapsim: " + target.stack.advice);
     if (target.stack.has_left_main)
-      Inform("cmapsim: main has returned; `rewind -1us` goes back into it");
+      Inform(
+          "cmapsim: main has returned; to step through it, set a breakpoint, `rewind` to an "
+          "earlier time, and "
+          "`continue`");
     if (attached_ == 0) Inform("cmapsim: in gdb, `rewind` goes back; `help rewind` says how");
     attached_ = target.pid;
     return gdb_.Attach(target);
@@ -81,6 +84,7 @@ void GdbSession::Open(WorldStop& stop, const ErrorOr<StoppedThread>& thread,
         Error("--gdb: " + view.error() + (thread ? "; expected a machine that allows ptrace" : ""));
     return;
   }
+  const CallStack stack = StackOf(stop, *thread);
   const StopState& state = stop.state();
   Open({.pid = view->pid,
         .program = view->program,
@@ -89,10 +93,10 @@ void GdbSession::Open(WorldStop& stop, const ErrorOr<StoppedThread>& thread,
         .preload = view->preload,
         .preload_fd = view->preload_fd,
         .registers = view->threads[0].address,
-        .stack = function.empty() ? StackOf(*view) : CallStack(),
+        .stack = function.empty() ? stack : CallStack(),
         .gets_signal =
             stop.reason() == StopReason::kCrash && state.is_fault && state.signal != SIGTRAP},
-       fmt::format("{} s: {} (process {}{}) is stopped {}", FormatSeconds(now_), thread->program,
+       fmt::format("{} s: {} (process {}{}) is stopped {}", FormatSeconds(now_), stack.program,
                    thread->process, formed_ ? " on " + thread->node_name : "", what));
   if (!done_) return;
   last_ = *thread;

@@ -9,8 +9,10 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/spec/clause.h"
 #include "conformance/targets/simulated/simulated_target.h"
 #include "sim/core/text.h"
+#include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/ending.h"
 #include "sim/world/watcher_link.h"
@@ -50,10 +52,13 @@ class PlanDebugger : public WorkerDebugger {
       return Error(
           "a library's plan has no nodes, and only the process client, and corosync if the service "
           "is real");
+    if (!place.clause.empty() && ClauseRegister::Get().Find(place.clause) == nullptr)
+      return Error("unknown clause " + Quoted(place.clause) + "; `cmapsim explain '*'` lists them");
     auto line = LineAt(place, lines_, observations_);
     if (!line) return Error(line.error());
-    // A world stops only where a call begins.
-    while (target_.live() && *line > 1 && !ShowsCrash(Line(*line)) &&
+    // A world stops only where a call begins. And after a return, the library has no frame.
+    const bool needs_call = target_.live() || Line(*line).mark == '<';
+    while (needs_call && *line > 1 && !ShowsCrash(Line(*line)) &&
            FunctionCalledIn(Line(*line)).empty())
       --*line;
     if (!place.process.empty()) wants_client_ = place.process == kClientProcess;
@@ -133,7 +138,8 @@ class PlanDebugger : public WorkerDebugger {
       return session_.Open(stop, stop.subject(), Where(), FunctionCalledIn(wanted()));
     session_.Open(stop, ServiceIn(stop),
                   Where() +
-                      "\ncmapsim: `rbreak ^message_handler_req_lib_cmap` and `continue` lead to "
+                      "\ncmapsim: with corosync's symbols, `rbreak ^message_handler_req_lib_cmap` "
+                      "and `continue` lead to "
                       "the request; process=client chooses the library");
   }
 

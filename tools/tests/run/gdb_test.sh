@@ -57,7 +57,7 @@ for script in 'missing probe' "totem.cluster_name probe; exec $client missing" '
   ends 0 gdb -nx -batch -ex bt $client "$work/core"
   prints 'Width (text=0x0)'
 done
-run 0 --core="$work/none" -- $client totem.cluster_name probe
+run 1 --core="$work/none" -- $client totem.cluster_name probe-exit
 says 'no process has crashed'
 [[ ! -e $work/none ]] || fail "$last" 'a signal that is handled has left a core'
 
@@ -84,10 +84,25 @@ run 1 --gdb -- $client totem.cluster_name probe-abort
 says 'is stopped at SIGABRT'
 run 1 --gdb -- $client totem.cluster_name probe-deadlock
 prints 'pthread_join(thread, NULL);'
-commands 'rewind -1us'
+run 1 --gdb -- $client missing slow
+says 'is stopped at SIGSEGV'
+run 1 --gdb -- $client totem.cluster_name relock
+prints 'in LockTwice'
+printf '#include <stdlib.h>\nint main(void) {\n  int* p = malloc(4);\n  free(p);\n  return *p;\n}\n' >"$work/freed.c"
+if cc -w -g -fsanitize=address -o "$work/freed" "$work/freed.c"; then
+  run 1 --gdb -- "$work/freed"
+  prints 'return *p;'
+fi
+# clang puts functions into their namespaces, also in the debugging information.
+printf '#include <vector>\nnamespace app {\n[[gnu::noinline]] int Pick(std::vector<int> v) { return v.at(3); }\n}\nint main() { return app::Pick({}); }\n' >"$work/pick.cc"
+if command -v clang++ && clang++ -g -O2 -o "$work/pick" "$work/pick.cc"; then
+  run 1 -- "$work/pick"
+  says 'in app::Pick at pick.cc:3'
+fi
+commands 'break Width' 'rewind 0' continue
 run 0 --gdb=end -- $client totem.cluster_name
 says 'main has returned'
-prints ' in main ('
+prints ', Width (text='
 
 # Forth and back. Looking changes nothing, also in a child whose end its parent waits for.
 script="$client totem.cluster_name; $client totem.transport"
@@ -153,6 +168,8 @@ opens 0
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: EACCES}]\nsteps: [{op: initialize}]\n' >"$work/plan.yaml"
 call 0 replay --gdb=fault "$work/plan.yaml"
 prints 'cmap_initialize + '
+call 2 replay --gdb=clause=cmap_dec.decreses "$work/plan.yaml"
+says 'unknown clause'
 
 # --- a library and a real corosync
 
