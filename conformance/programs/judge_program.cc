@@ -178,18 +178,25 @@ class Judge {
     });
   }
 
-  // Returns the first function that was called with a finalized handle, such as "cmap_finalize",
-  // and its line.
-  static std::pair<std::string, int64_t> MisuseIn(std::string_view trace) {
-    std::set<std::string_view> finalized;
-    std::map<std::string_view, std::string_view> open;  // handles, by the call of finalize
+  // Finds the first call with a finalized handle.
+  static MaybeFinding MisuseIn(std::string_view trace) {
+    std::map<std::string_view, int64_t> finalized;  // with the line of that call
+    std::map<std::string_view, std::pair<std::string_view, int64_t>> open;  // the same, by the call
     for (int64_t number = 1; !trace.empty(); ++number) {
       const TraceLine line = TakeLine(trace);
       if (line.mark != '>' && line.mark != '<') continue;
       const std::string_view handle = FieldIn(line.rest, "handle");
       if (line.mark == '>' && !handle.empty()) {
-        if (finalized.count(handle) != 0) return {"cmap_" + std::string(line.Word(1)), number};
-        if (line.Word(1) == "finalize") open[line.Word(0)] = handle;
+        if (finalized.contains(handle)) {
+          const std::string function = "cmap_" + std::string(line.Word(1));
+          return ProgramFinding{
+              .kind = FindingKind::kMisuses,
+              .detail = "it calls " + function + " with a handle that it has finalized before",
+              .place = function,
+              .line = number,
+              .earlier_line = finalized[handle]};
+        }
+        if (line.Word(1) == "finalize") open[line.Word(0)] = {handle, number};
       } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
         finalized.erase(handle);
         const auto call = open.find(line.Word(0));
@@ -200,13 +207,8 @@ class Judge {
   }
 
   MaybeFinding JudgeHandles() const {
-    const auto [function, line] = MisuseIn(run_.trace);
-    if (function.empty() || !MisuseIn(baseline_.run.trace).first.empty()) return {};
-    return ProgramFinding{FindingKind::kMisuses,
-                          "it calls " + function + " with a handle that it has finalized before",
-                          function,
-                          {},
-                          line};
+    const MaybeFinding finding = MisuseIn(run_.trace);
+    return finding && !MisuseIn(baseline_.run.trace) ? finding : std::nullopt;
   }
 
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
@@ -274,7 +276,7 @@ class Judge {
     const auto lacking = Lacking(OwedLines(), output_);
     if (!lacking.empty()) {
       std::string detail =
-          "it ends as " + run_.ending + " and says nothing, but " + NotDone(baseline_, lacking);
+          "it ends as " + run_.ending + " and reports no error, but " + NotDone(baseline_, lacking);
       const auto added = Lacking(output_, baseline_.lines);
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
       return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail)};
@@ -328,7 +330,7 @@ class Judge {
     if (const std::string key = StillThere(); !key.empty()) {
       return ProgramFinding{
           FindingKind::kLostChange,
-          "it ends as " + run_.ending + " and says nothing, but the map still has " + key};
+          "it ends as " + run_.ending + " and reports no error, but the map still has " + key};
     }
     if (run_.keys == baseline_.run.keys) return {};
     auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
@@ -338,7 +340,7 @@ class Judge {
     if (lacking.empty()) return {};
     return ProgramFinding{FindingKind::kLostChange,
                           "it ends as " + run_.ending +
-                              " and says nothing, but the map lacks: " + QuotedLines(lacking)};
+                              " and reports no error, but the map lacks: " + QuotedLines(lacking)};
   }
 
   // Tells whether another client changes the key of a line of the map while the program is late.

@@ -27,7 +27,7 @@ inline namespace programs {
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
   X(kCrash,       "crash",             "A signal ends it, or a sanitizer reports an error.")            \
   X(kWrongAnswer, "wrong answer",      "It keeps running or ends with status 0, but its output lacks, cuts or repeats what it should print, or is out of date.") \
-  X(kLostChange,  "lost change",       "It ends with status 0 and says nothing, but the service's map lacks what it should have changed.") \
+  X(kLostChange,  "lost change",       "It ends with status 0 and reports no error, but the service's map lacks what it should have changed.") \
   X(kEmptied,     "emptied file",      "It reports an error, and leaves a file empty that has content otherwise.") \
   X(kUnexpected,  "not as expected",   "A run breaks an --expect-* option or --check.")    \
   X(kStopped,     "silently stopped",  "It keeps running, but does not react to a change any more.")          \
@@ -64,7 +64,8 @@ struct ProgramFinding {
   // Why this is a defect of the client libraries, whatever the program does. Empty: it is the
   // program's.
   std::string library = {};
-  int64_t line = 0;  // of the trace, from 1, if one call is the mistake
+  int64_t line = 0;          // of the trace, from 1, if one call is the mistake
+  int64_t earlier_line = 0;  // of the call with which `detail` ends
 };
 using MaybeFinding = std::optional<ProgramFinding>;
 

@@ -247,6 +247,10 @@ class ProgramSubject : public SweepSubject {
     SortByKind(report.causes);
     SortByKind(report.of_libraries);
     JoinCauses(report.causes, report.of_libraries);
+    for (ProgramCause& cause : report.causes) {
+      if (!swept.ended())
+        PreferFaultInId(cause, baseline_, {*runners_.front(), options_.baseline, plan});
+    }
     return report;
   }
 

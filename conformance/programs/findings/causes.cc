@@ -114,7 +114,9 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
 }
 
 bool ProgramCause::AddRun(size_t index, const Trial& with) {
-  ++faults[TroubleText(with)];
+  const std::string fault = TroubleText(with);
+  if (++faults[fault] == 1 || index < first_trials[fault].first)
+    first_trials[fault] = {index, with};
   return AddRuns(1, index);
 }
 

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"
@@ -25,12 +26,16 @@ struct ProgramCause : Finding {
   std::map<std::string, int64_t> faults;  // by text: the number of runs with this fault
   std::string named_after;                // the fault in its id; empty: the first of `faults`
   Trial trial;                            // of the first run that shows the defect
-  Plan plan;                              // the baseline's plan with the trial
+  std::map<std::string, std::pair<size_t, Trial>> first_trials;  // for each of `faults`, numbered
+  Plan plan;  // the baseline's plan with the trial
   ProgramOutcome run;
   ProgramOutcome baseline;  // of the plan without the trial
   RunPlaces places;         // source_places.h
   bool repeated = false;    // a second run showed the finding again
 
+  [[nodiscard]] const std::string& fault_in_id() const {
+    return named_after.empty() ? faults.begin()->first : named_after;
+  }
   // Counts the run with this number. Returns whether it is the first.
   bool AddRun(size_t index, const Trial& with);
   void SetExample(ProgramFinding found, ProgramOutcome in, Trial with);

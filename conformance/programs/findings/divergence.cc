@@ -86,7 +86,9 @@ std::string FormatDivergence(const ProgramOutcome& baseline, const ProgramOutcom
     text +=
         "  Each line has the virtual time in ns, and a mark: > call, < return, ! callback, ~ its "
         "end,\n"
-        "  * injected fault, @ step of the plan, = end of the run.\n";
+        "  * injected fault, @ step of the plan, = end of the run.\n"
+        "  The calls are numbered after the plan's steps, so the runs may number them "
+        "differently.\n";
     if (before > 0) {
       text += "  Both runs, with the line numbers of trace.txt:\n" +
               Excerpt(std::span(lines).subspan(common - before, before), true);

@@ -41,12 +41,12 @@ std::string Called(const ProgramCause& cause) {
   return text;
 }
 
-std::string FaultsOf(const ProgramCause& cause) {
+std::string FaultsOf(const ProgramCause& cause, size_t most = kFaultsNamed) {
   std::string text;
   size_t named = 0;
   for (const auto& [fault, runs] : cause.faults) {
-    if (named++ == kFaultsNamed) {
-      return text + ", and " + std::to_string(cause.faults.size() - kFaultsNamed) + " more";
+    if (named++ == most) {
+      return text + ", and " + std::to_string(cause.faults.size() - most) + " more";
     }
     AddListed(text, fault);
   }
@@ -56,7 +56,7 @@ std::string FaultsOf(const ProgramCause& cause) {
 // What a crash adds to its id: "-in-print_key". Empty: the function's name is not known.
 std::string FunctionInId(const ProgramCause& cause) {
   constexpr size_t kLongest = 80;
-  const auto& place = cause.places.crash ? cause.places.crash : cause.places.end;
+  const auto& place = cause.places.crash;
   const std::string function =
       cause.finding.kind == FindingKind::kCrash && place ? place->stack.Function() : "";
   return function.empty() ? "" : "-in-" + FileNameOf(function).substr(0, kLongest);
@@ -66,8 +66,7 @@ std::string FunctionInId(const ProgramCause& cause) {
 std::string PlainId(const ProgramCause& cause) {
   std::string id(FindingKindName(cause.finding.kind));
   if (!cause.site.function.empty()) id += "-" + cause.site.function;
-  return FileNameOf(id + "-" +
-                    (cause.named_after.empty() ? cause.faults.begin()->first : cause.named_after));
+  return FileNameOf(id + "-" + cause.fault_in_id());
 }
 
 std::string Headline(const ProgramCause& cause) {
@@ -81,8 +80,8 @@ std::string Headline(const ProgramCause& cause) {
 std::string TroubleSentences(const Trial& trial) {
   std::string text;
   for (const Fault& fault : trial.faults) {
-    text += "  " + FaultText(fault) + ", nth=" + std::to_string(fault.nth) + ". " +
-            std::string(RowOf(fault.kind).sentence) + "\n";
+    text += "  " + FaultText(fault) + ", nth=" + std::to_string(fault.nth) +
+            "\n    This kind of fault: " + std::string(RowOf(fault.kind).sentence) + "\n";
   }
   for (const Step& step : trial.steps) {
     text += "  " + TroubleText({{}, {step}}) + ", after " + FormatDuration(TimeOf(step)) + "\n";
@@ -98,11 +97,13 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      const std::string& folder) {
   const FindingKind kind = cause.finding.kind;
   std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
-                     "\n" + std::string(FindingKindSentence(kind)) + "\n" + "Here " + cause.detail +
-                     ".\n\nWhat the plan injects:\n" + TroubleSentences(cause.trial);
-  text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause) + ".\n";
-  if (cause.faults.size() > 1)
-    text += "The id names one of these, and the plan may have another.\n";
+                     "\n" + std::string(FindingKindSentence(kind)) + "\n" +
+                     "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
+                     TroubleSentences(cause.trial);
+  text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause, SIZE_MAX) +
+          ".\n";
+  if (TroubleText(cause.trial) != cause.fault_in_id())
+    text += "The id names one of these, and the plan has another.\n";
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {
@@ -280,6 +281,8 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
     const ProcessPlace* const wrong = WhereWrong(cause);
     if (cause.detail.find(TextOfPlace(wrong)) == std::string::npos)
       text += "  " + SentenceOnWrongPlace(cause) + "\n";
+    if (const std::string into = SentenceOnInjection(cause); !into.empty())
+      text += "  " + into + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
     for (const ProcessPlace* const place : {WhereInjected(cause), wrong}) {
       const std::string advice = place == nullptr ? "" : place->stack.advice;

@@ -88,6 +88,17 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
   }
 }
 
+void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
+  const auto named = cause.first_trials.find(cause.fault_in_id());
+  if (named == cause.first_trials.end() || named->first == TroubleText(cause.trial)) return;
+  ProgramCause other = cause;
+  other.trial = named->second.second;
+  Confirm(other, baseline, how);
+  if (other.repeated && other.detail == cause.detail &&
+      other.site.function == cause.site.function && other.site.program == cause.site.program)
+    cause = std::move(other);
+}
+
 std::string NotRepeated(const ProgramCause& cause) {
   return "left out, because a second run with " + TroubleText(cause.trial) +
          " did not show it: " + std::string(FindingKindName(cause.finding.kind)) + ", " +

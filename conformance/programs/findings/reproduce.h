@@ -22,6 +22,8 @@ struct Reproduction {
 };
 
 void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& how);
+// Takes the run with the fault that the id names as the example, if it shows the same.
+void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reproduction& how);
 
 // A note about a finding that a second run did not show.
 [[nodiscard]] std::string NotRepeated(const ProgramCause& cause);

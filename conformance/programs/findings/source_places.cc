@@ -27,7 +27,10 @@ bool EndsWhereWrong(FindingKind kind) {
 }
 
 bool IsInOwnCode(const std::optional<ProcessPlace>& place) {
-  return place && place->stack.OwnFrame() != nullptr && !place->stack.has_left_main;
+  const CallFrame* const own = place ? place->stack.OwnFrame() : nullptr;
+  return own != nullptr && !place->stack.has_left_main &&
+         (!own->source.empty() ||
+          !IsInRuntime(SiteOf(own->module.substr(own->module.rfind('/') + 1))));
 }
 
 struct WrongPlace {
@@ -42,14 +45,13 @@ WrongPlace WrongPlaceOf(const ProgramCause& cause) {
   const bool exits = cause.run.ending.starts_with("exit");
   if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
   if (kind == kSpins && places.spin) return {&*places.spin, "loops"};
-  // A sanitizer exits where it finds an error.
-  if (kind == kCrash && IsInOwnCode(places.end)) return {&*places.end, "crashes"};
-  if (EndsWhereWrong(kind) && !exits && IsInOwnCode(places.end))
+  if (kind == kCrash && IsInOwnCode(places.end)) return {&*places.end, "ends"};
+  if (EndsWhereWrong(kind) && kind != kCrash && !exits && places.end)
     return {&*places.end, kind == kNoEnd || kind == kWaits ? "waits" : "loops"};
   if (IsInOwnCode(places.call))
-    return {&*places.call, kind == kNoEnd ? "waits" : "makes that call"};
+    return {&*places.call, kind == kNoEnd ? "waits" : "makes the wrong call"};
   if (IsInOwnCode(places.output)) return {&*places.output, "prints that"};
-  if (places.next) return {&*places.next, "makes its next call"};
+  if (IsInOwnCode(places.next)) return {&*places.next, "makes its next call"};
   if (IsInOwnCode(places.end)) return {&*places.end, exits ? "exits" : "waits"};
   const ProcessPlace* const injected = WhereInjected(cause);
   if (injected != nullptr) return {injected, "continues after the call"};
@@ -127,6 +129,10 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   cause.places = runner.Locate(cause.plan, {line, EndOfCallAt(cause.run.trace, line)});
   if (const int64_t call = LineOfWrongCall(cause); call > 0)
     cause.places.call = runner.Locate(cause.plan, {call}).line;
+  if (cause.finding.earlier_line > 0) {
+    const auto earlier = runner.Locate(cause.plan, {cause.finding.earlier_line}).line;
+    if (IsInOwnCode(earlier)) cause.detail += ", in " + PlaceOf(earlier->stack);
+  }
   if (const std::string output = WrongOutputOf(cause); !output.empty())
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
   // The judge knows only files and offsets.
@@ -148,6 +154,26 @@ const ProcessPlace* WhereWrong(const ProgramCause& cause) { return WrongPlaceOf(
 
 std::string TextOfPlace(const ProcessPlace* place) {
   return place == nullptr ? "" : PlaceOf(place->stack);
+}
+
+std::string SentenceOnInjection(const ProgramCause& cause) {
+  if (cause.trial.faults.empty()) return {};
+  const std::string begin = "the plan injects its fault into ";
+  if (cause.site.function.empty()) {
+    const LibcCall call = cause.trial.faults[0].call;
+    return call == LibcCall::kCount ? "" : begin + std::string(LibcCallName(call));
+  }
+  std::string_view trace = cause.run.trace;
+  std::string_view call;  // its number
+  for (bool is_injected = false; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    is_injected = is_injected || line.mark == '*';
+    if (!is_injected && line.mark == '>' && cause.site.function.ends_with(line.Word(1)))
+      call = line.Word(0);
+    if (is_injected && line.mark == '<' && line.Word(0) == call)
+      return begin + cause.site.function + ", which returns " + std::string(line.Word(1));
+  }
+  return begin + cause.site.function;
 }
 
 std::string SentenceOnWrongPlace(const ProgramCause& cause) {

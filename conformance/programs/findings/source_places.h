@@ -18,6 +18,8 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 // As PlaceOf. Empty for null.
 [[nodiscard]] std::string TextOfPlace(const ProcessPlace* place);
 
+// "the plan injects its fault into cmap_get, which returns CS_ERR_BUSY". Empty: into no call.
+[[nodiscard]] std::string SentenceOnInjection(const ProgramCause& cause);
 // "it crashes in main at client.c:19". Empty: it is not known.
 [[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
 // The call stacks, for finding.txt. Empty: there are none.

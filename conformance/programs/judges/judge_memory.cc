@@ -46,7 +46,8 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
   }
   return ProgramFinding{
       FindingKind::kWrongAnswer,
-      "it has no memory for an event, says nothing, and " + NotDone(baseline, lacking), "dropped"};
+      "it has no memory for an event, reports no error, and " + NotDone(baseline, lacking),
+      "dropped"};
 }
 
 MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {

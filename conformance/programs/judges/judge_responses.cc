@@ -73,7 +73,7 @@ class ResponseJudge {
     const bool away = meaning_.service_goes || omission.connected_again;
     const auto kind = away && !ended ? FindingKind::kNoRecovery : FindingKind::kStopped;
     std::string detail = ended
-                             ? "it ends with status 0 and says nothing"
+                             ? "it ends with status 0 and reports no error"
                              : "it goes on, but " + NotDone(baseline_, lacking) + " after a change";
     if (!ended && !response.key.empty()) detail += " of " + response.key;
     if (omission.text.empty()) return ProgramFinding{kind, std::move(detail)};

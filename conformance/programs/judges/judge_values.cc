@@ -139,8 +139,8 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
         calls.empty() ? "a request" : "cmap_" + std::string(OpName(failed->op));
     return ProgramFinding{
         FindingKind::kWrongAnswer,
-        call + " fails, and it says nothing, but shows " + QuotedLine(line) + what, kValueNotRead,
-        LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer)};
+        call + " fails, and it reports no error, but shows " + QuotedLine(line) + what,
+        kValueNotRead, LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer)};
   };
   const Plan still = WithoutChangesFrom(baseline.plan, 0);
   const ProgramOutcome* const without = twins(OtherMaps(still, baseline.run).back());

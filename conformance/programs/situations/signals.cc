@@ -132,8 +132,10 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
     const Nanos until_ns =
         paused ? LastSignal(PlanOf(baseline.plan, trial)) : TimeOf(trial.steps.front());
     if (run.end_ns < until_ns) return {};
-    return ProgramFinding{FindingKind::kNoEnd, "it goes on until something else happens" + when,
-                          "lost signal"};
+    return ProgramFinding{
+        FindingKind::kNoEnd,
+        "it goes on until something else happens, such as the plan's next signal," + when,
+        "lost signal"};
   }
   if (run.ending != baseline.run.ending) return {};
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);

@@ -44,10 +44,14 @@ while IFS='|' read -r name faults words code; do
   search 1 "${name}_wrong $words in main at $name.cc:$line"$'\n' sweep --faults="$faults" -- "$wrong/${name}_wrong"
 done <<'END'
 error_is_absence|service.reply.error*|prints that|no version is set
-finalizes_twice|service.reply.error*|makes that call|^  cmap_finalize
+finalizes_twice|service.reply.error*|makes the wrong call|^  cmap_finalize
 misses_signal|host.signal*|waits|[ (]poll(
 list_is_complete|service.reply.error*|makes its next call|cmap_iter_finalize
 END
+search 1 "finalized before, in main at finalizes_twice.cc:$(grep -n 'if (kWrong)' $wrong/finalizes_twice.cc | cut -d : -f 1)" \
+  sweep -- $wrong/finalizes_twice_wrong
+prints 'its fault into cmap_get_uint32, which returns CS_ERR_NO_MEMORY'
+expect 0 'fault: host.malloc.errno' cat "$work"/findings/finalizes_twice_wrong/*host.malloc.errno*/plan.yaml
 # So do defects of the libraries.
 search 0 'which do not count' sweep --faults='host.send.*' -- "$wrong/list_is_complete_wrong"
 [[ $out != *'_wrong+0x'* ]] || fail "$last" "$out"

@@ -26,7 +26,7 @@ while IFS='|' read -r client argument faults words; do
   prints '1 finding'
   sweep 0 'no finding' "$limit" --faults="$faults" -- "$clients/${client}_right" ${argument:+"$argument"}
 done <<'END'
-shows_zero||service.reply.error*|says nothing, but shows "limit 0"
+shows_zero||service.reply.error*|reports no error, but shows "limit 0"
 exits_with_zero||service.*|but ends with status 0
 counts_twice||service.reply.error*|counts changes twice: it shows "2 changes", not "1 changes"
 trusts_listed_length||*between two calls|app.mode gets shorter after cmap_iter_next
