@@ -66,12 +66,15 @@ std::span<const ClusterClause> ClusterClauses() {
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,
        "No resource of the CIB runs, or is promoted, on more nodes than allowed. No two nodes have "
-       "one "
-       "of the files below /run that the plan's `once` names, checked every 50 ms."},
-      {"resource.nowhere", kAlways, "No resource stays stopped if a node could run it."},
+       "one of the files below /run that the plan's `once` names, checked every 50 ms."},
+      {"resource.nowhere", kAlways,
+       "At the end, no resource is stopped that a node could run. The id says why it is: fencing, "
+       "no-quorum, unstable, blocked, failed-stop, failed-start or unnoticed."},
       {"resource.place", kAlways, "Each resource runs, and is promoted, where the plan says."},
       {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},
-      {"fencing.all-off", kAlways, "Fencing and watchdogs never leave all nodes off."},
+      {"fencing.all-off", kAlways,
+       "Fencing and watchdogs never leave all nodes off. A delay on one fence device "
+       "(pcmk_delay_base), or a quorum device, avoids a fence race."},
       {"fencing.loop", kAlways,
        "No node is fenced or reset three times without a step in between."},
       {"fencing.healthy", kAlways,

@@ -63,8 +63,9 @@ TEST(ClusterPlans, HaveAtMost64Nodes) {
 TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
   const std::pair<std::string, std::string> mistakes[] = {
       {"steps: [{kill: gama}]", R"(3:16: unknown node "gama"; did you mean "gamma"?)"},
-      {"steps: [{after: 5s, heal: all}, {after: 3s, heal: all}]", "3:41: is before the last step"},
-      {"steps: [{wait: 5s, heal: all}]\nuntil: 3s", "4:8: is before the last step"},
+      {"steps: [{after: 5s, heal: all}, {after: 3s, heal: all}]",
+       "3:41: this time is before the last step"},
+      {"steps: [{wait: 5s, heal: all}]\nuntil: 3s", "4:8: this time is before the last step"},
       {"steps: [{kill: beta, for: 1s}]", "3:22: `kill` has no field `for`"},
       {"steps: [{at: 5s, kill: beta}]", "3:10: `at` belongs to `when`; a time is `after`"},
       {"steps: [{kill: beta, stop: beta}]", "3:9: has kill, stop; expected a step for each"},

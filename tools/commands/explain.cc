@@ -110,7 +110,7 @@ std::string ListClusterClauses(const std::string& word) {
     if (clauses.size() > 1) continue;
     text += clause.when == JudgedWhen::kAtEnd
                 ? "  It is judged at the end, when the cluster has had time to recover.\n"
-                : "  It is judged during the whole run.\n";
+                : "  It is judged even if the cluster does not recover.\n";
     if (const Clause* const rule = SentenceOfId(word)) {
       text += "\n" + rule->page + ", " + rule->place + ": \"" + rule->sentence + "\"\n  " +
               rule->text + "\n";

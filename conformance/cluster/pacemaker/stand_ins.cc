@@ -234,7 +234,8 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
       device != plan.resources.end()) {
     notes.push_back(
-        fmt::format("fence devices answer here even if their node is dead; for one that loses its "
+        fmt::format("fence devices without `host` answer here even if their node is dead; for one "
+                    "that loses its "
                     "power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
                     device->id));
   }

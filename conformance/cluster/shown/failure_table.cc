@@ -9,6 +9,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -28,6 +29,10 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
     std::string sentence;
     if (is_fence && FencesNode(effect)) {
       sentence = node + " fences " + trace.NameOf(static_cast<int>(event.number(0)));
+    } else if (event.kind == EventKind::kFenceResult && event.number(1) == 0) {
+      // Each node reports it, so it is not counted.
+      AddIfNew("fencing of " + trace.NameOf(static_cast<int>(event.number(0))) + " fails",
+               sentences);
     } else if (event.kind == EventKind::kPower &&
                static_cast<PowerCause>(event.number(0)) != PowerCause::kFenced) {
       sentence = node + " is " + CauseOfPowerOff(trace, event);

@@ -288,8 +288,9 @@ class ClusterReader {
   Nanos ReadInstant(const YamlNode& node) {
     const Nanos instant = ReadTime(node);
     if (instant < last_) {
-      Fail(node, "is before the last step; expected the time since the cluster formed, " +
-                     FormatDuration(last_) + " or later");
+      Fail(node, "this time is before the last step; expected the time since the cluster formed, " +
+                     FormatDuration(last_) +
+                     " or later; a step's `wait` counts from the step before");
     }
     return last_ = instant;
   }

@@ -17,6 +17,7 @@
 #include "conformance/cluster/story.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/lists.h"
 #include "tools/commands/cluster/cluster_debugger.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/each_failure.h"
@@ -67,11 +68,13 @@ void SayKnown(const std::vector<ClusterFinding>& findings, const Builds& builds)
 
 void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
                       const std::string& words) {
-  if (options.debug.any() || options.files[0] == "-") return;
+  if (!options.debug.place.empty() || options.files[0] == "-") return;
+  std::vector<std::string> commands;
   for (const ClusterEvent& event : trace.events) {
     if (event.kind == EventKind::kFinding && MatchesId(options.verdict.clause, FindingIn(event).id))
-      Inform("cmapsim: debug: " + DebugCommandOf(trace, event, words, options.files[0]));
+      AddIfNew(DebugCommandOf(trace, event, words, options.files[0]), commands);
   }
+  for (const std::string& command : commands) Inform("cmapsim: debug: " + command);
 }
 
 // Writes the trace and the last line, and returns the exit status. `seed`: if it is not the plan's.

@@ -74,6 +74,7 @@ in_order 'vip fails on alpha' 'the monitor of vip on alpha gives: not running' '
 with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
 steps: [{after: 1s, kill: alpha}]'
 in_order 'the device does not answer' '! fencing.fails' '! resource.nowhere/fencing'
+says 'what happened: fencing of alpha fails'
 
 # --- without fencing a resource runs twice; a real agent runs, and its password stays hidden
 
@@ -109,7 +110,7 @@ steps:
   - {after: 5s, fail: vip, operation: start}
   - {after: 6s, fail: vip}'
 in_order 'it has failed on alpha' 'not-beta)'
-says 'fence devices answer here even if their node is dead'
+says 'answer here even if their node is dead'
 with_cib 1 unfenced.xml 'steps: [{after: 1s, run: pkill -9 -x corosync, on: alpha}]'
 [[ $out != *crm_simulate* ]] || fail "$last" "$out"
 

@@ -271,7 +271,7 @@ class ResourceJudge : public EventJudge {
       nodes |= At(i).failed_starts.contains(device) ? Only(i) : 0;
     if (nodes == 0) return;
     verdicts_.Remark(
-        at, "the fence device " + device + " has failed to start on " + trace_.NamesOf(nodes));
+        at, "the fence device " + device + " failed to start earlier, on " + trace_.NamesOf(nodes));
   }
 
   void JudgePlace(const ClusterEvent& at, const std::string& id, std::string_view verb,
