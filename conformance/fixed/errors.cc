@@ -118,9 +118,10 @@ FixedCase JudgeErrorWitness(const ErrorPair& pair, const ErrorWitness& witness,
   const Situation situation(SituationId::kPlan, ProjectPlan{witness.path, {}}.stem());
   why = witness.means + (witness.possible ? "" : " (Robustness: no correct system does this.)");
   if (outcome == pair.code) return one.Saw(outcome, why, situation);
-  return one.Saw(outcome,
-                 "expected " + pair.code + " of " + pair.function + ", got " + outcome + ": " + why,
-                 situation, Conformity::kDeparts);
+  return one.Saw(
+      outcome,
+      "expected " + pair.code + " of " + pair.function + ", got " + outcome + "; the case: " + why,
+      situation, Conformity::kDeparts);
 }
 
 ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOptions& options) {

@@ -84,10 +84,10 @@ FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recordi
     const std::string_view is = TakeLine(rest).text;
     const std::string_view was = TakeLine(recording).text;
     if (is == was) continue;
-    return one.SawUnlikeCorosync(
-        "another run",
-        "expected " + Quoted(was) + " as corosync 3.1.7, got " + Quoted(is) + ": " + means,
-        situation);
+    return one.SawUnlikeCorosync("another run",
+                                 "expected " + Quoted(was) + " as corosync 3.1.7, got " +
+                                     Quoted(is) + "; the case: " + means,
+                                 situation);
   }
   return one.Saw("as corosync 3.1.7", means, situation);
 }

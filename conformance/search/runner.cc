@@ -66,8 +66,8 @@ class CheckRun {
     if (!trouble_.empty()) CallUnrepeatedFlaky(jobs_);
     AnnounceRepeated();
     if (unannounced_ > 0) {
-      options_.say("and " + std::to_string(unannounced_) +
-                   " more findings of these clauses, by other properties; the report has all");
+      options_.say("and " + Count(unannounced_, "more finding") +
+                   " of these clauses, by other properties; the report has all");
     }
     const Clock::time_point searched = Clock::now();
     if (trouble_.empty()) {
@@ -419,15 +419,20 @@ class CheckRun {
     // If the finding needs no faults or tasks, a C program can show it without cmapsim.
     const auto program =
         FormatCProgram(plan, small.id + ": " + small.detail,
-                       std::filesystem::absolute(path).replace_extension(".c").lexically_normal());
+                       std::filesystem::absolute(path).replace_extension(".c").lexically_normal(),
+                       info_.is_driver ? "" : info_.library);
     if (program) Note(WriteBeside(small, ".c", *program));
     // One defect often breaks several clauses.
     if (std::ssize(shown_) >= kFindingsShown || IsListed(plan, shown_)) return;
     shown_.push_back(plan);
     const std::string debug = DebugCommand(info_, path, "clause=" + small.id);
-    options_.show("finding, shrunk: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
-                  IndentedApiTrace(*trace, kLinesShown) + "replay: " + ReplayCommand(info_, path) +
-                  (debug.empty() ? "" : "\ndebug: " + debug));
+    options_.show(
+        "finding, shrunk: " + path + "\n" + FormatPlan(plan) + "trace:\n" +
+        IndentedApiTrace(*trace, kLinesShown) +
+        (program
+             ? "C program: " + std::filesystem::path(path).replace_extension(".c").string() + "\n"
+             : "") +
+        "replay: " + ReplayCommand(info_, path) + (debug.empty() ? "" : "\ndebug: " + debug));
   }
 
   [[nodiscard]] Result ResultOf(const SearchJob& job, std::string_view clause,

@@ -149,7 +149,8 @@ class ShrinkRun {
   [[nodiscard]] ErrorOr<void> WriteCProgram(const Plan& plan) const {
     if (options_.c_program.empty()) return {};
     const auto program = FormatCProgram(
-        plan, name_, std::filesystem::absolute(options_.c_program).lexically_normal());
+        plan, name_, std::filesystem::absolute(options_.c_program).lexically_normal(),
+        options_.run.target.library);
     if (program) return WriteOutput(options_.c_program, *program);
     Inform("cmapsim: note: no C program can show it: " + program.error());
     return {};

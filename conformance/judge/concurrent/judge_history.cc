@@ -401,7 +401,8 @@ class HistoryJudge {
     if (kind == EndingKind::kCrash && EndedBySignal(history_)) return;
     lost_ = false;
     Departs(ClauseOf(*operation.step), outcome, operation,
-            "the run ended in it: " + outcome + " " + std::string(history_.ending_detail));
+            "the run ended in it: " + std::string(EndingName(kind)) + " " +
+                std::string(history_.ending_detail));
   }
 
   // Over shared memory a byte announces each request. If a fault cut off that byte, libqb's server

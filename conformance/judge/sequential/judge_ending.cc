@@ -25,7 +25,8 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
                  "the context points nowhere, and the library must not use it");
   }
   said.Departs(id, outcome,
-               fmt::format("the run ended in {}: {} {}", OpName(step.op), outcome, detail),
+               fmt::format("the run ended in {}: {}{}", OpName(step.op), outcome,
+                           outcome.ends_with(detail) ? "" : " " + std::string(detail)),
                step.op == Op::kGet && step.buffer_size == 0 ? SituationId::kEmptyBuffer
                                                             : SituationId::kUsual);
   return true;

@@ -24,6 +24,7 @@ constexpr std::string_view kHead = R"(
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <filesystem>
 
 static int said(int step, const char *call, cs_error_t result) {
   printf("%d %s: ", step, call);
@@ -282,11 +283,18 @@ ErrorOr<void> CheckPossible(const Plan& plan) {
   return {};
 }
 
+std::string WordsToLink(const std::string& library) {
+  if (library.empty() || library.starts_with("/usr/lib") || library.starts_with("/lib")) return {};
+  const std::filesystem::path file = std::filesystem::absolute(library).lexically_normal();
+  return " -x none " + ShellWord(file.string()) + " -Xlinker " +
+         ShellWord("-rpath=" + file.parent_path().string());
+}
+
 class Program {
  public:
   explicit Program(const Plan& plan) : plan_(plan), steps_(StepsById(plan)) {}
 
-  std::string Text(std::string_view shows, const std::string& file) {
+  std::string Text(std::string_view shows, const std::string& file, const std::string& library) {
     const bool named = file.ends_with(".c");
     const std::string program = named ? file.substr(0, file.size() - 2) : file + ".out";
     // A file in the current folder needs "./" to be run.
@@ -296,10 +304,12 @@ class Program {
     for (const char c : shows) comment += c == '\n' || c == '\\' ? ' ' : c;
     comment += fmt::format(
         ".\n// It prints each call and callback with the number of the plan's step, and the values "
-        "below it.\n// It does not judge them, so its exit status is 0.\n// Run it as root on a "
-        "machine with a running corosync:\n"
-        "//   cc -Wall -Wextra -Werror -o {} {}{} -lcmap && {}\n",
-        ShellWord(program), named ? "" : "-x c ", ShellWord(file), ShellWord(run));
+        "below it,\n// but does not judge them. It needs root and a running corosync, whose keys "
+        "it changes;\n"
+        "// or start it with `cmapsim run --`, which needs neither.\n"
+        "//   cc -Wall -Wextra -Werror -o {} {}{}{} -lcmap && {}\n",
+        ShellWord(program), named ? "" : "-x c ", ShellWord(file), WordsToLink(library),
+        ShellWord(run));
     std::string main_body;
     if (NeedsPeer()) main_body += "  if (cmap_initialize(&peer) != CS_OK) return 2;\n";
     for (const FirstKey& key : plan_.keys.value_or(std::vector<FirstKey>())) {
@@ -402,9 +412,9 @@ class Program {
 }  // namespace
 
 ErrorOr<std::string> FormatCProgram(const Plan& plan, std::string_view shows,
-                                    const std::string& file) {
+                                    const std::string& file, const std::string& library) {
   if (auto possible = CheckPossible(plan); !possible) return Error(possible.error());
-  return Program(plan).Text(shows, file);
+  return Program(plan).Text(shows, file, library);
 }
 
 }  // namespace search

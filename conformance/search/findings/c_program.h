@@ -20,9 +20,10 @@ inline namespace search {
 
 // The comment at the top of the program says what it shows: `shows`. The error says what the plan
 // needs that a program cannot do. `file` is where the program will be, for the command in the
-// comment that compiles it.
+// comment that compiles it and links `library`, by default the machine's.
 [[nodiscard]] ErrorOr<std::string> FormatCProgram(const Plan& plan, std::string_view shows,
-                                                  const std::string& file = "finding.c");
+                                                  const std::string& file = "finding.c",
+                                                  const std::string& library = {});
 
 }  // namespace search
 }  // namespace cmapsim
