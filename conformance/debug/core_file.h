@@ -7,7 +7,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
 inline namespace debug {

@@ -11,7 +11,7 @@
 #include <functional>
 #include <vector>
 
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
 inline namespace debug {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/search/findings/call_frames.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
 inline namespace debug {

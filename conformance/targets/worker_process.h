@@ -51,7 +51,7 @@ struct WorkerOptions {
 class WorkerDebugger {
  public:
   virtual ~WorkerDebugger() = default;
-  // A socket for the worker that starts next, which has worlds (sim/world/watcher_link.h). It stays
+  // A socket for the next worker, which has worlds (sim/world/stops/watcher_link.h). It stays
   // the debugger's. -1: the worker itself is debugged.
   [[nodiscard]] virtual int NewLink() = 0;
   // Returns SharedState::trap_size.

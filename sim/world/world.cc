@@ -23,7 +23,7 @@
 #include "sim/world/read_result.h"
 #include "sim/world/snapshot.h"
 #include "sim/world/spin_guard.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
 inline namespace world {

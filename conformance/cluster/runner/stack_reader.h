@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "conformance/cluster/judge/cluster_judge.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 #include "sim/world/world.h"
 
 namespace cmapsim {

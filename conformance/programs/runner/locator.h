@@ -3,7 +3,7 @@
 
 #include "conformance/debug/crash_keeper.h"
 #include "conformance/programs/outcome.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
 inline namespace programs {

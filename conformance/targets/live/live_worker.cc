@@ -53,7 +53,7 @@
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/child_host.h"
 #include "sim/world/files/writable.h"
-#include "sim/world/watcher_link.h"
+#include "sim/world/stops/watcher_link.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -66,7 +66,7 @@ struct Options {
   int trace_fd = -1;
   int peer_fd = -1;
   int succession_fd = -1;
-  int watcher_fd = -1;  // sim/world/watcher_link.h
+  int watcher_fd = -1;  // sim/world/stops/watcher_link.h
   int job = 0;
   std::string library;
   std::string driver;  // a shell command, in place of a library

@@ -13,7 +13,7 @@
 #include "conformance/debug/crash_keeper.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 #include "sim/world/world_spec.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/debug/debug_place.h"

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 #include "tools/commands/debug/debug_place.h"
 #include "tools/commands/debug/gdb_process.h"
 

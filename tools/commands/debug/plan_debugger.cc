@@ -15,7 +15,7 @@
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/ending.h"
-#include "sim/world/watcher_link.h"
+#include "sim/world/stops/watcher_link.h"
 #include "tools/commands/debug/gdb_session.h"
 #include "tools/commands/debug/plan_place.h"
 

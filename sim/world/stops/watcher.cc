@@ -1,4 +1,4 @@
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 #include <fcntl.h>
 #include <linux/futex.h>

@@ -8,7 +8,7 @@
 #include <functional>
 #include <optional>
 
-#include "sim/world/watcher.h"
+#include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -1,4 +1,4 @@
-#include "sim/world/watcher_link.h"
+#include "sim/world/stops/watcher_link.h"
 
 #include <poll.h>
 #include <sys/mman.h>
