@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <optional>
 #include <vector>
 
@@ -24,7 +25,6 @@ constexpr std::string_view kHead = R"(
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <filesystem>
 
 static int said(int step, const char *call, cs_error_t result) {
   printf("%d %s: ", step, call);
