@@ -64,7 +64,7 @@ define cmapsim-return
   if $cmapsim_shown != 0 && $_thread == $cmapsim_thread
     eval "pipe tbreak *%lu thread %d | cat >/dev/null", $cmapsim_shown, $cmapsim_thread
     pipe continue | grep 'signal\|exited'
-    pipe with language c -- cmapsim-back-into-call | cat >/dev/null
+    pipe -- with language c -- cmapsim-back-into-call | cat >/dev/null
   end
 end
 define hook-next
@@ -133,7 +133,7 @@ std::string GdbWord(const std::string& path) {
 
 // gdb has no other way to hide what one command prints.
 std::string Quietly(const std::string& command) {
-  return "pipe -d __quiet " + command + " __quiet cat >/dev/null\n";
+  return "pipe -d __quiet -- " + command + " __quiet cat >/dev/null\n";
 }
 
 std::string ShowOwnFrame(const GdbTarget& target) {
