@@ -25,6 +25,9 @@ class HelpFormatter : public CLI::Formatter {
     const size_t brace = name.find('{');
     return brace == name.npos ? name : name.substr(0, brace) + "[=" + option->get_type_name() + "]";
   }
+  std::string make_option_opts(const CLI::Option* option) const override {
+    return option->get_fnames().empty() ? Formatter::make_option_opts(option) : "";
+  }
 };
 
 std::vector<std::string> OptionNames(const CLI::App& app) {
