@@ -88,8 +88,8 @@ TEST(ClusterCuts, AListOfListsIsAPartition) {
 
 TEST(ClusterCuts, GetANoteIfTheyHaveNoEffect) {
   const std::pair<std::string, std::string> cases[] = {
-      {"{cut: a, and: a}", "cuts nothing: it names no link"},
-      {"{cut: a}, {wait: 1s, cut: a, and: b}", "cuts nothing: its links are cut already"},
+      {"{cut: a, and: a}", "has no effect: it names no link"},
+      {"{cut: a}, {wait: 1s, cut: a, and: b}", "has no effect: its links are cut already"},
       {"{after: 2s, cut: a}, {after: 2s, heal: all}", "lasts no time, because the heal"},
       {"{wait: 2s, cut: a}, {kill: b}, {after: 2s, heal: a}", "lasts no time, because the heal"},
       {"{cut: a}, {cut: b}", "lasts no time, because the next partition"}};

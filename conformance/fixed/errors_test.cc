@@ -152,7 +152,8 @@ TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
     ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
     EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
     EXPECT_EQ(shown.seen->outcome, result);
-    EXPECT_EQ(shown.detail, "expected CS_ERR_INTERRUPT of cmap_set, got " + result + ": A signal.");
+    EXPECT_EQ(shown.detail,
+              "expected CS_ERR_INTERRUPT of cmap_set, got " + result + "; the case: A signal.");
   }
 }
 

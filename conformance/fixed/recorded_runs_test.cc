@@ -79,9 +79,9 @@ TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
   EXPECT_FALSE(Compared(recording, "0 > 0 get\n7 < 0 CS_OK\n7 = finished\n").unlike_corosync);
   const FixedCase other = Compared(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
   EXPECT_TRUE(other.unlike_corosync);
-  EXPECT_EQ(
-      other.detail,
-      "expected \"- < 0 CS_OK\" as corosync 3.1.7, got \"- < 0 CS_ERR_ACCESS\": One key is read.");
+  EXPECT_EQ(other.detail,
+            "expected \"- < 0 CS_OK\" as corosync 3.1.7, got \"- < 0 CS_ERR_ACCESS\"; the case: "
+            "One key is read.");
   EXPECT_TRUE(Compared(recording, "0 > 0 get\n").unlike_corosync);
   EXPECT_FALSE(Compared(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
 }

@@ -108,8 +108,9 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
   EXPECT_TRUE(Has(text,
                   "\n1. cmap_dec.decreases: fails in 9 of 10 cases (simulated, shm; simulated, "
                   "socket)\n   expected 1, got 2\n   plan: p.yaml\n"
-                  "   by the same cases: a, b, c, d, e, f and 1 more\n"))
+                  "   debug: cmapsim replay --gdb=clause=cmap_dec.decreases --library="))
       << text;
+  EXPECT_TRUE(Has(text, "   by the same cases: a, b, c, d, e, f and 1 more\n")) << text;
   EXPECT_FALSE(Has(text, "\n2. "));
   EXPECT_TRUE(text.ends_with("\ndoes not conform: 1 clause: cmap_dec.decreases\n"));
 }

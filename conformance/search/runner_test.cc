@@ -382,7 +382,7 @@ TEST_F(Runs, ShowSmallFindingsWithTheirTraceAndHowToReplayThem) {
   std::vector<std::string> shown;
   options_.show = [&shown](const std::string& text) { shown.push_back(text); };
   const TargetReport report = Check();
-  ASSERT_EQ(shown.size(), 3U);
+  ASSERT_EQ(shown.size(), 1U) << "all findings shrink to the same plan";
   const std::string path = Find(report, kSleeps, "sleeps/a").plan;
   const std::string trace = Read(fs::path(path).replace_extension(".trace"));
   EXPECT_EQ(EndingOf(trace).value().kind, EndingKind::kFinished);

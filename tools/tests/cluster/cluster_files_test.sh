@@ -49,7 +49,7 @@ done <<'END'
 files: {app.conf: x}|is not a valid path on a node
 files: {/proc/version: x}|belongs to the kernel
 files: {/etc/corosync/corosync.conf: x}|cmapsim writes this file
-files: {/etc/app: {from: missing}}|is no file
+files: {/etc/app: {from: missing}}|is not a file
 files: {/etc/app: {text: x, mode: 999}}|an octal mode
 files: {/etc/app: {mode: 600}}|either `text` or `from`
 files: [/etc/app]|a map from paths

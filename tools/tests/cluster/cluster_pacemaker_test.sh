@@ -15,7 +15,7 @@ first=$out
 call 1 cluster "$examples/fence-race.yaml"
 [[ $out == "$first" ]] || fail "$last" 'differs from the first run'
 call 0 report "$work/race.trace"
-for words in '>alpha fences beta</text>' '>beta fences alpha</text>' 'off: fenced by beta' '>away<' '>DC<' 'cut: beta'; do
+for words in '>alpha fences beta</text>' '>beta fences alpha</text>' 'off: fenced by beta' '>down<' '>DC<' 'cut: beta'; do
   prints "$words"
 done
 call 1 cluster "$examples/fence-loop.yaml"

@@ -99,7 +99,7 @@ if command -v clang++ && clang++ -g -O2 -o "$work/pick" "$work/pick.cc"; then
   run 1 -- "$work/pick"
   says 'in app::Pick at pick.cc:3'
 fi
-commands 'break Width' 'rewind 0' continue
+commands 'break Width' 'rewind 1s' continue
 run 0 --gdb=end -- $client totem.cluster_name
 says 'main has returned'
 prints ', Width (text='

@@ -96,7 +96,7 @@ prints_just 'test.a (str) = there'
 # --- a crash has a call stack
 run 1 --trace="$work/trace" -- $sampler crash
 says 'cmapsim: crash SIGSEGV after '
-says 'Read(int const volatile*)'
+says 'in Read at sampler.cc:'
 says 'in main at sampler.cc:'
 [[ $err != *preload* ]] || fail "$last" "$err"
 grep -Eq ' \| frame 0x[0-9a-f]+ sampler$' "$work/trace" || fail "$last" "the trace has no frames" "$(tail -n 5 "$work/trace")"
