@@ -166,7 +166,9 @@ void StopBeforeExit(int status) {
 
 void StopAfterOutput(int fd, std::string_view bytes) {
   const StopRequest& request = TheStops().request;
-  const auto has = [&](std::string_view text) { return !std::ranges::search(bytes, text).empty(); };
+  const auto has = [&](std::string_view text) {
+    return std::search(bytes.begin(), bytes.end(), text.begin(), text.end()) != bytes.end();
+  };
   if (request.Has(StopReason::kOutput) && Me().of_program && has(request.text.view()))
     StopFor(StopReason::kOutput, Own().index);
   if (fd != 2 || !request.Has(StopReason::kCrash) || has_reported || Me().runs_init) return;
