@@ -30,7 +30,7 @@ std::string_view BaseNameOf(std::string_view path) { return path.substr(path.rfi
 
 // Demangles only C++ names, because a C name such as f would be read as a type.
 std::string Demangled(std::string_view symbol) {
-  const std::string name(symbol.substr(0, symbol.find('@')));
+  std::string name(symbol.substr(0, symbol.find('@')));
   if (!name.starts_with("_Z")) return name;
   int status = 0;
   const std::unique_ptr<char, decltype(&std::free)> text(
