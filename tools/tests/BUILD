@@ -169,7 +169,10 @@ TESTS = {
         "//fixtures/programs:threads",
         "//fixtures/programs:waiting",
     ],
-    "wrong_daemons_test": ["//conformance/targets:wrong_daemon.so"],
+    "wrong_daemons_test": [
+        "//conformance/targets:wrong_daemon.so",
+        "//fixtures/reimplementation:libcmap.so.4",
+    ],
     "run_told_test": [
         "//fixtures/programs:others",
         "//fixtures/programs:sampler",

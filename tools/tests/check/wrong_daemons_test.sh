@@ -80,4 +80,17 @@ out=$(<"$work/out")
 ((status == 130)) || fail "$last" "exit status $status, expected 130" "$out"
 prints interrupted
 
+# --- a genuine daemon gives two connections of one virtual instant different names
+cat >"$work/again.yaml" <<'END'
+cmapsim: 1
+transport: socket
+steps:
+  - {op: initialize}
+  - {op: track_add, key: a.b, track: [add], on_callback: [{steps: [{op: finalize}, {op: initialize, connection: 1}]}]}
+  - {op: set, by: peer, key: a.b, value: uint8:1}
+  - {op: dispatch, mode: ONE}
+END
+call 0 replay --corosync="$corosync" --library=fixtures/reimplementation/libcmap.so.4 "$work/again.yaml"
+prints '< 3 CS_OK'
+
 finish
