@@ -23,6 +23,7 @@
 // If the environment variable CMAPSIM_JUDGED names a file, each case appends its observations to it
 // (observation_text.h), behind its name and a hash of its plan and trace. tools/dev/baseline uses
 // this.
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -32,6 +33,7 @@
 #include <fstream>
 #include <iterator>
 #include <map>
+#include <numeric>
 #include <ostream>
 #include <set>
 #include <string>
@@ -179,41 +181,84 @@ std::string NameOfCase(const testing::TestParamInfo<JudgeCase>& info) {
 
 INSTANTIATE_TEST_SUITE_P(Each, WrittenCase, testing::ValuesIn(WrittenCases()), NameOfCase);
 
-// --- Cases that no file can have: a loop makes the first, and the second counts observations.
+// --- Cases that no file can have: a loop makes them, or they count observations.
 
-// Makes a case with 300 events. The first dispatch ALL handles `told` of them, and a second one the
-// rest.
-JudgeCase Backlog(int told, bool live) {
-  constexpr int kEvents = 300;
-  JudgeCase c = {.name = "a large backlog", .live = live};
+using Numbers = std::vector<int>;
+
+Numbers Range(int begin, int end) {
+  Numbers numbers(static_cast<size_t>(end - begin));
+  std::iota(numbers.begin(), numbers.end(), begin);
+  return numbers;
+}
+
+// Makes a live case in which another client adds keys with this value. Each of `dispatches` lists
+// the keys, by number, for which one dispatch ALL calls back.
+JudgeCase Backlog(int keys, const std::string& value, const std::vector<Numbers>& dispatches) {
+  JudgeCase c = {.name = "a large backlog", .live = true};
   c.steps =
       "{op: initialize}\n"
       "{op: track_add, key: test., track: [add, modify, delete, prefix]}\n";
   c.trace = "> 0 initialize\n< 0 CS_OK handle=h1\n> 1 track_add\n< 1 CS_OK track=k1\n";
-  std::string callbacks[2];
-  for (int i = 0; i < kEvents; ++i) {
-    const std::string key = "test.a" + std::to_string(i);
-    c.steps += "{op: set, by: peer, key: " + key + ", value: uint8:1}\n";
-    c.trace += "1 @ " + std::to_string(i + 2) + " set CS_OK\n";
-    callbacks[i < told ? 0 : 1] +=
-        "3 ! 1 handle=h1 track=k1 event=ADD key=" + key + " new=uint8:1 old=unset\n3 ~ 1\n";
+  int id = 2;
+  for (int key = 0; key < keys; ++key) {
+    c.steps += fmt::format("{{op: set, by: peer, key: test.a{}, value: {}}}\n", key, value);
+    c.trace += fmt::format("@ {} set CS_OK\n", id++);
   }
-  for (int i = 0; i < 2; ++i) {
-    const std::string id = std::to_string(kEvents + 2 + i);
+  for (const Numbers& told : dispatches) {
     c.steps += "{op: dispatch, mode: ALL}\n";
-    c.trace.append("3 > ").append(id).append(" dispatch\n").append(callbacks[i]);
-    c.trace.append("3 < ").append(id).append(" CS_OK\n");
+    c.trace += fmt::format("> {} dispatch\n", id);
+    for (const int key : told) {
+      c.trace += fmt::format(
+          "! 1 handle=h1 track=k1 event=ADD key=test.a{} new={} old=unset\n~ 1\n", key, value);
+    }
+    c.trace += fmt::format("< {} CS_OK\n", id++);
   }
-  c.trace += "3 = finished";
+  c.trace += "= finished";
   return c;
 }
 
+JudgeCase Departing(JudgeCase c, const std::string& departure) {
+  c.departs = {departure};
+  return c;
+}
+
+constexpr char kLeftWaiting[] = "cmap_dispatch.all [] callbacks left waiting";
+constexpr char kLarge[] = "binary:07*16384";
+
 TEST(JudgeDispatch, ALiveServiceMayHoldBackEventsThatDoNotFit) {
-  ExpectJudged(Backlog(200, true));
-  for (JudgeCase left : {Backlog(199, true), Backlog(299, false)}) {
-    left.departs = {"cmap_dispatch.all [] callbacks left waiting"};
-    ExpectJudged(left);
-  }
+  const auto split_at = [](int n) { return Backlog(300, "uint8:1", {Range(0, n), Range(n, 300)}); };
+  ExpectJudged(split_at(200));
+  ExpectJudged(Departing(split_at(199), kLeftWaiting));
+  JudgeCase simulated = split_at(299);
+  simulated.live = false;
+  ExpectJudged(Departing(simulated, kLeftWaiting));
+}
+
+// Linux 6 charges a socket 20,736 bytes for each of these events, so a stock buffer takes 21.
+TEST(JudgeDispatch, LargeEventsFillASocketBeforeTheirValuesDo) {
+  const auto split_at = [](int n) { return Backlog(24, kLarge, {Range(0, n), Range(n, 24)}); };
+  ExpectJudged(split_at(21));
+  ExpectJudged(Departing(split_at(16), kLeftWaiting));
+}
+
+TEST(JudgeDispatch, AnEventThatWasHeldBackIsLostIfALaterOneComes) {
+  ExpectJudged(Departing(Backlog(24, kLarge, {Range(0, 21), {21, 23}, {}}),
+                         "cmap_track_add.notify_fn [] not called"));
+}
+
+TEST(JudgeDispatch, AnEventThatWasHeldBackComesOnce) {
+  ExpectJudged(Departing(Backlog(24, kLarge, {Range(0, 21), {21, 22, 21, 23}}),
+                         "cmap_track_add.notify_fn [] called twice for one change"));
+}
+
+TEST(JudgeDispatch, TheEventOfADeletedTrackerMayStillBeHeldBackAfterADispatch) {
+  JudgeCase c = Backlog(24, kLarge, {});
+  c.steps += "{op: track_delete}\n{op: dispatch, mode: ALL}\n{op: dispatch, mode: ONE}\n";
+  c.trace.insert(c.trace.rfind("= finished"),
+                 "> 26 track_delete\n< 26 CS_OK\n> 27 dispatch\n< 27 CS_OK\n"
+                 "> 28 dispatch\n< 28 CS_ERR_BAD_HANDLE\n");
+  ExpectJudged(
+      Departing(c, "cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks"));
 }
 
 // An observation that nearly every call gives is reported once for each run if it conforms, and

@@ -48,6 +48,11 @@ void LargeBacklog(Script& s) {
 
 void LargeValues(Script& s) {
   WriteBacklog(s, {.rounds = 5, .events = 20, .rarely = 80, .large = true});
+  if (!s.live() || s.mode() == kDispatchBlocking) return;
+  // A daemon holds back what does not fit into a socket, so ALL may leave events. They must come
+  // while the last dispatch waits.
+  s.Add(Dispatch(kDispatchAll));
+  s.Add(Dispatch(kDispatchBlocking));
 }
 
 }  // namespace

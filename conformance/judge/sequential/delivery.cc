@@ -8,6 +8,16 @@ namespace {
 
 Nanos SaturatingAdd(Nanos a, Nanos b) { return a > kNever - b ? kNever : a + b; }
 
+// Linux charges a socket for the memory that a datagram takes. It rounds the first 16 KiB up to a
+// power of two and the rest up to pages, and adds its own records.
+size_t MostBufferUsedBy(const KeyChange& change) {
+  constexpr size_t kHeader = 336;  // docs/corosync/wire.md
+  constexpr size_t kMostRounding = 8192;
+  constexpr size_t kMostRecords = 1024;
+  const size_t size = kHeader + change.bytes;
+  return size + std::min(size, kMostRounding) + kMostRecords;
+}
+
 }  // namespace
 
 SituationId GhostSituation(const Pending& pending) {
@@ -30,25 +40,27 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
     e.tracker = trackers_.Of(t);
     e.optional = !c.certain || doubtful || t.state == Tracker::State::kUncertain || t.TracksAll() ||
                  service_.PerhapsDead(connection.epoch);
-    e.due_ns = Floods(connection) ? kNever : SaturatingAdd(now_ns, DelayBound(connection));
+    e.held_back = Floods(connection);
+    e.due_ns = e.held_back ? kNever : SaturatingAdd(now_ns, DelayBound(connection));
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
   }
   return index;
 }
 
-// A daemon sends events at once while there is room. Over shared memory there is room for 278
-// events, each of which is a byte on a socket, and for 1 MiB of values (observed with 3.1.7). The
-// daemon holds back the first event that does not fit, and all later ones.
+// A daemon sends events at once while there is room. It holds back the first event that does not
+// fit, and all later ones. Over shared memory there is room for 278 events, each of which is a byte
+// on a socket, and for 1 MiB (observed with 3.1.7). A socket takes events until its buffer is full,
+// which comes first unless the machine has raised net.core.wmem_max.
 bool Delivery::Floods(Connection& c) const {
   constexpr size_t kSurelySent = 200;
-  constexpr size_t kBytesSurelySent = 400'000;
+  constexpr size_t kStockSendBuffer = 425'984;
   if (!live_) return false;
   if (c.queue_.empty()) c.flooded_ = false;
   if (c.flooded_) return true;
   size_t bytes = 0;
-  for (const Index<Event> index : c.queue_) bytes += ChangeOf(events_[index]).bytes;
-  c.flooded_ = c.queue_.size() >= kSurelySent || bytes >= kBytesSurelySent;
+  for (const Index<Event> index : c.queue_) bytes += MostBufferUsedBy(ChangeOf(events_[index]));
+  c.flooded_ = c.queue_.size() >= kSurelySent || bytes >= kStockSendBuffer;
   return c.flooded_;
 }
 
@@ -94,12 +106,19 @@ void Delivery::Finalize(Connection& c) {
   for (const auto& [name, t] : c.trackers_by_name) trackers_[t].state = Tracker::State::kDeleted;
 }
 
-void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
+void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial, Nanos begun_ns) {
   Event& e = events_[event];
   e.state = Event::State::kDispatched;
   e.dispatched_in = serial;
   c.last_event_ = event;
   const auto at = std::ranges::lower_bound(c.queue_, event);
+  // The daemon sends in order, so the events of earlier changes are no longer held back.
+  for (auto before = c.queue_.begin(); e.held_back && before != at; ++before) {
+    Event& earlier = events_[*before];
+    const bool is_earlier =
+        earlier.change < e.change && ChangeOf(earlier).ordered && ChangeOf(e).ordered;
+    if (is_earlier && std::exchange(earlier.held_back, false)) earlier.due_ns = begun_ns;
+  }
   if (at != c.queue_.end() && *at == event) c.queue_.erase(at);
   DropGhostsBefore(c, e.change);
 }
@@ -109,7 +128,7 @@ void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change) {
   std::erase_if(c.queue_, [&](Index<Event> index) {
     Event& e = events_[index];
     if (e.state != Event::State::kGhost) return false;
-    if (e.change >= change) {
+    if (e.change >= change || e.held_back) {
       c.may_have_ghosts_ = true;
       return false;
     }

@@ -3,7 +3,7 @@
 //   Delivery delivery(plan, live, service, trackers);
 //   delivery.Tell(change, now_ns, caused_in);       // an event for each tracker of the key
 //   delivery.CountDue(connection, now_ns)           // events that must be dispatched by now
-//   delivery.Dispatched(connection, event, call);   // its callback ran
+//   delivery.Dispatched(connection, event, call, begun_ns);
 //
 // A *ghost* is an event of a tracker that was deleted meanwhile. It may still lie in the queue of
 // its connection.
@@ -50,6 +50,7 @@ struct Event {
   Index<Tracker> tracker;
   State state = State::kWaiting;
   bool optional = false;      // it is also correct if it never comes
+  bool held_back = false;     // the daemon may have had no room for it, and sends it later
   Nanos due_ns = 0;           // it has surely arrived by then; kNever: unknown
   int32_t caused_in = kNone;  // serial number of the innermost dispatch whose callback caused it
   int32_t dispatched_in = kNone;  // serial number of the dispatch that ran its callback
@@ -134,9 +135,10 @@ class Delivery {
     for (Event& e : events_) e.optional = e.optional || fits(e);
   }
 
-  void Dispatched(Connection& c, Index<Event> event, int32_t serial);
+  // The dispatch with this serial number, which began at `begun_ns`, ran the event's callback.
+  void Dispatched(Connection& c, Index<Event> event, int32_t serial, Nanos begun_ns);
   // Drops ghosts that are older than this change. The dispatch that reached the change must have
-  // met them.
+  // met them, unless they were held back.
   void DropGhostsBefore(Connection& c, Index<MapChange> change);
   void DropGhosts(Connection& c) { DropGhostsBefore(c, changes_.next()); }
   void DropOldestGhost(Connection& c);

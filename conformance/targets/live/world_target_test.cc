@@ -54,7 +54,7 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
     const auto& [name, plan] = plans[i];
     const std::string again = TraceOf(**backward, plan);
     // corosync sends queued events when one of its timers wakes it next.
-    if (name.starts_with("full-ring/")) {
+    if (name.starts_with("full-ring/") || name.ends_with("/large-values")) {
       EXPECT_EQ(Comparable(again), Comparable(traces[i])) << name;
     } else {
       EXPECT_EQ(again, traces[i]) << name;
