@@ -57,17 +57,20 @@ std::optional<SleepingCall> ReadSleepingCall(pid_t proc_id) {
     argument = std::strtoull(text.c_str(), nullptr, 16);
   }
   if (!file) return std::nullopt;
-  const auto is_time = [&](size_t i) { return static_cast<int32_t>(arguments[i]) >= 0; };
+  const auto polls_for = [&](size_t i) {
+    const int timeout_ms = std::max(static_cast<int32_t>(arguments[i]), -1);
+    return SleepingCall{.ends = timeout_ms >= 0, .polls = true, .timeout_ms = timeout_ms};
+  };
   switch (number) {
     case SYS_futex:
       return SleepingCall{.ends = arguments[3] != 0};
     case SYS_poll:
-      return SleepingCall{.ends = is_time(2), .polls = true};
+      return polls_for(2);
     case SYS_ppoll:
       return SleepingCall{.ends = arguments[2] != 0, .polls = true};
     case SYS_epoll_wait:
     case SYS_epoll_pwait:
-      return SleepingCall{.ends = is_time(3), .polls = true};
+      return polls_for(3);
     case SYS_select:
     case SYS_pselect6:
       return SleepingCall{.ends = arguments[4] != 0, .polls = true};

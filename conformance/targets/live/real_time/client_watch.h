@@ -26,8 +26,9 @@ struct ProcessState {
 
 // The call that a process sleeps in.
 struct SleepingCall {
-  bool ends = false;   // by itself, by a timeout
-  bool polls = false;  // waits for descriptors
+  bool ends = false;    // by itself, by a timeout
+  bool polls = false;   // waits for descriptors
+  int timeout_ms = -1;  // of poll and epoll_wait; -1: none, or another call
 
   bool operator==(const SleepingCall&) const = default;
 };

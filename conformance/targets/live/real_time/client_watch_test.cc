@@ -32,7 +32,9 @@ TEST(ReadSleepingCall, SaysWhetherTheSleepEndsByItself) {
     void (*sleep)();
   };
   const Case cases[] = {
-      {"poll for a minute", {.ends = true, .polls = true}, [] { poll(nullptr, 0, 60'000); }},
+      {"poll for a minute",
+       {.ends = true, .polls = true, .timeout_ms = 60'000},
+       [] { poll(nullptr, 0, 60'000); }},
       {"poll for ever", {.polls = true}, [] { poll(nullptr, 0, -1); }},
       {"nanosleep", {.ends = true}, [] { sleep(60); }},
       {"pause", {}, [] { pause(); }},

@@ -198,7 +198,9 @@ class RealClock final : public CaseClock {
     if (!client || client->ends) return false;
     if (!case_.daemon.running() || case_.daemon.stopped()) return true;
     const auto daemon = ReadSleepingCall(case_.daemon.proc_id());
-    return daemon && daemon->polls;
+    if (!daemon || !daemon->polls) return false;
+    // corosync tries every 50 ms to send the events for which it had no room.
+    return daemon->timeout_ms < 0 || daemon->timeout_ms > patience_.grace.count();
   }
 
   // A client that waits for a reply of a dead service notices the death only after its slice of two

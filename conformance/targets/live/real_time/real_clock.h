@@ -7,7 +7,8 @@
 //   deadlock  if the client sleeps in the library or in a poll without a timeout, its daemon sleeps
 //             too, all steps of others are carried out, and the client does not wake in as many
 //             checks as fit into `grace`. Three checks are enough if the kernel says that the
-//             client waits without a timeout and the daemon waits for its descriptors.
+//             client waits without a timeout and the daemon waits for its descriptors, with no
+//             timeout that ends within `grace`.
 //   stall     in the same situation, if the client waits for a reply, which libqb does in slices.
 //             Also if the client wakes now and then, but it and its daemon slept in as many checks
 //             as fit into `case_timeout` since the client's last line.
