@@ -131,11 +131,9 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "edges") {
       while (!line.empty()) outcome.edges.emplace_back(TakeWord(line));
     } else if (word == "handler") {
-      // Only a defect of the program causes these. Runtimes handle them to report it.
-      constexpr std::array kOfDefects = {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS};
+      // Runtimes handle the signals of defects only to report them.
       const auto signal = ParseSignal(line);
-      if (signal && std::ranges::count(kOfDefects, *signal) == 0)
-        outcome.handled.push_back(*signal);
+      if (signal && !IsSignalOfDefect(*signal)) outcome.handled.push_back(*signal);
     }
   }
   for (const auto& [name, content] : removed) outcome.removed += LinesOfRunFile(name, content);

@@ -8,9 +8,11 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/versions.h"
 #include "conformance/spec/yaml_fields.h"
+#include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "sim/plan/host_calls.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -94,7 +96,12 @@ std::vector<std::string> ReadOutcomes(FieldReader& fields) {
     fields.Refuse("accept", "a comma splits an outcome in two; expected quotes around it: " +
                                 Quoted(outcomes[i - 1] + ", " + count));
   }
-  return outcomes;
+  std::vector<std::string> accepted;
+  for (const std::string& outcome : outcomes) {
+    const std::string_view form = ExpectedForm(outcome);
+    if (std::ranges::count(accepted, form) == 0) accepted.emplace_back(form);
+  }
+  return accepted;
 }
 
 // Reads an id, or the sentence that stood for it in earlier files. Two plans can have one sentence.
@@ -137,8 +144,16 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
 
 }  // namespace
 
+std::string_view ExpectedForm(std::string_view outcome) {
+  constexpr std::string_view kCrash = "crash";
+  std::string_view detail = outcome;
+  if (!outcome.starts_with(kCrash) || TakeTo(detail, " ") != kCrash) return outcome;
+  const auto signal = ParseSignal(detail);
+  return signal && IsSignalOfDefect(*signal) ? kCrash : outcome;
+}
+
 bool Expectation::Accepts(std::string_view outcome) const {
-  return std::find(accept.begin(), accept.end(), outcome) != accept.end();
+  return std::find(accept.begin(), accept.end(), ExpectedForm(outcome)) != accept.end();
 }
 
 bool Expectation::IsRequiredOf(const TestedVersions& build) const {

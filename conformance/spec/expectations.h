@@ -47,10 +47,14 @@ struct TestedVersions {
   std::string libqb = {};
 };
 
+// Returns an outcome as expectations name it. The memory layout decides which signal ends undefined
+// behaviour, so "crash SIGSEGV", "crash SIGBUS" and their like are all "crash".
+[[nodiscard]] std::string_view ExpectedForm(std::string_view outcome);
+
 struct Expectation {
   std::string clause;
   Situation situation;
-  std::vector<std::string> accept;
+  std::vector<std::string> accept;  // each in its ExpectedForm
   std::vector<std::string> versions;
   std::vector<std::string> libqb = {};
   std::string mended = {};

@@ -50,6 +50,23 @@ TEST(ExpectationsTest, AFileIsRead) {
   EXPECT_FALSE(first.Accepts("CS_ERR_BAD_HANDLE"));
 }
 
+TEST(ExpectationsTest, UndefinedBehaviourHasOneOutcome) {
+  for (const std::string written : {"crash", "crash SIGSEGV", "crash SIGSEGV, crash SIGABRT"}) {
+    const auto all = LoadExpectations("target: x\nexpectations:\n  - {clause: cmap_get.returns, " +
+                                          ("accept: [" + written) + "], reason: b, evidence: c}\n",
+                                      "e.yaml");
+    ASSERT_TRUE(all.has_value()) << all.error();
+    const Expectation& e = all->list().at(0);
+    EXPECT_EQ(e.accept, std::vector<std::string>{"crash"}) << written;
+    for (const char* outcome : {"crash SIGSEGV", "crash SIGBUS", "crash SIGABRT", "crash SIGILL"}) {
+      EXPECT_TRUE(e.Accepts(outcome)) << written << ": " << outcome;
+    }
+    for (const char* outcome : {"crash SIGPIPE", "crash out-of-memory", "exit 11", "hang"}) {
+      EXPECT_FALSE(e.Accepts(outcome)) << written << ": " << outcome;
+    }
+  }
+}
+
 TEST(ExpectationsTest, ClauseAndSituationFindOne) {
   const auto all = LoadExpectations(kFile, "e.yaml");
   ASSERT_TRUE(all.has_value());

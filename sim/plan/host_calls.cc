@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <csignal>
 #include <string>
 #include <vector>
 
@@ -166,6 +167,11 @@ std::optional<int> ParseSignal(std::string_view name) {
 }
 
 std::span<const std::string_view> SignalNames() { return kSignals; }
+
+bool IsSignalOfDefect(int signal) {
+  constexpr int kOfDefects[] = {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS};
+  return std::ranges::count(kOfDefects, signal) != 0;
+}
 
 }  // namespace plan
 }  // namespace cmapsim

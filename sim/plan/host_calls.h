@@ -55,6 +55,8 @@ enum CallEffects : uint8_t {
 [[nodiscard]] std::string SignalName(int signal);
 [[nodiscard]] std::optional<int> ParseSignal(std::string_view name);
 [[nodiscard]] std::span<const std::string_view> SignalNames();
+// Tells whether a process gets this signal for a defect of its own, as SIGSEGV and SIGABRT.
+[[nodiscard]] bool IsSignalOfDefect(int signal);
 
 }  // namespace plan
 }  // namespace cmapsim

@@ -203,11 +203,10 @@ class DaemonJudge : public EventJudge {
   }
 
   void OnEnd(const ClusterEvent& event, DaemonHome& home) {
-    constexpr int kCrashes[] = {SIGSEGV, SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
     const DaemonLife& daemon = home.daemon;
     const auto status = static_cast<int>(event.number(0));
     const bool refuses = !daemon.served && IsRefusal(status);
-    if (WIFSIGNALED(status) && std::ranges::count(kCrashes, WTERMSIG(status)) != 0) {
+    if (WIFSIGNALED(status) && IsSignalOfDefect(WTERMSIG(status))) {
       JudgeCrash(event, daemon, SignalName(WTERMSIG(status)));
     } else if (IsExplained(event, daemon, status) || (refuses && edited_)) {
     } else if (refuses && home.unproven) {

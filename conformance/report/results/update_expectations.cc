@@ -37,7 +37,8 @@ void Enter(const TargetReport& report, const SituationMet& met, Shown& shown) {
     AddIfNew(outcome, shown.outcomes);
     const auto at = met.findings.find(outcome);
     if (!finding || at == met.findings.end()) continue;
-    AddIfNew(outcome, at->second == Verdict::kFail ? shown.failures : shown.passes);
+    AddIfNew(std::string(ExpectedForm(outcome)),
+             at->second == Verdict::kFail ? shown.failures : shown.passes);
   }
   if (!finding || !shown.plan.empty()) return;
   shown.version = report.target.version;

@@ -53,6 +53,14 @@ TEST(UpdateExpectationsTest, KeepsEntriesThatHoldOrWereNotMet) {
   EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", kKnown)}), text);
 }
 
+TEST(UpdateExpectationsTest, WritesACrashWithoutItsSignal) {
+  SituationMet met = Met("cmap_get.returns", "crash SIGSEGV", Verdict::kFail);
+  met.outcomes.emplace_back("crash SIGBUS", 1);
+  met.findings["crash SIGBUS"] = Verdict::kFail;
+  const std::string text = Updated(kHead + std::string(kAll), {met});
+  EXPECT_NE(text.find("accept: [\"crash\"]\n"), text.npos) << text;
+}
+
 TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {
   std::string said;
   const auto kept = Met("cmap_dispatch.all", "CS_OK", Verdict::kUnexpectedPass);
