@@ -109,7 +109,8 @@ class ShrinkRun {
   [[nodiscard]] bool Shows(const Plan& plan) {
     if (!error_.empty()) return false;
     const auto findings = judge_.Judge(plan);
-    if (!findings) error_ = findings.error();
+    // A real daemon refuses some smaller plans, such as those with a too short first key.
+    if (!findings && !IsUnprepared(findings.error())) error_ = findings.error();
     return findings && Find(*findings, name_) != nullptr;
   }
 
