@@ -69,6 +69,7 @@ TESTS = {
         "//fixtures/programs:debugged.c",
         "//fixtures/wrong:dec_does_nothing.so",
     ],
+    "genuine_test": ["//fixtures/drivers:sources"],
     "long_input_test": ["//fixtures/wrong:callback_twice.so"],
     "printed_commands_test": [
         "//fixtures/clusters",

@@ -39,6 +39,15 @@ check 1 no_delete_of_statistic cmap_keys.stats.tracked_prefix 1
 prints 'not called'
 check 1 drops_queue cmap_dispatch.one 55
 says 'by full-ring/'
+# A dispatch of ALL need not get an event that was held back, but a later one must.
+call 1 check --service=corosync --corosync="$work/corosync" --transport=socket --shrink-seconds=0 \
+  --clause=cmap_track_add.notify_fn --seed=13 --findings="$work/findings" --format=json
+out=$(jq -r '.[].results[] | select(.verdict == "fail") | .property' <<<"$out")
+prints dispatch/one-nonblocking/large-values
+# Shrinking goes on after a plan whose first keys the daemon refuses.
+sed 's/mode: ALL/mode: BLOCKING/' fixtures/plans/regressions/event-held-back.yaml >"$work/lost.yaml"
+call 1 shrink --corosync="$work/corosync" "$work/lost.yaml"
+says 'it still shows: '
 
 # --- Slots that are used again
 check 1 any_handle_of_slot cmap_iter_finalize.frees 6
