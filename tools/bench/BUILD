@@ -13,7 +13,7 @@ cc_binary(
     ],
     visibility = ["//tools:__pkg__"],
     deps = [
-        "//conformance/fixed",
+        "//conformance/report",
         "//sim/host:virtual_host",
         "@system//:benchmark",
         "@system//:cmap",

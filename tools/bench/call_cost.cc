@@ -16,6 +16,7 @@
 #include <iterator>
 #include <limits>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "sim/client/trace_writer.h"
@@ -131,7 +132,7 @@ std::vector<double> OnRealHost() {
 
 }  // namespace
 
-void PrintCallCosts() {
+ErrorOr<void> PrintCallCosts() {
   const std::vector<double> real = OnRealHost();
   auto text = std::make_unique<char[]>(kTraceSize);
   SharedState shared = {};
@@ -143,14 +144,14 @@ void PrintCallCosts() {
   const std::vector<double> traced = OnVirtualHost(host, TraceLevel::kHost);
   for (size_t i = 0; i < std::size(kMeasured); ++i) {
     if (i >= quiet.size() || i >= traced.size()) {
-      std::printf("interposed %s: not measured, the run ended before\n", kMeasured[i].name);
-      continue;
+      return Error(std::string("interposed ") + kMeasured[i].name + ": the run ended before it");
     }
     std::printf(
         "interposed %s: %.0f ns, the C library's own %.0f ns: %+.0f ns, with the host trace %+.0f "
         "ns\n",
         kMeasured[i].name, quiet[i], real[i], quiet[i] - real[i], traced[i] - real[i]);
   }
+  return {};
 }
 
 }  // namespace tools

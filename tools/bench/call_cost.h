@@ -6,10 +6,12 @@
 //   interposed poll, timeout 0: 23 ns, the C library's own 1276 ns: -1253 ns, ...
 #pragma once
 
+#include "sim/core/error_or.h"
+
 namespace cmapsim {
 inline namespace tools {
 
-void PrintCallCosts();
+[[nodiscard]] ErrorOr<void> PrintCallCosts();
 
 }  // namespace tools
 }  // namespace cmapsim

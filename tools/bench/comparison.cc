@@ -91,6 +91,7 @@ void ComparisonReporter::ReportRuns(const std::vector<Run>& runs) {
   std::vector<Run> others;
   for (const Run& run : runs) {
     const auto& counters = run.counters;
+    errors_ += run.error_occurred ? 1 : 0;
     if (run.error_occurred || !counters.contains(kTimes)) {
       others.push_back(run);
       continue;

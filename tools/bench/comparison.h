@@ -53,6 +53,11 @@ class ComparisonReporter : public benchmark::ConsoleReporter {
   ComparisonReporter();
   bool ReportContext(const Context& context) override;
   void ReportRuns(const std::vector<Run>& runs) override;
+  // The rows so far that have an error instead of a figure.
+  [[nodiscard]] int errors() const { return errors_; }
+
+ private:
+  int errors_ = 0;
 };
 
 }  // namespace tools

@@ -1,6 +1,8 @@
 // The figures of //tools:bench, by what they are about.
 #pragma once
 
+#include "sim/core/error_or.h"
+
 namespace cmapsim {
 inline namespace tools {
 
@@ -24,9 +26,9 @@ void RegisterScaling();
 // Counted, the same on every machine. ------------------------------------------------------------
 
 // System calls and page faults of a whole scenario.
-void PrintCaseCosts();
+[[nodiscard]] ErrorOr<void> PrintCaseCosts();
 // The memory of a worker, and of one more simulated connection.
-void PrintMemory();
+[[nodiscard]] ErrorOr<void> PrintMemory();
 
 }  // namespace tools
 }  // namespace cmapsim

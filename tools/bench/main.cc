@@ -4,10 +4,11 @@
 //   bazel run //tools:bench
 //   bazel run //tools:bench -- --benchmark_filter='whole scenarios'
 //
-// Absolute figures depend on the machine and its load, so documents quote the ratios. This is not a
-// test: timings never decide a test.
+// Absolute figures depend on the machine and its load, so documents quote the ratios. No time is
+// judged: the exit status is 1 only if a row has an error instead of a figure.
 #include <benchmark/benchmark.h>
 
+#include <cstdio>
 #include <filesystem>
 #include <string>
 #include <system_error>
@@ -41,8 +42,16 @@ int main(int argc, char** argv) {
   cmapsim::RegisterScaling();
   cmapsim::ComparisonReporter reporter;
   if (benchmark::RunSpecifiedBenchmarks(&reporter) == 0) return 2;
-  cmapsim::PrintCaseCosts();
-  cmapsim::PrintMemory();
-  cmapsim::PrintCallCosts();
-  return 0;
+  int errors = reporter.errors();
+  for (const auto print :
+       {cmapsim::PrintCaseCosts, cmapsim::PrintMemory, cmapsim::PrintCallCosts}) {
+    const auto printed = print();
+    if (printed) continue;
+    std::printf("ERROR OCCURRED: %s\n", printed.error().c_str());
+    ++errors;
+  }
+  if (errors == 0) return 0;
+  std::fflush(stdout);
+  std::fprintf(stderr, "bench: %d of the rows could not be measured\n", errors);
+  return 1;
 }

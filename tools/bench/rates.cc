@@ -73,19 +73,15 @@ void RegisterRates() {
 
 // Prints the system calls and page faults of a whole scenario, for the transport that needs more.
 // The counts are the same on every machine.
-void PrintCaseCosts() {
+ErrorOr<void> PrintCaseCosts() {
   constexpr uint32_t kCases = 1000;
   const Plan plan = ReadPlan("whole.yaml");
   CaseCost most;
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
     const auto target = OpenSimulated(transport);
-    if (!target) return;
+    if (!target) return Error(target.error());
     const auto cost = MeasureCase(**target, plan, TraceLevel::kHost, kCases);
-    if (!cost) {
-      std::printf("system calls and page faults a scenario: not counted: %s\n",
-                  cost.error().c_str());
-      return;
-    }
+    if (!cost) return Error("system calls and page faults a scenario: " + cost.error());
     most.system_calls = std::max(most.system_calls, cost->system_calls);
     most.page_faults = std::max(most.page_faults, cost->page_faults);
     most.exchange_calls = std::max(most.exchange_calls, cost->exchange_calls);
@@ -96,6 +92,7 @@ void PrintCaseCosts() {
       "system calls of the worker for one plan sent and one trace returned: "
       "%lld\n",
       static_cast<long long>(most.exchange_calls));
+  return {};
 }
 
 }  // namespace tools

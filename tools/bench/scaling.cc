@@ -144,10 +144,10 @@ int64_t ResidentKib(pid_t process) {
 
 }  // namespace
 
-void PrintMemory() {
+ErrorOr<void> PrintMemory() {
   constexpr int kMany = 512;
   const auto target = OpenSimulated(Transport::kShm);
-  if (!target) return;
+  if (!target) return Error(target.error());
   const auto after = [&target](int connections) {
     static_cast<void>((*target)->Run(Connections(connections), TraceLevel::kApi));
     return ResidentKib((*target)->worker_pid());
@@ -156,6 +156,7 @@ void PrintMemory() {
   const int64_t many = after(kMany);
   std::printf("memory of a worker: %.1f MiB\nmemory of a simulated connection: %.1f KiB\n",
               static_cast<double>(one) / 1024, static_cast<double>(many - one) / (kMany - 1));
+  return {};
 }
 
 void RegisterScaling() {

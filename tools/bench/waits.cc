@@ -1,15 +1,18 @@
 // The commands that users wait for, each once and as a whole: checks, sweeps and clusters.
 #include <sys/resource.h>
 
-#include <array>
 #include <cstdio>
 #include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "conformance/report/results/result_file.h"
+#include "sim/core/error_or.h"
+#include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
+#include "sim/trace/cluster/events.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
@@ -17,20 +20,40 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// What a command does many times.
+// Sums up the cases of the targets and the runs of the searches.
+ErrorOr<double> CountInResults(std::string_view json) {
+  const auto results = ReadAnyResults(json, "its results");
+  if (!results) return Error(results.error());
+  int64_t sum = 0;
+  for (const RecordedTarget& target : results->targets) sum += target.cases;
+  for (const RecordedSearch& search : results->searches) {
+    for (const auto& [name, count] : search.counts) sum += name == "runs" ? count : 0;
+  }
+  return static_cast<double>(sum);
+}
+
+ErrorOr<double> SecondsInTrace(std::string_view trace) {
+  Nanos last = 0;
+  while (!trace.empty()) {
+    if (const auto event = ParseEvent(TakeTo(trace, "\n"))) last = event->at;
+  }
+  return static_cast<double>(last) / kSecond;
+}
+
+// What a command does many times, and how the file $d/output tells their number.
 struct Unit {
   const char* name;
-  const char* follows;     // its number in the output
-  bool is_summed = false;  // over all places with that text; or else the last line has the number
+  ErrorOr<double> (*count)(std::string_view output);
 };
-constexpr Unit kCases = {"cases", " cases in ", true};
-constexpr Unit kSweepRuns = {"runs", " runs, in ", true};
-constexpr Unit kClusterRuns = {"runs", " runs"};
-constexpr Unit kVirtualSeconds = {"virtual seconds", " of virtual time"};
+constexpr Unit kCases = {"cases", CountInResults};
+constexpr Unit kRuns = {"runs", CountInResults};
+constexpr Unit kVirtualSeconds = {"virtual seconds", SecondsInTrace};
+
+constexpr char kSweep[] = "sweep --format=json --output=$d ";
 
 struct Wait {
   std::string figure;
-  std::string words;  // for a shell, behind "cmapsim"; $d is an empty directory
+  std::string words;  // for a shell, behind "cmapsim"; standard output goes to $d/output
   Unit unit;
   std::string instead = {};  // what gives the rate that it is compared with
   std::function<Rate()> other = {};
@@ -49,41 +72,32 @@ double ProcessorSecondsOfChildren() {
          static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / 1e6;
 }
 
-// A duration counts in seconds.
-double CountIn(const std::string& output, const Unit& unit) {
-  double sum = 0;
-  size_t end = unit.is_summed ? 0 : output.rfind('\n') + 1;
-  while ((unit.is_summed || sum == 0) &&
-         (end = output.find(unit.follows, end + 1)) != output.npos) {
-    const size_t begin = output.rfind(' ', end - 1) + 1;
-    std::string word = output.substr(begin, end - begin);
-    std::erase(word, ',');
-    const auto count = ParseNumber<int64_t>(word);
-    sum += count ? static_cast<double>(*count)
-                 : static_cast<double>(ParseDuration(word).value_or(0)) / kSecond;
-  }
-  return sum;
-}
-
-// Any exit status is right, because a search may find something.
-tl::expected<Waited, std::string> WaitFor(const std::string& words, const Unit& unit) {
-  const std::string command =
-      "d=$(mktemp -d); exec 2>&1; " + std::string(kCmapsim) + " " + words + "\nrm -r \"$d\"";
-  std::string output;
+// A search may find something, so status 1 is right too. After another one, the command's last
+// words are the error.
+ErrorOr<Waited> WaitFor(const std::string& words, const Unit& unit) {
+  const std::string command = "d=$(mktemp -d); { " + std::string(kCmapsim) + " " + words + R"(
+} >"$d/output" 2>"$d/said"
+status=$(($? > 1))
+if [ $status = 0 ]; then cat "$d/output"; else tail -n 1 "$d/said"; fi
+rm -r "$d"; exit $status)";
+  ErrorOr<std::string> output = Error("no shell can be started");
+  int status = 0;
   Waited waited;
   const double before = ProcessorSecondsOfChildren();
   waited.seconds = SecondsOf([&] {
     std::FILE* const pipe = popen(command.c_str(), "r");
     if (pipe == nullptr) return;
-    std::array<char, 512> line;
-    while (std::fgets(line.data(), line.size(), pipe) != nullptr) output += line.data();
-    pclose(pipe);
+    output = ReadAll(fileno(pipe));
+    status = pclose(pipe);
   });
   waited.processor_seconds = ProcessorSecondsOfChildren() - before;
-  if (output.ends_with('\n')) output.pop_back();
-  waited.count = CountIn(output, unit);
-  if (waited.count > 0) return waited;
-  return tl::unexpected(output.substr(output.rfind('\n') + 1));
+  if (!output) return Error(output.error());
+  if (status != 0) return Error(output->substr(0, output->find('\n')));
+  const auto count = unit.count(*output);
+  if (!count) return Error(count.error());
+  if (*count <= 0) return Error("it counts no " + std::string(unit.name));
+  waited.count = *count;
+  return waited;
 }
 
 Rate RateOf(const std::string& words, const Unit& unit) {
@@ -118,7 +132,7 @@ void Register(Wait wait) {
 }
 
 void RegisterChecks() {
-  const std::string check = "check --findings=$d ";
+  const std::string check = "check --format=json --findings=$d ";
   const auto cases_of = [check](const std::string& words) {
     return [words = check + words] { return RateOf(words, kCases); };
   };
@@ -135,9 +149,9 @@ void RegisterChecks() {
 void RegisterSweeps() {
   const auto add = [](const std::string& figure, const std::string& options,
                       const std::string& command) {
-    constexpr int kRuns = 20;
-    Register({figure, "sweep --output=$d " + options + " -- " + command, kSweepRuns,
-              "runs with corosync", [command] { return CommandsBesideCorosync(command, kRuns); }});
+    constexpr int kTimes = 20;
+    Register({figure, kSweep + options + " -- " + command, kRuns, "runs with corosync",
+              [command] { return CommandsBesideCorosync(command, kTimes); }});
   };
   const std::string get = kGet;
   add("sweep -- " + get, "", get);
@@ -149,17 +163,18 @@ void RegisterSweeps() {
 }
 
 Wait OfCluster(const std::string& figure, const std::string& plan) {
-  return {figure, "cluster " + plan, kVirtualSeconds, "in real time", [] { return Rate(1); }};
+  return {figure, "cluster --trace=$d/output >&2 " + plan, kVirtualSeconds, "in real time",
+          [] { return Rate(1); }};
 }
 
 void RegisterClusters() {
   const std::string plans = "fixtures/clusters/";
-  const std::string search = " --cluster --output=$d --shrink-runs=0 ";
+  const std::string search = " --cluster --format=json --output=$d --shrink-runs=0 ";
   for (const std::string plan : {"partition.yaml", "pacemaker.yaml"})
     Register(OfCluster("cluster " + plan, plans + plan));
-  Register({"fuzz --cluster --runs=20", "fuzz" + search + "--runs=20", kClusterRuns});
+  Register({"fuzz --cluster --runs=20", "fuzz" + search + "--runs=20", kRuns});
   Register({"sweep --cluster --shard=1/8 two-nodes.yaml",
-            "sweep" + search + "--shard=1/8 " + plans + "two-nodes.yaml", kClusterRuns});
+            "sweep" + search + "--shard=1/8 " + plans + "two-nodes.yaml", kRuns});
 }
 
 // One node is cut off, and comes back when the others have formed a new ring.
@@ -176,9 +191,7 @@ void RegisterNodes() {
 
 }  // namespace
 
-Rate RunsOfSweep(const std::string& words) {
-  return RateOf("sweep --output=$d " + words, kSweepRuns);
-}
+Rate RunsOfSweep(const std::string& words) { return RateOf(kSweep + words, kRuns); }
 
 void RegisterWaits() {
   RegisterChecks();
