@@ -188,6 +188,16 @@ TESTS = {
 ) for name, data in TESTS.items()]
 
 # These need a second user, and the sandbox has one.
+sh_test(
+    name = "cluster_stored_test",
+    srcs = ["cluster/cluster_stored_test.sh"],
+    data = COMMAND + [
+        "cluster/cluster_testing.sh",
+        "//fixtures/stored",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
+
 [sh_test(
     name = name,
     timeout = "long",

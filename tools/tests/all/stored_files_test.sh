@@ -69,4 +69,26 @@ else
   echo 'SKIPPED the stored finding of a cluster: it needs corosync 3.1.7'
 fi
 
+# --- traces with pacemaker, of a plan and of two rows of a table; cluster_stored_test runs the plans
+call 0 report "$stored/pacemaker/run.trace"
+for line in 'slow: vip, operation: start, by: 2s' 'down, 1.000000 to 6.169387 s' 'beta fences alpha' \
+  'is the DC, 22.282707 to 64.584000 s'; do
+  prints "$line"
+done
+call 0 report "$stored/table/alpha-dies.trace"
+for line in 'kill: alpha' 'beta fences alpha' 'on beta'; do prints "$line"; done
+call 0 report "$stored/table/beta-is-cut-off.trace"
+for line in 'class="split"' 'off: fenced by alpha' 'off: fenced by beta' fencing.all-off/race; do
+  prints "$line"
+done
+
+# --- results of check --cluster, with their ids
+gate=$stored/gate/result.json
+call 0 report "$gate"
+for id in daemon.spin/client-waits group.ghost/ended group.leave group.same/fragments; do
+  prints "$id, corosync 3.1.7"
+done
+opens 0 '0 newly failing, *' compare "$gate" "$gate"
+opens 0 '0 newly failing, *' compare "$gate" "$cluster/result.json"
+
 finish
