@@ -200,7 +200,10 @@ class RealClock final : public CaseClock {
     const auto daemon = ReadSleepingCall(case_.daemon.proc_id());
     if (!daemon || !daemon->polls) return false;
     // corosync tries every 50 ms to send the events for which it had no room.
-    return daemon->timeout_ms < 0 || daemon->timeout_ms > patience_.grace.count();
+    if (daemon->timeout_ms >= 0 && daemon->timeout_ms <= patience_.grace.count()) return false;
+    // It may have done so since the last look at the client.
+    const ProcessState now = ReadProcess(case_.state.proc_id);
+    return now.state == 'S' && now.wakeups == seen_wakeups_;
   }
 
   // A client that waits for a reply of a dead service notices the death only after its slice of two
