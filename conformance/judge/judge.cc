@@ -74,7 +74,8 @@ std::vector<Observation> JudgeRest(RunState& state, History& history, size_t fro
   } else if (!history.ending || std::ranges::any_of(history.moments, misfits)) {
     return NotATrace(-1, "its calls and returns do not fit together");
   } else {
-    JudgeHistory(state.observations, state.plan, history, static_cast<int32_t>(from));
+    JudgeHistory(state.observations, state.plan, history, static_cast<int32_t>(from),
+                 state.options.live);
   }
   return state.observations.Take();
 }

@@ -56,6 +56,7 @@ struct JudgeCase {
   std::string trace = {};  // a line without a time has the time 0
   std::string plan = {};   // lines before the steps: transport, keys, faults
   bool live = false;
+  bool in_world = false;
   // "clause [situation] outcome"; []: the usual situation. Exactly these depart, and are unknown.
   std::vector<std::string> departs = {};
   std::vector<std::string> unknown = {};
@@ -133,7 +134,7 @@ std::vector<Observation> SeenIn(const JudgeCase& c) {
   const auto plan = ParsePlan(text, "case.yaml");
   EXPECT_TRUE(plan.has_value()) << plan.error();
   if (!plan) return {};
-  std::vector<Observation> seen = Judge(*plan, trace, {.live = c.live});
+  std::vector<Observation> seen = Judge(*plan, trace, {.live = c.live, .in_world = c.in_world});
   if (const char* path = std::getenv("CMAPSIM_JUDGED")) {
     std::ofstream file(path, std::ios::app);
     const std::string hash = Sha256Hex(text + trace + (c.live ? "live" : "")).substr(0, 12);
@@ -251,14 +252,39 @@ TEST(JudgeDispatch, AnEventThatWasHeldBackComesOnce) {
                          "cmap_track_add.notify_fn [] called twice for one change"));
 }
 
+// Adds steps to a case. Their lines begin with times, and have the ending.
+JudgeCase Then(JudgeCase c, const std::string& steps, const std::string& lines) {
+  c.steps += steps;
+  c.trace.replace(c.trace.rfind("= finished"), c.trace.npos, lines);
+  return c;
+}
+
 TEST(JudgeDispatch, TheEventOfADeletedTrackerMayStillBeHeldBackAfterADispatch) {
-  JudgeCase c = Backlog(24, kLarge, {});
-  c.steps += "{op: track_delete}\n{op: dispatch, mode: ALL}\n{op: dispatch, mode: ONE}\n";
-  c.trace.insert(c.trace.rfind("= finished"),
-                 "> 26 track_delete\n< 26 CS_OK\n> 27 dispatch\n< 27 CS_OK\n"
-                 "> 28 dispatch\n< 28 CS_ERR_BAD_HANDLE\n");
+  const JudgeCase c =
+      Then(Backlog(24, kLarge, {}),
+           "{op: track_delete}\n{op: dispatch, mode: ALL}\n{op: dispatch, mode: ONE}",
+           "> 26 track_delete\n< 26 CS_OK\n> 27 dispatch\n< 27 CS_OK\n"
+           "> 28 dispatch\n< 28 CS_ERR_BAD_HANDLE\n= finished");
   ExpectJudged(
       Departing(c, "cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks"));
+}
+
+TEST(JudgeDispatch, InAWorldAnEventThatWasHeldBackIsDueAfterASecond) {
+  JudgeCase c = Then(Backlog(24, kLarge, {Range(0, 21)}),
+                     "{op: sleep, duration: 1s}\n{op: dispatch, mode: ALL}",
+                     "> 27 sleep\n1000000000 < 27 CS_OK\n1000000000 > 28 dispatch\n"
+                     "1000000000 < 28 CS_OK\n1000000000 = finished");
+  ExpectJudged(c);
+  c.in_world = true;
+  ExpectJudged(Departing(c, kLeftWaiting));
+}
+
+TEST(JudgeDispatch, OnlyARunningDaemonSendsWhatItHeldBack) {
+  const JudgeCase c = Backlog(24, kLarge, {Range(0, 21)});
+  ExpectJudged(Then(c, "{op: service, action: stop}\n{op: dispatch, mode: ONE}",
+                    "@ 27 service CS_OK\n> 28 dispatch\n= deadlock"));
+  ExpectJudged(Departing(Then(c, "{op: dispatch, mode: ONE}", "> 27 dispatch\n= deadlock"),
+                         "cmap_dispatch.one [] blocked with a callback pending"));
 }
 
 // An observation that nearly every call gives is reported once for each run if it conforms, and

@@ -8,6 +8,7 @@
 #include "conformance/judge/concurrent/linearizer.h"
 #include "conformance/judge/concurrent/relations.h"
 #include "conformance/judge/function_clauses.h"
+#include "conformance/judge/model/event_room.h"
 #include "conformance/judge/trace_lines.h"
 #include "sim/plan/operations.h"
 
@@ -24,16 +25,28 @@ bool TakesPart(const Operation& operation) {
   return IsOfLibrary(operation.step->op) && operation.step->op != Op::kDispatch;
 }
 
+// Tells whether so much is pending that a real daemon may hold events back.
+bool MayFlood(const Linearization& world) {
+  EventRoom room;
+  for (const Linearization::Notification& n : world.pending()) room.Take(n.change);
+  return room.MayBeFull();
+}
+
 class HistoryJudge {
  public:
-  HistoryJudge(Observations& observations, const History& history, int32_t from)
-      : observations_(observations), history_(history), from_(from), worlds_(CmapModel{&history}) {}
+  HistoryJudge(Observations& observations, const History& history, int32_t from, bool live)
+      : observations_(observations),
+        history_(history),
+        from_(from),
+        live_(live),
+        worlds_(CmapModel{&history}) {}
 
   void Judge() {
     for (const Moment& moment : history_.moments) {
       // From here on only a crash is judged.
       if (line_ >= history_.beyond) lost_ = true;
       Follow(moment);
+      if (live_ && !lost_ && !flooded_) flooded_ = worlds_.Any(&MayFlood);
       ++line_;
     }
   }
@@ -360,7 +373,7 @@ class HistoryJudge {
     if (!MayReturn(mode, dispatch.result, dispatch.callbacks)) {
       return Departs(id, outcome, dispatch, "no state of its connection explains its result");
     }
-    if (mode == kDispatchAll) {
+    if (mode == kDispatchAll && !flooded_) {
       if (!LeavesNothing(dispatch)) {
         return Missed(id, "callbacks left waiting", dispatch, "it left some pending");
       }
@@ -368,7 +381,7 @@ class HistoryJudge {
     }
     if (dispatch.Ok()) return Conforms(id, outcome, dispatch);
     constexpr std::string_view kTryAgain = "cmap_dispatch.one_nonblocking.try_again";
-    if (LeavesNothing(dispatch)) return Conforms(kTryAgain, outcome, dispatch);
+    if (flooded_ || LeavesNothing(dispatch)) return Conforms(kTryAgain, outcome, dispatch);
     Missed(kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending", dispatch,
            "a callback was pending");
   }
@@ -451,6 +464,7 @@ class HistoryJudge {
     if (!MayWait(dispatch.step->mode, dispatch.callbacks)) {
       return Departs(id, "blocked", dispatch, "this dispatch type may not block");
     }
+    if (flooded_ && !history_.timely) return;  // a stopped daemon keeps what it holds back
     const bool right = worlds_.Keep([&](const Linearization& world) {
       return std::none_of(world.pending().begin(), world.pending().end(),
                           [&](const Linearization::Notification& n) {
@@ -467,19 +481,22 @@ class HistoryJudge {
   Observations& observations_;
   const History& history_;
   int32_t from_;
+  bool live_;
   Linearizer<CmapModel> worlds_;
   int32_t line_ = 0;
   Index<Operation> last_;  // the call that was made last
   int32_t faults_ = 0;     // that struck so far and do more than delay
+  bool flooded_ = false;   // a real daemon may hold events back, from some line on
   bool lost_ = false;      // no world is left, or nothing more can be judged
   bool told_ = false;      // since then, one struck call was reported as unknown
 };
 
 }  // namespace
 
-void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from) {
+void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from,
+                  bool live) {
   RelateOperations(plan, history);
-  HistoryJudge(observations, history, from).Judge();
+  HistoryJudge(observations, history, from, live).Judge();
 }
 
 }  // namespace judge

@@ -1,7 +1,7 @@
 // Judges a run in which several tasks called, a signal's handler ran, or a fault struck that the
 // walk (sequential/walk.h) does not follow.
 //
-//   JudgeHistory(observations, plan, history, 0);     // observations from line 0 on
+//   JudgeHistory(observations, plan, history, 0, /*live=*/false);  // observations from line 0 on
 //
 // A run is correct if some order of its operations explains all results (linearizer.h). Each order
 // leads to a *world* (linearization.h). An operation that rules out the last world departs. It does
@@ -31,7 +31,8 @@ inline namespace judge {
 
 // The history must have an ending, and no misfits. Lines before `from` are followed, but give no
 // observations.
-void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from);
+void JudgeHistory(Observations& observations, const Plan& plan, History& history, int32_t from,
+                  bool live);
 
 }  // namespace judge
 }  // namespace cmapsim

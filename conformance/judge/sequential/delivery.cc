@@ -2,21 +2,13 @@
 
 #include <utility>
 
+#include "conformance/judge/model/event_room.h"
+
 namespace cmapsim {
 inline namespace judge {
 namespace {
 
 Nanos SaturatingAdd(Nanos a, Nanos b) { return a > kNever - b ? kNever : a + b; }
-
-// Linux charges a socket for the memory that a datagram takes. It rounds the first 16 KiB up to a
-// power of two and the rest up to pages, and adds its own records.
-size_t MostBufferUsedBy(const KeyChange& change) {
-  constexpr size_t kHeader = 336;  // docs/corosync/wire.md
-  constexpr size_t kMostRounding = 8192;
-  constexpr size_t kMostRecords = 1024;
-  const size_t size = kHeader + change.bytes;
-  return size + std::min(size, kMostRounding) + kMostRecords;
-}
 
 }  // namespace
 
@@ -31,6 +23,7 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
   const MapChange& c = changes_[index];
   if (c.unchanged) return index;
   const int32_t fits = c.event != 0 ? c.event : kTrackAdd | kTrackModify;
+  const Index<Event> first = events_.next();
   for (const Tracker& t : trackers_) {
     if (t.state == Tracker::State::kDeleted || (t.mask & fits) == 0 || !t.Covers(c.name)) continue;
     Connection& connection = *t.connection;
@@ -40,28 +33,37 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
     e.tracker = trackers_.Of(t);
     e.optional = !c.certain || doubtful || t.state == Tracker::State::kUncertain || t.TracksAll() ||
                  service_.PerhapsDead(connection.epoch);
-    e.held_back = Floods(connection);
-    e.due_ns = e.held_back ? kNever : SaturatingAdd(now_ns, DelayBound(connection));
+    NoteFlood(connection);
+    e.due_ns = SaturatingAdd(now_ns, DelayBound(connection));
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
+  }
+  // No page says in which order the trackers are told, so any of them may be the one without room.
+  for (Index<Event> i = first; i < events_.next(); i = i.Next()) {
+    events_[i].held_back = TrackerOf(events_[i]).connection->flooded_;
   }
   return index;
 }
 
-// A daemon sends events at once while there is room. It holds back the first event that does not
-// fit, and all later ones. Over shared memory there is room for 278 events, each of which is a byte
-// on a socket, and for 1 MiB (observed with 3.1.7). A socket takes events until its buffer is full,
-// which comes first unless the machine has raised net.core.wmem_max.
-bool Delivery::Floods(Connection& c) const {
-  constexpr size_t kSurelySent = 200;
-  constexpr size_t kStockSendBuffer = 425'984;
-  if (!live_) return false;
+void Delivery::NoteFlood(Connection& c) const {
   if (c.queue_.empty()) c.flooded_ = false;
-  if (c.flooded_) return true;
-  size_t bytes = 0;
-  for (const Index<Event> index : c.queue_) bytes += MostBufferUsedBy(ChangeOf(events_[index]));
-  c.flooded_ = c.queue_.size() >= kSurelySent || bytes >= kStockSendBuffer;
-  return c.flooded_;
+  if (!live_ || c.flooded_) return;
+  EventRoom room;
+  for (const Index<Event> index : c.queue_) room.Take(ChangeOf(events_[index]));
+  c.flooded_ = room.MayBeFull();
+}
+
+void Delivery::SendHeldBack(Connection& c, Nanos now_ns) {
+  if (!c.flooded_) return;
+  EventRoom room;
+  auto next = c.queue_.begin();
+  for (; next != c.queue_.end() && !room.MayBeFull(); ++next) room.Take(ChangeOf(events_[*next]));
+  c.flooded_ = next != c.queue_.end();
+  for (auto sent = c.queue_.begin(); sent != next; ++sent) {
+    Event& e = events_[*sent];
+    if (c.flooded_ && e.change == events_[*next].change) break;
+    if (std::exchange(e.held_back, false)) e.due_ns = std::max(e.due_ns, now_ns);
+  }
 }
 
 Nanos Delivery::DelayBound(const Connection& c) const {
@@ -106,7 +108,7 @@ void Delivery::Finalize(Connection& c) {
   for (const auto& [name, t] : c.trackers_by_name) trackers_[t].state = Tracker::State::kDeleted;
 }
 
-void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial, Nanos begun_ns) {
+void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial) {
   Event& e = events_[event];
   e.state = Event::State::kDispatched;
   e.dispatched_in = serial;
@@ -115,9 +117,9 @@ void Delivery::Dispatched(Connection& c, Index<Event> event, int32_t serial, Nan
   // The daemon sends in order, so the events of earlier changes are no longer held back.
   for (auto before = c.queue_.begin(); e.held_back && before != at; ++before) {
     Event& earlier = events_[*before];
-    const bool is_earlier =
-        earlier.change < e.change && ChangeOf(earlier).ordered && ChangeOf(e).ordered;
-    if (is_earlier && std::exchange(earlier.held_back, false)) earlier.due_ns = begun_ns;
+    if (earlier.change < e.change && ChangeOf(earlier).ordered && ChangeOf(e).ordered) {
+      earlier.held_back = false;
+    }
   }
   if (at != c.queue_.end() && *at == event) c.queue_.erase(at);
   DropGhostsBefore(c, e.change);
@@ -129,6 +131,7 @@ void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change) {
     Event& e = events_[index];
     if (e.state != Event::State::kGhost) return false;
     if (e.change >= change || e.held_back) {
+      e.optional = e.optional || e.change < change;  // the dispatch may have met it after all
       c.may_have_ghosts_ = true;
       return false;
     }
@@ -161,7 +164,7 @@ Pending Delivery::Look(const Connection& c, Nanos now_ns) const {
     } else {
       pending.ghosts += 1;
       if (e.optional) continue;
-      pending.sure_ghosts += e.due_ns <= now_ns ? 1 : 0;
+      pending.sure_ghosts += e.HasArrived(now_ns) ? 1 : 0;
       first_ghost = std::min(first_ghost, e.change);
     }
   }

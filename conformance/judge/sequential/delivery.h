@@ -3,7 +3,7 @@
 //   Delivery delivery(plan, live, service, trackers);
 //   delivery.Tell(change, now_ns, caused_in);       // an event for each tracker of the key
 //   delivery.CountDue(connection, now_ns)           // events that must be dispatched by now
-//   delivery.Dispatched(connection, event, call, begun_ns);
+//   delivery.Dispatched(connection, event, call);   // its callback ran
 //
 // A *ghost* is an event of a tracker that was deleted meanwhile. It may still lie in the queue of
 // its connection.
@@ -51,12 +51,15 @@ struct Event {
   State state = State::kWaiting;
   bool optional = false;      // it is also correct if it never comes
   bool held_back = false;     // the daemon may have had no room for it, and sends it later
-  Nanos due_ns = 0;           // it has surely arrived by then; kNever: unknown
+  Nanos due_ns = 0;           // unless it is held back, it has arrived by then; kNever: unknown
   int32_t caused_in = kNone;  // serial number of the innermost dispatch whose callback caused it
   int32_t dispatched_in = kNone;  // serial number of the dispatch that ran its callback
 
+  [[nodiscard]] bool HasArrived(Nanos now_ns) const {
+    return (held_back ? kNever : due_ns) <= now_ns;
+  }
   [[nodiscard]] bool IsDue(Nanos now_ns) const {
-    return state == State::kWaiting && !optional && due_ns <= now_ns;
+    return state == State::kWaiting && !optional && HasArrived(now_ns);
   }
 };
 
@@ -126,6 +129,8 @@ class Delivery {
   // change. Its events are due at `due_ns`.
   void MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos due_ns);
   void DueBy(Index<MapChange> change, Nanos now_ns);
+  // The daemon has had time to send the events that it held back, as far as they have room.
+  void SendHeldBack(Connection& c, Nanos now_ns);
 
   void DeleteTracker(Tracker& tracker);
   void Finalize(Connection& c);
@@ -135,8 +140,7 @@ class Delivery {
     for (Event& e : events_) e.optional = e.optional || fits(e);
   }
 
-  // The dispatch with this serial number, which began at `begun_ns`, ran the event's callback.
-  void Dispatched(Connection& c, Index<Event> event, int32_t serial, Nanos begun_ns);
+  void Dispatched(Connection& c, Index<Event> event, int32_t serial);
   // Drops ghosts that are older than this change. The dispatch that reached the change must have
   // met them, unless they were held back.
   void DropGhostsBefore(Connection& c, Index<MapChange> change);
@@ -158,6 +162,9 @@ class Delivery {
   [[nodiscard]] int32_t CountDue(const Connection& c, Nanos now_ns) const {
     return Look(c, now_ns).due;
   }
+  // The time up to which events arrive for a call that waits for ever. A stopped daemon does not
+  // send what it holds back.
+  [[nodiscard]] Nanos EndOfWait() const { return service_.PerhapsStopped() ? kNever - 1 : kNever; }
   [[nodiscard]] const Table<Event>& events() const { return events_; }
   [[nodiscard]] const Table<MapChange>& changes() const { return changes_; }
   [[nodiscard]] const std::deque<Index<Event>>& QueueOf(const Connection& c) const {
@@ -169,8 +176,8 @@ class Delivery {
 
  private:
   [[nodiscard]] Nanos DelayBound(const Connection& c) const;
-  // Tells whether the service may hold back an event that is sent now.
-  [[nodiscard]] bool Floods(Connection& c) const;
+  // Notes whether the service may hold back an event that is sent now.
+  void NoteFlood(Connection& c) const;
 
   const Plan& plan_;
   bool live_;

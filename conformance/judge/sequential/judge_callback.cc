@@ -204,7 +204,7 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
              cb.old_text);
   if (t.TracksAll()) call.Records("undocumented.track_add.null_key", "told", NullKeySituation(t));
   RecordOrder(state, call, e);
-  state.delivery.Dispatched(*call.connection, match.event, call.serial, call.begun_ns);
+  state.delivery.Dispatched(*call.connection, match.event, call.serial);
   state.lost.Came(match.event);
 }
 

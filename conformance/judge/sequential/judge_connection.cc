@@ -192,8 +192,8 @@ void JudgeBlockedPoll(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (state.service.SurelyDead(c.epoch)) return NotReadyThoughGone(state, call);
-  if (state.delivery.CountDue(c, kNever) > 0) {
-    return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", kNever);
+  if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
+    return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", end_ns);
   }
   call.Conforms("cmap_fd_get.poll", "not ready");
 }

@@ -89,7 +89,7 @@ void RecordUntold(Delivery& delivery, const Call& call) {
              delivery.TakeUntold(*call.connection, [&](Index<Event> index, const Event& e) {
                return e.state == Event::State::kWaiting && index < call.at_begin.next &&
                       delivery.TrackerOf(e).TracksAll() && delivery.ChangeOf(e).certain &&
-                      e.due_ns <= call.begun_ns;
+                      e.HasArrived(call.begun_ns);
              })) {
     call.Records("undocumented.track_add.null_key", "not told",
                  NullKeySituation(delivery.TrackerOf(*untold)));
@@ -256,8 +256,8 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   if (!MayWait(mode, call.callbacks)) {
     return call.Departs(id, "blocked", "this dispatch type may not block");
   }
-  if (state.delivery.CountDue(c, kNever) > 0) {
-    return state.lost.PassBy(call, id, "blocked with a callback pending", kNever);
+  if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
+    return state.lost.PassBy(call, id, "blocked with a callback pending", end_ns);
   }
   call.Conforms(id, "blocked");
   NoteUntold(state, call);

@@ -55,6 +55,9 @@ bool Walk::Next(const Moment& moment) {
   const Nanos now_ns = moment.event->at_ns;
   Call* const running = state_.Running();
   if (running != nullptr && !state_.options.live) running->waited_ns += now_ns - last_ns_;
+  if (DaemonHasCaughtUp(now_ns)) {
+    for (Connection& c : state_.connections) state_.delivery.SendHeldBack(c, now_ns);
+  }
   last_ns_ = now_ns;
   switch (moment.kind) {
     case Moment::Kind::kCall:
@@ -78,6 +81,13 @@ bool Walk::Next(const Moment& moment) {
     default:
       return false;
   }
+}
+
+// corosync tries every 50 ms to send what it holds back. Only in a world does a pause of the client
+// prove that the daemon has run, and only if no fault can block the daemon.
+bool Walk::DaemonHasCaughtUp(Nanos now_ns) const {
+  return state_.options.in_world && now_ns - last_ns_ >= kSecond && state_.plan.faults.empty() &&
+         !state_.service.PerhapsStopped();
 }
 
 void Walk::Reach(std::span<const Step> steps) {

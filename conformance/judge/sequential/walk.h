@@ -41,6 +41,7 @@ class Walk {
   void NoteBeginning(Call& call);
   void JudgeReturn(const Call& call);
   void Carry(const Operation& other);
+  [[nodiscard]] bool DaemonHasCaughtUp(Nanos now_ns) const;
   // In a live run, puts the asynchronous steps before the client's next one in flight.
   void Reach(std::span<const Step> steps);
 

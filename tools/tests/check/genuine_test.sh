@@ -27,12 +27,33 @@ callbacks=$(grep -c ' ! ' <<<"$out")
 call 0 shrink --service=corosync $regressions/event-held-back.yaml
 says 'shows nothing bad'
 
-# --- A dispatch that waits for it is no deadlock, also on the machine's clock. The ring holds 31.
+# plan TRANSPORT: writes a plan that connects, and goes on with the lines of standard input.
+plan() {
+  printf '%s\n' 'cmapsim: 1' "transport: $1" \
+    'keys: [{key: test.a, value: binary:00*16384}, {key: test.b, value: uint8:0}]' \
+    steps: '  - {op: initialize}' "$(cat)" >"$work/plan.yaml"
+}
+sets() { printf '  - {op: set, by: peer, key: test.a, value: binary:%02x*16384}\n' "$@"; }
+steps() { printf '  - {op: %s}\n' "$@"; }
+tracks() { steps 'track_add, key: test., track: [modify, prefix]'; }
+is_accepted() { call 0 shrink --service=corosync --seconds=1 "$work/plan.yaml"; }
+
+# The newest tracker of a key is told first, so the event of the oldest one is held back.
+{ steps 'track_add, key: test.a, track: [modify], tracker: '{0..4} && sets {1..3} && steps 'dispatch, mode: ALL'; } | plan socket
+is_accepted
 {
-  printf 'cmapsim: 1\nsteps:\n  - {op: initialize}\n  - {op: track_add, key: test.a, track: [add, modify]}\n'
-  printf '  - {op: set, by: peer, key: test.a, value: binary:%02x*16384}\n' {1..40}
-  printf '  - {op: dispatch, mode: ONE} # %s\n' {1..40}
-} >"$work/waits.yaml"
-call 0 replay --service=corosync --real-time --expect=finished "$work/waits.yaml"
+  tracks && sets {1..13}
+  steps 'set, by: peer, after: 1ms, key: test.b, value: uint8:1' 'sleep, duration: 1s' 'dispatch, mode: ALL'
+} | plan socket
+is_accepted
+{
+  tracks && sets {1..14} && steps 'start, task: 1' 'dispatch, mode: ALL' 'join, task: 1'
+  echo 'tasks: [{task: 1, steps: [{op: get, key: test.b}]}]'
+} | plan socket
+is_accepted
+
+# --- A dispatch that waits for it is no deadlock, also on the machine's clock. The ring holds 31.
+{ tracks && sets {1..40} && for _ in {1..40}; do steps 'dispatch, mode: ONE'; done; } | plan shm
+call 0 replay --service=corosync --real-time --expect=finished "$work/plan.yaml"
 
 finish
