@@ -4,12 +4,14 @@
 #include <dlfcn.h>
 #include <time.h>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "conformance/targets/live/live_peer.h"
@@ -201,12 +203,18 @@ ErrorOr<void> Peer::CleanUp() {
       return Error("cannot put back key " + key + ": " + CsErrorName(result));
     }
   }
-  before_.clear();
+  const auto before = std::exchange(before_, {});
   // This also notices a daemon that is gone: reading a key fails then as if the key did not exist.
   const cs_error_t result = DeleteScratchKeys();
   has_cleaned_ = result == CS_OK;
-  if (result == CS_OK) return {};
-  return Error("cannot look for keys: " + CsErrorName(result));
+  if (result != CS_OK) return Error("cannot look for keys: " + CsErrorName(result));
+  // After an iteration, corosync may answer CS_OK to a deletion and keep the key
+  // (docs/corosync/observed.md, Iterators). Later cases would find it.
+  if (std::ranges::count(steps_, Op::kIterNext, &Step::op) == 0) return {};
+  for (const auto& [key, value] : before) {
+    if (!value && Read(key)) return Error("key " + key + " is still there after its deletion");
+  }
+  return {};
 }
 
 int32_t Peer::CarryOut(int32_t id) {

@@ -62,6 +62,32 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
   }
 }
 
+// The tracker splits the node that the iterator points to. Then one deletion leaves the key.
+TEST_P(WorldTargetTest, AKeyThatOutlivesItsDeletionDoesNotReachTheNextCase) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto plan = ParsePlan(R"(cmapsim: 1
+steps:
+  - {op: initialize}
+  - {op: get, key: other.abc}
+  - {op: set, key: other.abc, value: uint8:1}
+  - {op: iter_init, key: other}
+  - {op: iter_next}
+  - {op: track_add, key: other., track: [add, prefix]}
+  - {op: iter_next}
+  - {op: iter_finalize}
+)",
+                              "plan");
+  ASSERT_TRUE(plan) << plan.error();
+  for (const bool real_time : {false, true}) {
+    auto target = OpenLiveForTest(GetParam(), real_time);
+    if (!target) GTEST_SKIP() << target.error();
+    for (int run = 0; run < 2; ++run) {
+      const std::string trace = TraceOf(**target, *plan);
+      EXPECT_NE(trace.find("< 1 CS_ERR_NOT_EXIST"), trace.npos) << trace;
+    }
+  }
+}
+
 // Plans in which the kernel decides who is first are left out, and so are statistics.
 TEST_P(WorldTargetTest, TheMachinesClockGivesTheSameTraces) {
   CMAPSIM_NEEDS_LIBCMAP();
