@@ -255,7 +255,7 @@ TEST(JudgeDispatch, AnEventThatWasHeldBackComesOnce) {
 // Adds steps to a case. Their lines begin with times, and have the ending.
 JudgeCase Then(JudgeCase c, const std::string& steps, const std::string& lines) {
   c.steps += steps;
-  c.trace.replace(c.trace.rfind("= finished"), c.trace.npos, lines);
+  c.trace = c.trace.substr(0, c.trace.rfind('\n') + 1) + lines;
   return c;
 }
 

@@ -481,7 +481,7 @@ TEST_F(Runs, LeaveNothingOutAfterCrashesThatAnExpectationRecords) {
   EXPECT_GT(Check().cases_left_out, 0);
   known_.Add({.clause = std::string(kSleeps),
               .situation = {},
-              .accept = {kCrash},
+              .accept = {"crash"},
               .versions = {},
               .reason = "it sleeps no more",
               .evidence = "evidence.yaml",

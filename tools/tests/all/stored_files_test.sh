@@ -69,7 +69,7 @@ else
   echo 'SKIPPED the stored finding of a cluster: it needs corosync 3.1.7'
 fi
 
-# --- traces with pacemaker, of a plan and of two rows of a table; cluster_stored_test runs the plans
+# --- traces with pacemaker, of a plan and of a table; cluster_stored_test runs the plans
 call 0 report "$stored/pacemaker/run.trace"
 for line in 'slow: vip, operation: start, by: 2s' 'down, 1.000000 to 6.169387 s' 'beta fences alpha' \
   'is the DC, 22.282707 to 64.584000 s'; do
