@@ -19,7 +19,7 @@ filegroup(
 # Commands in documents run.
 sh_test(
     name = "commands_test",
-    size = "medium",
+    size = "large",
     srcs = ["commands_test.sh"],
     data = glob([
         "**/*.md",
@@ -55,7 +55,7 @@ sh_test(
 # The tutorials print what they show. pacemaker needs a second user, and the sandbox has one.
 [sh_test(
     name = "tutorial_{}_test".format(name.replace("-", "_")),
-    timeout = "long",
+    size = "large",
     srcs = ["tutorials_test.sh"],
     args = ["docs/tutorials/{}.md".format(name)],
     data = [

@@ -76,6 +76,7 @@ cmap_conformance_test(
 
 cmap_conformance_test(
     name = "installed_library_live_test",
+    size = "large",
     cases = 1000,
     service = "both",
     tags = NO_SANITIZER,
@@ -84,6 +85,7 @@ cmap_conformance_test(
 # cmapsim's own service conforms as a real daemon does.
 cmap_conformance_test(
     name = "served_library_test",
+    size = "large",
     cases = 1000,
     service = "served",
     tags = NO_SANITIZER,

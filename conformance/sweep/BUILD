@@ -1,4 +1,5 @@
 load("//conformance/spec:embed.bzl", "embed_texts")
+load("//tools/bazel:parts.bzl", "test_in_parts")
 load("//tools/bazel:room.bzl", "NO_SANITIZER", "SIMULATED", "cc_room", "cc_room_tests")
 
 embed_texts(
@@ -18,12 +19,21 @@ cc_room(
 
 cc_room_tests(
     data = SIMULATED + ["//fixtures/wrong:one_ok_without_callback.so"],
-    others = {"sweep_test": {
-        "size": "large",
+    others = {"sweep_test_program": {
+        "srcs": ["sweep_test.cc"],
         "data": SIMULATED,
-        "deps": ["//tools/bazel:drawn"],
-        "tags": NO_SANITIZER,
+        "tags": ["manual"],
     }},
     tags = NO_SANITIZER,
     deps = [":sweep"],
+)
+
+test_in_parts(
+    name = "sweep_test",
+    program = ":sweep_test_program",
+    sizes = [
+        "large",
+        "enormous",
+    ],
+    tags = NO_SANITIZER,
 )

@@ -13,28 +13,40 @@
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "tools/bazel/drawn.h"
 
 namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-TEST(Sweep, TakesEveryFaultAtEveryPointAndFindsNothingNew) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  const auto all = SweepScenarios();
-  EXPECT_GE(all.size(), 40U);
-  const std::vector<Scenario> scenarios = Drawn(all, 8, kWorkerForTest);
+// Takes every fault at every point, and expects no new finding.
+ErrorOr<UnitReport> Swept(const std::vector<Scenario>& scenarios) {
   const OpenTarget open = [](Transport transport) -> ErrorOr<std::unique_ptr<Target>> {
     return std::unique_ptr<Target>(OpenForTest(transport));
   };
   auto report = SweepAll(scenarios, {Transport::kShm, Transport::kSocket}, open, {}, 2,
                          [](int64_t, int64_t) {});
-  ASSERT_TRUE(report) << report.error();
+  if (!report) return report;
   MarkKnown(*report, CorosyncKnownFindings());
-  RecordProperty("runs", std::to_string(report->singles.runs));
+  testing::Test::RecordProperty("runs", std::to_string(report->singles.runs));
   EXPECT_GT(report->singles.runs, 4'000 * static_cast<int64_t>(scenarios.size()));
   EXPECT_TRUE(report->Good()) << FormatSweep(*report);
-  if (scenarios.size() < all.size()) return;  // a share does not meet every known finding
+  return report;
+}
+
+TEST(Sweep, EveryEighthScenarioHasNothingNew) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto all = SweepScenarios();
+  EXPECT_GE(all.size(), 40U);
+  std::vector<Scenario> some;
+  for (size_t i = 0; i < all.size(); i += 8) some.push_back(all[i]);
+  const auto report = Swept(some);
+  EXPECT_TRUE(report) << report.error();
+}
+
+TEST(Sweep, AllScenariosHaveTheKnownFindingsAndNothingNew) {
+  CMAPSIM_NEEDS_LIBCMAP();
+  const auto report = Swept(SweepScenarios());
+  ASSERT_TRUE(report) << report.error();
   // No entry may be wider than needed. Each must match a finding, and one with a glob must match
   // several signatures.
   std::map<std::string, int> met;

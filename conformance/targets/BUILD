@@ -88,8 +88,12 @@ cc_room_tests(
     data = SIMULATED + ["//sim/host:imports_test_library.so"],
     others = {
         "faults_match_live_test": BESIDE_DAEMON,
-        "sim_matches_live_test": BESIDE_DAEMON,
+        "sim_matches_live_test": dict(
+            BESIDE_DAEMON,
+            size = "large",
+        ),
         "live_tests": {
+            "size": "large",
             "srcs": [
                 "live/live_worker_test.cc",
                 "live/lost_daemon_test.cc",

@@ -8,13 +8,6 @@ exports_files([
     "system.BUILD",
 ])
 
-cc_library(
-    name = "drawn",
-    testonly = True,
-    hdrs = ["drawn.h"],
-    visibility = ["//visibility:public"],
-)
-
 # --- The standard library's headers, precompiled: precompiled.bzl uses them ---
 
 config_setting(

@@ -58,7 +58,7 @@ sh_test(
 
 sh_test(
     name = "package_test",
-    size = "medium",
+    size = "large",
     srcs = ["package_test.sh"],
     data = [
         "archive.sh",

@@ -2,6 +2,7 @@
 
 load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
+load("//tools/bazel:parts.bzl", "test_in_parts")
 load("//tools/bazel:room.bzl", "LIVE", "NO_SANITIZER", "cc_test")
 
 exports_files(["run_testing.sh"])
@@ -95,7 +96,7 @@ TESTS = {
         "//fixtures/programs/wrong",
         "//fixtures/programs/wrong:sources",
     ],
-    "program_right_test": ["//fixtures/programs/right"],
+    "program_late_test": ["//fixtures/programs/right"],
     "program_scripts_test": [
         "//fixtures/programs/scripts",
         "//fixtures/programs/wrong",
@@ -180,8 +181,26 @@ TESTS = {
     ],
 }
 
+# Those that the quick suite leaves out.
+LARGE = [
+    "cluster_calls_test",
+    "gdb_test",
+    "long_input_test",
+    "printed_commands_test",
+    "program_defects_test",
+    "program_files_test",
+    "program_scripts_test",
+    "program_sweep_test",
+    "program_verdicts_test",
+    "report_test",
+    "run_programs_test",
+    "service_command_test",
+    "wrong_daemons_test",
+]
+
 [sh_test(
     name = name,
+    size = "large" if name in LARGE else "medium",
     srcs = glob(["*/{}.sh".format(name)]),
     data = COMMAND + data,
     tags = NO_SANITIZER,
@@ -200,7 +219,7 @@ sh_test(
 
 [sh_test(
     name = name,
-    timeout = "long",
+    size = "large",
     srcs = ["cluster/{}.sh".format(name)],
     data = COMMAND + [
         "cluster/cluster_testing.sh",
@@ -214,6 +233,7 @@ sh_test(
 
 sh_test(
     name = "program_daemons_test",
+    size = "large",
     srcs = ["sweep/program_daemons_test.sh"],
     data = COMMAND + [
         "//fixtures/plans:run/quorum-device.conf",
@@ -222,12 +242,27 @@ sh_test(
     tags = NO_SANITIZER + ["no-sandbox"],
 )
 
-sh_test(
+test_in_parts(
+    name = "program_right_test",
+    data = COMMAND + [
+        "//fixtures/programs/right",
+        "//fixtures/programs/scripts",
+    ],
+    program = "sweep/program_right_test.sh",
+    sizes = ["large"] + 3 * ["enormous"],
+    tags = NO_SANITIZER,
+)
+
+test_in_parts(
     name = "program_findings_page_test",
-    srcs = ["sweep/program_findings_page_test.sh"],
     data = COMMAND + [
         "//docs:corosync/findings.md",
         "//fixtures/programs/wrong:watcher_right",
+    ],
+    program = "sweep/program_findings_page_test.sh",
+    sizes = [
+        "large",
+        "enormous",
     ],
     tags = NO_SANITIZER + ["no-sandbox"],
 )
@@ -270,7 +305,7 @@ sh_test(
 
 cc_test(
     name = "live_tests",
-    timeout = "long",
+    size = "large",
     srcs = glob(["run/*_live_test.cc"]),
     data = COMMAND + [
         "//fixtures/cmapctl:lines.txt",

@@ -8,7 +8,6 @@
 #   expect STATUS TEXT COMMAND...  as `ends`; $out has both outputs, and must have TEXT
 #   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
 #   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
-#   drawn EACH                     every EACH-th line, drawn by the command: tools/bazel/drawn.h
 
 cmapsim=$PWD/tools/cmapsim
 # shellcheck disable=SC2034 # for who sources it
@@ -57,10 +56,3 @@ prints() { [[ $out == *"$1"* ]] || fail "$last" "expected in the output: $1" "go
 prints_just() { [[ $out == "$1" ]] || fail "$last" "expected just: $1" "got: ${out:0:3000}"; }
 # same_files WHAT_ELSE FILE FILE
 same_files() { cmp -s "$2" "$3" || fail "$last" "$1" "$(diff "$2" "$3" | head -n 20)"; }
-
-drawn() {
-  local each=$1 draw
-  [[ -z ${CMAPSIM_WHOLE-} ]] || each=1
-  draw=$((16#$(sha256sum "$cmapsim" | cut -c 1-4)))
-  awk -v each="$each" -v draw="$draw" '(NR + draw) % each == 0'
-}

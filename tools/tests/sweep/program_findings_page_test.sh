@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests that the commands of docs/corosync/findings.md find the defects of programs that the page
-# lists.
+# lists. The second of its two parts (tools/bazel/parts.bzl) has pacemaker, which takes long.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
@@ -23,10 +23,8 @@ why_skipped() {
     echo 'is not installed'
   elif [[ ($1 == sbd || $1 == pacemakerd) && $EUID != 0 ]]; then
     echo 'needs root'
-  elif [[ $1 == pacemakerd ]] && ! chown hacluster "$work/out"; then
+  elif [[ $1 == pacemakerd ]] && ! install -o hacluster /dev/null "$work/owned"; then
     echo 'needs the user hacluster'
-  elif [[ $1 == pacemakerd && -z $(echo "$1" | drawn 3) ]]; then
-    echo 'takes long, so that every third build tries it'
   fi
 }
 
@@ -34,6 +32,8 @@ before=
 while IFS=$'\t' read -r plan command text; do
   eval "words=(${command/bazel-bin\//})"
   read -r program _ <<<"${command#* -- }"
+  [[ $program == pacemakerd ]] && part=1 || part=0
+  ((part == GTEST_SHARD_INDEX)) || continue
   why=$(why_skipped "${program#bazel-bin/}")
   if [[ -n $why ]]; then
     echo "skipped: $plan: $program $why"

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Tests that no correct program is blamed: sweeps of the programs in fixtures/programs/right, and
-# searches with several faults for some of them, have no finding. Each build tests another third.
+# Tests that no correct program is blamed: sweeps of the programs in fixtures/programs/right and of
+# the right scripts, and searches with several faults for some programs, have no finding. It runs in
+# parts (tools/bazel/parts.bzl).
 # shellcheck disable=SC2317 # xargs calls the functions
 set -uo pipefail
 
@@ -32,21 +33,17 @@ for program in "$programs"/*; do
   [[ $name != *.* && -x $program ]] || continue
   ((names++ % 6 == 0)) && echo "$name fuzz" || echo "$name"
 done >"$work/names"
-drawn 3 <"$work/names" | xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge >"$work/blamed"
+awk "NR % $GTEST_TOTAL_SHARDS == $GTEST_SHARD_INDEX" "$work/names" |
+  xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge >"$work/blamed"
 [[ ! -s $work/blamed ]] || fail 'correct programs are blamed' "$(<"$work/blamed")"
 ((names >= 40)) || fail 'correct programs' "there are only $names"
 
-# The service dies of the program's last request, after the program has ended.
-mkdir "$work/late"
-for file in plan trial; do
-  echo '{cmapsim: 1, transport: socket, steps: [], faults: [{fault: service.process.kill, nth: 1},
-    {fault: host.signal, nth: 2, signal: SIGALRM, call: poll}]}' >"$work/late/$file.yaml"
+# The parts share the faults of each right script.
+scripts=fixtures/programs/scripts
+for script in fence_agent.sh set_property.sh exporter.py token_timeout.py; do
+  search 0 'no finding' sweep --plan=$scripts/cluster.yaml \
+    --shard=$((GTEST_SHARD_INDEX + 1))/"$GTEST_TOTAL_SHARDS" -- "$scripts/$script"
+  prints ': complete'
 done
-search 0 'no finding' sweep --again="$work/late" -- $programs/check_members
-
-# While the program is late, another client replaces the order that would end it.
-echo '{cmapsim: 1, faults: [{fault: host.sem_getvalue.delay, nth: 5, delay: 3601s}],
-  steps: [{op: set, by: peer, after: 61m, key: app.order, value: uint8:1}]}' >"$work/late/trial.yaml"
-search 0 'no finding' sweep --again="$work/late" --plan=$programs/until_stop.yaml -- $programs/until_stop
 
 finish

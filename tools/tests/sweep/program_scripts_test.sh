@@ -7,14 +7,10 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 scripts=fixtures/programs/scripts
 
-# --- each wrong script is found, and no right one is blamed
-part=--shard=$(seq 4 | drawn 4 | head -n 1)/4
-[[ -z ${CMAPSIM_WHOLE-} ]] || part=--shard=1/1
+# --- each wrong script is found; program_right_test sweeps the right ones
 while read -r script kind; do
   search 1 "finding: $kind" sweep --plan=$scripts/cluster.yaml --faults='service.reply.error*AGAIN' \
     -- "$scripts/$script" wrong
-  search 0 'no finding' sweep --plan=$scripts/cluster.yaml "$part" -- "$scripts/$script"
-  prints ': complete'
 done <<'END'
 fence_agent.sh wrong answer
 set_property.sh lost change
