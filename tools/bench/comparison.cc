@@ -58,7 +58,7 @@ void Compare(Comparison comparison) {
   benchmark::RegisterBenchmark(
       figure.c_str(),
       [comparison = std::move(comparison)](benchmark::State& state) { Measure(state, comparison); })
-      ->Iterations(kPairs)
+      ->Iterations(brief_benchmark ? 1 : kPairs)
       ->UseRealTime()
       ->Unit(benchmark::kMillisecond);
 }

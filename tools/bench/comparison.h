@@ -23,6 +23,10 @@
 namespace cmapsim {
 inline namespace tools {
 
+// Set by --brief before any row is registered. Then each row runs once, and the long commands do
+// less. That shows errors, but the figures mean nothing.
+inline bool brief_benchmark = false;
+
 // The result of one measurement, which takes at least some tenths of a second: a number per second.
 // The error says what is missing.
 using Rate = tl::expected<double, std::string>;

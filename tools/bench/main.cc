@@ -3,6 +3,7 @@
 //
 //   bazel run //tools:bench
 //   bazel run //tools:bench -- --benchmark_filter='whole scenarios'
+//   bazel run //tools:bench -- --brief    # only shows that each row can be measured
 //
 // Absolute figures depend on the machine and its load, so documents quote the ratios. No time is
 // judged: the exit status is 1 only if a row has an error instead of a figure.
@@ -11,6 +12,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <system_error>
 
 #include "tools/bench/call_cost.h"
@@ -31,6 +33,10 @@ void GoToData() {
 
 int main(int argc, char** argv) {
   benchmark::Initialize(&argc, argv);
+  if (argc > 1 && std::string_view(argv[argc - 1]) == "--brief") {
+    cmapsim::brief_benchmark = true;
+    --argc;
+  }
   if (benchmark::ReportUnrecognizedArguments(argc, argv)) return 2;
   GoToData();
   cmapsim::RegisterWaits();

@@ -18,6 +18,7 @@ inline namespace tools {
 namespace {
 
 constexpr double kShortestSeconds = 0.1;  // of each measurement
+constexpr double kBriefSeconds = 1e-6;    // less than one iteration
 
 using MakePlan = Plan (*)(int count);
 
@@ -178,7 +179,7 @@ void RegisterScaling() {
           ->Arg(row.least)
           ->Arg(row.middle)
           ->Arg(row.most)
-          ->MinTime(kShortestSeconds)
+          ->MinTime(brief_benchmark ? kBriefSeconds : kShortestSeconds)
           ->Complexity(benchmark::oN)
           ->UseRealTime()
           ->Unit(benchmark::kMillisecond);

@@ -51,6 +51,9 @@ constexpr Unit kVirtualSeconds = {"virtual seconds", SecondsInTrace};
 
 constexpr char kSweep[] = "sweep --format=json --output=$d ";
 
+// Options that a command gets only with --brief.
+std::string IfBrief(const char* options) { return brief_benchmark ? options : ""; }
+
 struct Wait {
   std::string figure;
   std::string words;  // for a shell, behind "cmapsim"; standard output goes to $d/output
@@ -136,9 +139,12 @@ void RegisterChecks() {
   const auto cases_of = [check](const std::string& words) {
     return [words = check + words] { return RateOf(words, kCases); };
   };
-  Register({"check --service=sim", check + "--service=sim", kCases});
-  Register({"check --service=corosync", check + "--service=corosync", kCases, "with --real-time",
-            cases_of("--service=corosync --cases=40 --real-time")});
+  const std::string few = IfBrief(" --cases=20 --clause='cmap_inc.*'");
+  Register({"check --service=sim", check + "--service=sim" + few, kCases});
+  Register({"check --service=corosync", check + "--service=corosync" + few, kCases,
+            "with --real-time",
+            cases_of("--service=corosync --cases=40 --real-time" +
+                     IfBrief(" --clause=cmap_inc.returns"))});
   Register({"check --service=sim --cases=30 --clause='cmap_inc.*' of a driver in Python",
             check + "--service=sim --cases=30 --clause='cmap_inc.*' --driver='python3 "
                     "fixtures/drivers/driver.py'",
@@ -150,8 +156,8 @@ void RegisterSweeps() {
   const auto add = [](const std::string& figure, const std::string& options,
                       const std::string& command) {
     constexpr int kTimes = 20;
-    Register({figure, kSweep + options + " -- " + command, kRuns, "runs with corosync",
-              [command] { return CommandsBesideCorosync(command, kTimes); }});
+    Register({figure, kSweep + options + IfBrief(" --shard=1/16") + " -- " + command, kRuns,
+              "runs with corosync", [command] { return CommandsBesideCorosync(command, kTimes); }});
   };
   const std::string get = kGet;
   add("sweep -- " + get, "", get);
@@ -172,7 +178,8 @@ void RegisterClusters() {
   const std::string search = " --cluster --format=json --output=$d --shrink-runs=0 ";
   for (const std::string plan : {"partition.yaml", "pacemaker.yaml"})
     Register(OfCluster("cluster " + plan, plans + plan));
-  Register({"fuzz --cluster --runs=20", "fuzz" + search + "--runs=20", kRuns});
+  const std::string runs = brief_benchmark ? "--runs=2" : "--runs=20";
+  Register({"fuzz --cluster " + runs, "fuzz" + search + runs, kRuns});
   Register({"sweep --cluster --shard=1/8 two-nodes.yaml",
             "sweep" + search + "--shard=1/8 " + plans + "two-nodes.yaml", kRuns});
 }
