@@ -56,19 +56,8 @@ std::string PlanSentence(std::string_view stem) {
 
 constexpr size_t kCellWords = 5;
 
-// Splits a cell into its five words. Fewer words: the text is no cell.
-std::vector<std::string_view> CellWords(std::string_view cell) {
-  std::vector<std::string_view> words;
-  for (size_t begin = 0; begin <= cell.size();) {
-    const size_t end = std::min(cell.find('.', begin), cell.size());
-    words.push_back(cell.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return words;
-}
-
 std::string CellSentence(std::string_view cell) {
-  const std::vector<std::string_view> words = CellWords(cell);
+  const std::vector<std::string_view> words = SplitAt(cell, '.');
   if (words.size() != kCellWords) return std::string(cell);
   return std::string(words[0]) +
          (words[1] == "pending" ? ", an event pending, " : ", nothing pending, ") +
@@ -97,7 +86,7 @@ std::optional<std::string> ProblemOfPlan(std::string_view stem) {
 }
 
 std::optional<std::string> ProblemOfCell(std::string_view cell) {
-  const std::vector<std::string_view> words = CellWords(cell);
+  const std::vector<std::string_view> words = SplitAt(cell, '.');
   if (words.size() != kCellWords) {
     return Quoted(cell) + ": expected MODE.pending or MODE.nothing, then .CALL.NUMBER.ERRNO";
   }

@@ -27,11 +27,6 @@ constexpr std::pair<std::string_view, ValueType> kShortTypes[] = {
     {"i64", ValueType::kInt64},  {"u64", ValueType::kUInt64}, {"flt", ValueType::kFloat},
     {"dbl", ValueType::kDouble}, {"str", ValueType::kString}, {"bin", ValueType::kBinary}};
 
-std::string_view Trimmed(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(kBlanks), text.size()));
-  return text.substr(0, text.find_last_not_of(kBlanks) + 1);
-}
-
 std::string Lower(std::string_view text) {
   std::string lower(text);
   for (char& c : lower) {

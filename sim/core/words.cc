@@ -37,14 +37,9 @@ size_t Distance(std::string_view left, std::string_view right) {
 bool HasParts(std::string_view candidate, std::string_view word) {
   constexpr std::string_view kSeparators = "._-";
   while (!word.empty()) {
-    const std::string_view part = word.substr(0, word.find_first_of(kSeparators));
-    word.remove_prefix(std::min(part.size() + 1, word.size()));
+    const std::string_view part = TakeTo(word, kSeparators);
     bool found = false;
-    while (!found && !candidate.empty()) {
-      const std::string_view other = candidate.substr(0, candidate.find_first_of(kSeparators));
-      candidate.remove_prefix(std::min(other.size() + 1, candidate.size()));
-      found = other == part;
-    }
+    while (!found && !candidate.empty()) found = TakeTo(candidate, kSeparators) == part;
     if (!found) return false;
   }
   return true;

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <vector>
 
+#include "sim/core/text.h"
+
 namespace cmapsim {
 inline namespace sandbox {
 namespace {
@@ -18,16 +20,6 @@ std::string_view LastComponent(std::string_view path) {
   return slash == path.npos ? path : path.substr(slash + 1);
 }
 
-std::vector<std::string_view> Words(std::string_view name) {
-  std::vector<std::string_view> words;
-  for (size_t begin = 0; begin <= name.size();) {
-    const size_t end = std::min(name.find('-', begin), name.size());
-    words.push_back(name.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return words;
-}
-
 bool IsService(std::string_view word) {
   return std::find(kServices.begin(), kServices.end(), word) != kServices.end();
 }
@@ -35,7 +27,7 @@ bool IsService(std::string_view word) {
 // libqb puts the service and the direction into a name. Their order depends on its version.
 std::optional<std::string> ServiceOf(std::string_view name) {
   if (IsService(name)) return std::string(name);
-  const std::vector<std::string_view> words = Words(name);
+  const std::vector<std::string_view> words = SplitAt(name, '-');
   const auto service = std::find_if(words.begin(), words.end(), IsService);
   if (service == words.end()) return std::nullopt;
   for (const std::string_view word : words) {
@@ -80,15 +72,10 @@ bool IsLibqbFile(std::string_view path, std::string_view shm) {
 }
 
 pid_t ServerOfLibqbFile(std::string_view path) {
-  for (size_t begin = 0; begin < path.size();) {
-    const size_t end = std::min(path.find('/', begin), path.size());
-    const std::string_view component = path.substr(begin, end - begin);
-    begin = end + 1;
+  for (const std::string_view component : SplitAt(path, '/')) {
     if (!component.starts_with("qb-")) continue;
-    for (const std::string_view word : Words(component)) {
-      pid_t pid = 0;
-      const auto [after, error] = std::from_chars(word.data(), word.data() + word.size(), pid);
-      if (error == std::errc() && after == word.data() + word.size() && pid > 0) return pid;
+    for (const std::string_view word : SplitAt(component, '-')) {
+      if (const auto pid = ParseNumber<pid_t>(word); pid && *pid > 0) return *pid;
     }
     return 0;
   }

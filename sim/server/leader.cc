@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "sim/core/real_machine.h"
+#include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
@@ -358,11 +359,9 @@ void Leader::ReadLinesOf(int fd) {
     }
     const size_t end = lines.find('\n');
     if (end == lines.npos) return;
-    const std::string line = lines.substr(0, end);
+    const std::string line(Trimmed(lines.substr(0, end)));
     lines.erase(0, end + 1);
-    const size_t first = line.find_first_not_of(" \t\r");
-    if (first == line.npos || line[first] == '#') continue;
-    Obey(fd, line.substr(first, line.find_last_not_of(" \t\r") + 1 - first));
+    if (!line.empty() && line[0] != '#') Obey(fd, line);
   }
 }
 

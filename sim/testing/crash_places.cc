@@ -5,21 +5,17 @@
 #include <cstdio>
 #include <string_view>
 
+#include "sim/core/shell.h"
+#include "sim/core/text.h"
+
 namespace cmapsim {
 inline namespace testing {
 namespace {
 
-// Quotes a word for the shell.
-std::string Quoted(std::string_view word) {
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
-
 // "Read at /src/sampler.c:39", or only the name if the place is unknown. Empty if nothing is known.
 std::string Described(std::string_view offset, std::string_view module) {
-  const std::string command =
-      "LD_PRELOAD= addr2line -Cfpe " + Quoted(module) + " " + std::string(offset) + " 2>/dev/null";
+  const std::string command = "LD_PRELOAD= addr2line -Cfpe " + ShellWord(module) + " " +
+                              std::string(offset) + " 2>/dev/null";
   std::string line;
   std::FILE* const output = popen(command.c_str(), "re");
   if (output == nullptr) return line;
@@ -40,8 +36,7 @@ std::vector<std::string> CrashPlaces(const SharedState& shared) {
   std::vector<std::string> places;
   std::string_view frames(shared.crash, std::min<size_t>(shared.crash_size.load(), kCrashCapacity));
   while (!frames.empty() && places.size() < kMost) {
-    const std::string_view frame = frames.substr(0, frames.find('\n'));
-    frames.remove_prefix(std::min(frame.size() + 1, frames.size()));
+    const std::string_view frame = TakeTo(frames, "\n");
     const size_t space = frame.find(' ');
     if (space == frame.npos) continue;
     const std::string_view offset = frame.substr(0, space);

@@ -24,6 +24,7 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/core/text.h"
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
@@ -214,12 +215,6 @@ void PutBefore(Interpreter& found, std::string_view file, std::string_view argum
   found.count += more;
 }
 
-std::string_view Trimmed(std::string_view text) {
-  constexpr std::string_view kBlank = " \t";
-  const size_t first = std::min(text.find_first_not_of(kBlank), text.size());
-  return text.substr(first, text.find_last_not_of(kBlank) + 1 - first);
-}
-
 // The world's own folders begin empty, but programs that the machine has there can be executed.
 const char* ProgramFile(const char* name, Path& room) {
   const char* const file = FileName(name, room);
@@ -259,12 +254,12 @@ long FindInterpreter(const char* name, Interpreter& found) {
     }
     const size_t end = text.find('\n');
     if (!text.starts_with("#!") || end == text.npos) return -ENOEXEC;
-    const std::string_view line = Trimmed(text.substr(2, end - 2));
+    const std::string_view line = Trimmed(text.substr(2, end - 2), " \t");
     const size_t blank = std::min(line.find_first_of(" \t"), line.size());
     if (blank == 0) return -ENOEXEC;
     // The script itself is an argument of its interpreter.
     if (found.count == 0) PutBefore(found, name, {});
-    PutBefore(found, line.substr(0, blank), Trimmed(line.substr(blank)));
+    PutBefore(found, line.substr(0, blank), Trimmed(line.substr(blank), " \t"));
     found.file = Path(line.substr(0, blank));
   }
   return -ELOOP;
