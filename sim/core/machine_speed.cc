@@ -1,7 +1,8 @@
 #include "sim/core/machine_speed.h"
 
 #include <algorithm>
-#include <ctime>
+
+#include "sim/core/real_machine.h"
 
 namespace cmapsim {
 inline namespace core {
@@ -11,11 +12,7 @@ constexpr int64_t kSteps = 2'000'000;  // each depends on the one before
 constexpr int64_t kReferenceUs = 6'000;
 constexpr int64_t kMost = 1000;
 
-int64_t CpuTimeUs() {
-  struct timespec now = {};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-  return now.tv_sec * 1'000'000 + now.tv_nsec / 1000;
-}
+int64_t CpuTimeUs() { return RealNow(CLOCK_THREAD_CPUTIME_ID) / kMicrosecond; }
 
 int64_t Measure() {
   const int64_t begin = CpuTimeUs();

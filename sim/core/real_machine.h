@@ -4,6 +4,8 @@
 #include <sched.h>
 #include <time.h>
 
+#include <cerrno>
+
 #include "sim/core/time.h"
 
 namespace cmapsim {
@@ -14,6 +16,13 @@ inline namespace core {
   timespec now = {};
   clock_gettime(clock, &now);
   return now.tv_sec * kSecond + now.tv_nsec;
+}
+
+// Sleeps by a system call, on whichever clock the process has.
+inline void SleepReally(Nanos duration_ns) {
+  timespec left = {duration_ns / kSecond, duration_ns % kSecond};
+  while (nanosleep(&left, &left) != 0 && errno == EINTR) {
+  }
 }
 
 // The nth of the processors that this thread may use, counted round. -1: `job` is negative, or the

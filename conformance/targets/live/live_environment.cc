@@ -12,6 +12,7 @@
 
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/forked_children.h"
+#include "sim/core/real_machine.h"
 #include "sim/init/persistent/persistent_world.h"
 #include "sim/trace/trace.h"
 
@@ -54,17 +55,7 @@ class LiveEnvironment::Waiting {
   std::optional<std::multiset<Nanos>::iterator> wake_;
 };
 
-Nanos MonotonicNow() {
-  timespec now{};
-  clock_gettime(CLOCK_BOOTTIME, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
-
-void SleepReally(Nanos duration_ns) {
-  timespec left = {duration_ns / kSecond, duration_ns % kSecond};
-  while (nanosleep(&left, &left) != 0 && errno == EINTR) {
-  }
-}
+Nanos MonotonicNow() { return RealNow(CLOCK_BOOTTIME); }
 
 void StopCalling(LiveState& state) {
   state.activity = LiveActivity::kLivelock;

@@ -79,9 +79,6 @@ class LiveEnvironment : public ClientEnvironment {
   std::multiset<Nanos> wakes_ns_;  // of the plan's waits that tasks are in
 };
 
-// Sleeps by a system call, on whichever clock the process has.
-void SleepReally(Nanos duration_ns);
-
 // Stops the client until the worker ends the case.
 [[noreturn]] void StopCalling(LiveState& state);
 

@@ -14,17 +14,12 @@
 #include <string_view>
 
 #include "conformance/targets/shim/libqb_calls.h"
+#include "sim/core/real_machine.h"
 #include "sim/wire/ring.h"
 
 namespace cmapsim {
 inline namespace targets {
 namespace {
-
-void SleepReally(Nanos duration_ns) {
-  timespec left = {duration_ns / kSecond, duration_ns % kSecond};
-  while (nanosleep(&left, &left) != 0 && errno == EINTR) {
-  }
-}
 
 server::Endpoint::ClientId IdOf(qb_ipcs_connection_t* c) {
   return reinterpret_cast<server::Endpoint::ClientId>(c);
@@ -163,11 +158,7 @@ ssize_t ServiceShim::Event(qb_ipcs_connection_t* c, std::string_view bytes) {
 
 // --- Below the endpoint
 
-Nanos ServiceShim::Now() {
-  timespec now{};
-  clock_gettime(CLOCK_BOOTTIME, &now);
-  return now.tv_sec * kSecond + now.tv_nsec;
-}
+Nanos ServiceShim::Now() { return RealNow(CLOCK_BOOTTIME); }
 
 bool ServiceShim::Raise(int signal, std::optional<Nanos> undone_after_ns) {
   orders_->undone_after_ns = undone_after_ns.value_or(-1);

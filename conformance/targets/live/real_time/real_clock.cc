@@ -9,6 +9,7 @@
 
 #include "conformance/targets/live/real_time/client_watch.h"
 #include "sim/calls/counted/live_client.h"
+#include "sim/core/real_machine.h"
 #include "sim/sandbox/processes.h"
 
 namespace cmapsim {
