@@ -18,6 +18,7 @@
 #include <exception>
 #include <utility>
 
+#include "sim/core/process/files.h"
 #include "sim/sandbox/cluster_names.h"
 #include "sim/sandbox/processes.h"
 
@@ -48,12 +49,6 @@ bool Is32Bit(const std::string& path) {
 std::string SignalText(int signal) {
   const char* const name = sigabbrev_np(signal);
   return name != nullptr ? std::string("SIG") + name : "signal " + std::to_string(signal);
-}
-
-bool IsExecutable(const std::string& path) {
-  struct stat status = {};
-  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-         access(path.c_str(), X_OK) == 0;
 }
 
 }  // namespace
@@ -222,7 +217,7 @@ Supervisor::Answer Supervisor::DecideExec(pid_t process, int folder, uint64_t ad
     path = answer.what = ResolveFor(process, folder, path, true);
   }
   // An exec that fails starts nothing. Shells try each folder of PATH.
-  if (!IsExecutable(path)) return {};
+  if (!IsFile(path, X_OK)) return {};
   if (Is32Bit(path)) return Answer::Refuse(ENOEXEC, Refused::kProgram32, answer.what);
   return {};
 }
