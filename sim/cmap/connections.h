@@ -100,7 +100,6 @@ class Connections {
     if (!notify_ || to.leaving) return;
     ++to.notifications;
     notification.instance = tracker.instance;
-    notification.track_handle = tracker.handle;
     notify_(to.id, notification);
   }
 

@@ -192,7 +192,7 @@ CsError Service::TrackAdd(ConnectionId by, std::string_view key, int32_t mask, u
   Map& map = *connection.map;
   if (const CsError error = map.MayTrack(mask); error != CsError::kOk) return error;
   const TrackerId id = map.Track(by, has_key ? std::optional(key) : std::nullopt, mask, instance);
-  track_handle = map.trackers.At(id).handle = connection.trackers.Create(id, impl_->checks);
+  track_handle = connection.trackers.Create(id, impl_->checks);
   return CsError::kOk;
 }
 

@@ -28,7 +28,6 @@ TrackerId TrackerTable::New(ConnectionId connection, int32_t mask, uint64_t inst
   tracker.connection = connection;
   tracker.mask = mask;
   tracker.instance = instance;
-  tracker.handle = 0;
   tracker.previous = kNoTracker;
   tracker.next = kNoTracker;
   return id;

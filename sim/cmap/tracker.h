@@ -28,7 +28,6 @@ struct Tracker {
   ConnectionId connection = 0;
   int32_t mask = 0;
   uint64_t instance = 0;
-  uint64_t handle = 0;
   std::string key;
   TrackerId previous = kNoTracker;
   TrackerId next = kNoTracker;

@@ -47,8 +47,7 @@ struct ValueView {
 // One change, as one tracker is told of it. The views are valid during the call that delivers it.
 struct Notification {
   uint64_t instance = 0;  // as given to track_add
-  uint64_t track_handle = 0;
-  int32_t event = 0;  // one of kTrackAdd, kTrackDelete, kTrackModify
+  int32_t event = 0;      // one of kTrackAdd, kTrackDelete, kTrackModify
   std::string_view key;
   ValueView new_value;  // kUnset: the key has no value now
   ValueView old_value;

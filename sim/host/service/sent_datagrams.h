@@ -21,7 +21,6 @@ inline constexpr size_t kUnconnectedQueue = 11;
 
 // The part of a message that the kernel keeps in one block, and not in pages.
 inline constexpr size_t kDatagramBlock = 16064;
-inline constexpr size_t kStreamBlock = 3776;
 
 // SKB_TRUESIZE of a message on a unix socket (measured with SIOCOUTQ, Linux 6.18, x86-64).
 [[nodiscard]] constexpr size_t MessageCost(size_t size, size_t most_linear) {
