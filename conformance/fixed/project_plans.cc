@@ -61,8 +61,7 @@ const std::vector<ProjectPlan>& ProjectPlans() {
 
 const ProjectPlan* FindProjectPlan(std::string_view path) {
   const std::vector<ProjectPlan>& all = ProjectPlans();
-  const auto at = std::find_if(all.begin(), all.end(),
-                               [path](const ProjectPlan& plan) { return plan.path == path; });
+  const auto at = std::ranges::find(all, path, &ProjectPlan::path);
   return at == all.end() ? nullptr : &*at;
 }
 

@@ -141,9 +141,7 @@ std::string_view ClauseLevelName(ClauseLevel level) {
 
 ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& files) {
   ClauseRegister all;
-  const auto lists = std::find_if(files.begin(), files.end(), [](const EmbeddedText& file) {
-    return file.name == kSharedFile;
-  });
+  const auto lists = std::ranges::find(files, kSharedFile, &EmbeddedText::name);
   const auto shared = lists == files.end() ? YamlNode() : ReadYaml(lists->text, lists->name);
   if (!shared) return Error(shared.error());
   for (const EmbeddedText& file : files) {
@@ -177,8 +175,7 @@ const ClauseRegister& ClauseRegister::Get() {
 }
 
 const Clause* ClauseRegister::Find(std::string_view id) const {
-  const auto at = std::find_if(clauses_.begin(), clauses_.end(),
-                               [id](const Clause& clause) { return clause.id == id; });
+  const auto at = std::ranges::find(clauses_, id, &Clause::id);
   return at == clauses_.end() ? nullptr : &*at;
 }
 

@@ -147,8 +147,7 @@ std::string_view ParameterForm(SituationParameter parameter) {
 std::span<const SituationRow> SituationTable() { return kRows; }
 
 const SituationRow* FindSituationRow(std::string_view id) {
-  const auto* const row = std::find_if(std::begin(kRows), std::end(kRows),
-                                       [&](const SituationRow& r) { return r.id == id; });
+  const auto* const row = std::ranges::find(kRows, id, &SituationRow::id);
   return row == std::end(kRows) ? nullptr : row;
 }
 

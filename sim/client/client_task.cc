@@ -272,8 +272,7 @@ void ClientTask::ContextGet(const Step& step) {
 
 void ClientTask::StartTask(const Step& step) {
   BeginCall(step).Field("task", step.task).End();
-  const auto task = std::find_if(plan_->tasks.begin(), plan_->tasks.end(),
-                                 [&](const Task& other) { return other.task == step.task; });
+  const auto task = std::ranges::find(plan_->tasks, step.task, &Task::task);
   const bool started =
       task != plan_->tasks.end() &&
       world_.StartTask(step.task, [this, &steps = task->steps] { RunSteps(steps); });
