@@ -1,7 +1,6 @@
-// Seeded, splittable randomness: integers only, the same on every machine and compiler.
+// Seeded randomness: integers only, the same on every machine and compiler.
 //
 //   Random r(seed);
-//   Random child = r.Split();        // independent stream; r advances by one draw
 //   uint64_t n = r.Below(10);        // 0..9, unbiased
 //
 // Random choices are drawn into a plan before the run. During a run the virtual host draws numbers
@@ -34,8 +33,6 @@ class Random {
       if (draw >= reject_below) return draw % bound;
     }
   }
-
-  [[nodiscard]] Random Split() { return Random(Next() ^ 0xD1B54A32D192ED03ULL); }
 
  private:
   uint64_t state_;

@@ -26,15 +26,6 @@ TEST(Random, BelowReachesEveryNumberAndNoOther) {
 
 TEST(Random, BelowOneIsZero) { EXPECT_EQ(Random(5).Below(1), 0u); }
 
-TEST(Random, SplittingAdvancesByOneDraw) {
-  Random split(9);
-  Random drawn(9);
-  Random child = split.Split();
-  (void)drawn.Next();
-  EXPECT_NE(child.Next(), Random(9).Next());
-  EXPECT_EQ(split.Next(), drawn.Next());
-}
-
 }  // namespace
 }  // namespace core
 }  // namespace cmapsim
