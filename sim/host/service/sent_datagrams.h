@@ -22,12 +22,12 @@ inline constexpr size_t kUnconnectedQueue = 11;
 // The part of a message that the kernel keeps in one block, and not in pages.
 inline constexpr size_t kDatagramBlock = 16064;
 
-// SKB_TRUESIZE of a message on a unix socket (measured with SIOCOUTQ, Linux 6.18, x86-64).
-[[nodiscard]] constexpr size_t MessageCost(size_t size, size_t most_linear) {
+// SKB_TRUESIZE of a datagram on a unix socket (measured with SIOCOUTQ, Linux 6.18, x86-64).
+[[nodiscard]] constexpr size_t MessageCost(size_t size) {
   constexpr size_t kPage = 4096, kOwn = 256, kShared = 320;
   constexpr size_t kMostPages = 17;
   const auto up = [](size_t value, size_t unit) { return (value + unit - 1) / unit * unit; };
-  const size_t over = size > most_linear ? size - most_linear : 0;
+  const size_t over = size > kDatagramBlock ? size - kDatagramBlock : 0;
   const size_t in_pages = up(over < kMostPages * kPage ? over : kMostPages * kPage, kPage);
   const size_t linear = up(size - (in_pages < size ? in_pages : size), 64) + kShared;
   size_t block = 512;  // allocations have powers of two
@@ -43,7 +43,7 @@ class SentDatagrams {
     return held_ < buffer;
   }
   void Add(size_t size) {
-    costs_.push_back(static_cast<uint32_t>(MessageCost(size, kDatagramBlock)));
+    costs_.push_back(static_cast<uint32_t>(MessageCost(size)));
     held_ += costs_.back();
   }
   void Clear() {
