@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <cstdlib>
 #include <stdexcept>
-#include <thread>
 
 namespace {
 

@@ -22,7 +22,6 @@
 #include "tools/commands/command_line.h"
 #include "tools/commands/command_start.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
 #include "tools/commands/output.h"
 
 namespace cmapsim {

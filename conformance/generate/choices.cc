@@ -1,6 +1,5 @@
 #include "conformance/generate/choices.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace cmapsim {

@@ -1,7 +1,6 @@
 #include "conformance/judge/history.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "sim/core/text.h"
 

@@ -1,6 +1,5 @@
 #include "conformance/sweep/known.h"
 
-#include <algorithm>
 #include <iterator>
 #include <utility>
 

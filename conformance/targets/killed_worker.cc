@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
-#include <cstring>
 #include <string>
 
 #include "sim/core/machine/kill_cause.h"

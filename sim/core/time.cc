@@ -1,6 +1,5 @@
 #include "sim/core/time.h"
 
-#include <algorithm>
 #include <array>
 
 #include "sim/core/text.h"

@@ -10,7 +10,6 @@
 #include <cstddef>
 #include <cstring>
 
-#include "sim/kernel/clock.h"
 #include "sim/kernel/files/changes.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/network.h"

@@ -5,7 +5,6 @@
 #include <sys/statfs.h>
 
 #include <cerrno>
-#include <string_view>
 
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/memory.h"

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "sim/kernel/clock.h"
-#include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/signals.h"
 #include "sim/kernel/syscall.h"

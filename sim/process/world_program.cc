@@ -10,7 +10,6 @@
 #include <numeric>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"

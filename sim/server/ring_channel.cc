@@ -2,10 +2,8 @@
 #include <semaphore.h>
 
 #include <array>
-#include <atomic>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 #include <utility>
 

@@ -12,7 +12,6 @@
 #include <utility>
 
 #include "sim/core/process/proc.h"
-#include "sim/core/real_machine.h"
 
 namespace cmapsim {
 inline namespace world {

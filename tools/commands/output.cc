@@ -6,7 +6,6 @@
 
 #include <cerrno>
 #include <cstdlib>
-#include <cstring>
 
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"

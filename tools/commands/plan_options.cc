@@ -1,12 +1,8 @@
 #include "tools/commands/plan_options.h"
 
-#include <utility>
-
 #include "conformance/cluster/plan_text.h"
 #include "conformance/fixed/read_file.h"
-#include "sim/core/machine/runfiles.h"
 #include "sim/corosync/build.h"
-#include "sim/corosync/local/daemon.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

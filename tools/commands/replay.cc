@@ -6,13 +6,11 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/words.h"
-#include "sim/plan/plan.h"
 #include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"

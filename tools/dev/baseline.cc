@@ -13,7 +13,6 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -28,7 +27,6 @@
 #include "conformance/sweep/judge_plan.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
-#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/output.h"

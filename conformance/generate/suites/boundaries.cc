@@ -3,7 +3,6 @@
 // (operations.h) names the functions. So no boundary depends on chance.
 
 #include <limits>
-#include <optional>
 #include <string_view>
 
 #include "conformance/generate/suites/registry.h"

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <utility>
 
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"

@@ -9,7 +9,6 @@
 #include "conformance/fixed/project_plans.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/targets/replay_command.h"
-#include "sim/core/shell.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/line.h"
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"

@@ -12,7 +12,6 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
-#include <cstring>
 
 #include "conformance/targets/live/real_time/client_watch.h"
 #include "sim/core/process/files.h"

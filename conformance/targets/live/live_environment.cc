@@ -4,11 +4,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <cstring>
 #include <optional>
 #include <string>
-#include <utility>
 
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/forked_children.h"

@@ -1,7 +1,6 @@
 // Calls that wait, read clocks, and begin threads: see counted.inc.
 #include <algorithm>
 #include <span>
-#include <utility>
 
 #include "sim/calls/call_lines.h"
 #include "sim/calls/counted/counting.h"

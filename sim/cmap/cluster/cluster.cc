@@ -4,7 +4,6 @@
 #include <cstdlib>
 #include <iterator>
 #include <set>
-#include <utility>
 
 #include "sim/cmap/configuration/configuration.h"
 #include "sim/cmap/configuration/totem_settings.h"

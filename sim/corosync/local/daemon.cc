@@ -5,7 +5,6 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -23,8 +22,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/core/process/files.h"
-#include "sim/core/process/process.h"
 #include "sim/corosync/build.h"
 #include "sim/corosync/configuration.h"
 #include "sim/corosync/handshake.h"

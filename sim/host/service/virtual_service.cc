@@ -9,7 +9,6 @@
 #include "sim/cmap/cluster/cluster.h"
 #include "sim/cmap/peer_step.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -1,6 +1,5 @@
 // How clients come and go: the set-up of a connection, the files that it has, and its end.
 
-#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <cstdio>

@@ -1,12 +1,8 @@
 // Sends replies and notifications to the client.
-#include <poll.h>
 
-#include <algorithm>
 #include <string>
-#include <utility>
 
 #include "sim/host/service/virtual_service.h"
-#include "sim/wire/message_faults.h"
 #include "sim/wire/messages.h"
 
 namespace cmapsim {

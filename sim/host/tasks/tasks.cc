@@ -3,7 +3,6 @@
 #include <cxxabi.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <cstdint>
 
 #include "sim/calls/caller.h"

@@ -10,9 +10,7 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <optional>
 #include <string>
-#include <utility>
 
 #include "sim/init/program/program_processes.h"
 #include "sim/init/program/service_plan.h"

@@ -1,6 +1,5 @@
 #include "sim/init/service/service_trace.h"
 
-#include <fcntl.h>
 #include <signal.h>
 #include <unistd.h>
 

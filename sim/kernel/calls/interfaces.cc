@@ -5,8 +5,6 @@
 #include <netinet/in.h>
 #include <sys/ioctl.h>
 
-#include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstddef>
 #include <cstring>

@@ -6,14 +6,12 @@
 #include <sys/sysmacros.h>
 #include <sys/utsname.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <string_view>
 #include <utility>
 
 #include "sim/kernel/calls/calls.h"
-#include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/descriptors/named_pipes.h"
 #include "sim/kernel/devices/devices.h"

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
-#include <span>
 
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/syscall.h"

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "sim/kernel/checkpoint/descriptors.h"
-#include "sim/kernel/checkpoint/files.h"
 #include "sim/kernel/checkpoint/memory.h"
 #include "sim/kernel/checkpoint/sockets.h"
 #include "sim/kernel/checkpoint/threads.h"

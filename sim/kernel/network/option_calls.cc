@@ -5,7 +5,6 @@
 #include <optional>
 #include <utility>
 
-#include "sim/kernel/network.h"
 #include "sim/kernel/network/links.h"
 #include "sim/kernel/network/options.h"
 #include "sim/kernel/network/socket_calls.h"

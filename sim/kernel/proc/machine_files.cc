@@ -1,6 +1,5 @@
 #include "sim/kernel/proc/machine_files.h"
 
-#include <array>
 #include <cerrno>
 #include <utility>
 

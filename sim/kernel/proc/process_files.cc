@@ -12,7 +12,6 @@
 #include "sim/kernel/proc/proc_names.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/proc/text.h"
-#include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 
 namespace cmapsim {

@@ -1,6 +1,5 @@
 #include "sim/kernel/snapshot/snapshot.h"
 
-#include <fcntl.h>
 #include <linux/futex.h>
 #include <signal.h>
 #include <sys/mman.h>

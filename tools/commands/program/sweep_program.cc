@@ -16,7 +16,6 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "tools/commands/commands.h"
-#include "tools/commands/exit_status.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/status_screen.h"

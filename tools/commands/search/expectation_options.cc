@@ -1,7 +1,5 @@
 #include "tools/commands/search/expectation_options.h"
 
-#include <utility>
-
 #include "conformance/fixed/read_file.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/text.h"

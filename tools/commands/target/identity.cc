@@ -9,10 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/corosync/build.h"
-#include "sim/corosync/local/daemon.h"
 #include "tools/commands/target/library.h"
 #include "tools/commands/target/own_command.h"
 #include "tools/commands/version.h"
