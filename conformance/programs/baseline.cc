@@ -129,7 +129,7 @@ void AddDaemonsEnd(const ProgramOutcome& waiting, Plan& plan) {
 std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
                     const IgnoredLines& ignored) {
   if (one.ending != other.ending)
-    return "it ended once as " + one.ending + ", once as " + other.ending;
+    return "it ended once as " + one.ending.text + ", once as " + other.ending.text;
   const std::string output = FirstDifference(ShownBy(one), ShownBy(other), ignored);
   if (!output.empty()) return "it printed once " + output + " the other time";
   const std::string errors = FirstDifference(one.errors, other.errors, ignored);
@@ -289,7 +289,7 @@ class Maker {
     if (!HangIn(baseline.run).empty()) return true;
     const bool ends = EndsItself(baseline.run);
     // It may have gone into the background.
-    const bool leaves = baseline.run.ending == "exit 0" &&
+    const bool leaves = baseline.run.ending.status == 0 &&
                         !LifeIn(baseline.run.trace, 0).CensusAt(INT64_MAX).alive.empty();
     Baseline daemon = baseline;
     if (!has_signal && (!ends || leaves)) {
@@ -392,7 +392,7 @@ class Maker {
     baseline.errors = count(baseline.run.errors);
     baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
     if (run.ending != baseline.run.ending) {
-      baseline.told.push_back("with each reply late by 50ms it ends as " + run.ending);
+      baseline.told.push_back("with each reply late by 50ms it ends as " + run.ending.text);
       return true;
     }
     LeaveOut(baseline, run, "late replies change it");

@@ -46,7 +46,6 @@ class Judge {
       : baseline_(baseline),
         trial_(trial),
         run_(run),
-        ending_(ParseEnding(run.ending).value_or(EndingKind::kExit)),
         meaning_(MeaningOf(trial)),
         output_(baseline.Shown(run)),
         errors_(CountLines(SaidBy(run), baseline.ignored)) {}
@@ -65,20 +64,21 @@ class Judge {
   MaybeFinding FindAny() {
     if (baseline_.daemon) return FindOfDaemon();
     // The trace was full before the run ended, so nobody knows what the program did in the end.
-    if (run_.ending == "limit trace") return {};
+    if (run_.ending.limit == RunLimit::kTrace) return {};
     if (auto finding = JudgeBetween(baseline_, trial_, run_, Told())) return finding;
     if (auto finding = JudgeInterrupted(baseline_, trial_, run_)) return finding;
     if (auto finding = JudgeEnding()) return finding;
     if (auto finding = JudgeUndone(baseline_, trial_, run_)) return finding;
     // The program owes nothing after a signal that may end it.
-    if (ending_ == EndingKind::kCrash && run_.ending != baseline_.run.ending) return JudgeEmptied();
-    if (ending_ == EndingKind::kExit && run_.ending != "exit 0" &&
+    if (run_.ending.kind == EndingKind::kCrash && run_.ending != baseline_.run.ending)
+      return JudgeEmptied();
+    if (run_.ending.kind == EndingKind::kExit && run_.ending.status != 0 &&
         run_.ending != baseline_.run.ending) {
       if (auto finding = JudgeEmptied()) return finding;
       return JudgeHandles();  // the program reports an error, which is correct
     }
     // It waits patiently, or a signal ended it: what it did until then is not its answer.
-    if (ending_ != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
+    if (run_.ending.kind != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
     // A signal has ended it, perhaps after a delay.
     if (meaning_.ends && (run_.end_ns < baseline_.run.end_ns || meaning_.takes_time)) return {};
     if (!Told()) {
@@ -101,7 +101,7 @@ class Judge {
   // daemons/judge_daemon.h has the rest.
   MaybeFinding FindOfDaemon() {
     // Its baseline has a minute or so.
-    if (run_.ending == "limit trace") {
+    if (run_.ending.limit == RunLimit::kTrace) {
       return ProgramFinding{FindingKind::kSpins, "its calls fill the trace"};
     }
     if (run_.trace.find(" reboots=1") != std::string::npos) return {};
@@ -115,15 +115,15 @@ class Judge {
 
   MaybeFinding JudgeEnding() {
     // No script can handle it if its interpreter has no memory.
-    const bool crashed = ending_ == EndingKind::kCrash || !run_.crashed.empty();
+    const bool crashed = run_.ending.kind == EndingKind::kCrash || run_.crashed != 0;
     if (crashed && meaning_.exhausts && IsInRuntime(StrikeSite(run_))) return {};
-    const bool child_crashed = run_.crashed != baseline_.run.crashed && !run_.crashed.empty();
-    if (child_crashed && ending_ != EndingKind::kCrash) {
-      if (meaning_.exhausts && GivesUp("crash " + run_.crashed)) return {};
+    const bool child_crashed = run_.crashed != baseline_.run.crashed && run_.crashed != 0;
+    if (child_crashed && run_.ending.kind != EndingKind::kCrash) {
+      if (meaning_.exhausts && GivesUp(run_.crashed)) return {};
       return ProgramFinding{FindingKind::kCrash,
-                            "one of its processes ends by " + run_.crashed + Where()};
+                            "one of its processes ends by " + SignalName(run_.crashed) + Where()};
     }
-    switch (ending_) {
+    switch (run_.ending.kind) {
       case EndingKind::kCrash:
         return JudgeCrash();
       case EndingKind::kHang:
@@ -132,8 +132,8 @@ class Judge {
         return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + Where()};
       case EndingKind::kLimit:
         return ProgramFinding{
-            run_.ending == "limit processes" ? FindingKind::kForks : FindingKind::kFloods,
-            "it ends as " + run_.ending};
+            run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
+            "it ends as " + run_.ending.text};
       case EndingKind::kDeadlock:
       case EndingKind::kStall:
       case EndingKind::kUntil:
@@ -147,21 +147,18 @@ class Judge {
     if (run_.ending == baseline_.run.ending) return {};
     // The program does not handle the signal that the fault sends, which is no defect.
     for (const Fault& fault : trial_.faults) {
-      if (fault.kind == FaultKind::kHostSignal &&
-          run_.ending == "crash " + SignalName(fault.number)) {
-        return {};
-      }
+      if (fault.kind == FaultKind::kHostSignal && run_.ending.signal == fault.number) return {};
     }
     // A delay can make the program set its handler too late for a signal of the plan.
     for (const Step& step : baseline_.plan.steps) {
       if (step.op != Op::kSignal || !(meaning_.takes_time || baseline_.daemon)) continue;
-      if (run_.ending == "crash " + SignalName(step.signal)) return {};
+      if (run_.ending.signal == step.signal) return {};
     }
     const bool lacks = std::ranges::any_of(trial_.faults, [](const Fault& fault) {
       return MeaningOf(Trial{{fault}, {}}).exhausts;
     });
-    if (lacks && GivesUp(run_.ending)) return {};
-    std::string detail = run_.ending + Where();
+    if (lacks && GivesUp(run_.ending.signal)) return {};
+    std::string detail = run_.ending.text + Where();
     if (FreesLeftovers()) {
       detail +=
           ": it frees the pointer that a failed cmap_get_string left, which libcmap has freed "
@@ -212,8 +209,8 @@ class Judge {
   }
 
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
-  [[nodiscard]] bool GivesUp(const std::string& ending) const {
-    if (ending != "crash SIGABRT" && ending != "crash SIGTRAP") return false;
+  [[nodiscard]] bool GivesUp(std::optional<int> signal) const {
+    if (signal != SIGABRT && signal != SIGTRAP) return false;
     // A daemon's log may be elsewhere.
     const bool says = baseline_.daemon || !Lacking(errors_, baseline_.errors).empty();
     return says && !DamagedMemory(baseline_, run_);
@@ -226,10 +223,10 @@ class Judge {
     if (!signalled && meaning_.surprises && meaning_.takes_time) return {};
     // A program may ask again and again for what never comes back.
     const bool lasts = meaning_.service_gone || TroubleEnd(baseline_, trial_, run_) == INT64_MAX;
-    if (lasts && !signalled && ending_ != EndingKind::kDeadlock) return {};
+    if (lasts && !signalled && run_.ending.kind != EndingKind::kDeadlock) return {};
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
-        (signalled ? "it survives SIGTERM: " : "it never ends: ") + run_.ending + Where()};
+        (signalled ? "it survives SIGTERM: " : "it never ends: ") + run_.ending.text + Where()};
   }
 
   MaybeFinding JudgeReactions() {
@@ -275,8 +272,8 @@ class Judge {
     if (lives && !HadTime()) return {};
     const auto lacking = Lacking(OwedLines(), output_);
     if (!lacking.empty()) {
-      std::string detail =
-          "it ends as " + run_.ending + " and reports no error, but " + NotDone(baseline_, lacking);
+      std::string detail = "it ends as " + run_.ending.text + " and reports no error, but " +
+                           NotDone(baseline_, lacking);
       const auto added = Lacking(output_, baseline_.lines);
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
       return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail)};
@@ -318,7 +315,7 @@ class Judge {
       const std::string name = line.substr(0, line.size() - kEmpty.size());
       if (("\n" + baseline_.run.files).find("\n" + name + ": ") == std::string::npos) continue;
       return ProgramFinding{FindingKind::kEmptied,
-                            "it ends as " + run_.ending + " and leaves " + name +
+                            "it ends as " + run_.ending.text + " and leaves " + name +
                                 " empty: it opened the file before it had the new content"};
     }
     return {};
@@ -330,7 +327,7 @@ class Judge {
     if (const std::string key = StillThere(); !key.empty()) {
       return ProgramFinding{
           FindingKind::kLostChange,
-          "it ends as " + run_.ending + " and reports no error, but the map still has " + key};
+          "it ends as " + run_.ending.text + " and reports no error, but the map still has " + key};
     }
     if (run_.keys == baseline_.run.keys) return {};
     auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
@@ -339,7 +336,7 @@ class Judge {
     });
     if (lacking.empty()) return {};
     return ProgramFinding{FindingKind::kLostChange,
-                          "it ends as " + run_.ending +
+                          "it ends as " + run_.ending.text +
                               " and reports no error, but the map lacks: " + QuotedLines(lacking)};
   }
 
@@ -451,7 +448,6 @@ class Judge {
   const Baseline& baseline_;
   const Trial& trial_;
   const ProgramOutcome& run_;
-  const EndingKind ending_;
   const TroubleMeaning meaning_;
   LineCounts output_;
   LineCounts errors_;

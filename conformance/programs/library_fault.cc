@@ -172,7 +172,7 @@ class LibraryJudge {
     if (!calls.empty() && ended_.function.starts_with("cmap_") && HangIn(run_).empty())
       return false;
     // Only cmap_dispatch may wait for ever.
-    return ended_.function != "cmap_dispatch" && run_.ending.find("nanosleep") == std::string::npos;
+    return ended_.function != "cmap_dispatch" && !run_.ending.waits_in.ends_with("nanosleep");
   }
 
   // Tells whether a signal handler called the libraries while they were running. No manual page

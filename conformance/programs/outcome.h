@@ -2,7 +2,7 @@
 //
 //   struct Runner : ProgramRunner { ... };              // runner/world_program.h
 //   const auto outcome = runner.Run(plan);
-//   outcome->ending == "exit 0" && outcome->output == "totem.token (u32) = 3000\n";
+//   outcome->ending.status == 0 && outcome->output == "totem.token (u32) = 3000\n";
 #pragma once
 
 #include <cstdint>
@@ -18,6 +18,7 @@
 #include "sim/core/time.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -39,7 +40,7 @@ struct CallPlace {
 };
 
 struct ProgramOutcome {
-  std::string ending;  // as after "=" in a trace: "exit 0", "crash SIGSEGV", "deadlock poll"
+  RunEnding ending;
   Nanos end_ns = 0;
   std::string output;  // standard output
   std::string errors;  // standard error
@@ -62,7 +63,7 @@ struct ProgramOutcome {
   std::vector<CallPlace> places;  // only of ProgramRunner::FindPlaces
   std::string refused;            // the first service of corosync that is not simulated
   std::string corosync_failed;    // how the real corosync has ended by itself: "SIGSEGV"
-  std::string crashed;            // in a world: the signal by which a process has crashed first
+  int crashed = 0;                // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;

@@ -86,7 +86,7 @@ class ProgramSubject : public SweepSubject {
     if (!run) return Error(run.error());
     const auto finding = judge_.Find(trial, *run, runner);
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurther(baseline_, trial);
-    const auto ending = ParseEnding(run->ending);
+    const auto ending = run->ending.kind;
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
     TrialResult tried;
     tried.costly =
@@ -195,8 +195,7 @@ class ProgramSubject : public SweepSubject {
 
   void AddSeconds(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {
     const auto record = ReadRun(run.trace);
-    const bool ends =
-        ParseEnding(run.ending) == EndingKind::kExit || run.ending == baseline_.run.ending;
+    const bool ends = run.ending.kind == EndingKind::kExit || run.ending == baseline_.run.ending;
     tried.ended_early = !ends || !record || !record->has_summary;
     if (tried.ended_early) return;
     Occurrences after;

@@ -1,14 +1,15 @@
 #include "conformance/programs/subject.h"
 
 #include <algorithm>
+#include <csignal>
 #include <string_view>
 
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
+#include "conformance/search/lists.h"
 #include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
-#include "sim/trace/ending.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -42,7 +43,7 @@ bool AsksForTerminal(const ProgramOutcome& run) {
 }  // namespace
 
 bool EndsItself(const ProgramOutcome& run) {
-  const auto kind = ParseEnding(run.ending);
+  const auto kind = run.ending.kind;
   return kind != EndingKind::kDeadlock && kind != EndingKind::kStall && kind != EndingKind::kUntil;
 }
 
@@ -55,10 +56,10 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     return "it hangs without any fault: " + function +
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
-  if (IsExpectedExit(exits, run.ending)) return {};
-  const std::string fails = "it fails without any fault: " + run.ending + LastLine(run.errors);
+  if (IsListed(run.ending.status, exits)) return {};
+  const std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run.errors);
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
-  if (ParseEnding(run.ending) == EndingKind::kExit) {
+  if (run.ending.kind == EndingKind::kExit) {
     if (AsksForTerminal(run)) {
       return fails +
              "; it needs a terminal, and has none here: give it options for scripts, and "
@@ -72,15 +73,15 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     return fails + "; expected " + ExitsText(exits) +
            ". Give it a --plan with the keys that it needs, or say --expect-exit=N";
   }
-  if (run.ending == "crash SIGTERM") return {};  // the program has no handler
+  if (run.ending.signal == SIGTERM) return {};  // the program has no handler
   return EndsItself(run) ? fails : "";
 }
 
 std::string HangIn(const ProgramOutcome& run) {
   constexpr Nanos kLong = 30 * kSecond;
   // A program that ends by itself has given the request up.
-  if (ParseEnding(run.ending) == EndingKind::kExit) return {};
-  const bool is_deadlock = ParseEnding(run.ending) == EndingKind::kDeadlock;
+  if (run.ending.kind == EndingKind::kExit) return {};
+  const bool is_deadlock = run.ending.kind == EndingKind::kDeadlock;
   for (const Call& call : run.history().calls) {
     if (call.end_ns != INT64_MAX || call.op == Op::kDispatch) continue;
     if (is_deadlock || run.end_ns - call.begin_ns >= kLong) {

@@ -13,6 +13,7 @@
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -145,11 +146,8 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
 }  // namespace
 
 std::string_view ExpectedForm(std::string_view outcome) {
-  constexpr std::string_view kCrash = "crash";
-  std::string_view detail = outcome;
-  if (!outcome.starts_with(kCrash) || TakeTo(detail, " ") != kCrash) return outcome;
-  const auto signal = ParseSignal(detail);
-  return signal && IsSignalOfDefect(*signal) ? kCrash : outcome;
+  const auto signal = RunEnding::Parse(outcome).signal;
+  return signal && IsSignalOfDefect(*signal) ? EndingName(EndingKind::kCrash) : outcome;
 }
 
 bool Expectation::Accepts(std::string_view outcome) const {

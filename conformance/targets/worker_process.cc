@@ -22,6 +22,7 @@
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/plan/run_ending.h"
 #include "sim/trace/ending.h"
 #include "sim/world/files/writable.h"
 
@@ -198,8 +199,7 @@ std::string WorkerProcess::Reap() {
   control_fd_ = -1;
   signal_ = WIFSIGNALED(status) && !ended_ ? WTERMSIG(status) : 0;
   if (hangs) return "hang";
-  if (WIFSIGNALED(status)) return "crash " + SignalName(WTERMSIG(status));
-  return "exit " + std::to_string(WEXITSTATUS(status));
+  return EndingOfStatus(status);
 }
 
 ErrorOr<void> WorkerProcess::WaitFor(short event) {
@@ -311,8 +311,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     // The virtual host says so and aborts if it gets no memory for itself.
-    const bool no_memory = message.error() == "crash SIGABRT" &&
-                           lseek(log_.fd(), 0, SEEK_END) > log_size &&
+    const bool no_memory = died_of() == SIGABRT && lseek(log_.fd(), 0, SEEK_END) > log_size &&
                            (LogTail(1).starts_with("cmapsim: cannot ") ||
                             (plan.faults.empty() && LogTail(1).ends_with("std::bad_alloc\n")));
     AppendEnding(no_memory ? "limit memory" : message.error());

@@ -93,8 +93,8 @@ std::string ReadErrors(int fd) {
 void Take(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   if (!ended) {
     reports.Add(CMAPSIM_FATAL, "", 0, ended.error());
-    end.ending = "finished";
-    end.trace = EndingLine(0, end.ending);
+    end.ending = RunEnding::Parse("finished");
+    end.trace = EndingLine(0, end.ending.text);
     return;
   }
   end.ending = std::move(ended->ending);

@@ -1,7 +1,7 @@
 // Runs a test's body in a new world, in a process of its own, and returns how it ended.
 //
 //   const BodyEnd end = RunBody(function, context);
-//   end.ending == "deadlock poll"; end.errors;            // what it wrote on standard error
+//   end.ending.waits_in == "poll"; end.errors;            // what it wrote on standard error
 //
 // The world has bounds, which end only bodies that hang. Processes that the body leaves running are
 // killed. With CMAPSIM_NO_FORK set, this process itself runs the body, so that a debugger sees it.
@@ -10,14 +10,15 @@
 #include <string>
 #include <vector>
 
+#include "sim/plan/run_ending.h"
 #include "sim/testing/reports.h"
 
 namespace cmapsim {
 inline namespace testing {
 
 struct BodyEnd {
-  std::string ending;  // as in the last line of the trace
-  std::string trace;   // with its ending
+  RunEnding ending;
+  std::string trace;  // with its ending
   std::string errors;
   std::vector<Report> reports;
   std::vector<std::string> places;  // where it crashed, the innermost function first

@@ -50,7 +50,8 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   }
   BodyEnd end = RunBody(body, context);
   KeepTrace(name, end.trace);
-  const bool told = end.ending == "finished";  // else the failure contains the errors
+  const bool told =
+      end.ending.kind == EndingKind::kFinished;  // else the failure contains the errors
   if (told && !end.errors.empty()) std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
   Result().Fill(std::move(end));
   return &Result().view();

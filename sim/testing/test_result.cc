@@ -132,7 +132,7 @@ void TestResult::Fill(BodyEnd end) {
     message_ += Placed(report);
   }
   view_.message = message_.c_str();
-  view_.ending = end_.ending.c_str();
+  view_.ending = end_.ending.text.c_str();
   view_.trace = end_.trace.c_str();
   view_.failure_count = failures_.size();
   view_.failures = failures_.data();

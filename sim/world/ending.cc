@@ -8,6 +8,7 @@
 
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -87,8 +88,7 @@ ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls,
     case WorldEnd::kNone:
       break;
   }
-  if (WIFSIGNALED(status)) return "crash " + SignalName(WTERMSIG(status));
-  return "exit " + std::to_string(WEXITSTATUS(status));
+  return EndingOfStatus(status);
 }
 
 std::string WhyEnded(const WorldMemory& world) {

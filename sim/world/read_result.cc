@@ -122,7 +122,7 @@ std::vector<std::string> FramesIn(const SharedState& shared) {
 std::string SummaryOf(const WorldMemory& world, const RunResult& run) {
   const std::string left = std::to_string(run.end_ns) + " | left ";
   if (world.adopted.expected) {
-    if (run.ending.starts_with("crash")) return {};
+    if (run.ending.kind == EndingKind::kCrash) return {};
     const std::string fields = world.adopted.left.data();
     return CountLines(world, run.end_ns) + (fields.empty() ? "" : left + fields + "\n");
   }
@@ -191,7 +191,7 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   run.obstacle = world.snapshot.obstacle;
   run.may_have_files =
       ((world.snapshot.used_folders | world.snapshot.used_before) & kUsedOtherFolders) != 0;
-  run.ending = *ending;
+  run.ending = RunEnding::Parse(*ending);
   const bool orderly =
       stopped.empty() && (world.end.closing != WorldEnd::kNone || world.end.how == WorldEnd::kNone);
   run.end_ns = std::max<Nanos>(
@@ -201,12 +201,12 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   run.calls = run.counts_system_calls ? world.scheduler.calls : shared.calls.load();
   run.keys = KeysOf(world);
   run.in_exit = shared.phase == ProgramPhase::kExits;
-  if (run.ending.starts_with("exit")) run.connections_left = shared.connections_left;
+  if (run.ending.kind == EndingKind::kExit) run.connections_left = shared.connections_left;
   run.frames = FramesIn(shared);
   TakeNotes(world, run);
   run.trace = TraceOf(world);
   if (spec.recording.traces) run.trace += SummaryOf(world, run);
-  run.trace += EndingLine(run.end_ns, run.ending);
+  run.trace += EndingLine(run.end_ns, run.ending.text);
   return run;
 }
 

@@ -9,13 +9,14 @@
 #include "sim/core/time.h"
 #include "sim/kernel/shared/snapshot_state.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace world {
 
 struct RunResult {
-  std::string trace;     // with its ending
-  std::string ending;    // the text after "=": "exit 0", "deadlock poll", "crash SIGSEGV"
+  std::string trace;  // with its ending
+  RunEnding ending;
   bool in_exit = false;  // it ended in an exit handler or destructor, other than by their end
   Nanos end_ns = 0;      // virtual time of the ending
   uint64_t calls = 0;    // interposed calls

@@ -56,7 +56,7 @@ struct RunOptions {
 
 // RunResult::frames is not about a child, or a static program.
 CallStack StackOfCrash(const RunResult& run, const CallStack& seen) {
-  if (run.crash == 0 && !run.ending.starts_with("crash")) return {};
+  if (run.crash == 0 && run.ending.kind != EndingKind::kCrash) return {};
   return seen.frames.empty() ? StackOf(run.frames) : seen;
 }
 
@@ -116,10 +116,11 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   }
   if (options.dump_keys) PrintKeys(run);
   const std::string why = ExplainEnding(run, bounds, !options.plan.empty());
-  Inform("cmapsim: " + run.ending + " after " + RoundedDuration(run.end_ns) + " of virtual time, " +
-         std::to_string(run.calls) + (run.counts_system_calls ? " system" : " interposed") +
-         " calls" + (why.empty() ? "" : "; " + why));
-  if (!crash.frames.empty() && !run.ending.starts_with("crash"))
+  Inform("cmapsim: " + run.ending.text + " after " + RoundedDuration(run.end_ns) +
+         " of virtual time, " + std::to_string(run.calls) +
+         (run.counts_system_calls ? " system" : " interposed") + " calls" +
+         (why.empty() ? "" : "; " + why));
+  if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " has crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
   for (const std::string& sentence : run.told) {

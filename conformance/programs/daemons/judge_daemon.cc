@@ -152,7 +152,7 @@ class DaemonJudge {
     if (names.empty()) return {};
     return Found(
         FindingKind::kOrphans,
-        "it loses corosync and ends as " + run_.ending + ", but these keep running: " + names,
+        "it loses corosync and ends as " + run_.ending.text + ", but these keep running: " + names,
         "children");
   }
 
@@ -170,18 +170,19 @@ class DaemonJudge {
     if (trial_.faults.empty() && !trial_.steps.empty() &&
         std::ranges::all_of(trial_.steps, of_peer)) {
       return Found(FindingKind::kStopped,
-                   "it ends as " + run_.ending + " when another client comes or goes", "ends");
+                   "it ends as " + run_.ending.text + " when another client comes or goes", "ends");
     }
     const auto is_back = [this](const auto& asked) { return asked.second > life_.back_ns; };
     if (!life_.deaths.empty() && life_.lost_ns < life_.back_ns &&
         life_.CensusAt(life_.back_ns - kMillisecond).has_first && OutageWasLong() &&
         TroubleEnd(baseline_, trial_, run_) <= life_.back_ns &&
         std::ranges::any_of(life_.asked, is_back)) {
-      return Found(FindingKind::kNoRecovery,
-                   "it waits until corosync is back, connects, and then ends as " + run_.ending,
-                   "ends later");
+      return Found(
+          FindingKind::kNoRecovery,
+          "it waits until corosync is back, connects, and then ends as " + run_.ending.text,
+          "ends later");
     }
-    if (run_.ending != "exit 0" || life_.lost_ns < 0) return {};
+    if (run_.ending.status != 0 || life_.lost_ns < 0) return {};
     return Found(FindingKind::kNoRecovery,
                  "it loses corosync and ends with status 0, so that no supervisor starts it again",
                  "status 0");

@@ -42,7 +42,7 @@ WrongPlace WrongPlaceOf(const ProgramCause& cause) {
   using enum FindingKind;
   const RunPlaces& places = cause.places;
   const FindingKind kind = cause.finding.kind;
-  const bool exits = cause.run.ending.starts_with("exit");
+  const bool exits = cause.run.ending.kind == EndingKind::kExit;
   if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
   if (kind == kSpins && places.spin) return {&*places.spin, "loops"};
   if (kind == kCrash && IsInOwnCode(places.end)) return {&*places.end, "ends"};
@@ -197,7 +197,7 @@ std::string FormatPlaces(const ProgramCause& cause) {
 std::string BoundOptionsFor(const ProgramCause& cause) {
   if (cause.finding.kind == FindingKind::kHang) return " --cpu-limit=2s";
   if (cause.finding.kind == FindingKind::kFloods) return " --output-limit=1MiB";
-  return cause.run.ending.starts_with("livelock") ? " --call-limit=250000" : "";
+  return cause.run.ending.kind == EndingKind::kLivelock ? " --call-limit=250000" : "";
 }
 
 std::string DebugOptionsFor(const ProgramCause& cause) {

@@ -55,7 +55,7 @@ std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
   }
   for (const std::string& place : run.struck) features.push_back(Hash(place));
   for (const std::string& edge : run.edges) features.push_back(Hash(edge));
-  features.push_back(Hash(run.ending));
+  features.push_back(Hash(run.ending.text));
   return features;
 }
 

@@ -8,6 +8,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/trials/trouble.h"
+#include "conformance/search/lists.h"
 #include "sim/core/value.h"
 #include "sim/trace/trace.h"
 
@@ -88,11 +89,6 @@ std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutc
   return text;
 }
 
-bool IsExpectedExit(const std::vector<int>& exits, const std::string& ending) {
-  return std::ranges::any_of(
-      exits, [&](int status) { return ending == "exit " + std::to_string(status); });
-}
-
 std::string ExitsText(const std::vector<int>& exits) {
   std::string text;
   for (const int status : exits) {
@@ -104,14 +100,14 @@ std::string ExitsText(const std::vector<int>& exits) {
 MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial,
                            const ProgramOutcome& run) {
   const bool same = run.ending == baseline.run.ending;
-  if (!same && ParseEnding(run.ending) != EndingKind::kExit) return {};
+  if (!same && run.ending.kind != EndingKind::kExit) return {};
   const auto signals = [](const Fault& fault) { return fault.kind == FaultKind::kHostSignal; };
   if (std::ranges::any_of(trial.faults, signals) && run.end_ns < baseline.run.end_ns) return {};
   ProgramExpectations expected = baseline.expected;
   expected.keys = KeysOfProgram(baseline, trial);
   std::string text = NotAsExpected(expected, run);
-  if (!same && !expected.exits.empty() && !IsExpectedExit(expected.exits, run.ending)) {
-    text = "it ends as " + run.ending + ", expected " + ExitsText(expected.exits) +
+  if (!same && !expected.exits.empty() && !IsListed(run.ending.status, expected.exits)) {
+    text = "it ends as " + run.ending.text + ", expected " + ExitsText(expected.exits) +
            (text.empty() ? "" : "; ") + text;
   }
   if (text.empty()) return {};

@@ -41,8 +41,6 @@ struct ProgramExpectations {
 [[nodiscard]] std::string NotAsExpected(const ProgramExpectations& expected,
                                         const ProgramOutcome& run);
 
-// Tells whether `ending` is one of the exits: "exit 3" for {3}.
-[[nodiscard]] bool IsExpectedExit(const std::vector<int>& exits, const std::string& ending);
 // "exit 0 or exit 3"
 [[nodiscard]] std::string ExitsText(const std::vector<int>& exits);
 

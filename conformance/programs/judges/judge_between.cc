@@ -283,7 +283,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   }
   const CallSite struck = StrikeSite(run);
   if (struck.in_library && struck.function != "cmap_dispatch") return {};
-  if (ParseEnding(run.ending) != EndingKind::kExit || run.end_ns + kSecond > baseline.run.end_ns) {
+  if (run.ending.kind != EndingKind::kExit || run.end_ns + kSecond > baseline.run.end_ns) {
     return {};
   }
   // A program that ends by itself may wait for less time, unless it watches a key.
@@ -295,7 +295,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   const std::string signal = SignalName(fault.number);
   return ProgramFinding{
       FindingKind::kStopped,
-      "it ends as " + run.ending + " when " + signal + " interrupts " +
+      "it ends as " + run.ending.text + " when " + signal + " interrupts " +
           (struck.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
           ", though it has a handler for " + signal +
           " and goes on after it elsewhere; after EINTR wait again",

@@ -149,7 +149,7 @@ MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
 }
 
 MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  if (trial.size() == 0 || !LeavesService(trial) || ParseEnding(run.ending) != EndingKind::kExit) {
+  if (trial.size() == 0 || !LeavesService(trial) || run.ending.kind != EndingKind::kExit) {
     return {};
   }
   for (const auto& [key, set] : SetForWhile(baseline)) {
@@ -166,7 +166,7 @@ MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial, const Pro
         trial.steps, [&key = key](const Step& step) { return step.key == key; });
     if (surprised) continue;
     std::string text = "it ends as ";
-    text.append(run.ending).append(" and leaves ").append(name).append(" at ").append(value);
+    text.append(run.ending.text).append(" and leaves ").append(name).append(" at ").append(value);
     text += ", which it sets only while it works: restore it after an error, too";
     return ProgramFinding{FindingKind::kLostChange, std::move(text), "undone " + name};
   }

@@ -69,7 +69,7 @@ bool ChangesNothing(const Baseline& baseline, const ProgramOutcome& run) {
 }  // namespace
 
 MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  if (run.ending != "exit 0" || baseline.run.ending != "exit 0" || !EndsAlone(baseline)) return {};
+  if (run.ending.status != 0 || baseline.run.ending.status != 0 || !EndsAlone(baseline)) return {};
   const TroubleMeaning meaning = MeaningOf(trial);
   if (meaning.surprises || meaning.signals) return {};
   const int rounds = RoundsOf(baseline.run);

@@ -78,15 +78,15 @@ ErrorOr<RunResult> RunCheck::Run(const std::string& directory) {
 
 std::string RunCheck::Of(const ProgramOutcome& run, const std::string& directory) {
   if (!files_[0].Fill(run.output) || !files_[1].Fill(run.errors) || !files_[2].Fill(run.keys) ||
-      !files_[3].Fill(run.trace) || !files_[4].Fill(run.ending + "\n")) {
+      !files_[3].Fill(run.trace) || !files_[4].Fill(run.ending.text + "\n")) {
     return kNoMemoryForCheck;
   }
   const auto ended = Run(directory);
   if (!ended) return "the check cannot be run: " + ended.error();
-  std::string_view how = ended->ending;
-  if (how == "exit 0") return {};
-  if (TakeTo(how, " ") == "exit") return FailureOf("status " + std::string(how), said_.Read());
-  return ended->ending == "limit real-time" ? kCheckHangs : FailureOf(ended->ending, said_.Read());
+  const RunEnding& how = ended->ending;
+  if (how.status == 0) return {};
+  if (how.limit == RunLimit::kRealTime) return kCheckHangs;
+  return FailureOf(how.status ? "status " + std::to_string(*how.status) : how.text, said_.Read());
 }
 
 }  // namespace programs

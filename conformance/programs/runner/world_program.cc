@@ -322,7 +322,7 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     if (!*ended) continue;
     ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begin);
     // A bound of real time ends a run anywhere.
-    if (!IsSample(begin) || outcome.ending == "hang" || outcome.ending.starts_with("limit")) {
+    if (!IsSample(begin) || outcome.ending.kind == EndingKind::kHang || outcome.ending.limit) {
       return outcome;
     }
     // The baseline has just compared a run from main with one in a new world.
@@ -356,13 +356,14 @@ ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
 
 ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin) {
   ProgramOutcome outcome;
-  outcome.ending = ended.ending == "limit cpu-time" ? "hang" : ended.ending;
+  outcome.ending =
+      ended.ending.limit == RunLimit::kCpuTime ? RunEnding::Parse("hang") : ended.ending;
   outcome.end_ns = ended.end_ns;
   outcome.output = begin.output.Read();
   outcome.errors = begin.errors.Read();
   outcome.trace = std::move(ended.trace);
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
-  if (ended.crash != 0) outcome.crashed = SignalName(ended.crash);
+  outcome.crashed = ended.crash;
   outcome.tracked = TrackedIn(outcome.trace);
   if (ended.keys) {
     if (*ended.keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = std::move(*ended.keys));

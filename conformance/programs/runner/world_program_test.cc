@@ -152,7 +152,7 @@ TEST(WorldProgram, RunsInOneProcessDoNotSeeEachOther) {
     SCOPED_TRACE(change);
     const auto program = Make("fixtures/programs/changes_process", {change});
     const ProgramOutcome run = ExpectAsAfresh(*program, PlanOf(""), 4);
-    EXPECT_EQ(run.ending, "exit 0");
+    EXPECT_EQ(run.ending.text, "exit 0");
     EXPECT_TRUE(run.output.starts_with("runs 0, written 0, variable (null), free ")) << run.output;
     EXPECT_EQ(program->RunsFrom(kMain), 4);
   }
@@ -200,7 +200,7 @@ TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
     const auto program = Make("fixtures/programs/snapshots", {}, function);
     for (const char* const call : {"malloc", "calloc", "realloc", "mmap", "open"}) {
       const std::string fault = std::string("host.") + call + ".errno, errno: ENOMEM, nth: 1000";
-      EXPECT_EQ(ExpectAsAfresh(*program, PlanOf("faults: [{fault: " + fault + "}]\n")).ending,
+      EXPECT_EQ(ExpectAsAfresh(*program, PlanOf("faults: [{fault: " + fault + "}]\n")).ending.text,
                 "exit 0");
     }
     EXPECT_NE(program->WhySlow().find(obstacle), std::string::npos) << program->WhySlow();
@@ -217,7 +217,7 @@ TEST(WorldProgram, SurvivesHarmfulPrograms) {
     for (int i = 0; i < 2; ++i) {
       const auto run = shell->Run(PlanOf(""));
       ASSERT_TRUE(run) << run.error();
-      EXPECT_EQ(run->ending, ending);
+      EXPECT_EQ(run->ending.text, ending);
     }
   }
 }

@@ -26,6 +26,7 @@
 #include "sim/client/client_task.h"
 #include "sim/client/trace_writer.h"
 #include "sim/init/persistent/persistent_world.h"
+#include "sim/plan/run_ending.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -500,9 +501,8 @@ void LiveCase::Publish(const Other& other, int32_t result) {
 // --- The end of the trace
 
 std::string LiveCase::EndingOfProcess() const {
-  if (WIFSIGNALED(client_status_)) return "crash " + SignalName(WTERMSIG(client_status_));
-  if (state_.activity == LiveActivity::kDone) return "finished";
-  return "exit " + std::to_string(WEXITSTATUS(client_status_));
+  const bool is_done = !WIFSIGNALED(client_status_) && state_.activity == LiveActivity::kDone;
+  return is_done ? "finished" : EndingOfStatus(client_status_);
 }
 
 void LiveCase::Finish(const std::string& ending) {

@@ -114,7 +114,7 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
     shared.calls = (*world)->shared().calls.load();
   }
   // The command finds out whether somebody else has done that (killed_worker.h).
-  if (end && end->ending == "crash SIGKILL") raise(SIGKILL);
+  if (end && end->ending.signal == SIGKILL) raise(SIGKILL);
   static_cast<void>(worker.command.Send(end ? "D" : "E" + end.error()));
   return false;
 }

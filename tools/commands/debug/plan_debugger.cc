@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <utility>
 #include <vector>
 
@@ -14,7 +15,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/run_ending.h"
 #include "sim/world/stops/watcher_link.h"
 #include "tools/commands/debug/gdb_session.h"
 #include "tools/commands/debug/plan_place.h"
@@ -183,7 +184,7 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
   if (!debugged) return Error(debugged.error());
   // gdb has left before the line, and so nobody has caught the signal for it.
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
-  return ending && ending->words == "crash SIGTRAP" ? run() : trace;
+  return ending && RunEnding::Parse(ending->words).signal == SIGTRAP ? run() : trace;
 }
 
 }  // namespace tools

@@ -1,6 +1,7 @@
 #include "tools/commands/program/run_bounds.h"
 
 #include <algorithm>
+#include <csignal>
 #include <utility>
 
 #include "sim/core/text.h"
@@ -24,7 +25,7 @@ ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text) {
   return Error(option + ": \"" + text + "\" " + DurationProblem(text));
 }
 
-bool Is(const RunResult& run, EndingKind kind) { return ParseEnding(run.ending) == kind; }
+bool Is(const RunResult& run, EndingKind kind) { return run.ending.kind == kind; }
 
 std::string ExplainUntil(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
@@ -42,19 +43,19 @@ std::string ExplainUntil(const RunBounds& bounds) {
 }
 
 std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
-  if (run.ending.ends_with("trace")) {
+  if (run.ending.limit == RunLimit::kTrace) {
     return "the trace is full at 64 MiB; --until=DURATION ends the run sooner, and without --trace "
            "there is no such limit";
   }
-  if (run.ending.ends_with("output")) {
+  if (run.ending.limit == RunLimit::kOutput) {
     return "it wrote more than " + FormatSize(bounds.output_limit) +
            "; --output-limit=SIZE changes the limit, and 0 disables it";
   }
-  if (run.ending.ends_with("processes")) {
+  if (run.ending.limit == RunLimit::kProcesses) {
     return "it and its children were more than " + std::to_string(MostThreadsFor(1)) +
            " processes at once";
   }
-  if (run.ending.ends_with("cpu-time")) {
+  if (run.ending.limit == RunLimit::kCpuTime) {
     return "it computed for more than " + FormatDuration(bounds.cpu_limit_ns) +
            " without a call; --cpu-limit=DURATION changes the limit, and 0 disables it";
   }
@@ -64,9 +65,9 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
 }
 
 std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_plan) {
-  if (Is(run, EndingKind::kDeadlock) && run.ending.find(" SIG") != run.ending.npos)
+  if (Is(run, EndingKind::kDeadlock) && ParseSignal(run.ending.waits_in))
     return "it was stopped, and nobody sends it SIGCONT";
-  if (run.ending == "crash SIGKILL") {
+  if (run.ending.signal == SIGKILL) {
     return "it was killed: by itself, by a process that it has started, by the plan, or from "
            "outside";
   }
@@ -77,12 +78,11 @@ std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_
                : "it waits for what never comes";
   }
   if (Is(run, EndingKind::kStall)) return "it keeps waking and waiting, up to the plan's horizon";
-  if (run.ending == "livelock calls") {
+  if (Is(run, EndingKind::kLivelock)) {
     return "it makes calls without end and never waits: more than " +
            std::to_string(bounds.call_limit) +
            "; --call-limit=N changes the limit, and 0 disables it";
   }
-  if (Is(run, EndingKind::kLivelock)) return "it starts processes without end";
   if (Is(run, EndingKind::kHang)) return "it sleeps where its world does not see it";
   if (Is(run, EndingKind::kUntil)) return ExplainUntil(bounds);
   if (Is(run, EndingKind::kLimit)) return ExplainLimit(run, bounds);
@@ -166,19 +166,17 @@ std::string ExplainEnding(const RunResult& run, const RunBounds& bounds, bool ha
 
 int OwnStatus(const RunResult& run, const RunBounds& bounds) {
   constexpr int kShellSignal = 128;  // shells add the signal's number to this
-  const std::string_view ending = run.ending;
-  const std::string_view detail = ending.substr(std::min(ending.find(' ') + 1, ending.size()));
-  if (Is(run, EndingKind::kExit)) return ParseNumber<int>(detail).value_or(kFinding);
-  const auto signal = Is(run, EndingKind::kCrash) ? ParseSignal(detail) : std::nullopt;
-  return signal ? kShellSignal + *signal : StatusOfEnding(run, bounds);
+  if (run.ending.signal) return kShellSignal + *run.ending.signal;
+  return run.ending.status.value_or(StatusOfEnding(run, bounds));
 }
 
 int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
-  if (run.ending == "exit 0") return kConforms;
+  if (run.ending.status == 0) return kConforms;
   if (Is(run, EndingKind::kUntil) && bounds.until_by == UntilBy::kUser) return kConforms;
   // Other limits may have another cause than the program.
-  const bool by_program = run.ending.ends_with("output") || run.ending.ends_with("processes") ||
-                          run.ending.ends_with("cpu-time");
+  const bool by_program = run.ending.limit == RunLimit::kOutput ||
+                          run.ending.limit == RunLimit::kProcesses ||
+                          run.ending.limit == RunLimit::kCpuTime;
   if (Is(run, EndingKind::kLimit) && !by_program) return kTrouble;
   return kFinding;
 }

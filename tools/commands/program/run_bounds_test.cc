@@ -37,7 +37,7 @@ TEST(RunBounds, HaveNoDefaultForRealTimeWithRealTime) {
 
 int StatusOf(const std::string& ending, UntilBy by = UntilBy::kDefault) {
   RunResult run;
-  run.ending = ending;
+  run.ending = RunEnding::Parse(ending);
   RunBounds bounds;
   bounds.until_by = by;
   return StatusOfEnding(run, bounds);

@@ -1,0 +1,35 @@
+// How a run ended, with a field for each fact. It is here because plans define the signals' names.
+//
+//   RunEnding::Parse("exit 3").status == 3
+//   RunEnding::Parse("crash SIGSEGV").signal == SIGSEGV
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/trace/ending.h"
+
+namespace cmapsim {
+inline namespace plan {
+
+enum class RunLimit : uint8_t { kTrace, kOutput, kProcesses, kCpuTime, kRealTime, kOther };
+
+struct RunEnding {
+  std::string text;  // as after "=" in a trace; only for output
+  EndingKind kind = EndingKind::kFinished;
+  std::optional<int> status;      // of kExit
+  std::optional<int> signal;      // of kCrash, if the signal has a name
+  std::optional<RunLimit> limit;  // of kLimit
+  std::string waits_in;  // of kDeadlock and kStall: a call, or the signal that stopped the process
+
+  [[nodiscard]] static RunEnding Parse(std::string_view text);
+  bool operator==(const RunEnding&) const = default;
+};
+
+// Returns the text of the ending for a status of wait(2).
+[[nodiscard]] std::string EndingOfStatus(int status);
+
+}  // namespace plan
+}  // namespace cmapsim
