@@ -227,7 +227,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (WasInterrupted()) judge.GiveUp("interrupted");
   if (!world && !judge.trouble()) return Error(world.error());
   if (world) follow(world->trace);
-  const std::string ending = world ? world->ending : "";
+  const std::string ending = world ? world->ending.text : "";
   if (ending == "limit real-time") {
     judge.GiveUp("the run takes more than " + FormatDuration(BoundsFor(plan).real_limit_ns) +
                  " of real time");
