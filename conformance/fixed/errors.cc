@@ -68,18 +68,19 @@ struct WitnessRun {
 // which ones are left out.
 ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
                            const std::vector<Target*>& others, std::vector<FixedCase>& cases) {
-  const auto run = [&](size_t job, size_t i) -> ErrorOr<std::string> {
+  const auto run = [&](size_t job, size_t i) -> ErrorOr<std::pair<std::string, std::string>> {
     const ErrorWitness& witness = *runs[i].witness;
-    const auto trace = (job == 0 ? target : *others[job - 1]).Run(witness.plan, TraceLevel::kApi);
-    if (!trace && IsUnprepared(trace.error())) return trace.error();
-    if (!trace) return Error(witness.path + ": " + trace.error());
-    return std::string(*trace);
+    Target& own = job == 0 ? target : *others[job - 1];
+    const auto trace = own.Run(witness.plan, TraceLevel::kApi);
+    if (!trace && own.unprepared().empty()) return Error(witness.path + ": " + trace.error());
+    return std::pair(std::string(trace.value_or("")), own.unprepared());
   };
   Breakdowns breakdowns;
-  return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const std::string& trace) {
+  return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const auto& result) {
+    const auto& [trace, unprepared] = result;
     FixedCase& shown = cases[runs[i].place];
-    if (IsUnprepared(trace)) {
-      shown = shown.Skipped(trace);
+    if (!unprepared.empty()) {
+      shown = shown.Unprepared(unprepared);
       breakdowns.CountDaemon();
       return !breakdowns.Enough();
     }

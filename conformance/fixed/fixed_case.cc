@@ -39,5 +39,11 @@ FixedCase FixedCase::Skipped(std::string why) const {
   return one;
 }
 
+FixedCase FixedCase::Unprepared(std::string why) const {
+  FixedCase one = Skipped(kUnprepared + why);
+  one.unprepared = std::move(why);
+  return one;
+}
+
 }  // namespace fixed
 }  // namespace cmapsim

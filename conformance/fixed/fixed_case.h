@@ -32,6 +32,7 @@ struct FixedCase {
   // Nothing: the case was not reached or skipped, and `detail` says why.
   std::optional<Observation> seen = {};
   bool skipped = false;
+  std::string unprepared = {};  // Target::unprepared, if that is why it was skipped
   // The target keeps the promise, but behaves differently from corosync 3.1.
   bool unlike_corosync = false;
   // The target behaves differently from corosync 3.1, but programs still work; this says why. It
@@ -49,6 +50,7 @@ struct FixedCase {
                                             Situation situation = {}) const;
   [[nodiscard]] FixedCase SawNothing(std::string why) const;
   [[nodiscard]] FixedCase Skipped(std::string why) const;
+  [[nodiscard]] FixedCase Unprepared(std::string why) const;
 };
 
 // What a simulated target does in one of the project's plans, at the API level. With it, users

@@ -101,9 +101,9 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target) {
     if (breakdowns.Enough()) break;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
     const auto trace = target.Run(plan, TraceLevel::kApi);
-    if (!trace && IsUnprepared(trace.error())) {
+    if (!trace && !target.unprepared().empty()) {
       const FixedCase one = {.clause = kRecordedRunsClause, .property = "recorded/" + file.stem()};
-      cases.push_back(one.Skipped(trace.error()));
+      cases.push_back(one.Unprepared(target.unprepared()));
       continue;
     }
     if (!trace) return Error(file.path + ": " + trace.error());

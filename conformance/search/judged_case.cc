@@ -21,14 +21,14 @@ ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                             const SearchOptions& options, const Weighing& weighing) {
   const GenerateOptions& where = options.generate;
   const auto trace = target.Run(plan, level);
-  if (!trace && !IsUnprepared(trace.error())) return Error(trace.error());
+  if (!trace && target.unprepared().empty()) return Error(trace.error());
   JudgedCase judged;
   if (trace) {
     judged.trace = *trace;
     judged.observations =
         options.judge(plan, *trace, {.live = where.live, .in_world = where.in_world});
   } else {
-    judged.unprepared = trace.error().substr(kUnprepared.size());
+    judged.unprepared = target.unprepared();
   }
   judged.upkeep = target.AwaitUpkeep();
   if (options.interrupted()) return Error(std::string(kInterrupted));

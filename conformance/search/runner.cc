@@ -92,8 +92,8 @@ class CheckRun {
       return {};
     });
     for (const FixedCase& one : fixed.cases) {
-      if (!report.unprepared.empty() || !IsUnprepared(one.detail)) continue;
-      report.unprepared = one.property + ": " + one.detail.substr(kUnprepared.size());
+      if (!report.unprepared.empty() || one.unprepared.empty()) continue;
+      report.unprepared = one.property + ": " + one.unprepared;
     }
     if (IsFirstShard() && trouble_.empty()) {
       report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);

@@ -58,12 +58,8 @@ struct Upkeep {
   std::array<char, 32> ended_by = {};
 };
 
-// Begins the error of a run whose service refused the plan's first keys, or did not answer. The
-// target can still run other plans.
-inline constexpr std::string_view kUnprepared = "the case cannot be prepared: ";
-[[nodiscard]] inline bool IsUnprepared(std::string_view error) {
-  return error.starts_with(kUnprepared);
-}
+// Begins the message about a case with Target::unprepared.
+inline constexpr char kUnprepared[] = "the case cannot be prepared: ";
 
 class Target {
  public:
@@ -71,6 +67,9 @@ class Target {
   [[nodiscard]] virtual const TargetInfo& info() const = 0;
   // The trace is valid until the next Run. The target's transport is used, not the plan's.
   [[nodiscard]] virtual ErrorOr<std::string_view> Run(const Plan& plan, TraceLevel level) = 0;
+  // Says why, if the last Run failed because the service refused the plan's first keys or did not
+  // answer. The target can then still run other plans. Otherwise it is empty.
+  [[nodiscard]] virtual std::string unprepared() const { return {}; }
   // Waits until the target is ready for another run, and returns what the last one cost. Calling
   // this is optional, because the next Run waits too.
   [[nodiscard]] virtual Upkeep AwaitUpkeep() { return {}; }

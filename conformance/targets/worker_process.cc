@@ -287,6 +287,7 @@ ErrorOr<void> WorkerProcess::SendRequest() {
 }
 
 ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level, uint32_t repeat) {
+  unprepared_.clear();
   if (pid_ > 0 && IsOfAnotherThread()) Bury();
   static_cast<void>(AwaitUpkeep());
   if (WasInterrupted()) return Error(std::string(kInterrupted));
@@ -319,6 +320,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   }
   in_upkeep_ = !options_.watch_calls;
   if (message->starts_with('D')) return TraceText();
+  if (message->starts_with('P')) unprepared_ = message->substr(1);
   return Refusal(*message);
 }
 

@@ -81,6 +81,8 @@ class WorkerProcess {
   [[nodiscard]] bool died() const { return pid_ < 0; }
   // The signal that killed it. 0: none, or this object sent it.
   [[nodiscard]] int died_of() const { return died() ? signal_ : 0; }
+  // As Target::unprepared.
+  [[nodiscard]] const std::string& unprepared() const { return unprepared_; }
   // Interposed calls of the last Run.
   [[nodiscard]] uint64_t calls() const;
   // For the following runs. Null: none.
@@ -125,6 +127,7 @@ class WorkerProcess {
   char* mapping_ = nullptr;  // of the trace
   std::string information_;
   std::string request_;
+  std::string unprepared_;
 };
 
 }  // namespace targets

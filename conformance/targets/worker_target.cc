@@ -34,7 +34,7 @@ ErrorOr<std::string_view> WorkerTarget::RunUnlessKilled(const Plan& plan, TraceL
     const auto trace = worker_->Run(plan, level, repeat);
     // The signal of a terminal also reaches the processes of the case.
     if (WasInterrupted()) return Error(std::string(kInterrupted));
-    if (!trace && IsUnprepared(trace.error())) return trace;
+    if (!trace && !unprepared().empty()) return Error(kUnprepared + unprepared());
     const KilledCase::Next next = killed.After(*worker_, trace, live);
     if (next == KilledCase::Next::kAgain) {
       worker_->End();

@@ -43,6 +43,7 @@ class WorkerTarget : public Target {
   // For benchmarks. Runs the plan `repeat` times in one worker, and returns the last trace.
   [[nodiscard]] ErrorOr<std::string_view> RunRepeated(const Plan& plan, TraceLevel level,
                                                       uint32_t repeat);
+  [[nodiscard]] std::string unprepared() const override { return worker_->unprepared(); }
   [[nodiscard]] Upkeep AwaitUpkeep() override;
   // The worker's process, for measuring it.
   [[nodiscard]] pid_t worker_pid() const { return worker_->pid(); }

@@ -13,6 +13,7 @@
 //                       "E" + message                   cannot load; the worker then exits
 //   command -> worker   RunRequest + EncodePlan bytes   run this plan
 //   worker -> command   "D"                             the trace is complete, with its ending
+//                       "P" + message                   the plan's first keys could not be set
 //                       "E" + message                   the plan could not be run, for example
 //                                                       because a live worker lost its daemon
 //

@@ -110,7 +110,7 @@ class ShrinkRun {
     if (!error_.empty()) return false;
     const auto findings = judge_.Judge(plan);
     // A real daemon refuses some smaller plans, such as those with a too short first key.
-    if (!findings && !IsUnprepared(findings.error())) error_ = findings.error();
+    if (!findings && target_.unprepared().empty()) error_ = findings.error();
     return findings && Find(*findings, name_) != nullptr;
   }
 

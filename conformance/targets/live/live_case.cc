@@ -92,6 +92,7 @@ LiveCase::~LiveCase() { KillClient(); }
 
 ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   case_.repeat = repeat;
+  is_unprepared_ = false;
   if (auto possible = CheckLiveFaults(plan, !options_.in_world); !possible) return possible;
   static_cast<void>(HasLostDaemon());
   if (auto started = StartDaemon(); !started) return started;
@@ -117,7 +118,8 @@ ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
   const ErrorOr<void> prepared = peer_.Prepare(plan);
   if (prepared) return {};
-  if (plan.keys && !plan.keys->empty()) return Error(std::string(kUnprepared) + prepared.error());
+  is_unprepared_ = plan.keys && !plan.keys->empty();
+  if (is_unprepared_) return Error(prepared.error());
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
   return peer_.Learn(plan);
 }

@@ -42,6 +42,8 @@ class LiveCase {
   // The error says why the plan could not be run: it cannot run live, or the daemon or the peer
   // failed. Benchmarks repeat a plan in one client process.
   [[nodiscard]] ErrorOr<void> Run(const Plan& plan, uint32_t repeat = 1);
+  // Tells whether the last Run failed at the plan's first keys.
+  [[nodiscard]] bool is_unprepared() const { return is_unprepared_; }
   [[nodiscard]] ErrorOr<void> CleanUp();
   // Returns whether the daemon is gone. If it has ended since CleanUp, that counts as upkeep.
   [[nodiscard]] bool HasLostDaemon();
@@ -97,6 +99,7 @@ class LiveCase {
   std::vector<const Step*> steps_;
   std::unique_ptr<MessageChannel> client_;
   int client_status_ = 0;
+  bool is_unprepared_ = false;
   bool daemon_meant_to_run_ = true;
   std::string daemon_ended_by_;  // how the daemon ended, if it ended by itself
 };

@@ -228,7 +228,8 @@ class Worker {
     const auto done = case_.Run(*plan, std::max(1U, head.repeat));
     // The command judges the trace while this process restores the daemon. The next case notices if
     // that failed.
-    if (!control.Send(done ? "D" : "E" + done.error())) return Next::kEnd;
+    const char failure = case_.is_unprepared() ? 'P' : 'E';
+    if (!control.Send(done ? "D" : failure + done.error())) return Next::kEnd;
     const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn());
     if (!leaves) static_cast<void>(case_.CleanUp());
     const Upkeep upkeep = case_.TakeUpkeep();
