@@ -37,11 +37,13 @@ CasesOfCode CasesThatReturned(std::span<const TargetReport> reports, int32_t mod
 
 std::string CodesByMode(std::span<const TargetReport> reports, std::string_view indent,
                         ColumnWidths widths, const TextOptions& options,
-                        const std::function<std::string(CasesOfCode)>& seen_words) {
+                        const std::function<std::string(CasesOfCode)>& seen_words,
+                        const std::string& if_impossible = {}) {
   if (std::ranges::all_of(reports, [](const auto& one) { return one.dispatch_modes.empty(); })) {
     return {};
   }
   std::string out;
+  bool has_impossible = false;
   const auto add_row = [&](std::string_view title, const auto& cell_of) {
     out += fmt::format("{}{:<{}}", indent, title, widths.title);
     for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
@@ -56,25 +58,26 @@ std::string CodesByMode(std::span<const TargetReport> reports, std::string_view 
     add_row(code.substr(kCodePrefix.size()), [&](int32_t mode, size_t width) {
       // What a target did counts more than what libcmap cannot do.
       const CasesOfCode cases = CasesThatReturned(reports, mode, code);
-      const std::string words = cases.seen()                        ? seen_words(cases)
-                                : WhyImpossible(mode, code).empty() ? "not seen"
-                                                                    : "impossible";
+      const bool impossible = !cases.seen() && !WhyImpossible(mode, code).empty();
+      has_impossible = has_impossible || impossible;
+      const std::string words = cases.seen() ? seen_words(cases)
+                                : impossible ? "impossible"
+                                             : "not seen";
       return Painted(fmt::format("{:<{}}", words, width),
                      cases.seen() ? Verdict::kPass : Verdict::kNotReached, options);
     });
   }
-  return out;
+  return has_impossible ? out + if_impossible : out;
 }
 
 }  // namespace
 
 std::string FormatCodesSeen(std::span<const TargetReport> reports, ColumnWidths widths,
                             const TextOptions& options) {
-  const std::string table =
-      CodesByMode(reports, "", widths, options, [](CasesOfCode) { return "seen"; });
-  if (table.find("impossible") == std::string::npos) return table;
-  return table + fmt::format("why impossible: cmapsim explain {}{}\n", kDispatchErrorClauses,
-                             kDispatchErrorCodes.front());
+  const std::string hint = fmt::format("why impossible: cmapsim explain {}{}\n",
+                                       kDispatchErrorClauses, kDispatchErrorCodes.front());
+  return CodesByMode(
+      reports, "", widths, options, [](CasesOfCode) { return "seen"; }, hint);
 }
 
 std::string FormatCodesCounted(const TargetReport& report) {

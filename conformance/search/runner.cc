@@ -323,9 +323,9 @@ class CheckRun {
       ++unannounced_;
       return;
     }
-    options_.say("finding: " + info_.name + ": " + found.id + " by " + found.property + ", seed " +
-                 std::to_string(options_.seed) + ClockNote() + ": " +
-                 (written ? found.path : written.error()));
+    options_.announce("finding: " + info_.name + ": " + found.id + " by " + found.property +
+                      ", seed " + std::to_string(options_.seed) + ClockNote() + ": " +
+                      (written ? found.path : written.error()));
   }
 
   void Announce(const FixedCase& fixed, Result& result) const {
@@ -334,8 +334,8 @@ class CheckRun {
       if (Note(folder_.WriteDrawn(found, *fixed.finding))) KeepTrace(found, *fixed.finding);
       result.plan = found.path;
     }
-    options_.say("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
-                 ClockNote() + ": " + result.plan);
+    options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
+                      ClockNote() + ": " + result.plan);
   }
 
   // Writes the trace beside the finding's plan. Null: the plan could not be run.

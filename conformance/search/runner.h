@@ -64,6 +64,8 @@ struct RunnerOptions : SearchOptions {
   // Runs after the search, on one target object. Empty: there are no fixed cases.
   FixedCasesFn fixed_cases;
   // Prints findings for the user as soon as they are made.
+  std::function<void(const std::string& line)> announce = [](const std::string&) {};
+  // Prints all other notes.
   std::function<void(const std::string& line)> say = [](const std::string&) {};
   // Prints each of the first findings again after shrinking: its plan, its trace and the command
   // that replays it.

@@ -121,6 +121,7 @@ class Runs : public testing::Test {
     options_.clause_glob = "test.*";
     options_.judge = &JudgeSleeps;
     options_.say = [this](const std::string& line) { said_.push_back(line); };
+    options_.announce = options_.say;
     known_.target = "fake";
     options_.expectations = &known_;
     options_.open = [this]() -> ErrorOr<std::unique_ptr<Target>> {

@@ -246,11 +246,9 @@ class Check {
       runner.findings_folder = findings_;
       runner.shard = options_.shard;
       runner.shrink_deadline = options_.shrink_deadline;
-      runner.say = [this](const std::string& line) {
-        if (line.starts_with("finding: ")) return progress_.SayFinding(line);
-        progress_.Say(line);
-      };
-      runner.show = [this](const std::string& text) { progress_.Say(text); };
+      runner.announce = [this](const std::string& line) { progress_.SayFinding(line); };
+      runner.say = [this](const std::string& line) { progress_.Say(line); };
+      runner.show = runner.say;
       runner.progress = [this](int64_t done, int64_t total) { progress_.Update(done, total); };
       runner.fixed_cases = &RunFixedCases;
       runner.interrupted = &Interrupted;
