@@ -276,15 +276,15 @@ class Judge {
                            NotDone(baseline_, lacking);
       const auto added = Lacking(output_, baseline_.lines);
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
-      return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail)};
+      return WrongAnswer(std::move(detail), {}, added.empty() ? "" : added.front());
     }
     if (lives) return {};  // after a new connection it may print everything again
     for (const auto& [line, count] : baseline_.lines) {
       const int64_t times = output_[line];
       if (times <= count || !baseline_.statements.IsOfMap(line)) continue;
-      return ProgramFinding{FindingKind::kWrongAnswer,
-                            "it reports no error, but prints " + QuotedLine(line) + " " +
-                                std::to_string(times) + " times, not " + std::to_string(count)};
+      return WrongAnswer("it reports no error, but prints " + QuotedLine(line) + " " +
+                             std::to_string(times) + " times, not " + std::to_string(count),
+                         {}, line);
     }
     return {};
   }
@@ -459,6 +459,12 @@ std::span<const FindingKind> AllFindingKinds() { return kKinds; }
 std::string_view FindingKindName(FindingKind kind) { return kNames[static_cast<size_t>(kind)]; }
 std::string_view FindingKindSentence(FindingKind kind) {
   return kSentences[static_cast<size_t>(kind)];
+}
+
+ProgramFinding WrongAnswer(std::string detail, std::string place, std::string shown) {
+  ProgramFinding finding = {FindingKind::kWrongAnswer, std::move(detail), std::move(place)};
+  finding.shown = std::move(shown);
+  return finding;
 }
 
 bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {

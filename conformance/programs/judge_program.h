@@ -66,8 +66,12 @@ struct ProgramFinding {
   std::string library = {};
   int64_t line = 0;          // of the trace, from 1, if one call is the mistake
   int64_t earlier_line = 0;  // of the call with which `detail` ends
+  std::string shown = {};    // the line of the program that is wrong, if there is one
 };
 using MaybeFinding = std::optional<ProgramFinding>;
+
+[[nodiscard]] ProgramFinding WrongAnswer(std::string detail, std::string place = {},
+                                         std::string shown = {});
 
 // Tells whether the program has said anything about trouble: on standard error, by words of an
 // error on standard output, or by a new line that no map causes.

@@ -188,9 +188,9 @@ class ProgramSubject : public SweepSubject {
       of_singles_.Add(0, {FindingKind::kNoEnd, "it survives SIGTERM, without any fault"},
                       baseline_.run, {});
     }
-    std::string wrong = baseline_.daemon ? "" : JudgeShownValues(baseline_);
-    if (wrong.empty()) return;
-    of_singles_.Add(0, {FindingKind::kWrongAnswer, std::move(wrong), "shown"}, baseline_.run, {});
+    if (baseline_.daemon) return;
+    if (const auto wrong = JudgeShownValues(baseline_))
+      of_singles_.Add(0, *wrong, baseline_.run, {});
   }
 
   void AddSeconds(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {

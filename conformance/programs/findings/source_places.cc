@@ -7,6 +7,7 @@
 
 #include "conformance/programs/findings/divergence.h"
 #include "conformance/programs/lines.h"
+#include "conformance/search/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/trace/line.h"
@@ -84,20 +85,6 @@ int64_t LineOfWrongCall(const ProgramCause& cause) {
   return 0;
 }
 
-// The first line of its output that the finding quotes, unless as a missing one.
-std::string WrongOutputOf(const ProgramCause& cause) {
-  std::string found;
-  size_t first = std::string::npos;
-  if (cause.finding.kind != FindingKind::kWrongAnswer) return found;
-  for (const std::string& line : SplitLines(cause.run.output + "\n" + cause.run.errors)) {
-    const size_t at = cause.detail.find(QuotedLine(line));
-    if (line.empty() || at >= first || cause.detail.substr(0, at).ends_with("not print ")) continue;
-    first = at;
-    found = line;
-  }
-  return found;
-}
-
 std::string LineOfSource(const CallFrame* frame) {
   constexpr size_t kWidth = 160;
   if (frame == nullptr || !IsFile(frame->source)) return {};
@@ -133,7 +120,8 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
     const auto earlier = runner.Locate(cause.plan, {cause.finding.earlier_line}).line;
     if (IsInOwnCode(earlier)) cause.detail += ", in " + PlaceOf(earlier->stack);
   }
-  if (const std::string output = WrongOutputOf(cause); !output.empty())
+  const std::string& output = cause.finding.shown;
+  if (!output.empty() && IsListed(output, SplitLines(cause.run.output + "\n" + cause.run.errors)))
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
   // The judge knows only files and offsets.
   const std::string raw = SiteOf(cause.run.where).program;

@@ -37,10 +37,6 @@ bool HasAny(const LineCounts& output, const std::vector<std::string>& lines) {
       lines, [&output](const std::string& line) { return output.count(line) != 0; });
 }
 
-ProgramFinding WrongAnswer(std::string detail, const char* place) {
-  return {FindingKind::kWrongAnswer, std::move(detail), place};
-}
-
 // Tells whether the program was told this value of the key: by a callback, or because it asked.
 bool Learns(const History& history, const std::string& name, const Value& value) {
   const auto is_it = [&value](std::optional<Value> got) {
@@ -133,7 +129,7 @@ MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
       if (line.find(mixed) == line.npos) continue;
       return WrongAnswer("it prints " + QuotedLine(line) + " if " + What(moment) + when +
                              ": the end of the old value is still in its buffer",
-                         "between");
+                         "between", line);
     }
     return {};
   }
@@ -152,7 +148,7 @@ MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
                    : "it prints " + QuotedLine(odd.front()) +
                          ", which is right neither for the old value nor for the new one") +
           ", if " + What(moment) + when,
-      "between");
+      "between", odd.empty() ? "" : odd.front());
 }
 
 bool Same(const Step& a, const Step& b) {
@@ -192,7 +188,7 @@ MaybeFinding JudgeNeighbour(const Baseline& baseline, const Between& moment,
     return WrongAnswer("it takes " + *moment.change().key + " for " + moment.old_text +
                            ", and prints " + QuotedLine(line) +
                            ": with CMAP_TRACK_PREFIX it must look at the name of the key",
-                       "neighbour");
+                       "neighbour", line);
   }
   return {};
 }

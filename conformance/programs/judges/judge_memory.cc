@@ -44,10 +44,9 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
       })) {
     return {};
   }
-  return ProgramFinding{
-      FindingKind::kWrongAnswer,
+  return WrongAnswer(
       "it has no memory for an event, reports no error, and " + NotDone(baseline, lacking),
-      "dropped"};
+      "dropped");
 }
 
 MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {

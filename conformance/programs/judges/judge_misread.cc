@@ -88,7 +88,7 @@ std::vector<std::string> TextsIn(std::string_view trace) {
 }
 
 // Finds a program that uses one buffer for several texts, and prints the rest of a longer one.
-std::string JudgeLeftovers(const Baseline& baseline) {
+MaybeFinding JudgeLeftovers(const Baseline& baseline) {
   const std::vector<std::string> texts = TextsIn(baseline.run.trace);
   for (size_t i = 1; i < texts.size(); ++i) {
     const std::string& longer = texts[i - 1];
@@ -98,8 +98,9 @@ std::string JudgeLeftovers(const Baseline& baseline) {
     if (std::find(texts.begin(), texts.end(), mixed) != texts.end()) continue;
     for (const auto& [line, count] : baseline.lines) {
       if (!Shows(line, {}, mixed)) continue;
-      return "it prints " + QuotedLine(line) + " for the value \"" + text +
-             "\": a string of cmap_get or of a callback need not end with a zero";
+      return WrongAnswer("it prints " + QuotedLine(line) + " for the value \"" + text +
+                             "\": a string of cmap_get or of a callback need not end with a zero",
+                         "shown", line);
     }
   }
   return {};
@@ -121,7 +122,7 @@ const Value* Before(const Plan& plan, const Step& change) {
 
 }  // namespace
 
-std::string JudgeShownValues(const Baseline& baseline) {
+MaybeFinding JudgeShownValues(const Baseline& baseline) {
   for (const Step& step : baseline.plan.steps) {
     const Value* const before = step.op == Op::kSet ? Before(baseline.plan, step) : nullptr;
     if (before == nullptr || !step.value || TextOf(*before) == TextOf(*step.value)) continue;
@@ -138,9 +139,10 @@ std::string JudgeShownValues(const Baseline& baseline) {
       if (baseline.lines.count(old->first) == 0 || baseline.lines.at(old->first) < 2) continue;
       // The old value can be a word that the line has anyway.
       if (!baseline.statements.IsOfMap(old->first)) continue;
-      return "it prints " + QuotedLine(old->first) + " again when " + response.key +
-             " changes from " + TextOf(*before) + " to " + TextOf(*step.value) +
-             ": that is the old value";
+      return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +
+                             " changes from " + TextOf(*before) + " to " + TextOf(*step.value) +
+                             ": that is the old value",
+                         "shown", old->first);
     }
   }
   return JudgeLeftovers(baseline);
@@ -157,9 +159,9 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
     for (const std::string& line : added) {
       // The program printed the same line for the old value.
       if (baseline.lines.count(line) == 0 || !Shows(line, *surprise.key, text)) continue;
-      return ProgramFinding{
-          FindingKind::kWrongAnswer,
-          "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted"};
+      return WrongAnswer(
+          "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted", {},
+          line);
     }
     return {};
   }
@@ -167,8 +169,7 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
   for (const std::string& number : NumbersOf(surprise.value->bytes)) {
     for (const std::string& line : added) {
       if (!Shows(line, *surprise.key, number)) continue;
-      return ProgramFinding{FindingKind::kWrongAnswer,
-                            "it takes a string for a number and prints " + QuotedLine(line)};
+      return WrongAnswer("it takes a string for a number and prints " + QuotedLine(line), {}, line);
     }
   }
   return {};

@@ -186,12 +186,11 @@ class ResponseJudge {
     for (const auto& [line, count] : response.lines) {
       const int64_t expected = before.at(line);
       if (done_[line] <= expected) continue;
-      return ProgramFinding{FindingKind::kWrongAnswer,
-                            "it reacts to one change of " + response.key + " as if there were " +
-                                "several: it does " + QuotedLine(line) + " " +
-                                std::to_string(done_[line]) + " times, not " +
-                                std::to_string(expected),
-                            "repeated"};
+      return WrongAnswer("it reacts to one change of " + response.key + " as if there were " +
+                             "several: it does " + QuotedLine(line) + " " +
+                             std::to_string(done_[line]) + " times, not " +
+                             std::to_string(expected),
+                         "repeated", line);
     }
     return {};
   }

@@ -93,10 +93,9 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
                                [&line](const ExpectedLine& one) { return one.pattern.IsIn(line); });
   };
   if (said.empty() || missing.empty() || std::ranges::any_of(said, is_expected)) return {};
-  return ProgramFinding{FindingKind::kWrongAnswer,
-                        "it reports " + QuotedLine(said.front()) + " and " + missing +
-                            ", but ends with status 0, which its caller takes for success",
-                        kStatusZero};
+  return WrongAnswer("it reports " + QuotedLine(said.front()) + " and " + missing +
+                         ", but ends with status 0, which its caller takes for success",
+                     kStatusZero, said.front());
 }
 
 }  // namespace programs

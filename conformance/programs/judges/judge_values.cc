@@ -138,9 +138,11 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
     const std::string call =
         calls.empty() ? "a request" : "cmap_" + std::string(OpName(failed->op));
     return ProgramFinding{
-        FindingKind::kWrongAnswer,
-        call + " fails, and it reports no error, but shows " + QuotedLine(line) + what,
-        kValueNotRead, LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer)};
+        .kind = FindingKind::kWrongAnswer,
+        .detail = call + " fails, and it reports no error, but shows " + QuotedLine(line) + what,
+        .place = kValueNotRead,
+        .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),
+        .shown = line};
   };
   const Plan still = WithoutChangesFrom(baseline.plan, 0);
   const ProgramOutcome* const without = twins(OtherMaps(still, baseline.run).back());
@@ -185,10 +187,12 @@ MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
     const bool is_sum = seen.contains(std::to_string(more)) || more == right->second.first;
     if (more <= 0 || (more > duplicates && !is_sum)) continue;
     return ProgramFinding{
-        FindingKind::kWrongAnswer,
-        "it adds a tracker that it has already, and counts changes twice: it shows " +
-            QuotedLine(most.second) + ", not " + QuotedLine(right->second.second),
-        "repeated", LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer)};
+        .kind = FindingKind::kWrongAnswer,
+        .detail = "it adds a tracker that it has already, and counts changes twice: it shows " +
+                  QuotedLine(most.second) + ", not " + QuotedLine(right->second.second),
+        .place = "repeated",
+        .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),
+        .shown = most.second};
   }
   return {};
 }

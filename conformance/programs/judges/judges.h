@@ -34,8 +34,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
                                         const ProgramOutcome& run);
 // Judges the baseline run itself, because a program can be wrong without any fault. It may print
 // the value that a key had before a change, or the rest of a longer text behind a shorter one.
-// Empty: neither.
-[[nodiscard]] std::string JudgeShownValues(const Baseline& baseline);
+[[nodiscard]] MaybeFinding JudgeShownValues(const Baseline& baseline);
 
 // --- judge_between.cc
 

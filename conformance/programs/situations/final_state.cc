@@ -166,9 +166,6 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   const Step& change = trial.steps.back();
   if (TimeOf(change) < baseline.change_ns || !Follows(run, change)) return {};
   const std::string key = *change.key;
-  const auto finding = [](std::string detail) {
-    return ProgramFinding{FindingKind::kWrongAnswer, std::move(detail), kOtherState};
-  };
   const auto lines_of = [&baseline](const std::string& text) {
     return Masked(text, baseline.ignored);
   };
@@ -185,23 +182,26 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   if (std::none_of(usual.begin(), begin, of_map) && std::any_of(begin, usual.end(), of_map)) {
     const size_t same = SameEnd(right, shown);
     if (same + head < right.size()) {
-      return finding("it shows " + Text(shown, same) + " after changes of " + key + ", but " +
-                     Text(right, same) + " if it starts after them");
+      return WrongAnswer("it shows " + Text(shown, same) + " after changes of " + key + ", but " +
+                             Text(right, same) + " if it starts after them",
+                         kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
     }
     const auto none = lines_of(fresh.none == nullptr ? "" : fresh.none->output);
     const size_t differs = SameEnd(none, usual);
     if (differs + head < none.size() && SameEnd(none, shown) + head >= none.size()) {
-      return finding("it shows " + Text(none, differs) + " if the text of " + key +
-                     " is long, as if there were none");
+      return WrongAnswer("it shows " + Text(none, differs) + " if the text of " + key +
+                             " is long, as if there were none",
+                         kOtherState, none[none.size() - 1 - differs]);
     }
   }
   const auto compare = [&](const auto& now, const auto& then, const auto& before,
                            const auto& begun) -> MaybeFinding {
     if (before.empty() || before != begun || then.empty() || then == now) return {};
     const auto [a, b] = std::mismatch(now.begin(), now.end(), then.begin(), then.end());
-    return finding("it leaves " + (a == now.end() ? "nothing" : QuotedLine(*a)) +
-                   " after changes of " + key + ", but " +
-                   (b == then.end() ? "nothing" : QuotedLine(*b)) + " if it starts after them");
+    return WrongAnswer(
+        "it leaves " + (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes of " + key +
+            ", but " + (b == then.end() ? "nothing" : QuotedLine(*b)) + " if it starts after them",
+        kOtherState);
   };
   const auto files_of = [&](const ProgramOutcome& one) {
     return lines_of(one.files + one.removed);

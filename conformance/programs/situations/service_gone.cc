@@ -177,11 +177,10 @@ class GoneJudge {
     if (!IsSilent() && !misleads) return {};
     const ProgramOutcome* const changed = twins_(WithOtherValuesFrom(noticed_ns_));
     if (changed == nullptr || changed->ending != quiet_.ending) return {};
-    const auto found = [](const std::string& what) {
-      return ProgramFinding{
-          FindingKind::kWrongAnswer,
-          "corosync stays down, but it goes on to " + what + " as if the value were current",
-          kValueNotRead};
+    const auto found = [](const std::string& what, const std::string& line) {
+      return WrongAnswer("corosync stays down, but it goes on to " + what + QuotedLine(line) +
+                             " as if the value were current",
+                         kValueNotRead, line);
     };
     // A line that a later change would replace is one that the program prints after that time.
     const LineCounts fresh = baseline_.Done(*changed);
@@ -191,17 +190,16 @@ class GoneJudge {
     for (const auto& [line, count] : CountLines(run_.output + "\n" + run_.log, ignored)) {
       const int64_t earlier = CountOf(fresh, line);
       if (earlier > 0 && earlier < std::min(count, CountOf(usual_, line))) {
-        return found("print " + QuotedLine(line));
+        return found("print ", line);
       }
       if (usual_.contains(line) && baseline_.statements.IsOfMap(line)) {
         auto& [stay, change] = stay_and_change[ShapeOf(line).text];
         ++(earlier > 0 ? stay : change);
-        if (stay > 0 && change > 1 && IsReplaced(line, fresh))
-          return found("print " + QuotedLine(line));
+        if (stay > 0 && change > 1 && IsReplaced(line, fresh)) return found("print ", line);
       }
     }
     for (const auto& [line, count] : CountLines(run_.files + run_.removed, ignored)) {
-      if (!fresh.contains(line) && RenewsFile()) return found("write " + QuotedLine(line));
+      if (!fresh.contains(line) && RenewsFile()) return found("write ", line);
     }
     return {};
   }
@@ -319,11 +317,10 @@ class GoneJudge {
     std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
     if (renewed.empty()) std::erase_if(lines, std::not_fn(&TellsLead));
     if (lines.empty()) return {};
-    const auto found = [&key](const std::string& what) {
-      return ProgramFinding{FindingKind::kWrongAnswer,
-                            "corosync stays down, but it stays the leader: it " + what +
-                                ", which needs the key " + key,
-                            "leader"};
+    const auto found = [&key](const std::string& what, const std::string& line) {
+      return WrongAnswer("corosync stays down, but it stays the leader: it " + what +
+                             QuotedLine(line) + ", which needs the key " + key,
+                         "leader", line);
     };
     const LineCounts before = DoneWith(CutAt(plan_, noticed_ns_));
     const ProgramOutcome* const last = twins_(CutAt(PlanOf(plan_, trial_), run_.end_ns - kSecond));
@@ -333,14 +330,14 @@ class GoneJudge {
     for (const std::string& line : lines) {
       const int64_t usual = CountOfShape(usual_, line);
       if (usual > CountOfShape(before, line) + 1 && 10 * CountOfShape(done_, line) >= 9 * usual) {
-        return found("goes on with " + QuotedLine(line));
+        return found("goes on with ", line);
       }
       // A file tells others that it leads if it says so, or if it is gone at the program's end.
       const bool is_mark = line.starts_with('/') || !usual_.contains(line);
       has_file = has_file || is_mark;
       if (kept.contains(line) &&
           (TellsLead(line) || !CountLines(quiet_.files, ignored).contains(line))) {
-        return found("keeps " + QuotedLine(line));
+        return found("keeps ", line);
       }
     }
     const auto goes_on = [this](const std::string& line) {
@@ -348,7 +345,7 @@ class GoneJudge {
     };
     if (has_file || !std::ranges::all_of(lines, goes_on)) return {};
     if (!IsSilent() && !OmitsResignation(key)) return {};
-    return found("never takes back " + QuotedLine(lines.front()));
+    return found("never takes back ", lines.front());
   }
 
   const Baseline& baseline_;

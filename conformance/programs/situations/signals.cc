@@ -173,11 +173,11 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   const std::string why = " when " + signal + " ends " + CallOf(*cut) + " early, as if " +
                           FormatDuration(cut->timeout_ns) + " had passed: wait for the rest";
   if (early && !IsEarly(baseline, *cut, *whole)) {
-    return ProgramFinding{FindingKind::kWrongAnswer, "it goes on" + why, "cut wait"};
+    return WrongAnswer("it goes on" + why, "cut wait");
   }
   const auto odd = OnlyIn(run, baseline.run, *whole, baseline.ignored_in_responses);
   if (odd.empty()) return {};
-  return ProgramFinding{FindingKind::kWrongAnswer, "it does " + QuotedLines(odd) + why, "cut wait"};
+  return WrongAnswer("it does " + QuotedLines(odd) + why, "cut wait", odd.front());
 }
 
 }  // namespace programs

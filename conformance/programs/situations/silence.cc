@@ -81,19 +81,17 @@ MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial, const Pr
   const std::string until = FormatDuration(run.end_ns / kSecond * kSecond);
   if (IsLongPause(trial)) {
     if (run.end_ns >= trial.faults.front().delay_ns) return {};
-    return ProgramFinding{FindingKind::kWrongAnswer,
-                          "it waits until " + until + " for the service, which does not answer, " +
-                              "and then goes on as if it had",
-                          "silence"};
+    return WrongAnswer("it waits until " + until + " for the service, which does not answer, " +
+                           "and then goes on as if it had",
+                       "silence");
   }
   std::string key;
   for (const Step& step : baseline.plan.steps) {
     if (IsChange(step) && step.key) key = *step.key;
   }
-  return ProgramFinding{FindingKind::kWrongAnswer,
-                        "it waits until " + until + " for a change of " + key +
-                            " that does not last, and then goes on as if it had come",
-                        "silence"};
+  return WrongAnswer("it waits until " + until + " for a change of " + key +
+                         " that does not last, and then goes on as if it had come",
+                     "silence");
 }
 
 }  // namespace programs
