@@ -5,4 +5,7 @@ cc_room(
     deps = ["//conformance/sweep"],
 )
 
-cc_room_tests(deps = [":programs"])
+cc_room_tests(
+    data = ["//docs:reference/words.md"],
+    deps = [":programs"],
+)

@@ -221,6 +221,10 @@ class Maker {
       return Error(why);
     }
     baseline.told = NotesAbout(baseline.run);
+    for (const std::string& word : options_.command) baseline.words.AddName(word);
+    for (const Call& call : baseline.run.history().calls) baseline.words.AddName(call.key);
+    for (const Callback& one : baseline.run.history().callbacks) baseline.words.AddName(one.name);
+    baseline.words.AddUsual(AllTextOf(baseline.run));
     baseline.expected = options_.expected;
     if (const std::string why = NotAsExpected(options_.expected, baseline.run); !why.empty()) {
       return Error("without any fault it is not as expected: " + why);
@@ -337,10 +341,9 @@ class Maker {
         !Run(OtherMaps(baseline.plan, baseline.run).front(), other)) {
       return false;
     }
-    const auto all = [](const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; };
     VaryingNumbers times;
-    times.Learn(all(still.usual), all(still.late));
-    still.values.Learn(all(baseline.run), all(other), &times);
+    times.Learn(AllTextOf(still.usual), AllTextOf(still.late));
+    still.values.Learn(AllTextOf(baseline.run), AllTextOf(other), &times);
     return true;
   }
 

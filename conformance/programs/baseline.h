@@ -25,6 +25,7 @@
 #include "conformance/programs/statements.h"
 #include "conformance/programs/trials/between.h"
 #include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/vocabulary.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
@@ -32,6 +33,7 @@ namespace cmapsim {
 inline namespace programs {
 
 struct BaselineOptions {
+  std::vector<std::string> command;  // the program and its arguments
   IgnoredLines ignored;
   ProgramExpectations expected;  // of this run and of all others
   bool needs_service = true;     // a program that never asks corosync is not fit
@@ -46,6 +48,7 @@ struct Baseline {
   // For the program's responses. Numbers that the program counts by itself, such as its
   // connections, are ignored, too.
   IgnoredLines ignored_in_responses;
+  Vocabulary words;
   Statements statements;            // which lines are about the map
   LineCounts lines;                 // of standard output, which every correct run prints
   LineCounts errors;                // of standard error

@@ -17,7 +17,6 @@
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
 #include "conformance/search/lists.h"
-#include "sim/core/match/pattern.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -245,8 +244,8 @@ class Judge {
     // "token timeout: 1000 ms".
     std::set<std::string> usual;
     for (const auto& [line, count] : baseline_.lines) usual.insert(WithoutDigits(line));
-    return std::ranges::any_of(added, [&usual](const std::string& line) {
-      return TellsError(line) && usual.count(WithoutDigits(line)) == 0;
+    return std::ranges::any_of(added, [&](const std::string& line) {
+      return baseline_.words.Says(Topic::kError, line) && usual.count(WithoutDigits(line)) == 0;
     });
   }
 
@@ -256,7 +255,7 @@ class Judge {
     const auto added = Lacking(output_, baseline_.Shown(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 &&
-             (!baseline_.statements.IsOfMap(line) || TellsBadHealth(line));
+             (!baseline_.statements.IsOfMap(line) || baseline_.words.Says(Topic::kBadHealth, line));
     });
   }
 

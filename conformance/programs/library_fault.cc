@@ -13,7 +13,6 @@
 #include "conformance/programs/trials/trouble.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
-#include "sim/core/match/pattern.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -261,11 +260,9 @@ std::string LibraryFault(const Baseline& baseline, const Trial& trial, const Pro
 }
 
 bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
-  static const auto* const damaged = new Pattern(*Pattern::Parse(
-      "free\\(\\)|malloc\\(\\)|realloc\\(\\)|corrupt|smashing|buffer overflow|Sanitizer",
-      Pattern::Case::kIgnored));
   const auto said = Lacking(CountLines(run.errors, baseline.ignored), baseline.errors);
-  return std::ranges::any_of(said, [](const std::string& line) { return damaged->IsIn(line); });
+  return std::ranges::any_of(
+      said, [&](const std::string& line) { return baseline.words.Says(Topic::kCorruption, line); });
 }
 
 }  // namespace programs

@@ -64,6 +64,8 @@ std::string ShownBy(const ProgramOutcome& run) {
   return run.output + (open ? "\n" : "") + more;
 }
 
+std::string AllTextOf(const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; }
+
 std::string SaidBy(const ProgramOutcome& run) {
   std::string said;
   bool ignored = false;  // the lines up to that with the exception's name

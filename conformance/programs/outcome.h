@@ -80,6 +80,8 @@ struct ProgramOutcome {
 
 // Returns the program's standard output, followed by the content of its files and by its log.
 [[nodiscard]] std::string ShownBy(const ProgramOutcome& run);
+// Returns the same, followed by its standard error.
+[[nodiscard]] std::string AllTextOf(const ProgramOutcome& run);
 
 // Returns the program's standard error without exceptions that Python has printed and ignored, as
 // in a callback of ctypes. The program does not know of them.

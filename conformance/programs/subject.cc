@@ -7,8 +7,8 @@
 #include "conformance/programs/findings/call_site.h"
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
+#include "conformance/programs/vocabulary.h"
 #include "conformance/search/lists.h"
-#include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
 #include "sim/trace/line.h"
 
@@ -34,12 +34,6 @@ std::string Refused(const ProgramOutcome& run) {
          ": only cmap is simulated; --corosync gives it all services";
 }
 
-bool AsksForTerminal(const ProgramOutcome& run) {
-  static const Pattern terminal =
-      *Pattern::Parse("[Tt]erminal|\\<(tty|TTY|TERM)\\>|Inappropriate ioctl");
-  return terminal.IsIn(run.errors) || terminal.IsIn(run.output);
-}
-
 }  // namespace
 
 bool EndsItself(const ProgramOutcome& run) {
@@ -60,7 +54,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   const std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run.errors);
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
   if (run.ending.kind == EndingKind::kExit) {
-    if (AsksForTerminal(run)) {
+    if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
       return fails +
              "; it needs a terminal, and has none here: give it options for scripts, and "
              "its input as steps of a --plan";

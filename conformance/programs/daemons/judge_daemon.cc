@@ -271,7 +271,7 @@ class DaemonJudge {
 
   [[nodiscard]] bool SaysMore() const {
     const auto said = [this](const ProgramOutcome& run) {
-      return CountLines(ShownBy(run) + "\n" + run.errors, baseline_.ignored);
+      return CountLines(AllTextOf(run), baseline_.ignored);
     };
     return !Lacking(said(run_), said(baseline_.run)).empty();
   }

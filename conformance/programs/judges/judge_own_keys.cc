@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -77,9 +76,7 @@ bool IsOff(const Value& value) {
   if (value.type != ValueType::kString) {
     return std::ranges::all_of(value.bytes, [](char c) { return c == '\0'; });
   }
-  constexpr std::array<std::string_view, 8> kWords = {"",      "0",    "no",   "off",
-                                                      "false", "none", "idle", "free"};
-  return std::find(kWords.begin(), kWords.end(), value.bytes) != kWords.end();
+  return Vocabulary().Says(Topic::kOff, value.bytes);
 }
 
 struct SetKey {

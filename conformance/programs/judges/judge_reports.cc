@@ -5,7 +5,6 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/trials/trouble.h"
-#include "sim/core/match/pattern.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -21,22 +20,6 @@ bool IsLost(const std::string& line) {
 }
 
 }  // namespace
-
-bool TellsError(const std::string& line) {
-  static const auto* const words = new Pattern(*Pattern::Parse(
-      "err(or|no)?\\b|CS_ERR|fail|can ?not|can't|could ?n[o']t|unable|refused|timed? ?out|"
-      "not (connected|available|reachable)|lost connection|connection lost|try again",
-      Pattern::Case::kIgnored));
-  return words->IsIn(line);
-}
-
-bool TellsBadHealth(const std::string& line) {
-  static const auto* const flags = new Pattern(*Pattern::Parse(
-      "(^|[^a-z])((up|ok|success|connected|healthy|valid|available|reachable|fresh)[\": =]+"
-      "(0|false|no)|(errors?|failed|stale)[\": =]+(1|true|yes))\\b",
-      Pattern::Case::kIgnored));
-  return flags->IsIn(line);
-}
 
 std::string SanitizerReport(std::string_view errors) {
   constexpr std::string_view kSummary = "SUMMARY: ";

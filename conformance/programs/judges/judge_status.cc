@@ -6,7 +6,6 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/trials/trouble.h"
-#include "sim/core/match/pattern.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -27,13 +26,10 @@ int RoundsOf(const ProgramOutcome& run) {
 }
 
 // Tells whether a line is an error message for people, and not an answer that a program reads.
-bool IsMessage(const std::string& line) {
-  static const auto* const sentence = new Pattern(*Pattern::Parse(
-      "^(error[:!]|error [a-z]+ |could ?n[o']t |can ?not |can't |unable to |failed to )",
-      Pattern::Case::kIgnored));
-  if (sentence->IsIn(line)) return true;
-  if (!TellsError(line) || line.find_first_of("{}=\"#") != line.npos) return false;
-  return line.find(": ") != line.npos || line.find(" failed") != line.npos;
+bool IsMessage(const Vocabulary& words, const std::string& line) {
+  if (words.Says(Topic::kMessage, line)) return true;
+  return words.Says(Topic::kError, line) && line.find_first_of("{}=\"#") == line.npos &&
+         line.find(": ") != line.npos;
 }
 
 bool ChangesMap(const ProgramOutcome& run) {
@@ -78,7 +74,8 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
 
   // Any other new line is an answer that tells of the trouble, such as "corosync_up 0".
   const auto added = Lacking(baseline.Shown(run), baseline.Shown(baseline.run));
-  if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, IsMessage))) return {};
+  const auto is_message = [&](const std::string& line) { return IsMessage(baseline.words, line); };
+  if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, is_message))) return {};
   auto said = Lacking(CountLines(SaidBy(run), baseline.ignored), baseline.errors);
   said.insert(said.end(), added.begin(), added.end());
   const bool hears = gives_up || (!meaning.service_goes && !meaning.takes_time);

@@ -9,28 +9,17 @@
 #include "conformance/programs/library_fault.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trouble.h"
-#include "sim/core/match/pattern.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// Tells whether a line admits that the program does not know a value.
-bool AdmitsGap(const std::string& line) {
-  static const auto* const words = new Pattern(*Pattern::Parse(
-      "unknown|n/a|\\bnan\\b|\\bnull\\b|unavailable|waiting|stale|\\?", Pattern::Case::kIgnored));
-  return words->IsIn(line);
-}
-
 // Tells whether a line states a value, or that there is none. Any other line may be the program's
 // way to say that it has no answer, whatever the reason.
-bool StatesValue(const std::string& line, const LineCounts& usual) {
-  static const auto* const words = new Pattern(
-      *Pattern::Parse("\\b(unset|not set|no such|absent|deleted|removed|default|off|left)\\b",
-                      Pattern::Case::kIgnored));
+bool StatesValue(const Vocabulary& words, const std::string& line, const LineCounts& usual) {
   const std::string shape = ShapeOf(line).text;
-  return words->IsIn(line) || std::ranges::any_of(usual, [&](const auto& one) {
+  return words.Says(Topic::kAbsence, line) || std::ranges::any_of(usual, [&](const auto& one) {
            return ShapeOf(one.first).text == shape ||
                   (!line.empty() && one.first.starts_with(line));
          });
@@ -129,7 +118,8 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   if (added.empty() || (failed == calls.end() && !calls.empty())) return {};
   const std::vector<std::string> lacking = Lacking(usual, shown);
   const auto of_map = [&](const std::string& line) { return baseline.statements.IsOfMap(line); };
-  if (std::ranges::none_of(lacking, of_map) || std::ranges::any_of(added, AdmitsGap) ||
+  const auto admits_gap = [&](const auto& line) { return baseline.words.Says(Topic::kGap, line); };
+  if (std::ranges::none_of(lacking, of_map) || std::ranges::any_of(added, admits_gap) ||
       Reports(baseline, trial, run)) {
     return {};
   }
@@ -150,7 +140,7 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   if (without == nullptr || unchanged == nullptr) return {};
   for (const std::string& line : added) {
     if (usual.contains(line) || baseline.Shown(*unchanged).contains(line)) continue;
-    if (StatesValue(line, usual) && !baseline.SaysMore(*without) &&
+    if (StatesValue(baseline.words, line, usual) && !baseline.SaysMore(*without) &&
         baseline.Shown(*without).contains(line)) {
       return found(line, ", as if there were no key");
     }

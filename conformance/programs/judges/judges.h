@@ -95,12 +95,6 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 
 // --- judge_reports.cc: what a program or its runtime prints about errors
 
-// Tells whether a line on standard output looks like an error message.
-[[nodiscard]] bool TellsError(const std::string& line);
-// Tells whether a line has a flag by which programs say that they have no data: "corosync_up 0".
-// A missing key may cause it, too.
-[[nodiscard]] bool TellsBadHealth(const std::string& line);
-
 // Returns the report of a sanitizer of gcc or clang, such as "AddressSanitizer: heap-use-after-free
 // client.c:12:5 in main". Empty: there is none. After a report the program ends with an error
 // status, or goes on. Both look as if the program had reported an error itself. Leaks do not count,

@@ -13,6 +13,7 @@
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/trouble.h"
 #include "sim/core/match/pattern.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -53,31 +54,16 @@ Value RivalValue(Value value) {
   return rival == value ? other : rival;
 }
 
-// Tells whether a line says that the program has current data, or that it leads.
-bool ClaimsToKnow(const std::string& line) {
-  static const auto* const words = new Pattern(*Pattern::Parse(
-      "(^|[^a-z])((up|success|connected|healthy|valid|fresh)[\": =]+(1|true|yes)|"
-      "stale[\": =]+(0|false|no)|(am|as|role|state)[\": =]+(the )?(leader|master|primary))\\b",
-      Pattern::Case::kIgnored));
-  return words->IsIn(line);
-}
-
-bool TellsResignation(const std::string& line) {
-  static const auto* const words = new Pattern(*Pattern::Parse(
-      "step(s|ping|ped)? ?down|resign|demot|follow|stand(s|ing)? ?by|passive|backup|secondary|"
-      "releas|g[ai]v(e|es|ing) (it )?up|relinq|no longer|not (the |a "
-      ")?(lead|master|primary|active)|"
-      "lost (the |my )?(lead|lock|lease)|leadership|fenc|stopp",
-      Pattern::Case::kIgnored));
-  return words->IsIn(line);
-}
-
-// Tells whether a line says that the program leads. With a time, it may be a lease that runs out.
-bool TellsLead(const std::string& line) {
-  static const auto* const words = new Pattern(*Pattern::Parse(
-      "(^|[^a-z])(leader|master|primary|elected)[^a-z0-9]*$|as (the )?(leader|master|primary)",
-      Pattern::Case::kIgnored));
-  return words->IsIn(line) && !TellsResignation(line) && line.find('#') == line.npos;
+// Tells whether `line` says what `model` does, perhaps with another reason: "stepping down (error
+// 2)" and "node2 leads, stepping down". Phrases in `usual` do not count. All three are shapes.
+bool Echoes(const std::string& line, const std::string& model, const std::string& usual) {
+  static const auto* const phrase = new Pattern(*Pattern::Parse("[A-Za-z][a-z]+( [a-z]+)+"));
+  if ((line + " ").starts_with(model + " ") || line.ends_with(" " + model)) return true;
+  for (std::string_view rest = model; !rest.empty();) {
+    const std::string words = phrase->FirstIn(std::string(TakeTo(rest, ":,;(")));
+    if (line.find(words) != line.npos && usual.find(words) == usual.npos) return true;
+  }
+  return false;
 }
 
 // Counts the lines that differ from `line` only in their numbers.
@@ -169,7 +155,8 @@ class GoneJudge {
     const LineCounts now = CountLines(served(run_), baseline_.ignored);
     const LineCounts usual = CountLines(served(quiet_), baseline_.ignored);
     const auto claims = [&](const auto& one) {
-      return ClaimsToKnow(one.first) && 10 * CountOf(now, one.first) >= 9 * one.second &&
+      return baseline_.words.Says(Topic::kGoodHealth, one.first) &&
+             10 * CountOf(now, one.first) >= 9 * one.second &&
              (!run_.files.empty() || one.second > 2 || CountOfShape(usual, one.first) > 2);
     };
     const bool misleads =
@@ -274,18 +261,24 @@ class GoneJudge {
     const auto shown = NewLines(ShownBy(run_), ShownBy(quiet_));
     auto said = NewLines(run_.errors, quiet_.errors);
     said.insert(said.end(), shown.begin(), shown.end());
-    if (!std::ranges::all_of(shown, TellsError) || std::ranges::any_of(said, TellsResignation)) {
-      return false;
-    }
+    const auto is_error = [&](const auto& line) {
+      return baseline_.words.Says(Topic::kError, line);
+    };
+    if (!std::ranges::all_of(shown, is_error)) return false;
     const ProgramOutcome* const replaced = twins_(RivalFrom(gone_ns_, key).plan);
     if (replaced == nullptr) return false;
-    const auto all = [](const ProgramOutcome& run) { return ShownBy(run) + "\n" + run.errors; };
-    const auto announced = NewLines(all(*replaced), all(quiet_));
-    return !announced.empty() && std::ranges::none_of(announced, [&said](const std::string& line) {
-      return std::ranges::any_of(said, [&](const std::string& other) {
-        return ShapeOf(line).text == ShapeOf(other).text;
-      });
-    });
+    const auto announced = NewLines(AllTextOf(*replaced), AllTextOf(quiet_));
+    const std::string usual = ShapeOf(AllTextOf(quiet_)).text;
+    const auto shape = [&](const auto& line) {
+      return ShapeOf(baseline_.words.WithoutPrefix(line)).text;
+    };
+    for (const std::string& model : announced) {
+      const auto resigns = [&](const auto& line) {
+        return line.starts_with(model + " ") || Echoes(shape(line), shape(model), usual);
+      };
+      if (std::ranges::any_of(said, resigns)) return false;
+    }
+    return !announced.empty();
   }
 
   // Returns the lines that the program has only if no rival has the key.
@@ -315,7 +308,11 @@ class GoneJudge {
     const std::string renewed = Claim(2);
     const std::string key = renewed.empty() ? Claim(1) : renewed;
     std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
-    if (renewed.empty()) std::erase_if(lines, std::not_fn(&TellsLead));
+    // With a time, the line may be a lease that runs out.
+    const auto tells_lead = [this](const std::string& line) {
+      return baseline_.words.Says(Topic::kLead, line) && line.find('#') == line.npos;
+    };
+    if (renewed.empty()) std::erase_if(lines, std::not_fn(tells_lead));
     if (lines.empty()) return {};
     const auto found = [&key](const std::string& what, const std::string& line) {
       return WrongAnswer("corosync stays down, but it stays the leader: it " + what +
@@ -336,7 +333,7 @@ class GoneJudge {
       const bool is_mark = line.starts_with('/') || !usual_.contains(line);
       has_file = has_file || is_mark;
       if (kept.contains(line) &&
-          (TellsLead(line) || !CountLines(quiet_.files, ignored).contains(line))) {
+          (tells_lead(line) || !CountLines(quiet_.files, ignored).contains(line))) {
         return found("keeps ", line);
       }
     }

@@ -238,6 +238,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) Say(search, sentence);
   search.command.run_words += options.corosync.Words();
+  search.baseline.command = options.program;
   search.baseline.real_corosync = corosync->has_value();
   return search;
 }

@@ -39,9 +39,17 @@ keeps_role||service kill|stays the leader: it keeps "/run/role: leader"
 stays_leader||service kill|stays the leader: it goes on with "running the job"
 stays_leader|/run/leader|service kill|stays the leader: it keeps "/run/leader is empty"
 stays_leader|-|service kill|stays the leader: it never takes back "elected"
+named_leader|fence-watch|service kill|stays the leader: it never takes back "in charge"
+named_leader|handing over|service kill|stays the leader: it never takes back "in charge"
 reacts_elsewhere||service kill, start|does not log "syslog: limit 7"
 reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limit 7"
 END
+
+# A word in a name does not admit that a value is unknown.
+for name in stale-watch unknown; do
+  sweep 1 "but shows \"$name: limit 0" "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+    '"$1" | sed "s/^/$0: /"' $name $clients/shows_zero_wrong
+done
 
 # A script may have one line for a missing key and for an error.
 sweep 0 'no finding' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \

@@ -1,0 +1,46 @@
+// The English words by which the judges understand a program's lines. Words in names do not count.
+// docs/reference/words.md has the rules.
+//
+//   vocabulary.AddName("./error-watch");
+//   vocabulary.Says(Topic::kError, "error-watch has started")      // false
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace cmapsim {
+inline namespace programs {
+
+enum class Topic : uint8_t {
+  kError,
+  kMessage,     // an error message for people, and not an answer that a program reads
+  kGap,         // the program does not know a value
+  kAbsence,     // a key has no value
+  kCorruption,  // of memory
+  kBadHealth,   // "corosync_up 0", which a missing key may cause, too
+  kGoodHealth,  // the program has current data, or it leads
+  kLead,
+  kOff,  // of a key's value
+  kTerminal,
+  kCount,
+};
+[[nodiscard]] std::string_view ExpressionOf(Topic topic);
+
+class Vocabulary {
+ public:
+  // Adds a word of the command line, or a key.
+  void AddName(std::string_view name);
+  // Adds what the program prints without a fault.
+  void AddUsual(std::string_view text);
+  [[nodiscard]] bool Says(Topic topic, const std::string& line) const;
+  [[nodiscard]] std::string WithoutPrefix(std::string line) const;
+
+ private:
+  std::set<std::string> names_;
+  std::set<std::string> usual_;
+};
+
+}  // namespace programs
+}  // namespace cmapsim
