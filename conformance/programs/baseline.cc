@@ -265,12 +265,13 @@ class Maker {
   bool RunAfresh(const Plan& plan, ProgramOutcome& outcome) {
     return Take(runner_.RunAfresh(plan), outcome);
   }
-  bool Take(ErrorOr<ProgramOutcome> run, ProgramOutcome& outcome) {
-    if (!run) {
-      error_ = run.error();
+  template <typename T>
+  bool Take(ErrorOr<T> result, T& value) {
+    if (!result) {
+      error_ = result.error();
       return false;
     }
-    outcome = std::move(*run);
+    value = std::move(*result);
     return true;
   }
 
@@ -425,11 +426,7 @@ class Maker {
     }
     auto responses =
         FindResponses(baseline.plan, baseline.run, runner_, baseline.ignored_in_responses);
-    if (!responses) {
-      error_ = responses.error();
-      return false;
-    }
-    baseline.responses = std::move(*responses);
+    if (!Take(std::move(responses), baseline.responses)) return false;
     if (baseline.run.listens && baseline.signal_ns >= 0 && baseline.responses.empty()) {
       baseline.told.push_back("its answers are not judged: " + HowToAsk());
     } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {

@@ -106,11 +106,6 @@ std::vector<Strike> StrikesIn(std::string_view trace) {
   return strikes;
 }
 
-bool Call::Changes() const {
-  const OpEffect effect = EffectOf(op);
-  return effect == OpEffect::kSets || effect == OpEffect::kDeletes || effect == OpEffect::kCounts;
-}
-
 int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const {
   const std::string name = NameInTrace(key);
   return std::ranges::count_if(callbacks, [&](const Callback& one) {

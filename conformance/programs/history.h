@@ -49,7 +49,7 @@ struct Call {
   [[nodiscard]] bool IsPrefix() const { return op == Op::kIterInit || (mask & kTrackPrefix) != 0; }
   [[nodiscard]] bool Reads() const { return EffectOf(op) == OpEffect::kReads; }
   [[nodiscard]] bool Finds() const { return Reads() || op == Op::kIterNext; }
-  [[nodiscard]] bool Changes() const;  // the map
+  [[nodiscard]] bool Changes() const { return ChangesKey(op); }
 };
 
 // Of a tracker.

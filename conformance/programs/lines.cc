@@ -150,9 +150,7 @@ LineCounts CountLines(std::string_view text, const IgnoredLines& ignored) {
 std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part) {
   std::vector<std::string> lacking;
   for (const auto& [line, count] : whole) {
-    const auto at = part.find(line);
-    const int64_t there = at == part.end() ? 0 : at->second;
-    for (int64_t i = there; i < count; ++i) lacking.push_back(line);
+    for (int64_t i = CountOf(part, line); i < count; ++i) lacking.push_back(line);
   }
   return lacking;
 }

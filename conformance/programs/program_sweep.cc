@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/daemons/sample.h"
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judge_run.h"

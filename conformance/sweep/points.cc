@@ -30,12 +30,6 @@ constexpr Nanos kDelay = 5 * kSecond;
 constexpr Nanos kJump = kHour;
 constexpr int kCsErrorMax = 100;
 
-// A failed allocation always sets ENOMEM, whatever errno a plan names.
-bool Allocates(LibcCall call) {
-  return call == LibcCall::malloc || call == LibcCall::calloc || call == LibcCall::realloc ||
-         call == LibcCall::posix_memalign;
-}
-
 int64_t ReadingsOfClocks(const Occurrences& of) {
   int64_t readings = 0;
   for (const LibcCall call : {LibcCall::clock_gettime, LibcCall::gettimeofday, LibcCall::time}) {

@@ -58,5 +58,11 @@ enum CallEffects : uint8_t {
 // Tells whether a process gets this signal for a defect of its own, as SIGSEGV and SIGABRT.
 [[nodiscard]] bool IsSignalOfDefect(int signal);
 
+// A failed allocation always sets ENOMEM, whatever errno a plan names.
+[[nodiscard]] constexpr bool Allocates(LibcCall call) {
+  return call == LibcCall::malloc || call == LibcCall::calloc || call == LibcCall::realloc ||
+         call == LibcCall::posix_memalign;
+}
+
 }  // namespace plan
 }  // namespace cmapsim

@@ -12,7 +12,6 @@
 #include "conformance/programs/lines.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trouble.h"
-#include "sim/core/value.h"
 #include "sim/trace/line.h"
 
 namespace cmapsim {
@@ -67,24 +66,20 @@ class DaemonJudge {
   }
 
  private:
-  static ProgramFinding Found(FindingKind kind, std::string detail, std::string place) {
-    return {kind, std::move(detail), std::move(place)};
-  }
-
   // A loop that reads a clock, as main loops do, lets time pass and reaches no bound of calls.
   [[nodiscard]] MaybeFinding JudgeSpin() const {
     constexpr Nanos kLong = 3 * kSecond;
     constexpr Nanos kTimesAsLong = 10;  // no run is, beside the baseline
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
-    return Found(FindingKind::kSpins,
-                 "it makes calls for " + Seconds(worked_ns) + " without a wait", "busy");
+    return ProgramFinding{FindingKind::kSpins,
+                          "it makes calls for " + Seconds(worked_ns) + " without a wait", "busy"};
   }
 
   [[nodiscard]] MaybeFinding JudgeRetries() const {
     constexpr int64_t kMany = 30;
     const auto found = [](const std::string& detail, const std::string& place) {
-      return Found(FindingKind::kMultiplies, detail, place);
+      return ProgramFinding{FindingKind::kMultiplies, detail, place};
     };
     std::vector<Outage> outages = life_.deaths;
     if (const Nanos struck_ns = run_.first_strike(); outages.empty() && struck_ns < signal_ns_) {
@@ -132,11 +127,11 @@ class DaemonJudge {
   [[nodiscard]] MaybeFinding JudgeGivingUp() const {
     if (!life_.unasked || !usual_.held.contains(*life_.unasked) || life_.is_away) return {};
     const Use& use = *life_.unasked;
-    return Found(FindingKind::kGivesUp,
-                 "a synchronisation refuses " + use.request + " with CS_ERR_TRY_AGAIN, and " +
-                     use.program + (census_.alive.contains(use.program) ? " goes on" : " ends") +
-                     " without another try",
-                 use.program + " " + use.request);
+    return ProgramFinding{
+        FindingKind::kGivesUp,
+        "a synchronisation refuses " + use.request + " with CS_ERR_TRY_AGAIN, and " + use.program +
+            (census_.alive.contains(use.program) ? " goes on" : " ends") + " without another try",
+        use.program + " " + use.request};
   }
 
   // A script that is no client does not know of corosync, and its children do not belong together.
@@ -150,10 +145,10 @@ class DaemonJudge {
       if (!usual.alive.contains(*name)) names += (names.empty() ? "" : ", ") + *name;
     }
     if (names.empty()) return {};
-    return Found(
+    return ProgramFinding{
         FindingKind::kOrphans,
         "it loses corosync and ends as " + run_.ending.text + ", but these keep running: " + names,
-        "children");
+        "children"};
   }
 
   // After a short one, a daemon may have new connections before it notices the loss of the old.
@@ -169,23 +164,25 @@ class DaemonJudge {
     };
     if (trial_.faults.empty() && !trial_.steps.empty() &&
         std::ranges::all_of(trial_.steps, of_peer)) {
-      return Found(FindingKind::kStopped,
-                   "it ends as " + run_.ending.text + " when another client comes or goes", "ends");
+      return ProgramFinding{FindingKind::kStopped,
+                            "it ends as " + run_.ending.text + " when another client comes or goes",
+                            "ends"};
     }
     const auto is_back = [this](const auto& asked) { return asked.second > life_.back_ns; };
     if (!life_.deaths.empty() && life_.lost_ns < life_.back_ns &&
         life_.CensusAt(life_.back_ns - kMillisecond).has_first && OutageWasLong() &&
         TroubleEnd(baseline_, trial_, run_) <= life_.back_ns &&
         std::ranges::any_of(life_.asked, is_back)) {
-      return Found(
+      return ProgramFinding{
           FindingKind::kNoRecovery,
           "it waits until corosync is back, connects, and then ends as " + run_.ending.text,
-          "ends later");
+          "ends later"};
     }
     if (run_.ending.status != 0 || life_.lost_ns < 0) return {};
-    return Found(FindingKind::kNoRecovery,
-                 "it loses corosync and ends with status 0, so that no supervisor starts it again",
-                 "status 0");
+    return ProgramFinding{
+        FindingKind::kNoRecovery,
+        "it loses corosync and ends with status 0, so that no supervisor starts it again",
+        "status 0"};
   }
 
   // Whether the loss of this use is the daemon's doing. A script need not start its child again.
@@ -264,9 +261,10 @@ class DaemonJudge {
       judge.is_longer_ = true;
       return judge.Find();
     }
-    return Found(lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
-                 Seconds(kSettle) + (lost ? " after corosync is back, " : " later, ") + lack,
-                 std::move(place));
+    return ProgramFinding{
+        lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
+        Seconds(kSettle) + (lost ? " after corosync is back, " : " later, ") + lack,
+        std::move(place)};
   }
 
   [[nodiscard]] bool SaysMore() const {
@@ -298,19 +296,21 @@ class DaemonJudge {
     }
     const auto run = runner_.Run(PlanOf(baseline_, dead));
     if (!run || 4 * signs(LifeIn(run->trace, signal_ns_)) > sent) return {};
-    return Found(FindingKind::kVouches,
-                 "while corosync stands still for " + Seconds(stands_ns) + ", it sends " +
-                     std::to_string(sent) + " heartbeats, but stops them when corosync is dead",
-                 "standstill");
+    return ProgramFinding{FindingKind::kVouches,
+                          "while corosync stands still for " + Seconds(stands_ns) + ", it sends " +
+                              std::to_string(sent) +
+                              " heartbeats, but stops them when corosync is dead",
+                          "standstill"};
   }
 
   [[nodiscard]] MaybeFinding JudgeDescriptors() const {
     constexpr int64_t kMany = 10;
     if (life_.connections > kMany + 2 * usual_.connections) {
-      return Found(FindingKind::kLeftOpen,
-                   "it connects again and again, and has " + std::to_string(life_.connections) +
-                       " connections in the end, not " + std::to_string(usual_.connections),
-                   "connections");
+      return ProgramFinding{
+          FindingKind::kLeftOpen,
+          "it connects again and again, and has " + std::to_string(life_.connections) +
+              " connections in the end, not " + std::to_string(usual_.connections),
+          "connections"};
     }
     const auto open = [](const ProgramOutcome& run) {
       return NumberIn(SummaryIn(run.trace, "left"), "fds");
@@ -319,10 +319,10 @@ class DaemonJudge {
     const auto usual = open(baseline_.run);
     const auto left = open(run_);
     if (outages < 3 || !usual || !left || *left - *usual < outages) return {};
-    return Found(FindingKind::kLeftOpen,
-                 "after " + std::to_string(outages) + " outages it has " +
-                     std::to_string(*left - *usual) + " descriptors more",
-                 "descriptors");
+    return ProgramFinding{FindingKind::kLeftOpen,
+                          "after " + std::to_string(outages) + " outages it has " +
+                              std::to_string(*left - *usual) + " descriptors more",
+                          "descriptors"};
   }
 
   const Baseline& baseline_;

@@ -18,9 +18,8 @@ namespace {
 
 bool IsPrinted(const ExpectedLine& expected, const ProgramOutcome& run) {
   const auto matches = [&](const std::string& line) { return expected.pattern.IsIn(line); };
-  const auto output = SplitLines(run.output);
-  const auto errors = SplitLines(run.errors);
-  return std::ranges::any_of(output, matches) || std::ranges::any_of(errors, matches);
+  return std::ranges::any_of(SplitLines(run.output), matches) ||
+         std::ranges::any_of(SplitLines(run.errors), matches);
 }
 
 // Compares a float or a double with a number such as "1.5". The texts of such values have bit
@@ -91,9 +90,7 @@ std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutc
 
 std::string ExitsText(const std::vector<int>& exits) {
   std::string text;
-  for (const int status : exits) {
-    text += (text.empty() ? "exit " : " or exit ") + std::to_string(status);
-  }
+  for (const int status : exits) AddListed(text, "exit " + std::to_string(status), " or ");
   return text;
 }
 

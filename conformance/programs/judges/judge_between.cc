@@ -26,8 +26,7 @@ namespace {
 LineCounts Common(const LineCounts& a, const LineCounts& b) {
   LineCounts common;
   for (const auto& [line, count] : a) {
-    const auto other = b.find(line);
-    if (other != b.end()) common[line] = std::min(count, other->second);
+    if (b.contains(line)) common[line] = std::min(count, CountOf(b, line));
   }
   return common;
 }

@@ -12,6 +12,7 @@
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/programs/trials/trouble.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -71,14 +72,6 @@ Trial TroubleOf(const Baseline& baseline, Trial trial) {
   return trial;
 }
 
-Plan Unchanged(const Baseline& baseline, Plan plan) {
-  std::erase_if(plan.steps, [&](const Step& step) {
-    return IsChange(step) && TimeOf(step) > RestoredAt(baseline);
-  });
-  NumberSteps(plan);
-  return plan;
-}
-
 // Describes how the program went on: where it had the trouble, and what its next calls returned.
 std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty()) return TroubleText(trial) + std::to_string(TimeOf(trial.steps.front()));
@@ -101,9 +94,7 @@ FurtherTrials::FurtherTrials(const Baseline& baseline) : baseline_(baseline) {
   const auto values = LastValues(baseline.plan);
   for (const Response& response : baseline.responses) {
     if (values.count(response.key) == 0 || keys_.size() == kKeysMost) continue;
-    if (std::find(keys_.begin(), keys_.end(), response.key) == keys_.end()) {
-      keys_.push_back(response.key);
-    }
+    AddIfNew(response.key, keys_);
   }
 }
 
@@ -158,9 +149,9 @@ FurtherPlans FurtherPlansOf(const Baseline& baseline, const Trial& trial) {
   std::erase_if(change.steps,
                 [&](const Step& step) { return TimeOf(step) < RestoredAt(baseline); });
   FurtherPlans plans;
-  plans.unchanged = Unchanged(baseline, PlanOf(baseline.plan, trial));
+  plans.unchanged = WithoutChangesFrom(PlanOf(baseline.plan, trial), RestoredAt(baseline) + 1);
   plans.usual = PlanOf(baseline.plan, change);
-  plans.usual_unchanged = Unchanged(baseline, plans.usual);
+  plans.usual_unchanged = WithoutChangesFrom(plans.usual, RestoredAt(baseline) + 1);
   return plans;
 }
 

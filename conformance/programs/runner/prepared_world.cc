@@ -3,7 +3,6 @@
 #include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
-#include "sim/corosync/build.h"
 #include "sim/world/environment.h"
 
 namespace cmapsim {

@@ -8,7 +8,6 @@
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/process.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -17,7 +17,6 @@
 #include "conformance/programs/runner/written_files.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"
-#include "sim/plan/host_calls.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/trace/line.h"
 #include "sim/trace/trace.h"

@@ -9,7 +9,6 @@
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/subject.h"
-#include "conformance/programs/trials/trouble.h"
 
 namespace cmapsim {
 inline namespace programs {

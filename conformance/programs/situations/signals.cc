@@ -13,6 +13,7 @@
 #include "conformance/programs/situations/waits.h"
 #include "conformance/programs/steps.h"
 #include "conformance/programs/trials/points_worth.h"
+#include "conformance/search/lists.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
 
@@ -39,10 +40,6 @@ std::vector<int> SignalsAtEnd(const Plan& plan, Nanos at_ns) {
     if (step.op == Op::kSignal && step.after_ns == at_ns) signals.push_back(step.signal);
   }
   return signals;
-}
-
-bool Has(const std::vector<int>& signals, int signal) {
-  return std::find(signals.begin(), signals.end(), signal) != signals.end();
 }
 
 // Returns lines of `run` that neither of the others has.
@@ -111,7 +108,7 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
   std::vector<int> signals = SignalsAtEnd(baseline.plan, baseline.signal_ns);
   signals.insert(signals.end(), baseline.survived.begin(), baseline.survived.end());
   for (const int signal : signals) {
-    if (!Has(baseline.run.handled, signal)) continue;
+    if (!IsListed(signal, baseline.run.handled)) continue;
     // Nothing else ends a pause. Other waits end at the next event, so that only a signal that
     // comes while the program works is worth a finding.
     Trial trial = last->call == LibcCall::pause
@@ -127,7 +124,7 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
   const std::string when = " if " + SignalName(signal) +
                            " comes before it waits, after it has checked its flag: use ppoll, "
                            "signalfd, a pipe or a timeout";
-  if (!Has(baseline.survived, signal)) {
+  if (!IsListed(signal, baseline.survived)) {
     const bool paused = trial.faults.front().kind == FaultKind::kHostDelay;
     const Nanos until_ns =
         paused ? LastSignal(PlanOf(baseline.plan, trial)) : TimeOf(trial.steps.front());
@@ -155,7 +152,7 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
                           ProgramRunner& runner) {
   if (trial.size() != 1 || trial.faults.empty()) return {};
   const Fault& fault = trial.faults.front();
-  if (fault.kind != FaultKind::kHostSignal || !Has(baseline.survived, fault.number)) return {};
+  if (fault.kind != FaultKind::kHostSignal || !IsListed(fault.number, baseline.survived)) return {};
   if (run.ending != baseline.run.ending) return {};
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);
   const auto cut = std::find_if(waits.begin(), waits.end(), [&fault](const Wait& wait) {

@@ -74,11 +74,6 @@ void TakeTurns() {
   CallKernel(kSwitch, &next - UsedThreads().data());
 }
 
-bool Allocates(LibcCall call) {
-  return call == LibcCall::malloc || call == LibcCall::calloc || call == LibcCall::realloc ||
-         call == LibcCall::posix_memalign;
-}
-
 // The signal of a fault comes now if the call has not waited.
 void EndCall() {
   Thread& me = RunningThread();
