@@ -16,9 +16,9 @@
 #include "conformance/search/findings/call_frames.h"
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
-#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -12,8 +12,8 @@
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace spec {

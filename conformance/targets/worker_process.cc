@@ -21,8 +21,8 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/plan/run_ending.h"
 #include "sim/trace/ending.h"
 #include "sim/world/files/writable.h"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/plan/run_ending.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/testing/reports.h"
 
 namespace cmapsim {

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sim/plan/ending/run_ending.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace world {

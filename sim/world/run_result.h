@@ -8,8 +8,8 @@
 
 #include "sim/core/time.h"
 #include "sim/kernel/shared/snapshot_state.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/plan/plan.h"
-#include "sim/plan/run_ending.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -26,7 +26,7 @@
 #include "sim/client/client_task.h"
 #include "sim/client/trace_writer.h"
 #include "sim/init/persistent/persistent_world.h"
-#include "sim/plan/run_ending.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {

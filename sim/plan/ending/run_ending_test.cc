@@ -1,4 +1,4 @@
-#include "sim/plan/run_ending.h"
+#include "sim/plan/ending/run_ending.h"
 
 #include <gtest/gtest.h>
 
