@@ -7,6 +7,7 @@
 #include <vector>
 
 namespace cmapsim {
+inline namespace programs {
 namespace {
 
 TEST(Vocabulary, IsListedInTheManual) {
@@ -67,4 +68,5 @@ TEST(Vocabulary, KeepsAWordThatIsAlsoAName) {
 }
 
 }  // namespace
+}  // namespace programs
 }  // namespace cmapsim

@@ -5,6 +5,7 @@
 #include <csignal>
 
 namespace cmapsim {
+inline namespace plan {
 namespace {
 
 TEST(RunEnding, HasTheFieldOfItsKind) {
@@ -24,4 +25,5 @@ TEST(RunEnding, HasNoFieldOfAnotherKind) {
 }
 
 }  // namespace
+}  // namespace plan
 }  // namespace cmapsim
