@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/core/text.h"
-#include "sim/corosync/configuration_file.h"
+#include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {
 inline namespace corosync {

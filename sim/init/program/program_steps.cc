@@ -12,9 +12,9 @@
 #include <thread>
 #include <utility>
 
-#include "sim/corosync/configuration_file.h"
 #include "sim/init/program/corosync_service.h"
 #include "sim/init/program/program_processes.h"
+#include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
 #include "sim/trace/trace.h"

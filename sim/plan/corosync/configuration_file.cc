@@ -1,11 +1,11 @@
-#include "sim/corosync/configuration_file.h"
+#include "sim/plan/corosync/configuration_file.h"
 
 #include <algorithm>
 
 #include "sim/core/text.h"
 
 namespace cmapsim {
-inline namespace corosync {
+inline namespace plan {
 namespace {
 
 using Section = ConfigurationFile::Section;
@@ -133,5 +133,5 @@ std::optional<std::string> SettingOf(const Value& value) {
   return text.substr(colon + 1);
 }
 
-}  // namespace corosync
+}  // namespace plan
 }  // namespace cmapsim

@@ -1,9 +1,9 @@
-#include "sim/corosync/configuration_file.h"
+#include "sim/plan/corosync/configuration_file.h"
 
 #include <gtest/gtest.h>
 
 namespace cmapsim {
-inline namespace corosync {
+inline namespace plan {
 namespace {
 
 constexpr char kFile[] =
@@ -49,5 +49,5 @@ TEST(ConfigurationFile, HasOnlyIntegersAndLines) {
 }
 
 }  // namespace
-}  // namespace corosync
+}  // namespace plan
 }  // namespace cmapsim

@@ -17,7 +17,7 @@
 #include "sim/core/value.h"
 
 namespace cmapsim {
-inline namespace corosync {
+inline namespace plan {
 
 class ConfigurationFile {
  public:
@@ -43,5 +43,5 @@ class ConfigurationFile {
 // The value as the file has it. Nothing: it is neither an integer nor a string of one line.
 [[nodiscard]] std::optional<std::string> SettingOf(const Value& value);
 
-}  // namespace corosync
+}  // namespace plan
 }  // namespace cmapsim
