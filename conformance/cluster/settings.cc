@@ -17,7 +17,8 @@ namespace {
 using AllValues = std::multimap<std::string, std::string>;
 
 void AddValues(std::string_view text, AllValues& values) {
-  for (const Setting& setting : SettingsIn(text)) values.emplace(setting.key, setting.value);
+  for (const Setting& setting : ConfigurationFile(text).settings())
+    values.emplace(setting.key, setting.value);
 }
 
 // Those that calls set.
@@ -35,17 +36,20 @@ int64_t Greatest(const AllValues& values, const std::string& key, int64_t least)
   return least;
 }
 
-// As corosync.conf(5) says. `first`: what all nodes begin with.
+// By the longest timeouts that a daemon ever has. `first`: what all nodes begin with.
 Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   const auto longest = [&](const std::string& key, int64_t usual) {
     // A `token` of 0 means the default.
     const bool is_set = key == "totem.token" ? Greatest(first, key, 0) > 0 : first.contains(key);
     return Greatest(values, key, is_set ? 0 : usual);
   };
-  const int64_t token = longest("totem.token", 3000) +
-                        std::max(nodes - 2, 0) * longest("totem.token_coefficient", 650);
-  const Nanos detect = (token + Greatest(values, "totem.consensus", token * 6 / 5)) * kMillisecond;
-  return {token * kMillisecond, detect, std::max(8 * detect, 60 * kSecond)};
+  TokenSettings settings;
+  settings.token_ms = longest("totem.token", settings.token_ms);
+  settings.coefficient_ms = longest("totem.token_coefficient", settings.coefficient_ms);
+  const auto [token, consensus] = settings.TimeoutsFor(nodes);
+  const Nanos detect =
+      token + std::max(consensus, Greatest(values, "totem.consensus", 0) * kMillisecond);
+  return {token, detect, std::max(8 * detect, 60 * kSecond)};
 }
 
 }  // namespace
@@ -78,30 +82,6 @@ bool CallsSetKeys(std::string_view calls) {
 }
 
 bool NamesConfiguration(std::string_view text) { return text.find("corosync.conf") != text.npos; }
-
-std::string_view WithoutEndBlanks(std::string_view text) {
-  text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
-  return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
-}
-
-std::vector<Setting> SettingsIn(std::string_view text) {
-  std::vector<Setting> settings;
-  std::vector<std::string> path = {""};
-  for (int number = 1; !text.empty(); ++number) {
-    const std::string_view line = WithoutEndBlanks(TakeTo(text, "\n"));
-    const size_t end = line.find_first_of(":{");
-    const std::string name = path.back() + std::string(WithoutEndBlanks(line.substr(0, end)));
-    if (line.starts_with('#')) continue;
-    if (line.ends_with('{')) {
-      path.push_back(name + ".");
-    } else if (line == "}" && path.size() > 1) {
-      path.pop_back();
-    } else if (end != line.npos) {
-      settings.push_back({name, std::string(WithoutEndBlanks(line.substr(end + 1))), number});
-    }
-  }
-  return settings;
-}
 
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;

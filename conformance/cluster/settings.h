@@ -9,24 +9,10 @@
 
 #include "sim/plan/cluster/cluster_plan.h"
 #include "sim/plan/cluster/cluster_scenario.h"
+#include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {
 inline namespace cluster {
-
-struct Setting {
-  std::string key;  // its sections and its name: "totem.interface.linknumber"
-  std::string value;
-  int line = 0;  // from 1
-};
-[[nodiscard]] std::vector<Setting> SettingsIn(std::string_view text);
-[[nodiscard]] inline std::string_view NameOfSetting(std::string_view key) {
-  return key.substr(key.rfind('.') + 1);
-}
-[[nodiscard]] inline std::string_view SectionOfSetting(std::string_view key) {
-  const size_t dot = key.rfind('.');
-  return key.substr(0, dot == key.npos ? 0 : dot);
-}
-[[nodiscard]] std::string_view WithoutEndBlanks(std::string_view text);
 
 // Whether a command looks as if it changed votes or expected votes.
 [[nodiscard]] bool ChangesVotes(std::string_view command);

@@ -66,28 +66,18 @@ std::vector<std::string> NamesInNodelist(std::string_view configuration) {
 
 std::string WithUnlisted(std::string_view configuration, uint64_t unlisted) {
   constexpr std::string_view kMark = "# not listed: ";
+  std::vector<std::string> lines;
   std::string text;
-  std::vector<std::string_view> sections;
-  uint64_t next = 0;  // the bit of the nodelist's next node
-  bool omits = false;
   while (!configuration.empty()) {
-    const size_t end = configuration.find('\n');
-    std::string_view line = configuration.substr(0, end == configuration.npos ? end : end + 1);
-    configuration.remove_prefix(line.size());
-    if (line.starts_with(kMark)) line.remove_prefix(kMark.size());
-    std::string_view words = line.substr(0, line.find_last_not_of(" \t\r\n") + 1);
-    words.remove_prefix(std::min(words.find_first_not_of(" \t"), words.size()));
-    if (words.ends_with('{') && !words.starts_with('#')) {
-      sections.push_back(words.substr(0, words.find_first_of(" \t{")));
-      if (sections.size() == 1) next = sections[0] == "nodelist" ? 1 : 0;
-      if (sections.size() == 2 && sections[1] == "node") {
-        omits = (unlisted & std::exchange(next, next << 1)) != 0;
-      }
-    }
-    text.append(omits ? kMark : "").append(line);
-    if (words == "}" && !sections.empty()) sections.pop_back();
-    omits = omits && sections.size() > 1;
+    if (configuration.starts_with(kMark)) configuration.remove_prefix(kMark.size());
+    text += lines.emplace_back(TakeTo(configuration, "\n")).append("\n");
   }
+  for (const auto& node : ConfigurationFile(std::exchange(text, {})).Nodes()) {
+    if (node.position >= 64 || (unlisted >> node.position & 1) == 0) continue;
+    for (int line = node.first_line; line <= node.last_line; ++line)
+      lines[static_cast<size_t>(line - 1)].insert(0, kMark);
+  }
+  for (const std::string& line : lines) text += line;
   return text;
 }
 

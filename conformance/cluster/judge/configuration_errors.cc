@@ -44,7 +44,7 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
     std::string_view rest = complaint.substr(at + kFile.size());
     line = ParseNumber<int>(TakeTo(rest, ":")).value_or(0);
   }
-  const std::vector<Setting> read = SettingsIn(file);
+  const std::vector<Setting> read = ConfigurationFile(file).settings();
   const std::set<std::string> said = LowerWordsIn(complaint);
   std::string place;
   size_t best = 1;

@@ -63,7 +63,7 @@ class StackReader {
   void Read() {
     const std::string own =
         plan_.configuration.empty() ? "" : ReadSettingsFile(plan_.configuration).value_or("");
-    settings_ = SettingsIn(own + "\n" + plan_.corosync);
+    settings_ = ConfigurationFile(own + "\n" + plan_.corosync).settings();
     const auto is_of_node = [](const Setting& one) { return one.key.starts_with("nodelist."); };
     if (!own.empty() && std::ranges::none_of(settings_, is_of_node)) RefuseWithoutNodelist();
     if (const YamlNode* node = map_["boot"])

@@ -174,7 +174,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
     return ReadFile(path).value_or("");
   };
-  const auto stack = SetUpStack(plan, SettingsIn(*configuration), corosync->nodes);
+  const auto stack =
+      SetUpStack(plan, ConfigurationFile(*configuration).settings(), corosync->nodes);
   if (!stack) return Error(stack.error());
   judged.secrets = stack->secrets;
   judged.constraints = stack->constraints;

@@ -56,7 +56,8 @@ class SectionsReader {
     if (text_.empty() || text_.size() > kLongestSections || text_.find('\0') != text_.npos) {
       FailExpected(node, std::string(kSectionsForm) + ", of 1 to 65536 bytes, none of them zero");
     }
-    for (Setting& setting : SettingsIn(text_)) {
+    if (auto fits = ConfigurationFile::CheckLimits(text_); !fits) Fail(node, fits.error());
+    for (Setting& setting : ConfigurationFile(text_).settings()) {
       setting.line = LineOf(node, NameOfSetting(setting.key), setting.value);
       settings.push_back(std::move(setting));
     }
@@ -119,7 +120,7 @@ class SectionsReader {
     if (value.find_first_of("{}\n") != value.npos) {
       FailExpected(node, "a value of one line without braces, or a map of settings");
     }
-    const auto settings = SettingsIn(InSections(path, name + ":\n"));
+    const auto settings = ConfigurationFile(InSections(path, name + ":\n")).settings();
     if (const auto truth = ParseTruth(value); truth && !settings.empty()) {
       const std::string_view word = TruthOfSetting(settings.back().key, *truth);
       if (!word.empty()) value = word;
@@ -155,25 +156,24 @@ class SectionsReader {
     for (std::string_view rest = ReadScalar(node, kSectionsForm); !rest.empty();) {
       const std::string_view whole = TakeTo(rest, "\n");
       const std::string_view line = WithoutEndBlanks(whole);
-      const size_t colon = line.find(':');
-      if (line.empty() || line.starts_with('#')) {
-      } else if (line.ends_with('{') && line.find('{') == line.size() - 1) {
-        path.emplace_back(WithoutEndBlanks(line.substr(0, line.find_first_of(":{"))));
-      } else if (line == "}") {
+      const auto [kind, name, value] = ConfigurationLine(line);
+      if (kind == ConfigurationLine::kComment) {
+      } else if (kind == ConfigurationLine::kOpens && line.find('{') == line.size() - 1) {
+        path.emplace_back(name);
+      } else if (kind == ConfigurationLine::kCloses) {
         if (path.size() == outer.size()) FailBraces(node);
         path.pop_back();
-      } else if (line.find_first_of("{}") != line.npos || colon == line.npos) {
+      } else if (line.find_first_of("{}") != line.npos || kind == ConfigurationLine::kInvalid) {
         FailAt(node, line,
                "has the line " + Quoted(line) +
                    "; expected `section {`, `key: value` or `}`, each on a line of its own");
-      } else if (const std::string_view name = WithoutEndBlanks(line.substr(0, colon));
-                 IsDotted(path, name)) {
-        dotted +=
-            InSections(Extended(path, SectionOfSetting(name)),
-                       std::string(NameOfSetting(name)).append(line.substr(colon)).append("\n"));
+      } else if (IsDotted(path, name)) {
+        dotted += InSections(
+            Extended(path, SectionOfSetting(name)),
+            std::string(NameOfSetting(name)).append(line.substr(line.find(':'))).append("\n"));
         continue;
       } else if (path.empty()) {
-        FailOutside(node, std::string(name), std::string(WithoutEndBlanks(line.substr(colon + 1))));
+        FailOutside(node, std::string(name), std::string(value));
       }
       text.append(whole).append("\n");
     }

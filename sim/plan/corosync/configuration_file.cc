@@ -10,6 +10,10 @@ namespace {
 
 using Section = ConfigurationFile::Section;
 
+constexpr size_t kLargestConfiguration = 1 << 20;
+constexpr int kDeepestSection = 16;
+constexpr size_t kLongestSectionPath = 255;  // as of a key of CMAP
+
 // The keys of these sections have one more part: the value of this setting, or a node's place.
 std::optional<std::string_view> SelectorOf(std::string_view section) {
   if (section == "node") return "";
@@ -18,27 +22,9 @@ std::optional<std::string_view> SelectorOf(std::string_view section) {
   return std::nullopt;
 }
 
-std::string WithoutBlanks(std::string_view text) {
-  constexpr std::string_view kBlank = " \t\r";
-  const size_t first = std::min(text.find_first_not_of(kBlank), text.size());
-  return std::string(text.substr(first, text.find_last_not_of(kBlank) + 1 - first));
-}
-
-void ReadSection(std::string_view& text, Section& section, int depth) {
-  constexpr int kDeepest = 16;
-  while (!text.empty()) {
-    const std::string line = WithoutBlanks(TakeTo(text, "\n"));
-    const size_t colon = line.find(':');
-    if (line.starts_with('#')) continue;
-    if (line == "}" && depth > 0) return;
-    if (line.ends_with('{') && depth < kDeepest) {
-      section.sections.emplace_back().name = WithoutBlanks(line.substr(0, line.size() - 1));
-      ReadSection(text, section.sections.back(), depth + 1);
-    } else if (colon != line.npos) {
-      section.settings.emplace_back(WithoutBlanks(line.substr(0, colon)),
-                                    WithoutBlanks(line.substr(colon + 1)));
-    }
-  }
+void AddKeysOf(const Section& outer, std::map<std::string, std::string>& keys) {
+  for (const auto& [name, value] : outer.settings) keys[outer.prefix + name] = value;
+  for (const Section& section : outer.sections) AddKeysOf(section, keys);
 }
 
 void GivePrefixes(Section& outer) {
@@ -46,11 +32,12 @@ void GivePrefixes(Section& outer) {
   for (Section& section : outer.sections) {
     section.prefix = outer.prefix + section.name + ".";
     if (const auto selector = SelectorOf(section.name)) {
-      std::string part = selector->empty() ? std::to_string(nodes++) : "0";
+      if (selector->empty()) section.position = nodes++;
+      std::string part = std::to_string(section.position);
       for (const auto& [name, value] : section.settings) {
         if (name == *selector || name == "ringnumber") part = value;
       }
-      section.prefix += part + ".";
+      section.prefix += part.substr(0, kLongestSectionPath) + ".";
     }
     GivePrefixes(section);
   }
@@ -97,9 +84,58 @@ std::string TextOf(const Section& outer, const std::string& indent) {
 
 }  // namespace
 
+std::string_view WithoutEndBlanks(std::string_view text) {
+  text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
+  return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
+}
+
+ConfigurationLine::ConfigurationLine(std::string_view line) {
+  line = WithoutEndBlanks(line);
+  if (line.find_first_of(":{") != line.npos) kind = line.ends_with('{') ? kOpens : kSets;
+  if (line == "}") kind = kCloses;
+  if (line.empty() || line.starts_with('#')) kind = kComment;
+  name = WithoutEndBlanks(TakeTo(line, ":{"));
+  value = WithoutEndBlanks(line);
+}
+
 ConfigurationFile::ConfigurationFile(std::string_view text) {
-  ReadSection(text, top_, 0);
+  Read(text, top_, "", 0);
   GivePrefixes(top_);
+}
+
+void ConfigurationFile::Read(std::string_view& text, Section& section, const std::string& path,
+                             int depth) {
+  section.first_line = lines_;
+  is_too_deep_ = depth > kDeepestSection || path.size() > kLongestSectionPath;
+  while (!text.empty() && !is_too_deep_) {
+    const ConfigurationLine line(TakeTo(text, "\n"));
+    const std::string name(line.name);
+    ++lines_;
+    if (line.kind == ConfigurationLine::kCloses && depth > 0) break;
+    if (line.kind == ConfigurationLine::kOpens) {
+      section.sections.emplace_back().name = name;
+      Read(text, section.sections.back(), path + name + ".", depth + 1);
+    } else if (line.kind == ConfigurationLine::kSets) {
+      section.settings.emplace_back(name, line.value);
+      settings_.push_back({path + name, std::string(line.value), lines_});
+    }
+  }
+  section.last_line = lines_;
+}
+
+ErrorOr<void> ConfigurationFile::CheckLimits(std::string_view text) {
+  if (text.size() > kLargestConfiguration) return Error("is too large; expected at most 1 MiB");
+  const ConfigurationFile file(text);
+  if (!file.is_too_deep_) return {};
+  return Error("the section in line " + std::to_string(file.lines_) +
+               " is nested too deeply; expected at most 16 levels with names of 255 bytes in all, "
+               "and a `}` for each `{`");
+}
+
+std::map<std::string, std::string> ConfigurationFile::Keys() const {
+  std::map<std::string, std::string> keys;
+  AddKeysOf(top_, keys);
+  return keys;
 }
 
 void ConfigurationFile::Delete(std::string_view key) { DeleteIn(top_, key); }
@@ -119,6 +155,11 @@ std::vector<Section> ConfigurationFile::Nodes() const {
     }
   }
   return nodes;
+}
+
+TokenTimeouts TokenSettings::TimeoutsFor(int nodes) const {
+  const int64_t token = token_ms + std::max(nodes - 2, 0) * coefficient_ms;
+  return {token * kMillisecond, (consensus_ms != 0 ? consensus_ms : token * 6 / 5) * kMillisecond};
 }
 
 std::optional<std::string> SettingOf(const Value& value) {

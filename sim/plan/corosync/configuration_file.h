@@ -1,23 +1,49 @@
-// The text of a corosync.conf, as sections with the keys that a daemon makes of them.
+// The only reader of corosync.conf: its sections, and the keys that a daemon makes of them.
 //
 //   ConfigurationFile file(text);
 //   file.Delete("nodelist.node.1.");        // with a dot at the end: all below it
 //   file.Set("totem.token", "5000");
 //   file.Text();                            // without the comments
 //
-// It checks nothing: what the daemon does not understand, it says itself.
+// It checks only its limits. The daemon itself reports what it does not understand.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "sim/core/error_or.h"
+#include "sim/core/time.h"
 #include "sim/core/value.h"
 
 namespace cmapsim {
 inline namespace plan {
+
+struct Setting {
+  std::string key;  // its sections and its name: "totem.interface.linknumber"
+  std::string value;
+  int line = 0;  // from 1
+};
+[[nodiscard]] inline std::string_view NameOfSetting(std::string_view key) {
+  return key.substr(key.rfind('.') + 1);
+}
+[[nodiscard]] inline std::string_view SectionOfSetting(std::string_view key) {
+  const size_t dot = key.rfind('.');
+  return key.substr(0, dot == key.npos ? 0 : dot);
+}
+[[nodiscard]] std::string_view WithoutEndBlanks(std::string_view text);
+
+struct ConfigurationLine {
+  explicit ConfigurationLine(std::string_view line);
+
+  enum : uint8_t { kComment, kOpens, kCloses, kSets, kInvalid } kind = kInvalid;
+  std::string_view name;  // of the section or the setting
+  std::string_view value;
+};
 
 class ConfigurationFile {
  public:
@@ -26,18 +52,47 @@ class ConfigurationFile {
     std::string prefix;  // of its keys, such as "nodelist.node.1."
     std::vector<std::pair<std::string, std::string>> settings;
     std::vector<Section> sections;
+    int position = 0;  // of a node in its nodelist
+    int first_line = 0;
+    int last_line = 0;
   };
 
+  // It stops at a section that is nested too deeply.
   explicit ConfigurationFile(std::string_view text);
+  // Fails if a user's file is beyond the limits.
+  [[nodiscard]] static ErrorOr<void> CheckLimits(std::string_view text);
+
+  // In the order of the text, and without the changes of Delete and Set.
+  [[nodiscard]] std::vector<Setting> settings() const { return settings_; }
+  // The last value of each key, named as in CMAP: "nodelist.node.1.name".
+  [[nodiscard]] std::map<std::string, std::string> Keys() const;
 
   void Delete(std::string_view key);
   void Set(std::string_view key, const std::string& value);
   [[nodiscard]] std::string Text() const;
-  // The sections of the nodelist.
+  // The sections of all nodelists. Each list counts its nodes from 0.
   [[nodiscard]] std::vector<Section> Nodes() const;
 
  private:
+  void Read(std::string_view& text, Section& section, const std::string& path, int depth);
+
   Section top_;
+  std::vector<Setting> settings_;
+  int lines_ = 0;  // that it has read
+  bool is_too_deep_ = false;
+};
+
+struct TokenTimeouts {
+  Nanos token = 0;
+  Nanos consensus = 0;
+};
+// The settings of `totem` that decide them, with the defaults of corosync.conf(5).
+struct TokenSettings {
+  int64_t token_ms = 3000;
+  int64_t coefficient_ms = 650;
+  int64_t consensus_ms = 0;  // 0: it follows from the token
+
+  [[nodiscard]] TokenTimeouts TimeoutsFor(int nodes) const;
 };
 
 // The value as the file has it. Nothing: it is neither an integer nor a string of one line.

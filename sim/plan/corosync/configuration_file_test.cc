@@ -41,6 +41,26 @@ TEST(ConfigurationFile, KeepsThePlacesOfNodesWhileItIsEdited) {
   EXPECT_EQ(nodes[1].settings, (Settings{{"name", "c"}}));
 }
 
+TEST(ConfigurationFile, KeepsLineNumbers) {
+  const ConfigurationFile file(kFile);
+  EXPECT_EQ(file.settings().at(2).key, "totem.interface.mcastport");
+  EXPECT_EQ(file.settings().at(2).line, 6);
+  EXPECT_EQ(file.Nodes().at(1).first_line, 13);
+  EXPECT_EQ(file.Nodes().at(1).last_line, 15);
+  EXPECT_EQ(file.Keys().at("totem.token"), "4000");
+}
+
+TEST(ConfigurationFile, RefusesAFileBeyondItsLimits) {
+  std::string nested;
+  for (int i = 0; i < 16; ++i) nested += "a {\n";
+  EXPECT_TRUE(ConfigurationFile::CheckLimits(nested));
+  for (int i = 0; i < 200'000; ++i) nested += "a {\n";
+  EXPECT_TRUE(ConfigurationFile::CheckLimits(nested).error().starts_with("the section in line 17"));
+  EXPECT_FALSE(ConfigurationFile::CheckLimits(std::string(300, 'a') + " {\n}\n"));
+  EXPECT_TRUE(ConfigurationFile::CheckLimits(std::string(1 << 20, '\n')));
+  EXPECT_FALSE(ConfigurationFile::CheckLimits(std::string((1 << 20) + 1, '\n')));
+}
+
 TEST(ConfigurationFile, HasOnlyIntegersAndLines) {
   EXPECT_EQ(SettingOf(Value::Integer(ValueType::kUInt32, 7)), "7");
   EXPECT_EQ(SettingOf({ValueType::kString, "a b"}), "a b");

@@ -15,6 +15,7 @@
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/text.h"
 #include "sim/corosync/nodelist.h"
 
 namespace cmapsim {
@@ -29,11 +30,12 @@ bool NeedsOtherBuild(const ClusterPlan& plan) {
 // The field of a plan that names such a file. Empty: it is none of these.
 std::string_view FieldOfFile(std::string_view text) {
   if (text.find("<configuration") != text.npos || text.starts_with("\xff\xfe<")) return "cib";
-  const auto is_of_corosync = [](const Setting& setting) {
-    return setting.key.find("totem.") <= 3;
-  };
   const bool is_plan = IsClusterPlan(text) || text.find("cmapsim:") != text.npos;
-  if (!is_plan && std::ranges::any_of(SettingsIn(text), is_of_corosync)) return "configuration";
+  for (std::string_view rest = text; !is_plan && !rest.empty();) {
+    const ConfigurationLine line(TakeTo(rest, "\n"));
+    if (line.kind == ConfigurationLine::kOpens && line.name.ends_with("totem"))
+      return "configuration";
+  }
   return !is_plan && text.find("SBD_") != text.npos ? "sbd" : "";
 }
 
@@ -88,7 +90,9 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths) {
       paths.size() > 1 || (!IsClusterPlan(*text) && !FieldOfFile(*text).empty());
   if (is_of_files && !(text = PlanForFiles(paths))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
-    return ReadFile(configuration).map([](const std::string& all) { return NamesInNodelist(all); });
+    return ReadFile(configuration).and_then([](const std::string& all) {
+      return ConfigurationFile::CheckLimits(all).map([&] { return NamesInNodelist(all); });
+    });
   };
   PlanSource source;
   const auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
@@ -98,7 +102,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths) {
   if (!notes) return Error(notes.error());
   const std::string own =
       plan->configuration.empty() ? "" : ReadFile(plan->configuration).value_or("");
-  const int rings = std::max({plan->rings, RingsIn(SettingsIn(own)), RingsIn(source.settings)});
+  const int rings =
+      std::max({plan->rings, RingsIn(ConfigurationFile(own).settings()), RingsIn(source.settings)});
   return ClusterPlanFile{*plan, source, rings, is_of_files, std::move(*notes)};
 }
 
@@ -114,7 +119,8 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
     });
   };
   PlanSource own = {.file = plan.configuration};
-  if (!own.file.empty()) own.settings = SettingsIn(ReadFile(own.file).value_or(""));
+  if (!own.file.empty())
+    own.settings = ConfigurationFile(ReadFile(own.file).value_or("")).settings();
   say(NotesOnSettings(own, build_knows));
   say(NotesOnSettings(file.source, build_knows));
   say(file.notes);

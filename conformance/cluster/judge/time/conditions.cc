@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <bit>
 
-#include "conformance/cluster/settings.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -42,23 +41,17 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
 }
 
 void Conditions::Read(std::string_view sections) {
-  for (const Setting& setting : SettingsIn(sections)) {
+  for (const Setting& setting : ConfigurationFile(sections).settings()) {
     const int64_t number = ParseNumber<int32_t>(setting.value).value_or(0);
-    if (setting.key == "totem.token") token_ms_ = number;
-    if (setting.key == "totem.token_coefficient") coefficient_ms_ = number;
-    if (setting.key == "totem.consensus") consensus_ms_ = number;
+    if (setting.key == "totem.token") settings_.token_ms = number;
+    if (setting.key == "totem.token_coefficient") settings_.coefficient_ms = number;
+    if (setting.key == "totem.consensus") settings_.consensus_ms = number;
     if (setting.key == "nodelist.node.ring0_addr") ++listed_;
     if (setting.key == "totem.transport") udpu_ = setting.value == "udpu";
     is_known_ = is_known_ && KeepsTimes(setting);
   }
   is_known_ = is_known_ && listed_ <= std::popcount(plan_.members()) &&
               TimeoutsOfFile().token >= std::max(kSecond, 20 * turn());
-}
-
-Conditions::Timeouts Conditions::TimeoutsOfFile() const {
-  const int more = std::max(std::popcount(plan_.members()) - 2, 0);
-  const Nanos token = (token_ms_ + more * coefficient_ms_) * kMillisecond;
-  return {token, consensus_ms_ != 0 ? consensus_ms_ * kMillisecond : token * 6 / 5};
 }
 
 Nanos Conditions::turn() const {

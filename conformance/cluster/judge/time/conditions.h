@@ -6,10 +6,12 @@
 //   if (conditions.are_good()) ...
 #pragma once
 
+#include <bit>
 #include <string>
 #include <string_view>
 
 #include "sim/plan/cluster/cluster_plan.h"
+#include "sim/plan/corosync/configuration_file.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -40,23 +42,18 @@ class Conditions {
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
 
  private:
-  struct Timeouts {
-    Nanos token = 0;
-    Nanos consensus = 0;
-  };
-
   void Read(std::string_view sections);
-  [[nodiscard]] Timeouts TimeoutsOfFile() const;
+  [[nodiscard]] TokenTimeouts TimeoutsOfFile() const {
+    return settings_.TimeoutsFor(std::popcount(plan_.members()));
+  }
   [[nodiscard]] bool IsLittle(int64_t loss) const;
   void Heal();
 
   const ClusterPlan& plan_;
-  int64_t token_ms_ = 3000;
-  int64_t coefficient_ms_ = 650;
-  int64_t consensus_ms_ = 0;  // 0: it follows from the token
+  TokenSettings settings_;
   // They differ while a reload is under way.
-  Timeouts shortest_;
-  Timeouts longest_;
+  TokenTimeouts shortest_;
+  TokenTimeouts longest_;
   Nanos longest_delay_ = 0;
   int listed_ = 0;  // nodes, of which some may have no machine
   bool udpu_ = false;

@@ -10,34 +10,16 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// The last value of each key. A node's keys are such as "2.nodeid".
 class VotingKeys {
  public:
-  explicit VotingKeys(std::string_view text) {
-    // A later nodelist changes the nodes of the first, so the lines count where a node begins.
-    std::map<int, int> positions;
-    std::string_view rest = text;
-    for (int number = 1, next = 0; !rest.empty(); ++number) {
-      const std::string_view line = WithoutEndBlanks(TakeTo(rest, "\n"));
-      if (!line.ends_with('{')) continue;
-      const std::string_view section = WithoutEndBlanks(line.substr(0, line.size() - 1));
-      if (section == "nodelist") next = 0;
-      if (section == "node") positions[number] = next++;
-    }
-    for (const Setting& setting : SettingsIn(text)) {
-      const auto node = positions.lower_bound(setting.line);
-      if (SectionOfSetting(setting.key) != "nodelist.node" || node == positions.begin()) {
-        values_[setting.key] = setting.value;
-        continue;
-      }
-      const int position = std::prev(node)->second;
-      nodes_ = std::max(nodes_, position + 1);
-      values_[OfNode(position, NameOfSetting(setting.key))] = setting.value;
+  explicit VotingKeys(const ConfigurationFile& file) : values_(file.Keys()) {
+    for (const auto& node : file.Nodes()) {
+      if (!node.settings.empty()) nodes_ = std::max(nodes_, node.position + 1);
     }
   }
 
-  static std::string OfNode(int position, std::string_view name) {
-    return std::to_string(position).append(".").append(name);
+  static std::string OfNode(int position, const std::string& name) {
+    return "nodelist.node." + std::to_string(position) + "." + name;
   }
   [[nodiscard]] bool Has(const std::string& key) const { return values_.contains(key); }
   [[nodiscard]] std::string Text(const std::string& key, const std::string& otherwise) const {
@@ -50,7 +32,7 @@ class VotingKeys {
     return number.value_or(0);
   }
   [[nodiscard]] int nodes() const { return nodes_; }
-  // Each number so far was one.
+  // Whether each value that Number has read was a number.
   [[nodiscard]] bool is_clear() const { return is_clear_; }
 
  private:
@@ -101,7 +83,7 @@ std::optional<int> Voting::TieBreakerOf(NodeSet nodes) const {
 
 std::optional<Voting> VotingIn(std::string_view text, int machines) {
   constexpr int kMostListed = 64;
-  VotingKeys keys(text);
+  VotingKeys keys{ConfigurationFile(text)};
   if (keys.Text("quorum.provider", "") != "corosync_votequorum" || keys.nodes() < machines ||
       keys.nodes() > kMostListed) {
     return std::nullopt;
