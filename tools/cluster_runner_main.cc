@@ -1,5 +1,5 @@
 // The program behind cmap_cluster_test (conformance/cluster/defs.bzl): runs cmapsim on a cluster's
-// plan, and writes JUnit XML with a test case for each clause.
+// plan, which writes JUnit XML with a test case for each clause.
 //
 //   cluster_runner tools/cmapsim cluster two-nodes.yaml
 //   cluster_runner tools/cmapsim fuzz --runs=100 two-nodes.yaml
@@ -12,18 +12,11 @@
 #include <array>
 #include <exception>
 #include <filesystem>
-#include <map>
 #include <string>
-#include <string_view>
-#include <system_error>
 #include <utility>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/cluster_trace.h"
-#include "conformance/fixed/read_file.h"
 #include "conformance/report/junit.h"
-#include "conformance/search/findings/finding.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "tools/bazel_variables.h"
@@ -83,8 +76,7 @@ class ClusterTest {
       ended->output += again + "\n";
       if (auto written = WriteOutput({}, again + "\n"); !written) return Error(written.error());
     }
-    if (bazel_.xml_output_file.empty()) return ended->status;
-    if (ended->status == kFinding) ReadFindings(ended->output);
+    if (bazel_.xml_output_file.empty() || fs::exists(bazel_.xml_output_file)) return ended->status;
     return WriteOutput(bazel_.xml_output_file, Junit(*ended)).map([&] { return ended->status; });
   }
 
@@ -104,61 +96,19 @@ class ClusterTest {
     } else {
       words.push_back("--trace=" + TracePath());
     }
+    if (!bazel_.xml_output_file.empty()) words.push_back("--junit=" + bazel_.xml_output_file);
     if (mode_ == "fuzz") words.push_back("--seed=" + std::to_string(bazel_.seed.value_or(1)));
     words.insert(words.end(), given_.begin(), given_.end());
     return words;
   }
 
-  // The value of --clause.
-  [[nodiscard]] std::string Glob() const {
-    constexpr std::string_view kOption = "--clause=";
-    std::string glob = "*";
-    for (size_t i = 0; i < given_.size(); ++i) {
-      if (given_[i].starts_with(kOption)) glob = given_[i].substr(kOption.size());
-      if (i > 0 && given_[i - 1] == "--clause") glob = given_[i];
-    }
-    return glob;
-  }
-
-  void ReadTrace(const std::string& path, const std::string& evidence, bool only_own_id) {
-    const auto trace = ParseClusterTrace(ReadFile(path).value_or(""));
-    if (!trace) return;
-    for (const ClusterFinding& finding : trace->findings()) {
-      if (!MatchesId(Glob(), finding.id)) continue;
-      if (only_own_id && fs::path(path).stem() != FileNameOf(finding.id)) continue;
-      const std::string message = finding.id + ": " + finding.text;
-      failures_.try_emplace(
-          finding.id,
-          JunitElement("failure", {{"message", message}, {"type", "finding"}}, evidence));
-    }
-  }
-
-  // A search has left a plan and a trace for each id. The plan begins with its command.
-  void ReadFindings(const std::string& output) {
-    if (!IsSearch()) return ReadTrace(TracePath(), output, /*only_own_id=*/false);
-    std::error_code error;
-    for (fs::path path : fs::recursive_directory_iterator(bazel_.FindingsFolder(), error)) {
-      if (path.extension() != ".trace") continue;
-      const std::string trace = path;
-      ReadTrace(trace, ReadFile(path.replace_extension(".yaml")).value_or(""), true);
-    }
-  }
-
-  [[nodiscard]] std::string Junit(const EndedProcess& ended) const {
-    const bool judged = ended.status == kConforms || !failures_.empty();
+  // For a command that has ended before it could write its own.
+  static std::string Junit(const EndedProcess& ended) {
     JunitSuite suite("cluster", "cluster");
-    for (const ClusterClause& known : ClausesMatching(Glob())) {
-      const std::string_view clause = known.id;
-      std::string elements = judged ? "" : JunitElement("skipped", {{"message", "not judged"}});
-      for (const auto& [id, failure] : failures_) {
-        if (ClauseOfId(id) == clause) elements += failure;
-      }
-      suite.AddCase(std::string(clause), elements);
-    }
     const std::string message = "cmapsim ended with status " + std::to_string(ended.status);
     const std::string error =
         JunitElement("error", {{"message", message}, {"type", "not complete"}}, ended.output);
-    suite.AddCase("complete", judged ? "" : error);
+    suite.AddCase("complete", error);
     return JunitDocument(suite.Text());
   }
 
@@ -166,7 +116,6 @@ class ClusterTest {
   std::string command_;
   std::string mode_;  // cluster, sweep or fuzz
   std::vector<std::string> given_;
-  std::map<std::string, std::string> failures_;  // elements, by id
 };
 
 int Main(int argc, char** argv) {

@@ -112,6 +112,14 @@ std::vector<ClusterClause> ClausesMatching(const std::string& glob) {
   return clauses;
 }
 
+bool NamesClause(std::string_view list, std::string_view clause) {
+  while (!list.empty()) {
+    std::string_view name = TakeTo(list, ",");
+    if (name.ends_with('*') ? clause.starts_with(TakeTo(name, "*")) : clause == name) return true;
+  }
+  return false;
+}
+
 ErrorOr<void> CheckClauseGlob(const std::string& glob) {
   const std::string_view clause = ClauseOfId(glob);
   for (const std::string_view part : {std::string_view(glob), clause}) {

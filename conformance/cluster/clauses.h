@@ -36,6 +36,8 @@ struct ClusterClause {
 [[nodiscard]] bool MatchesId(const std::string& glob, std::string_view id);
 // The clauses whose findings a right glob can match.
 [[nodiscard]] std::vector<ClusterClause> ClausesMatching(const std::string& glob);
+// `list`: ids of clauses with commas between them. Each may end with a star, as "group.*" does.
+[[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no finding.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
 #include "sim/core/text.h"
 #include "sim/plan/cluster/client_calls.h"
@@ -19,10 +20,12 @@ constexpr std::string_view kTraceHead = "cmapsim: trace of a cluster, format 1";
 
 }  // namespace
 
-ClusterFinding FindingIn(const ClusterEvent& event) {
-  std::string_view text = event.text;
-  const std::string id(TakeTo(text, " "));
-  return {id, std::string(text), event.at, static_cast<NodeSet>(event.number(0))};
+std::string RemarkIn(const ClusterEvent& event) {
+  if (const auto* remark = event.If<ev::Remark>()) return remark->text;
+  if (const auto* allowed = event.If<ev::Allowed>()) return allowed->text;
+  const auto* const left = event.If<ev::LeftOut>();
+  if (left == nullptr || left->omission == Omission::kInapplicable) return {};
+  return left->what + " is not judged: " + left->why;
 }
 
 const ClusterEvent* ClusterTrace::First(EventKind kind) const {
@@ -35,22 +38,13 @@ Nanos ClusterTrace::formed() const {
   return event == nullptr ? 0 : event->at;
 }
 
-std::vector<ClusterFinding> ClusterTrace::findings() const {
-  std::vector<ClusterFinding> found;
+std::vector<ev::Finding> ClusterTrace::findings(const std::string& glob) const {
+  std::vector<ev::Finding> found;
   for (const ClusterEvent& event : events) {
-    if (event.kind == EventKind::kFinding) found.push_back(FindingIn(event));
+    const auto* const finding = event.If<ev::Finding>();
+    if (finding != nullptr && MatchesId(glob, finding->id)) found.push_back(*finding);
   }
   return found;
-}
-
-std::vector<std::string> ClusterTrace::unjudged() const {
-  std::vector<std::string> sentences;
-  for (const ClusterEvent& event : events) {
-    if (event.kind == EventKind::kRemark && event.text.find(kNotJudged) != std::string::npos) {
-      sentences.push_back(event.text);
-    }
-  }
-  return sentences;
 }
 
 std::string ClusterTrace::NameOf(int node) const {
@@ -69,8 +63,8 @@ std::string ClusterTrace::NamesOf(NodeSet nodes) const {
 std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view line) {
   auto event = ParseEvent(line);
   if (!event || event->kind != EventKind::kStep) return event;
-  ClusterStep step = plan.steps.at(static_cast<size_t>(event->number(0)));
-  event->numbers.push_back(AsNumber(step.nodes != 0 ? step.nodes | step.others : plan.all()));
+  const size_t index = event->As<ev::Step>().index;
+  ClusterStep step = plan.steps.at(index);
   if (step.verb == Verb::kCall) {
     const std::vector<ClientCall> calls = CallsIn(step.text);
     step.text = calls.at(0).text() + (calls.size() > 1 ? " ..." : "");
@@ -78,40 +72,28 @@ std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view 
   if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
     step.text = step.text.substr(0, step.text.find('\n')) + " ...";
   }
-  event->text = FormatAction(plan, step);
-  return event;
-}
-
-ClusterTrace ReadEvents(const ClusterPlan& plan, std::string_view text) {
-  ClusterTrace trace;
-  for (const PlannedNode& node : plan.nodes) trace.names.push_back(node.name);
-  while (!text.empty()) {
-    if (auto event = ReadEvent(plan, TakeTo(text, "\n"))) trace.events.push_back(std::move(*event));
-  }
-  return trace;
+  return ClusterEvent(
+      *event,
+      ev::Step{index, step.nodes != 0 ? step.nodes | step.others : plan.all(),
+               std::string(kVerbNames[static_cast<size_t>(step.verb)]), FormatDetails(plan, step)});
 }
 
 std::string FormatClusterTrace(const ClusterTrace& trace) {
   std::string text = std::string(kTraceHead) + "\n";
   for (int node = 0; node < std::ssize(trace.names); ++node) {
-    text += FormatEvent({.node = node, .kind = EventKind::kName, .text = trace.NameOf(node)});
+    text += FormatEvent({{0, node}, ev::Name{trace.NameOf(node)}});
   }
   std::map<int, Nanos> next_message;
   for (const ClusterEvent& event : trace.events) {
     if (event.kind == EventKind::kLog || event.kind == EventKind::kComplaint ||
-        event.kind == EventKind::kSystemLog) {
+        event.kind == EventKind::kSystemLog || event.kind == EventKind::kSays) {
       continue;
     }
     if (event.kind == EventKind::kGot) {
       if (event.at < next_message[event.node]) continue;
       next_message[event.node] = event.at + kSecond / 10;
     }
-    const auto phase = static_cast<size_t>(event.number(0));
-    const bool has_name = event.kind == EventKind::kPhase && phase < kPhaseNames.size();
-    text += FormatEvent(
-        has_name
-            ? ClusterEvent{event.at, event.node, event.kind, {}, std::string(kPhaseNames[phase])}
-            : event);
+    text += FormatEvent(event);
   }
   return text;
 }
@@ -126,15 +108,10 @@ std::optional<ClusterTrace> ParseClusterTrace(std::string_view text) {
   while (!text.empty()) {
     auto event = ParseEvent(next_line());
     if (!event) return std::nullopt;
-    if (event->kind == EventKind::kPhase && event->numbers.empty()) {
-      const auto* const name = std::ranges::find(kPhaseNames, std::exchange(event->text, {}));
-      if (name == kPhaseNames.end()) return std::nullopt;
-      event->numbers = {name - kPhaseNames.begin()};
-    }
     if (event->kind != EventKind::kName) {
       trace.events.push_back(std::move(*event));
     } else if (std::ssize(trace.names) < kMostPlannedNodes) {
-      trace.names.push_back(std::move(event->text));
+      trace.names.push_back(event->As<ev::Name>().name);
     }
   }
   return trace;

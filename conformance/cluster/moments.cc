@@ -39,11 +39,11 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   std::map<std::pair<int, Phase>, int> seen;  // since that step
   for (const ClusterEvent& event : baseline.events) {
     if (event.kind == EventKind::kStep) {
-      last_step = event.number(0);
+      last_step = static_cast<int64_t>(event.As<ev::Step>().index);
       seen.clear();
     }
     if (event.kind != EventKind::kPhase || last_step < 0) continue;
-    const auto phase = static_cast<Phase>(event.number(0));
+    const auto phase = event.As<ev::Phase>().phase;
     const int nth = ++seen[{event.node, phase}];
     for (ClusterStep trouble : troubles) {
       trouble.when = phase;

@@ -24,7 +24,7 @@ std::map<int, Nanos> LongestOutages(const ClusterTrace& trace) {
     has_formed = has_formed || event.kind == EventKind::kFormed;
     if (event.kind == EventKind::kKill || event.kind == EventKind::kEnd) end(event.node, event.at);
     if (!has_formed || event.kind != EventKind::kPhase) continue;
-    const auto phase = static_cast<Phase>(event.number(0));
+    const auto phase = event.As<ev::Phase>().phase;
     if (phase == Phase::kGather) begins.emplace(event.node, event.at);
     if (phase == Phase::kReady) end(event.node, event.at);
   }

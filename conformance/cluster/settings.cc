@@ -54,52 +54,18 @@ Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
 
 }  // namespace
 
-bool ChangesVotes(std::string_view command) {
-  constexpr std::string_view kSigns[] = {"quorumtool -e", "quorumtool -v", "_votes", "two_node",
-                                         "cancel_wait_for_all"};
-  return std::ranges::any_of(kSigns, [&](auto sign) { return command.find(sign) != command.npos; });
-}
-
-bool CallsChangeVotes(std::string_view calls) {
-  return std::ranges::any_of(CallsIn(calls), [](const ClientCall& call) {
-    const std::string_view key = call.changed_key();
-    return call.function.starts_with("votequorum_set") || key.starts_with("quorum.") ||
-           call.function.starts_with("votequorum_qdevice_") || key.starts_with("nodelist.");
-  });
-}
-
-bool CallsEndDaemon(std::string_view calls) {
-  return CallsAnyOf(calls, {"corosync_cfg_kill_node", "corosync_cfg_try_shutdown"});
-}
-
-bool CallsSetKeys(std::string_view calls) {
-  return std::ranges::any_of(CallsIn(calls), [](const ClientCall& call) {
-    constexpr std::string_view kSections[] = {"totem",   "quorum",  "nodelist",
-                                              "logging", "runtime", "uidgid"};
-    std::string_view key = call.changed_key();
-    return std::ranges::count(kSections, TakeTo(key, ".")) != 0;
-  });
-}
-
-bool NamesConfiguration(std::string_view text) { return text.find("corosync.conf") != text.npos; }
-
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;
   AllValues uneven;  // those that only some nodes have
   bool by_hand = plan.unlisted() != 0;
-  bool edits = false;  // perhaps the nodelist
   AddValues(configuration, values);
   const AllValues first = values;
   for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
   for (const ClusterStep& step : plan.steps) {
     by_hand = by_hand || step.changes_nodelist();
-    if (step.verb == Verb::kRun) {
-      by_hand = by_hand || ChangesVotes(step.text);
-      edits = edits || NamesConfiguration(step.text);
-    } else if (step.verb == Verb::kCall) {
-      by_hand = by_hand || CallsChangeVotes(step.text);
+    if (step.verb == Verb::kCall) {
       AddTimeouts(step.text, values);
-    } else {
+    } else if (step.verb != Verb::kRun) {
       AddValues(step.text, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
     }
   }
@@ -136,11 +102,11 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   if (has("last_man_standing") && !has("wait_for_all")) {
     rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
   }
-  if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
+  if (expects || by_hand) rules.may_split = kVotesByHand;
   // The nodelist may have nodes that are no machines of the plan.
   const bool lists_more = std::cmp_greater(values.count("nodelist.node.ring0_addr"), nodes);
   rules.one_verdict = !device && !by_hand;
-  rules.whole_quorate = !device && !by_hand && !expects && !edits && !lists_more;
+  rules.whole_quorate = !device && !by_hand && !expects && !lists_more;
   rules.by_majority = rules.whole_quorate && !weighs && rules.options.empty() && !has("two_node") &&
                       !has("wait_for_all") && !has("allow_downscale");
   return rules;

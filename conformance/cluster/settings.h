@@ -5,7 +5,6 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "sim/plan/cluster/cluster_plan.h"
 #include "sim/plan/cluster/cluster_scenario.h"
@@ -13,15 +12,6 @@
 
 namespace cmapsim {
 inline namespace cluster {
-
-// Whether a command looks as if it changed votes or expected votes.
-[[nodiscard]] bool ChangesVotes(std::string_view command);
-// What the calls of a step may do, which the judges cannot follow.
-[[nodiscard]] bool CallsChangeVotes(std::string_view calls);
-[[nodiscard]] bool CallsEndDaemon(std::string_view calls);
-[[nodiscard]] bool CallsSetKeys(std::string_view calls);  // those that corosync reads
-// Whether a command or a path names corosync.conf.
-[[nodiscard]] bool NamesConfiguration(std::string_view text);
 
 struct ClusterRules {
   Timing timing;
@@ -35,6 +25,8 @@ struct ClusterRules {
   bool must_merge = true;     // no setting keeps two nodes apart
   Nanos device_poll = 0;      // how often the device of the model `cmapsim` polls; 0: there is none
 };
+
+inline constexpr char kVotesByHand[] = "the plan changes the votes that nodes expect";
 
 // `configuration`: what all nodes begin with, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);

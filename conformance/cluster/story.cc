@@ -18,49 +18,49 @@ std::string EndText(int status) {
   return fmt::format("corosync ends with status {}", WEXITSTATUS(status));
 }
 
-bool IsOfService(const ClusterEvent& event) {
-  return static_cast<Source>(event.number(0)) == Source::kService;
-}
-
 // Empty: people need not read it.
 std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool verbose) {
   switch (event.kind) {
     case EventKind::kQuorum:
-      return (event.number(0) != 0 ? "quorate: " : "not quorate: ") +
-             trace.NamesOf(static_cast<NodeSet>(event.number(1)));
+      return (QuorumIn(event).is_quorate ? "quorate: " : "not quorate: ") +
+             trace.NamesOf(QuorumIn(event).members);
     case EventKind::kStep:
-    case EventKind::kRemark:
-      return event.text;
+      return event.As<ev::Step>().verb + ": " + event.As<ev::Step>().details;
     case EventKind::kMissed:
       return "the next step timed out waiting for its phase";
     case EventKind::kEnd:
-      return EndText(static_cast<int>(event.number(0)));
+      return EndText(event.As<ev::End>().status);
     case EventKind::kOutput:
-      return IsOfService(event) && !verbose ? "" : "| " + event.text;
-    case EventKind::kStatus:
-      if (event.number(2) == 0) return {};
-      if (!IsOfService(event)) return fmt::format("| exit status {}", event.number(2));
-      return fmt::format("{} ends with status {}",
-                         CommandOf(static_cast<Service>(event.number(1))).program, event.number(2));
+      if (event.As<ev::Output>().source == Source::kService && !verbose) return {};
+      return "| " + event.As<ev::Output>().line;
+    case EventKind::kStatus: {
+      const auto [source, index, status] = event.As<ev::Status>();
+      if (status == 0) return {};
+      if (source != Source::kService) return fmt::format("| exit status {}", status);
+      return fmt::format("{} ends with status {}", CommandOf(static_cast<Service>(index)).program,
+                         status);
+    }
     case EventKind::kRefused:
-      return "corosync answers " + event.text;
+      return "corosync answers " + event.As<ev::Refused>().error;
     case EventKind::kFinding:
-      return fmt::format("! {}: {}", FindingIn(event).id, FindingIn(event).text);
+      return "! " + event.As<ev::Finding>().id + ": " + event.As<ev::Finding>().text;
     case EventKind::kReport:
-      return verbose && event.number(0) == 0 ? "" : "> " + event.text;
+      return verbose && !event.As<ev::Report>().is_of_stack ? ""
+                                                            : "> " + event.As<ev::Report>().line;
     case EventKind::kLog:
+      return verbose ? "> " + event.As<ev::Log>().line : "";
     case EventKind::kSystemLog:
-      return verbose ? "> " + event.text : "";
+      return verbose ? "> " + event.As<ev::SystemLog>().line : "";
     case EventKind::kView: {
       std::string text = "group:";
-      for (const int64_t process : event.numbers) {
+      for (const int64_t process : event.As<ev::View>().processes) {
         text +=
             fmt::format(" {}/{}", trace.NameOf(NodeOfProcess(process)), process % kProcessesOfNode);
       }
       return verbose ? text : "";
     }
     default:
-      return {};
+      return RemarkIn(event);
   }
 }
 

@@ -104,8 +104,7 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
     EXPECT_TRUE(rules.must_merge);
     const bool relists = std::ranges::any_of(plan.steps, &ClusterStep::changes_nodelist);
     const std::string text = FormatClusterPlan(plan);
-    const bool votes = text.find("votequorum_set") != std::string::npos;
-    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists || votes) << text;
+    EXPECT_TRUE(rules.may_split.empty() || plan.size() == 2 || relists) << text;
     settings += text;
     for (const ClusterStep& step : plan.steps) verbs.insert(step.verb);
     ordered += plan.ordered ? 1 : 0;
@@ -144,8 +143,12 @@ TEST(DrawnClusters, KeepTheUsersClusterAndSteps) {
 TEST(SweptClusters, HaveEachTroubleAtEachPhase) {
   const ClusterPlan plan =
       Parsed("cmapsim: 1\nnodes: [a, b]\nsteps: [{cut: a}, {after: 9s, heal: all}]");
-  const auto plans = SweptPlans(
-      plan, ReadEvents(plan, "1 0 phase 0\n2 -1 step 0\n3 -1 step 1\n4 1 phase 6\n5 1 phase 6\n"));
+  const auto plans = SweptPlans(plan, {{},
+                                       {{{1, 0}, ev::Phase{Phase::kGather}},
+                                        {{2}, ev::Step{0}},
+                                        {{3}, ev::Step{1}},
+                                        {{4, 1}, ev::Phase{Phase::kCpg}},
+                                        {{5, 1}, ev::Phase{Phase::kCpg}}}});
   ASSERT_EQ(plans.size(), 4U);
   EXPECT_TRUE(FormatClusterPlan(plans[2]).ends_with(
       "heal: all}\n  - {when: cpg, at: b, nth: 2, cut: a}\n"));

@@ -26,6 +26,7 @@ TESTS = {
         "cluster/counts.py",
         "cluster/waiters.py",
     ],
+    "cluster_effects_test": ["cluster/cluster_testing.sh"],
     "cluster_files_test": [
         "cluster/cluster_testing.sh",
         "//docs:guides/cluster.md",
@@ -229,7 +230,22 @@ sh_test(
 ) for name in [
     "cluster_failures_test",
     "cluster_pacemaker_test",
+    "cluster_summary_test",
 ]]
+
+test_in_parts(
+    name = "cluster_spelling_test",
+    data = COMMAND + [
+        "cluster/cluster_testing.sh",
+        "//fixtures/clusters",
+    ],
+    program = "cluster/cluster_spelling_test.sh",
+    sizes = [
+        "large",
+        "enormous",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
 
 sh_test(
     name = "program_daemons_test",

@@ -24,16 +24,14 @@ bool HasWord(std::string_view answer, std::string_view wanted) {
 
 class CallJudge : public EventJudge {
  public:
-  CallJudge(const ClusterCase& judged, Verdicts& verdicts)
-      : plan_(judged.plan), verdicts_(verdicts) {}
+  using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
-    if (event.kind == EventKind::kStep) OnStep(event.number(0));
+    if (event.kind == EventKind::kStep) OnStep(StepOf(event), event.As<ev::Step>().index);
     if (event.kind == EventKind::kKill) OnKill(event);
-    if (event.kind != EventKind::kOutput || static_cast<Source>(event.number(0)) != Source::kStep) {
-      return;
-    }
-    const auto found = callers_.find({event.node, event.number(1)});
+    const auto* const output = event.If<ev::Output>();
+    if (output == nullptr || output->source != Source::kStep) return;
+    const auto found = callers_.find({event.node, output->index});
     if (found != callers_.end()) OnAnswer(event, found->second);
   }
 
@@ -42,10 +40,11 @@ class CallJudge : public EventJudge {
       if (!whole || caller.answered == caller.calls.size()) continue;
       const ClientCall& call = caller.calls[caller.answered];
       if (!caller.owes()) {
-        verdicts_.LeaveOut({now}, std::string(kPartOfCommand) + Quoted(call.text()),
+        verdicts_.LeaveOut({now}, Omission::kPartial, {}, "a part of " + Quoted(call.text()),
                            "it has not returned");
       } else if (call.function == "sleep" || call.function.ends_with("_dispatch")) {
-        verdicts_.LeaveOut({now}, Quoted(call.text()), "the run ends before it does");
+        verdicts_.LeaveOut({now}, Omission::kAsked, "command.expected", Quoted(call.text()),
+                           "the run ends before it does");
       } else {
         verdicts_.Find({now, key.first}, "command.expected/ends",
                        Quoted(call.text()) + " does not return");
@@ -65,8 +64,7 @@ class CallJudge : public EventJudge {
     }
   };
 
-  void OnStep(int64_t index) {
-    const ClusterStep& step = plan_.steps.at(static_cast<size_t>(index));
+  void OnStep(const ClusterStep& step, size_t index) {
     for (int i = 0; i < plan_.size() && step.verb == Verb::kCall; ++i) {
       if (step.is_on(i)) callers_[{i, index}] = {CallsIn(step.text)};
     }
@@ -76,7 +74,8 @@ class CallJudge : public EventJudge {
     for (auto& [key, caller] : callers_) {
       if (key.first != event.node) continue;
       if (caller.owes()) {
-        verdicts_.LeaveOut(event, Quoted(caller.calls[caller.answered].text()),
+        verdicts_.LeaveOut(event, Omission::kAsked, "command.expected",
+                           Quoted(caller.calls[caller.answered].text()),
                            "its node is killed before it returns");
       }
       caller.answered = caller.calls.size();
@@ -86,7 +85,7 @@ class CallJudge : public EventJudge {
   void OnAnswer(const ClusterEvent& event, Caller& caller) {
     if (caller.answered == caller.calls.size()) return;
     const ClientCall& call = caller.calls[caller.answered++];
-    const std::string answer = event.text.substr(call.text().size() + 2);
+    const std::string answer = event.As<ev::Output>().line.substr(call.text().size() + 2);
     for (const std::string& word : call.expected) {
       if (HasWord(answer, word)) continue;
       verdicts_.Find(event, "command.expected/" + call.function,
@@ -97,16 +96,12 @@ class CallJudge : public EventJudge {
     }
   }
 
-  const ClusterPlan& plan_;
-  Verdicts& verdicts_;
-  std::map<std::pair<int, int64_t>, Caller> callers_;  // by node and step
+  std::map<std::pair<int, size_t>, Caller> callers_;  // by node and step
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeCallJudge(const ClusterCase& judged, Verdicts& verdicts) {
-  return std::make_unique<CallJudge>(judged, verdicts);
-}
+std::unique_ptr<EventJudge> MakeCallJudge(Judging& all) { return std::make_unique<CallJudge>(all); }
 
 }  // namespace cluster
 }  // namespace cmapsim

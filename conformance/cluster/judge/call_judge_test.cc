@@ -13,8 +13,8 @@ TEST(CallJudge, WantsEachExpectedWordInTheAnswer) {
   const auto answered = [](const std::string& expected, const std::string& answer) {
     return MadeUpCluster(2, "")
         .Step(1, "call: 'sleep 1s; votequorum_getinfo 1 -> " + expected + "'")
-        .Event(2, "a", EventKind::kOutput, {0, 0}, "sleep 1s: done")
-        .Event(2, "a", EventKind::kOutput, {0, 0}, "votequorum_getinfo 1: " + answer)
+        .Event(2, "a", ev::Output{Source::kStep, 0, "sleep 1s: done"})
+        .Event(2, "a", ev::Output{Source::kStep, 0, "votequorum_getinfo 1: " + answer})
         .Ids("command.");
   };
   EXPECT_EQ(answered("total=2 CS_OK", "CS_OK votes=1 total=2"), "");
@@ -29,16 +29,17 @@ TEST(CallJudge, WantsAnExpectedAnswerToCome) {
   EXPECT_EQ(MadeUpCluster(2, "").Step(1, "call: cpg_join g").Ids("command."), "");
   const auto killed = MadeUpCluster(2, "").Step(1, "call: cpg_join g -> CS_OK").Kill(1, "a");
   EXPECT_EQ(killed.Ids("command."), "");
-  EXPECT_NE(killed.Judged(9).unjudged().at(0).find("its node is killed"), std::string::npos);
+  EXPECT_EQ(killed.ResultOf("command.expected"),
+            "not judged from 1.0 s on: its node is killed before it returns");
 }
 
 MadeUpCluster Reloaded(const std::string& after_reload, const std::string& after_start,
                        const std::string& log = "") {
   return MadeUpCluster(2, "")
       .Step(1, "reload: {totem.join: 60}")
-      .Event(1, "a", EventKind::kLog, {}, log)
-      .Event(1, "a", EventKind::kKeys, {1, 0}, after_reload)
-      .Event(9, "a", EventKind::kKeys, {1, 1}, after_start);
+      .Event(1, "a", ev::Log{log})
+      .Event(1, "a", ev::Keys{1, false, after_reload})
+      .Event(9, "a", ev::Keys{1, true, after_start});
 }
 
 TEST(ReloadJudge, WantsTheKeysOfANewDaemon) {
@@ -63,27 +64,27 @@ TEST(ReloadJudge, RemarksOnPingsThatFollowTheOldToken) {
 
 TEST(DaemonJudge, BlamesOnlyTheDaemonThatWasAskedToReload) {
   const auto refused = [](MadeUpCluster cluster) {
-    return cluster.Event(3, "a", EventKind::kRefused, {0, 0}, "CS_ERR_LIBRARY").Ids("command.");
+    return cluster.Event(3, "a", ev::Refused{Source::kStep, 0, "CS_ERR_LIBRARY"}).Ids("command.");
   };
   MadeUpCluster asked = MadeUpCluster(2, "").Step(1, "reload: {totem.join: 60}");
   EXPECT_EQ(refused(asked), "command.expected/reload");
-  EXPECT_EQ(refused(asked.Kill(1, "a").Event(2, "a", EventKind::kStart).Ring(2, "a", false)), "");
+  EXPECT_EQ(refused(asked.Kill(1, "a").Event(2, "a", ev::Start()).Ring(2, "a", false)), "");
 }
 
 TEST(MembersJudge, WantsAnswersThatAgreeWithTheCallbacks) {
-  const auto answered = [](const std::vector<int64_t>& numbers) {
+  const auto answered = [](const ev::Answers& answers) {
     return MadeUpCluster(2, "")
-        .OfAll(5, EventKind::kLook)
-        .Event(5, "ab", EventKind::kCmap, {3})
-        .Event(5, "a", EventKind::kAnswers, numbers)
-        .OfAll(5, EventKind::kCalm)
+        .OfAll(5, ev::Look())
+        .Event(5, "ab", ev::Cmap{3})
+        .Event(5, "a", answers)
+        .OfAll(5, ev::Calm())
         .Ids("members.");
   };
-  EXPECT_EQ(answered({1, 1, 3, 2, 2}), "");
-  EXPECT_EQ(answered({0, 1, 3, 2, 2}), "members.answers/quorum_getquorate");
-  EXPECT_EQ(answered({1, 0, 3, 2, 2}), "members.answers/flag");
-  EXPECT_EQ(answered({1, 1, 1, 2, 2}), "members.answers/voters");
-  EXPECT_EQ(answered({1, 1, 3, 2, 3}), "members.answers/votes");
+  EXPECT_EQ(answered({1, true, 3, 2, 2}), "");
+  EXPECT_EQ(answered({0, true, 3, 2, 2}), "members.answers/quorum_getquorate");
+  EXPECT_EQ(answered({1, false, 3, 2, 2}), "members.answers/flag");
+  EXPECT_EQ(answered({1, true, 1, 2, 2}), "members.answers/voters");
+  EXPECT_EQ(answered({1, true, 3, 2, 3}), "members.answers/votes");
 }
 
 TEST(VotesJudge, KnowsForWhomItsOwnDeviceVotes) {
@@ -93,7 +94,7 @@ TEST(VotesJudge, KnowsForWhomItsOwnDeviceVotes) {
         .Reach(1, "b")
         .Ring(9, "a", first)
         .Ring(9, "b", second)
-        .OfAll(20, EventKind::kCalm)
+        .OfAll(20, ev::Calm())
         .Ids("quorum.votes");
   };
   EXPECT_EQ(ended(true, false), "");

@@ -5,10 +5,12 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/cluster/clause_results.h"
 #include "conformance/cluster/judge/cluster_judge.h"
 #include "conformance/cluster/plan_text.h"
 
@@ -28,36 +30,33 @@ class MadeUpCluster {
     }
     plan_ = "cmapsim: 1\ntalk: none\nnodes: [" + names + "]\n" + more +
             (settings.empty() ? "" : "\ncorosync: {" + settings + "}") + "\nsteps:\n";
-    Reach(0, all_).Event(0, all_, EventKind::kStart).Ring(0, all_, true);
-    Event(0, "a", EventKind::kCoordinator, {1}).Add({0, kNoNode, EventKind::kFormed});
+    Reach(0, all_).Event(0, all_, ev::Start()).Ring(0, all_, true);
+    Event(0, "a", ev::Coordinator{true}).OfAll(0, ev::Formed());
   }
 
-  MadeUpCluster& Event(double at, std::string_view nodes, EventKind kind,
-                       const std::vector<int64_t>& numbers = {}, const std::string& text = {}) {
-    for (const char node : nodes) Add({Instant(at), node - 'a', kind, numbers, text});
+  MadeUpCluster& Event(double at, std::string_view nodes, const auto& fields) {
+    for (const char node : nodes) Add({{Instant(at), node - 'a'}, fields});
     return *this;
   }
-  MadeUpCluster& OfAll(double at, EventKind kind, const std::vector<int64_t>& numbers = {}) {
-    return Add({Instant(at), kNoNode, kind, numbers});
-  }
+  MadeUpCluster& OfAll(double at, const auto& fields) { return Add({{Instant(at)}, fields}); }
   MadeUpCluster& Step(double at, const std::string& step) {
     plan_ += "  - {" + step + "}\n";
-    return Add({Instant(at), kNoNode, EventKind::kStep, {steps_++}});
+    return OfAll(at, ev::Step{steps_++});
   }
   MadeUpCluster& Reach(double at, std::string_view part) {
-    return Event(at, part, EventKind::kReach, {SetOf(part)});
+    return Event(at, part, ev::Reach{SetOf(part)});
   }
   MadeUpCluster& Enter(double at, std::string_view nodes, Phase phase) {
-    return Event(at, nodes, EventKind::kPhase, {static_cast<int64_t>(phase)});
+    return Event(at, nodes, ev::Phase{phase});
   }
   // A whole change of membership.
   MadeUpCluster& Ring(double at, std::string_view members, bool quorate) {
     Enter(at, members, Phase::kGather).Enter(at, members, Phase::kMembership);
-    Event(at, members, EventKind::kQuorum, {quorate ? 1 : 0, SetOf(members)});
+    Event(at, members, ev::Quorum{quorate, SetOf(members)});
     return Enter(at, members, Phase::kReady);
   }
   MadeUpCluster& Kill(double at, const std::string& node) {
-    return Step(at, "kill: " + node).Event(at, node, EventKind::kKill);
+    return Step(at, "kill: " + node).Event(at, node, ev::Kill());
   }
 
   // If the run ends at this time.
@@ -67,25 +66,36 @@ class MadeUpCluster {
     const std::string file =
         "nodelist {\n" + file_ + "}\nquorum {\nprovider: corosync_votequorum\n}\n" + plan->corosync;
     ClusterJudge judge({*plan, RulesOf(*plan, file), {}, std::vector(all_.size(), file)});
-    judge.Read(events_ + FormatEvent({Instant(end), kNoNode, EventKind::kUnjudged}));
-    judge.Finish("exit 0");
-    return judge.trace();
+    judge.Read(events_ + FormatEvent({{Instant(end)}, ev::Unjudged()}));
+    judge.Finish(RunEnding::Parse("exit 0"));
+    ClusterTrace trace = judge.trace();
+    std::ranges::stable_sort(trace.events, {}, &ClusterEvent::at);
+    return trace;
   }
   // Of the findings that begin so, with spaces between them.
   std::string Ids(std::string_view begin, double end = 1000) const {
     std::string ids;
-    for (const ClusterFinding& finding : Judged(end).findings()) {
+    for (const ev::Finding& finding : Judged(end).findings()) {
       if (finding.id.starts_with(begin)) ids += (ids.empty() ? "" : " ") + finding.id;
     }
     return ids;
   }
+  // As `cluster --clause=CLAUSE` prints it, without the clause.
+  std::string ResultOf(const std::string& clause) const {
+    ClusterTrace trace = Judged(1000);
+    // Judged ends each run without a last look.
+    std::erase_if(trace.events, [](const ClusterEvent& event) {
+      return event.kind == EventKind::kLeftOut && event.As<ev::LeftOut>().why.empty();
+    });
+    return FormatClauseResults(ResultsOfClauses(trace, clause)).at(0).substr(clause.size() + 2);
+  }
 
  private:
   static Nanos Instant(double seconds) { return static_cast<Nanos>(seconds * 1000) * kMillisecond; }
-  static int64_t SetOf(std::string_view nodes) {
+  static NodeSet SetOf(std::string_view nodes) {
     NodeSet set = 0;
     for (const char node : nodes) set |= Only(node - 'a');
-    return AsNumber(set);
+    return set;
   }
   MadeUpCluster& Add(const ClusterEvent& event) {
     events_ += FormatEvent(event);
@@ -96,7 +106,7 @@ class MadeUpCluster {
   std::string plan_;
   std::string file_;
   std::string events_;
-  int64_t steps_ = 0;
+  size_t steps_ = 0;
 };
 
 }  // namespace cluster

@@ -4,24 +4,30 @@
 #include <array>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
 #include "sim/core/text.h"
+#include "sim/trace/cluster/corosync_log.h"
 
 namespace cmapsim {
 inline namespace cluster {
 
-ClusterJudge::ClusterJudge(ClusterCase judged)
-    : case_(std::move(judged)), trace_(ReadEvents(case_.plan, {})) {
-  judges_.push_back(MakeDaemonJudge(case_, verdicts_));
-  judges_.push_back(MakeCommandJudge(case_, verdicts_));
-  judges_.push_back(MakeCallJudge(case_, verdicts_));
-  judges_.push_back(MakeReloadJudge(case_, verdicts_));
-  judges_.push_back(MakeMembersJudge(case_, trace_, recoveries_, verdicts_));
-  judges_.push_back(MakeVotesJudge(case_, trace_, verdicts_));
-  judges_.push_back(MakeTimeJudge(case_, trace_, recoveries_, verdicts_));
-  judges_.push_back(MakePowerJudge(case_, trace_, verdicts_));
-  if (!case_.plan.cib.empty()) judges_.push_back(MakeResourceJudge(case_, trace_, verdicts_));
+ClusterJudge::ClusterJudge(ClusterCase judged) : all_{std::move(judged)} {
+  const ClusterPlan& plan = case_.plan;
+  for (const PlannedNode& node : plan.nodes) trace_.names.push_back(node.name);
+  for (JudgeMaker* const make : {MakeDaemonJudge, MakeCommandJudge, MakeCallJudge, MakeReloadJudge,
+                                 MakeMembersJudge, MakeVotesJudge, MakeTimeJudge, MakePowerJudge})
+    judges_.push_back(make(all_));
+  if (plan.talk == Talk::kNone) verdicts_.Suspend(0, "group.*", "the plan has `talk: none`");
+  if (plan.cib.empty()) {
+    verdicts_.Suspend(0,
+                      plan.once.empty()
+                          ? "resource.*,fencing.fails"
+                          : "resource.nowhere,resource.place,resource.outage,fencing.fails",
+                      "the plan has no CIB");
+  } else {
+    judges_.push_back(MakeResourceJudge(all_));
+  }
 }
 
 void ClusterJudge::Read(std::string_view lines) {
@@ -33,59 +39,54 @@ void ClusterJudge::Read(std::string_view lines) {
       event->at = now_;
     } else if (is_over_) {
       continue;
-    } else {
-      now_ = event->at;
-      if (event->kind == EventKind::kGot) {
-        trace_.events.push_back(std::move(*event));
-        continue;
-      }
-      Keep(*event);
     }
-    recoveries_.Take(*event);
-    for (const auto& judge : judges_) judge->Take(*event);
-    AddVerdicts();
+    now_ = event->at;
+    // Most events are messages, which only JudgeGroup reads.
+    if (event->kind == EventKind::kGot) {
+      trace_.events.push_back(std::move(*event));
+      continue;
+    }
+    Take(*event);
+    const auto* const log = event->If<ev::Log>();
+    if (const auto says = log ? MeaningOfLog(log->line) : std::nullopt) Take({*event, *says});
   }
 }
 
-void ClusterJudge::Finish(const std::string& ending) {
+void ClusterJudge::Take(const ClusterEvent& event) {
+  if (event.kind != EventKind::kKeys && !IsOfScheduler(event.If<ev::Output>())) Keep(event);
+  all_.recoveries.Take(event);
+  for (const auto& judge : judges_) judge->Take(event);
+  for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
+}
+
+void ClusterJudge::Finish(const RunEnding& ending) {
   using enum EventKind;
   const auto has = [&](EventKind kind) { return trace_.First(kind) != nullptr; };
   const bool whole = std::ranges::any_of(std::array{kCalm, kRestless, kUnjudged}, has);
-  if (ending == "exit 0" && !whole && !has(kStorm)) {
+  if (ending.status == 0 && !whole && !has(kStorm)) {
     verdicts_.GiveUp(
         {"the run has more events than a trace holds; expected a shorter plan, or less talk"});
   }
   for (const auto& judge : judges_) judge->Finish(now_, whole && !trouble());
-  if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, recoveries_, verdicts_);
+  if (case_.plan.talk != Talk::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
+  const auto leave_rest = [&](const std::string& why) {
+    verdicts_.LeaveOut({now_}, Omission::kAsked, "*", "the rest", why);
+  };
   if (trouble()) {
-    verdicts_.LeaveOut({now_}, kRestOfRun, trouble()->line);
-  } else if (ending != "exit 0") {
-    verdicts_.FindIn(kEndOfWorld, {now_}, "run.ends", "the world ends with " + ending);
-    verdicts_.LeaveOut({now_}, kRestOfRun, "the world has ended");
+    leave_rest(trouble()->line);
+  } else if (ending.status != 0) {
+    verdicts_.FindIn(AnyNode::kEndsWorld, {now_}, "run.ends", "the world ends with " + ending.text);
+    leave_rest("the world has ended");
   } else if (has(kStorm)) {
-    verdicts_.LeaveOut({now_}, kRestOfRun, "a storm of datagrams ends the run");
+    leave_rest("a storm of datagrams ends the run");
   }
-  AddVerdicts();
-}
-
-void ClusterJudge::AddVerdicts() {
-  for (ClusterEvent& event : verdicts_.Take()) {
-    const std::string id = event.text.substr(0, event.text.find(' '));
-    const auto allows = [&](const std::string& glob) { return MatchesId(glob, id); };
-    if (event.kind == EventKind::kFinding && std::ranges::any_of(case_.plan.allow, allows)) {
-      event = {event.at, event.node, EventKind::kRemark, {}, "allowed: " + event.text};
-    }
-    Keep(std::move(event));
-  }
+  for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
 }
 
 // The judges read an event as it is, but nobody else does.
 void ClusterJudge::Keep(ClusterEvent event) {
-  const bool is_ours = event.kind == EventKind::kStep || event.kind == EventKind::kResource;
-  if (!case_.secrets.empty() && !is_ours) {
-    const size_t id = event.kind == EventKind::kFinding ? event.text.find(' ') : 0;
-    event.text = event.text.substr(0, id) + WithoutSecrets(event.text.substr(id), case_.secrets);
-  }
+  if (!case_.secrets.empty())
+    event.ChangeTexts([&](std::string& text) { text = WithoutSecrets(text, case_.secrets); });
   trace_.events.push_back(std::move(event));
 }
 

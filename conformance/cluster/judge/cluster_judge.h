@@ -2,7 +2,7 @@
 //
 //   ClusterJudge judge({plan, RulesOf(plan, configuration)});
 //   judge.Read(lines_of_the_world);        // as often as there are new ones
-//   judge.Finish("exit 0");
+//   judge.Finish(RunEnding::Parse("exit 0"));
 //   judge.trace().findings();
 #pragma once
 
@@ -14,6 +14,7 @@
 
 #include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "sim/plan/ending/run_ending.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -30,25 +31,25 @@ class ClusterJudge {
   // The run ends for a reason that is not among its events. The first trouble counts.
   void GiveUp(const std::string& why) { verdicts_.GiveUp({why}); }
   // As in Verdicts. It is read before the event that it belongs to.
-  void KeepStack(int node, const std::string& program, KeptStack stack) {
-    verdicts_.KeepStack(node, program, std::move(stack));
+  void KeepStack(int node, const StackOwner& owner, KeptStack stack) {
+    verdicts_.KeepStack(node, owner, std::move(stack));
   }
   // `ending`: of the world.
-  void Finish(const std::string& ending);
+  void Finish(const RunEnding& ending);
 
   // The events so far, with findings and remarks in the order in which they were made. It only
-  // grows. What the plan allows is a remark.
+  // grows.
   [[nodiscard]] const ClusterTrace& trace() const { return trace_; }
   [[nodiscard]] std::optional<ClusterTrouble> trouble() const;
 
  private:
-  void AddVerdicts();
+  void Take(const ClusterEvent& event);
   void Keep(ClusterEvent event);
 
-  const ClusterCase case_;
-  ClusterTrace trace_;
-  RecoveryLog recoveries_;
-  Verdicts verdicts_;
+  Judging all_;
+  const ClusterCase& case_ = all_.given;
+  ClusterTrace& trace_ = all_.trace;
+  Verdicts& verdicts_ = all_.verdicts;
   std::vector<std::unique_ptr<EventJudge>> judges_;
   Nanos now_ = 0;
   bool is_over_ = false;

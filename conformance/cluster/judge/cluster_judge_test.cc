@@ -18,7 +18,7 @@ using Ids = std::vector<std::string>;
 struct Judged {
   Ids ids;
   std::string trouble;
-  Ids unjudged;
+  Ids remarks;
 };
 
 // Events stand between semicolons, with their times in seconds. The nodes are a, b and c.
@@ -39,11 +39,14 @@ Judged JudgeEvents(const std::string& events, const std::string& more_plan = "",
   judge.Read(text);
   const auto has = [&](EventKind kind) { return judge.trace().First(kind) != nullptr; };
   if (!has(EventKind::kCalm) && !has(EventKind::kRestless) && !has(EventKind::kStorm)) {
-    judge.Read(FormatEvent({judge.trace().events.back().at, kNoNode, EventKind::kUnjudged}));
+    judge.Read(FormatEvent({{judge.trace().events.back().at}, ev::Unjudged()}));
   }
-  judge.Finish(ending);
-  Judged judged = {{}, judge.trouble() ? judge.trouble()->line : "", judge.trace().unjudged()};
-  for (const ClusterFinding& finding : judge.trace().findings()) judged.ids.push_back(finding.id);
+  judge.Finish(RunEnding::Parse(ending));
+  Judged judged = {{}, judge.trouble() ? judge.trouble()->line : "", {}};
+  for (const ClusterEvent& event : judge.trace().events) {
+    if (!RemarkIn(event).empty()) judged.remarks.push_back(RemarkIn(event));
+  }
+  for (const ev::Finding& finding : judge.trace().findings()) judged.ids.push_back(finding.id);
   return judged;
 }
 
@@ -256,7 +259,10 @@ TEST(ClusterJudge, TellsExitsOfDaemonsWithoutAReasonInThePlan) {
   EXPECT_EQ(Found("1 0 stop;1 0 end 256"), Ids{"daemon.exit/status-1-at-stop"});
   EXPECT_EQ(Found("1 0 stop;1 0 end 0"), Ids{});
   EXPECT_EQ(Found("1 0 log : Killed by node 2: x;1 0 end 65280"), Ids{});
-  EXPECT_EQ(Found("1 -1 step 0;1 0 end 9", "steps: [{run: pkill -9 corosync}]"), Ids{});
+  EXPECT_EQ(Found("1 0 effect 7 9;1 0 end 9"), Ids{});
+  EXPECT_EQ(Found("1 0 effect 7 15;1 0 end 0"), Ids{});
+  EXPECT_EQ(Found("1 1 effect 7 9;1 0 end 9"), Ids{"daemon.exit/SIGKILL"});
+  EXPECT_EQ(Found("1 -1 step 0;1 0 end 0", "steps: [{run: date}]"), Ids{"daemon.exit/status-0"});
   EXPECT_EQ(Found("1 -1 step 0;1 0 end 13", "steps: [{run: date}]"), Ids{"daemon.exit/SIGPIPE"});
   EXPECT_EQ(Found("1 -1 step 0;1 0 end 256", "steps: [{run: date}]"), Ids{"daemon.exit/status-1"});
   const std::string again = "2 0 kill;2 0 start;2 0 end 3840";
@@ -344,7 +350,7 @@ TEST(ClusterJudge, HoldsCommandsToWhatTheyMustPrint) {
             Ids{"command.expected/step"});
   EXPECT_EQ(Found("1 -1 step 0", plan), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 -1 step 0;2 0 kill", plan), Ids{});
-  EXPECT_EQ(JudgeEvents(Formed() + "1 -1 step 0;2 0 kill", plan).unjudged.at(0),
+  EXPECT_EQ(JudgeEvents(Formed() + "1 -1 step 0;2 0 kill", plan).remarks.at(0),
             "\"x\" is not judged: its node is killed before it ends");
   EXPECT_EQ(Found("1 0 runs 2 0", "oracles: x"), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 0 runs 2 0;1 0 status 2 0 1", "oracles: x"), Ids{"command.expected/oracle"});

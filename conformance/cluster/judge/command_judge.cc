@@ -8,13 +8,14 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/judge/daemon_log.h"
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/cluster/services.h"
 #include "sim/plan/host_calls.h"
+#include "sim/trace/cluster/corosync_log.h"
+#include "sim/trace/cluster/pacemaker_log.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -33,7 +34,7 @@ std::string ProgramIn(std::string_view command) {
 // A command of several lines has only its first one in a remark, which the last line repeats.
 std::string PartOf(std::string_view command) {
   const std::string_view first = TakeTo(command, "\n");
-  return std::string(kPartOfCommand) + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
+  return "a part of " + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
 }
 
 // Debian's package of a program that clusters often run. Empty: it is none of these.
@@ -70,41 +71,45 @@ std::string_view PackageOf(std::string_view program) {
 
 class CommandJudge : public EventJudge {
  public:
-  CommandJudge(const ClusterCase& judged, Verdicts& verdicts)
-      : plan_(judged.plan), read_script_(judged.read_script), verdicts_(verdicts) {}
+  using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
     JudgeErrors(event.at - kLogDelay);
     switch (event.kind) {
       case EventKind::kStep:
-        return OnStep(static_cast<size_t>(event.number(0)));
+        return OnStep(event.As<ev::Step>().index);
       case EventKind::kRuns:
-        return Begin(KeyOf(event));
+        return Begin(KeyOf<ev::Runs>(event));
       case EventKind::kOutput:
-        return OnOutput(event, commands_[KeyOf(event)]);
+        return OnOutput(event, KeyOf<ev::Output>(event), event.As<ev::Output>().line);
       case EventKind::kComplaint:
-        return OnMessage(event, commands_[KeyOf(event)]);
+        return OnMessage(event, KeyOf<ev::Complaint>(event), event.As<ev::Complaint>().line);
       case EventKind::kStatus:
-        return OnStatus(event, commands_[KeyOf(event)]);
+        return OnStatus(event, KeyOf<ev::Status>(event), event.As<ev::Status>().status);
       case EventKind::kCrash:
-        return OnCrash(event, commands_[KeyOf(event)]);
+        return OnCrash(event, KeyOf<ev::Crash>(event), event.As<ev::Crash>());
       case EventKind::kSignal:
-        commands_[KeyOf(event)].signals.insert(static_cast<int>(event.number(2)));
+        commands_[KeyOf<ev::Signal>(event)].signals.insert(event.As<ev::Signal>().signal);
         return;
       case EventKind::kKill:
         return OnKill(event);
       case EventKind::kSystemLog:
-        return OnSystemLog(event);
+        return KeepError(event.As<ev::SystemLog>().line, errors_logged_[event.node]);
+      case EventKind::kSbdStaysOut:
+        commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused =
+            true;
+        return verdicts_.Remark(
+            event, "stays out: with SBD_STARTMODE=clean, sbd does not start after fencing");
       case EventKind::kFenceResult:
         // pacemaker ends when it hears that its node was fenced, which is wrong after a boot.
-        if (const auto target = static_cast<int>(event.number(0));
-            event.number(1) != 0 && !Has(rebooted_, target)) {
+        if (const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
+            succeeds && !Has(rebooted_, target)) {
           fenced_alive_ |= Only(target);
           LoseDaemon(target, /*unnoticed=*/true);
         }
         return;
-      case EventKind::kLog:
-        if (TellsShutdown(event.text)) LoseDaemon(event.node, /*unnoticed=*/true);
+      case EventKind::kSays:
+        if (ClosesConnections(event.As<ev::Says>())) LoseDaemon(event.node, /*unnoticed=*/true);
         return;
       case EventKind::kShutdown:
       case EventKind::kStop:
@@ -124,11 +129,11 @@ class CommandJudge : public EventJudge {
         verdicts_.Find({now, key.node}, "command.expected/ends",
                        Quoted(TextOf(key)) + " does not end");
       } else {
-        verdicts_.LeaveOut({now}, PartOf(TextOf(key)), "it has not ended");
+        verdicts_.LeaveOut({now}, Omission::kPartial, {}, PartOf(TextOf(key)), "it has not ended");
       }
     }
     if (whole && !plan_.oracles.empty() && !has_oracles_) {
-      verdicts_.LeaveOut({now}, "what the oracles say",
+      verdicts_.LeaveOut({now}, Omission::kAsked, "command.expected", "what the oracles say",
                          "they run beside each corosync of a cluster that has come back");
     }
   }
@@ -151,8 +156,9 @@ class CommandJudge : public EventJudge {
     SanitizerLines sanitizer = {};
   };
 
+  template <typename Kind>
   static Key KeyOf(const ClusterEvent& event) {
-    return {event.node, static_cast<Source>(event.number(0)), static_cast<size_t>(event.number(1))};
+    return {event.node, event.As<Kind>().source, static_cast<size_t>(event.As<Kind>().index)};
   }
   static bool IsProgram(const Key& key) {
     return key.source == Source::kProgram || key.source == Source::kService;
@@ -192,14 +198,8 @@ class CommandJudge : public EventJudge {
     if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });
   }
 
-  void OnSystemLog(const ClusterEvent& event) {
-    std::vector<std::string>& errors = errors_logged_[event.node];
-    if (TellsError(event.text) && (errors.empty() || errors.back() != event.text))
-      errors.push_back(event.text);
-    if (!HasAnyOf(event.text, {"Found fencing message - aborting start-up"})) return;
-    commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused = true;
-    verdicts_.Remark(event,
-                     "stays out: with SBD_STARTMODE=clean, sbd does not start after fencing");
+  static void KeepError(const std::string& line, std::vector<std::string>& errors) {
+    if (IsErrorLine(line) && (errors.empty() || errors.back() != line)) errors.push_back(line);
   }
 
   void OnKill(const ClusterEvent& event) {
@@ -210,32 +210,33 @@ class CommandJudge : public EventJudge {
       Report(key, command.sanitizer.Finish(), command);
       command.excused = true;
       if (std::exchange(command.running, 0) == 0 || !HasExpectation(key)) continue;
-      verdicts_.LeaveOut(event, Quoted(TextOf(key)), "its node is killed before it ends");
+      verdicts_.LeaveOut(event, Omission::kAsked, "command.expected", Quoted(TextOf(key)),
+                         "its node is killed before it ends");
     }
   }
 
-  void OnOutput(const ClusterEvent& event, Command& command) {
-    const Key key = KeyOf(event);
-    Report(key, command.sanitizer.Take(event), command);
-    OnMessage(event, command);
-    if (!WantedOf(key).prints.empty()) command.output += event.text + "\n";
+  void OnOutput(const ClusterEvent& event, const Key& key, const std::string& line) {
+    Command& command = commands_[key];
+    Report(key, command.sanitizer.Take(event, line), command);
+    OnMessage(event, key, line);
+    if (!WantedOf(key).prints.empty()) command.output += line + "\n";
   }
 
   // In a pipe, a list or the background, the status does not show that a program is missing.
-  void OnMessage(const ClusterEvent& event, Command& command) {
-    const Key key = KeyOf(event);
-    const std::optional<MissingProgram> missing = MissingProgramIn(event.text);
+  void OnMessage(const ClusterEvent& event, const Key& key, const std::string& line) {
+    const std::optional<MissingProgram> missing = MissingProgramIn(line);
     if (!missing || ExpectsMissing(key)) return;
-    const Handling handling = HandlingOf(*missing, TextOf(key), read_script_);
+    const Handling handling = HandlingOf(*missing, TextOf(key), case_.read_script);
     // Programs such as resource agents try tools that they can do without, and hide the message.
     if (handling == Handling::kUnrelated &&
         (event.kind != EventKind::kOutput || !missing->surely)) {
       return;
     }
-    command.missing = missing;
+    commands_[key].missing = missing;
     if (handling == Handling::kNone) return GiveUp(key, *missing);
     if (handling == Handling::kTested) return;
-    verdicts_.LeaveOut({event.at}, PartOf(TextOf(key)), WhatIsWrong(*missing));
+    verdicts_.LeaveOut({event.at}, Omission::kPartial, {}, PartOf(TextOf(key)),
+                       WhatIsWrong(*missing));
   }
 
   [[nodiscard]] bool ExpectsMissing(const Key& key) const {
@@ -266,27 +267,26 @@ class CommandJudge : public EventJudge {
                    Quoted(TextOf(key)) + ": " + report->summary);
   }
 
-  void OnCrash(const ClusterEvent& event, Command& command) {
-    const Key key = KeyOf(event);
-    const auto signal = static_cast<int>(event.number(2));
+  void OnCrash(TimeAndNode at, const Key& key, const ev::Crash& crash) {
+    Command& command = commands_[key];
+    const int signal = crash.signal;
     if (WantedOf(key).status == kBySignal + signal || command.signals.contains(signal)) return;
     command.blamed = true;
-    verdicts_.FindIn(event.text, event, "program.crash/" + WordForId(event.text),
-                     fmt::format("{} crashes with {}, in {}", event.text, SignalName(signal),
+    verdicts_.FindIn(crash.program, at, "program.crash/" + WordForId(crash.program),
+                     fmt::format("{} crashes with {}, in {}", crash.program, SignalName(signal),
                                  Quoted(TextOf(key))),
                      /*names_function=*/true);
   }
 
-  void OnStatus(const ClusterEvent& event, Command& command) {
-    const Key key = KeyOf(event);
-    const auto status = static_cast<int>(event.number(2));
+  void OnStatus(const ClusterEvent& event, const Key& key, int status) {
+    Command& command = commands_[key];
     Report(key, command.sanitizer.Finish(), command);
     if (command.running == 0) return;
     --command.running;
     if ((status == kCannotStart || status == kNotFound) && !ExpectsMissing(key)) {
       return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
-    if (!IsProgram(key)) return JudgeExpected(event, command);
+    if (!IsProgram(key)) return JudgeExpected(event, key, status);
     // That is cmapsim's own question, and a DC that has just failed cannot answer it.
     if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kSimulation)
       return;
@@ -300,18 +300,16 @@ class CommandJudge : public EventJudge {
     if (status != 0 && !command.excused && !command.blamed && !told) errors_.push_back(event);
   }
 
-  void JudgeExpected(const ClusterEvent& event, const Command& command) {
-    const Key key = KeyOf(event);
+  void JudgeExpected(const ClusterEvent& event, const Key& key, int status) {
     const ClusterStep wanted = WantedOf(key);
     const std::string text = Quoted(TextOf(key));
     const std::string id =
         key.source == Source::kStep ? "command.expected/step" : "command.expected/oracle";
-    if (command.output.find(wanted.prints) == std::string::npos) {
+    if (commands_[key].output.find(wanted.prints) == std::string::npos) {
       verdicts_.Find(event, id, text + " does not print " + Quoted(wanted.prints));
-    } else if (wanted.status >= 0 && event.number(2) != wanted.status) {
-      verdicts_.Find(
-          event, id,
-          fmt::format("{} ends with status {}, not {}", text, event.number(2), wanted.status));
+    } else if (wanted.status >= 0 && status != wanted.status) {
+      verdicts_.Find(event, id,
+                     fmt::format("{} ends with status {}, not {}", text, status, wanted.status));
     }
   }
 
@@ -325,17 +323,15 @@ class CommandJudge : public EventJudge {
       Blame(errors_.front());
   }
 
-  void Blame(const ClusterEvent& status) {
-    const std::string text = TextOf(KeyOf(status));
-    verdicts_.FindIn(FailureOfCommand(status.number(0), status.number(1), status.number(2)), status,
+  void Blame(const ClusterEvent& event) {
+    const auto& [source, index, status] = event.As<ev::Status>();
+    const std::string text = TextOf(KeyOf<ev::Status>(event));
+    verdicts_.FindIn(FailedCommand(source, index, status), event,
                      "program.exit/" + WordForId(ProgramIn(text)),
-                     fmt::format("{} ends with status {}", Quoted(text), status.number(2)),
-                     /*names_function=*/false, LastErrorsOn(status.node));
+                     fmt::format("{} ends with status {}", Quoted(text), status),
+                     /*names_function=*/false, LastErrorsOn(event.node));
   }
 
-  const ClusterPlan& plan_;
-  const ScriptReader& read_script_;
-  Verdicts& verdicts_;
   std::map<Key, Command> commands_;
   std::deque<ClusterEvent> errors_;  // ends of programs that wait for kLogDelay
   std::map<int, std::vector<std::string>> errors_logged_;  // in the system log of each node
@@ -346,8 +342,8 @@ class CommandJudge : public EventJudge {
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeCommandJudge(const ClusterCase& judged, Verdicts& verdicts) {
-  return std::make_unique<CommandJudge>(judged, verdicts);
+std::unique_ptr<EventJudge> MakeCommandJudge(Judging& all) {
+  return std::make_unique<CommandJudge>(all);
 }
 
 }  // namespace cluster

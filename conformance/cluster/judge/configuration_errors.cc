@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/core/text.h"
+#include "sim/trace/cluster/corosync_log.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -37,13 +38,7 @@ size_t Likeness(const Setting& setting, const std::set<std::string>& said) {
 
 std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
                              std::string_view complaint) {
-  // "parser error: /etc/corosync/corosync.conf:12: ..."
-  constexpr std::string_view kFile = "corosync.conf:";
-  int line = 0;
-  if (const size_t at = complaint.find(kFile); at != complaint.npos) {
-    std::string_view rest = complaint.substr(at + kFile.size());
-    line = ParseNumber<int>(TakeTo(rest, ":")).value_or(0);
-  }
+  const int line = LineInParserError(complaint);
   const std::vector<Setting> read = ConfigurationFile(file).settings();
   const std::set<std::string> said = LowerWordsIn(complaint);
   std::string place;

@@ -5,14 +5,16 @@
 #include <algorithm>
 #include <deque>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "conformance/cluster/judge/configuration_errors.h"
-#include "conformance/cluster/judge/daemon_log.h"
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
+#include "sim/trace/cluster/corosync_log.h"
+#include "sim/trace/cluster/pacemaker_log.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -28,10 +30,12 @@ struct DaemonLife {
   bool joined = false;  // it has had a membership, if only with itself
   bool served = false;  // its services have been ready
   bool stops = false;
-  bool has_reason = false;  // to end
-  bool was_asked = false;   // to reload
-  bool was_down = false;    // its interface
-  std::string assertion = {};
+  bool has_reason = false;       // to end
+  bool was_asked = false;        // to reload
+  bool was_down = false;         // its interface
+  bool was_told_to_end = false;  // by a command
+  std::set<int> signals = {};    // from commands
+  std::optional<ev::Says> assertion = {};
   SanitizerLines sanitizer = {};
   std::optional<Nanos> reported = {};  // when a sanitizer's last report ended
   std::deque<std::string> last_lines = {};
@@ -40,26 +44,26 @@ struct DaemonLife {
 struct DaemonHome {
   DaemonLife daemon;
   bool down = false;
-  std::string file;           // corosync.conf, but for what commands have done to it
-  std::string next_sections;  // of a `start` that has not happened yet
-  bool unproven = true;       // no daemon has started with this file and build
+  std::string file;               // corosync.conf, but for what commands have done to it
+  std::string next_sections;      // of a `start` that has not happened yet
+  bool has_edited_files = false;  // a command has written in /etc/corosync
+  bool has_other_daemon = false;  // a command has started one
+  bool unproven = true;           // no daemon has started with this file and build
 };
 
 class DaemonJudge : public EventJudge {
  public:
-  DaemonJudge(const ClusterCase& judged, Verdicts& verdicts)
-      : case_(judged), plan_(judged.plan), verdicts_(verdicts) {
-    for (size_t i = 0; i < judged.files.size(); ++i) homes_.at(i).file = judged.files[i];
+  explicit DaemonJudge(Judging& all) : EventJudge(all) {
+    for (size_t i = 0; i < case_.files.size(); ++i) homes_.at(i).file = case_.files[i];
   }
 
   void Take(const ClusterEvent& event) override {
     JudgeRefusals(event.at - kLogDelay);
     // The plan's time begins only when pacemaker has done its first work.
     if (event.kind == EventKind::kFormed ||
-        (event.kind == EventKind::kSystemLog && HasAnyOf(event.text, {"pacemaker"})))
+        (event.kind == EventKind::kSystemLog && IsLineOfPacemaker(event.As<ev::SystemLog>().line)))
       formed_ = true;
     if (event.kind == EventKind::kStep) OnStep(event);
-    if (event.kind == EventKind::kRuns) has_commands_ = true;
     if (event.node == kNoNode) return;
     DaemonHome& home = HomeOf(event.node);
     switch (event.kind) {
@@ -71,12 +75,16 @@ class DaemonJudge : public EventJudge {
         home.daemon.stops = true;
         return;
       case EventKind::kPhase:
-        if (static_cast<Phase>(event.number(0)) == Phase::kMembership) home.daemon.joined = true;
-        if (static_cast<Phase>(event.number(0)) != Phase::kReady) return;
+        if (event.As<ev::Phase>().phase == Phase::kMembership) home.daemon.joined = true;
+        if (event.As<ev::Phase>().phase != Phase::kReady) return;
         if (!std::exchange(home.daemon.served, true)) home.unproven = false;
         return;
       case EventKind::kLog:
-        return OnLog(event, home);
+        return OnLog(event, event.As<ev::Log>().line, home.daemon);
+      case EventKind::kSays:
+        return OnMeaning(event, event.As<ev::Says>(), home);
+      case EventKind::kEffect:
+        return OnEffect(event.As<ev::Effect>(), home);
       case EventKind::kRefused:
         return refusals_.push_back(event);
       case EventKind::kEnd:
@@ -108,15 +116,8 @@ class DaemonJudge : public EventJudge {
   }
 
   void OnStep(const ClusterEvent& event) {
-    const ClusterStep& step = plan_.steps.at(static_cast<size_t>(event.number(0)));
+    const ClusterStep& step = StepOf(event);
     if (step.verb == Verb::kReload || step.changes_nodelist()) reloads_ = true;
-    if (step.verb == Verb::kCall && CallsEndDaemon(step.text)) has_commands_ = true;
-    if (step.verb == Verb::kRun) {
-      has_commands_ = true;
-      // What corosync says to a command's own reload is for the step to expect.
-      if (HasAnyOf(step.text, {"corosync.conf", "/etc/corosync", "authkey"})) edited_ = true;
-      if (HasAnyOf(step.text, {"cfgtool", "reload"})) reloads_ = false;
-    }
     bool has_daemon = false;
     for (int i = 0; i < plan_.size(); ++i) {
       DaemonHome& home = HomeOf(i);
@@ -140,34 +141,38 @@ class DaemonJudge : public EventJudge {
     }
   }
 
-  void OnLog(const ClusterEvent& event, DaemonHome& home) {
-    constexpr size_t kMostLines = 6;
-    DaemonLife& daemon = home.daemon;
-    const std::string& line = event.text;
-    daemon.last_lines.push_back(line);
-    if (daemon.last_lines.size() > kMostLines) daemon.last_lines.pop_front();
-    Report(daemon.sanitizer.Take(event), daemon, event.at);
-    if (HasAnyOf(line, {": Assertion `"})) daemon.assertion = line;
-    if (TellsReasonToEnd(line)) daemon.has_reason = true;
-    if (TellsMissingLink(line) && !daemon.was_down) {
-      verdicts_.GiveUp({DaemonOn(event.node) + " could not create a link: " + Unmarked(line),
-                        LastWords(event.node)});
-    }
-    if (reloads_ && TellsIgnoredSetting(line)) verdicts_.Remark(event, Unmarked(line));
-    // Only the daemon that was asked answers, but each one reads its own file.
-    if (reloads_ && TellsRefusedReload(line)) {
-      verdicts_.Find(
-          event, "command.expected/reload",
-          PlaceOfComplaint(case_, home.file, line) +
-              "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + Unmarked(line));
-    }
+  void OnEffect(const ev::Effect& done, DaemonHome& home) {
+    using enum CommandEffect;
+    // What corosync says to a command's own reload is for the step to expect.
+    if (done.effect == kReloads) reloads_ = false;
+    if (done.effect == kWritesFile) home.has_edited_files = true;
+    if (done.effect == kStartsDaemon) home.has_other_daemon = true;
+    if (done.effect == kSignalsDaemon) home.daemon.signals.insert(done.signal);
+    if (AsksDaemonToEnd(done)) home.daemon.was_told_to_end = true;
   }
 
-  // Without "error   [TOTEM ] ".
-  static std::string Unmarked(const std::string& line) {
-    constexpr size_t kLongestMark = 32;
-    const size_t end = line.find("] ");
-    return end < kLongestMark ? line.substr(end + 2) : line;
+  void OnLog(TimeAndNode at, const std::string& line, DaemonLife& daemon) {
+    constexpr size_t kMostLines = 6;
+    daemon.last_lines.push_back(line);
+    if (daemon.last_lines.size() > kMostLines) daemon.last_lines.pop_front();
+    Report(daemon.sanitizer.Take(at, line), daemon, at.at);
+  }
+
+  void OnMeaning(TimeAndNode at, const ev::Says& says, DaemonHome& home) {
+    using enum LogMeaning;
+    const std::string message = MessageInLog(says.line);
+    if (says.meaning == kAssertionFails) home.daemon.assertion = says;
+    if (says.meaning == kMustEnd) home.daemon.has_reason = true;
+    if (says.meaning == kLacksLink && !home.daemon.was_down)
+      verdicts_.GiveUp(
+          {DaemonOn(at.node) + " could not create a link: " + message, LastWords(at.node)});
+    if (reloads_ && says.meaning == kIgnoresSetting) verdicts_.Remark(at, message);
+    // Only the daemon that was asked answers, but each one reads its own file.
+    if (reloads_ && says.meaning == kRefusesReload) {
+      verdicts_.Find(at, "command.expected/reload",
+                     PlaceOfComplaint(case_, home.file, says.line) +
+                         "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + message);
+    }
   }
 
   void Report(const std::optional<SanitizerFinding>& report, DaemonLife& daemon, Nanos now) {
@@ -182,16 +187,17 @@ class DaemonJudge : public EventJudge {
       const ClusterEvent& event = refusals_.front();
       const DaemonLife& daemon = HomeOf(event.node).daemon;
       if (!daemon.runs || daemon.stops || daemon.has_reason || !daemon.served) continue;
-      if (static_cast<Source>(event.number(0)) == Source::kStep) {
+      const auto& refused = event.As<ev::Refused>();
+      if (refused.source == Source::kStep) {
         if (!daemon.was_asked) continue;  // the request was for the daemon before this one
         verdicts_.Find(event, "command.expected/reload",
-                       "corosync refuses the reload with " + event.text);
+                       "corosync refuses the reload with " + refused.error);
         continue;
       }
-      const auto index = static_cast<size_t>(event.number(1));
+      const auto index = static_cast<size_t>(refused.index);
       const std::string text =
-          "refuses the initial key " + Quoted(plan_.keys.at(index).key) + " with " + event.text;
-      if (event.text != "CS_ERR_ACCESS") {
+          "refuses the initial key " + Quoted(plan_.keys.at(index).key) + " with " + refused.error;
+      if (refused.error != "CS_ERR_ACCESS") {
         verdicts_.Find(event, "command.expected/key", "corosync " + text);
         continue;
       }
@@ -204,11 +210,11 @@ class DaemonJudge : public EventJudge {
 
   void OnEnd(const ClusterEvent& event, DaemonHome& home) {
     const DaemonLife& daemon = home.daemon;
-    const auto status = static_cast<int>(event.number(0));
+    const auto status = event.As<ev::End>().status;
     const bool refuses = !daemon.served && IsRefusal(status);
     if (WIFSIGNALED(status) && IsSignalOfDefect(WTERMSIG(status))) {
       JudgeCrash(event, daemon, SignalName(WTERMSIG(status)));
-    } else if (IsExplained(event, daemon, status) || (refuses && edited_)) {
+    } else if (IsExplained(event, home, status) || (refuses && home.has_edited_files)) {
     } else if (refuses && home.unproven) {
       return GiveUpOnStart(event, home);
     } else if (daemon.joined || formed_) {
@@ -226,39 +232,37 @@ class DaemonJudge : public EventJudge {
     return WIFEXITED(status) && std::ranges::count(kRefusalsToStart, WEXITSTATUS(status)) != 0;
   }
 
-  [[nodiscard]] bool IsExplained(const ClusterEvent& event, const DaemonLife& daemon,
-                                 int status) const {
+  static bool IsExplained(const ClusterEvent& event, const DaemonHome& home, int status) {
+    const DaemonLife& daemon = home.daemon;
     if (daemon.has_reason || (daemon.reported && event.at - *daemon.reported < kSecond))
       return true;
     // With udpu, corosync refuses to start without its address.
     if (daemon.was_down && !daemon.served) return true;
-    if (WIFSIGNALED(status)) {
-      constexpr int kOfUsers[] = {SIGTERM, SIGKILL, SIGINT, SIGQUIT, SIGHUP, SIGUSR1, SIGUSR2};
-      return (has_commands_ && std::ranges::count(kOfUsers, WTERMSIG(status)) != 0) ||
+    if (WIFSIGNALED(status))
+      return daemon.signals.contains(WTERMSIG(status)) ||
              (daemon.stops && WTERMSIG(status) == SIGTERM);
-    }
-    if (WEXITSTATUS(status) == 0) return has_commands_ || daemon.stops;
-    return has_commands_ && WEXITSTATUS(status) == kAlreadyRunning;
+    if (WEXITSTATUS(status) == 0) return daemon.was_told_to_end || daemon.stops;
+    return home.has_other_daemon && WEXITSTATUS(status) == kAlreadyRunning;
   }
 
   void JudgeCrash(const ClusterEvent& event, const DaemonLife& daemon, const std::string& signal) {
-    if (daemon.assertion.empty()) {
+    if (!daemon.assertion) {
       return verdicts_.FindIn(kDaemonProgram, event,
                               "daemon.crash/" + signal + (daemon.stops ? "-at-stop" : ""),
                               "corosync crashes with " + signal, /*names_function=*/true);
     }
-    // "corosync: FILE:LINE: FUNCTION: Assertion `...' failed." Builds differ in the line.
-    const std::string before = daemon.assertion.substr(0, daemon.assertion.find(": Assertion `"));
-    verdicts_.FindIn(kDaemonProgram, event, "daemon.crash/" + before.substr(before.rfind(' ') + 1),
-                     daemon.assertion);
+    // The id has the function, because builds differ in the line.
+    verdicts_.FindIn(kDaemonProgram, event, "daemon.crash/" + daemon.assertion->name,
+                     daemon.assertion->line);
   }
 
   void GiveUpOnStart(const ClusterEvent& event, const DaemonHome& home) {
     std::string complaint;
     for (const std::string& line : home.daemon.last_lines) {
-      if (!line.empty() && !TellsShutdown(line)) complaint = Unmarked(line);
+      const std::optional<ev::Says> says = MeaningOfLog(line);
+      if (!line.empty() && !(says && ClosesConnections(*says))) complaint = MessageInLog(line);
     }
-    const bool refuses = IsRefusal(static_cast<int>(event.number(0)));
+    const bool refuses = IsRefusal(event.As<ev::End>().status);
     const std::string place = refuses ? PlaceOfComplaint(case_, home.file, complaint) : "";
     verdicts_.GiveUp({place + DaemonOn(event.node) +
                           (formed_ ? " did not start" : " ended before the cluster formed") +
@@ -266,21 +270,16 @@ class DaemonJudge : public EventJudge {
                       LastWords(event.node)});
   }
 
-  const ClusterCase& case_;
-  const ClusterPlan& plan_;
-  Verdicts& verdicts_;
   std::vector<DaemonHome> homes_ = std::vector<DaemonHome>(plan_.nodes.size());
   std::deque<ClusterEvent> refusals_;
   bool formed_ = false;
-  bool has_commands_ = false;  // one has run, and may have told a daemon to end
-  bool edited_ = false;        // a command may have changed the configuration
-  bool reloads_ = false;       // the last reload was a step's
+  bool reloads_ = false;  // the last reload was a step's
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged, Verdicts& verdicts) {
-  return std::make_unique<DaemonJudge>(judged, verdicts);
+std::unique_ptr<EventJudge> MakeDaemonJudge(Judging& all) {
+  return std::make_unique<DaemonJudge>(all);
 }
 
 }  // namespace cluster

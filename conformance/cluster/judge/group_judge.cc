@@ -13,17 +13,14 @@
 
 #include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-constexpr std::string_view kNewRing = "A new membership (";
-
 using Process = int64_t;
 using Message = std::pair<Process, int64_t>;  // sender and number
-using Ring = std::pair<int64_t, int64_t>;
+using Ring = std::pair<int64_t, uint64_t>;
 
 // What a process hears from one synchronisation of the group to the next. The first stretch of a
 // process begins with its own join, and has no ring.
@@ -65,8 +62,6 @@ struct Hearer {
   const ClusterEvent* calm = nullptr;  // it has lived to see the cluster come back
 };
 
-Message MessageIn(const ClusterEvent& event) { return {event.number(0), event.number(1)}; }
-
 class GroupJudge {
  public:
   GroupJudge(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts)
@@ -76,23 +71,21 @@ class GroupJudge {
     bool has_formed = false;
     for (const ClusterEvent& event : trace.events) {
       if (event.kind == EventKind::kStart) synchronised[event.node] = Phase::kReady;
-      if (event.kind == EventKind::kGot) {
-        delivered_.try_emplace(MessageIn(event),
-                               Delivered{event.at, delivered_.size(), event.number(2) != 0});
+      if (const auto* got = event.If<ev::Got>()) {
+        delivered_.try_emplace({got->sender, got->message},
+                               Delivered{event.at, delivered_.size(), got->size != 0});
       }
-      const auto phase = static_cast<Phase>(event.number(0));
-      if (event.kind == EventKind::kPhase && phase >= Phase::kMembership)
-        synchronised[event.node] = phase;
+      if (const auto* entered = event.If<ev::Phase>();
+          entered && entered->phase >= Phase::kMembership)
+        synchronised[event.node] = entered->phase;
       has_formed = has_formed || event.kind == EventKind::kFormed;
-      if (event.kind == EventKind::kWatch) probes[event.node] = event.number(0);
+      if (event.kind == EventKind::kWatch) probes[event.node] = event.As<ev::Watch>().process;
       if (event.kind == EventKind::kBlind || event.kind == EventKind::kStop) {
         ended_.emplace(probes[event.node], event.at);
       }
-      const size_t at =
-          event.kind == EventKind::kLog ? event.text.find(kNewRing) : std::string::npos;
-      if (at == std::string::npos) continue;
-      std::string_view rest = std::string_view(event.text).substr(at + kNewRing.size());
-      const std::string ring(TakeTo(rest, ")"));
+      const auto* const says = event.If<ev::Says>();
+      if (says == nullptr || says->meaning != LogMeaning::kNewRing) continue;
+      const std::string& ring = says->name;
       rings_[event.node].emplace(ring, event.at);
       if (has_formed && synchronised[event.node] != Phase::kReady) {
         interrupted_at_ = std::min(interrupted_at_, event.at);
@@ -103,12 +96,13 @@ class GroupJudge {
 
   void Run() {
     for (const ClusterEvent& event : trace_.events) Hear(event);
+    if (verdicts_.HasClause("group.gap"))
+      verdicts_.Suspend(0, "group.same", "a gap makes the messages differ, too");
     for (size_t i = 0; i < hearers_.size(); ++i) {
       const Places places = PlacesAt(hearers_[i]);
       for (size_t j = i + 1; j < hearers_.size(); ++j) {
         CompareOrders(hearers_[i], places, hearers_[j]);
-        // A gap makes them differ, too.
-        if (!verdicts_.HasClause("group.gap")) CompareStretches(hearers_[i], hearers_[j]);
+        if (!verdicts_.IsSuspended("group.same")) CompareStretches(hearers_[i], hearers_[j]);
       }
     }
   }
@@ -120,13 +114,13 @@ class GroupJudge {
   [[nodiscard]] std::string NameOf(Process process) const {
     return trace_.NameOf(NodeOfProcess(process));
   }
-  void Find(const ClusterEvent& at, const std::string& id, const std::string& text, Process other) {
+  void Find(TimeAndNode at, const std::string& id, const std::string& text, Process other) {
     verdicts_.Find(at, id, text, Only(NodeOfProcess(other)));
   }
 
   void Hear(const ClusterEvent& event) {
     if (event.kind == EventKind::kWatch) {
-      living_[event.node] = &hearers_.emplace_back(Hearer{event.number(0)});
+      living_[event.node] = &hearers_.emplace_back(Hearer{event.As<ev::Watch>().process});
       hearers_.back().synchronised_at = event.at;
     }
     if (event.kind == EventKind::kBlind) living_.erase(event.node);
@@ -140,20 +134,19 @@ class GroupJudge {
     const auto found = living_.find(event.node);
     if (found == living_.end()) return;
     Hearer& hearer = *found->second;
-    const Process sender = event.number(0);
     switch (event.kind) {
       case EventKind::kQuorum:
-        hearer.members = static_cast<NodeSet>(event.number(1));
+        hearer.members = event.As<ev::Quorum>().members;
         return;
       case EventKind::kLast:
-        hearer.last_said = event.number(0);
+        hearer.last_said = event.As<ev::Last>().message;
         return;
       case EventKind::kRing:
         return OnRing(hearer, event);
       case EventKind::kJoins:
         return OnJoin(hearer, event);
       case EventKind::kMeets:
-        hearer.arriving.insert(sender);
+        hearer.arriving.insert(event.As<ev::Meets>().process);
         return;
       case EventKind::kView:
         return OnView(hearer, event);
@@ -161,16 +154,18 @@ class GroupJudge {
         return OnLeave(hearer, event);
       case EventKind::kGot:
         return OnMessage(hearer, event);
-      case EventKind::kBroken:
+      case EventKind::kBroken: {
+        const Process sender = event.As<ev::Broken>().sender;
         hearer.last.erase(sender);
         return Find(event, "group.whole", "gets a damaged message of " + NameOf(sender), sender);
+      }
       default:
         return;
     }
   }
 
   static void OnJoin(Hearer& hearer, const ClusterEvent& event) {
-    const Process process = event.number(0);
+    const Process process = event.As<ev::Joins>().process;
     hearer.last[process] = {0, event.at};
     hearer.arriving.insert(process);
     if (process == hearer.self) hearer.stretches.push_back({std::nullopt, &event});
@@ -182,10 +177,11 @@ class GroupJudge {
     std::set<Process> told = std::exchange(hearer.arriving, {});
     told.insert(hearer.view.begin(), hearer.view.end());
     const bool is_first = hearer.added.empty();
-    for (const Process process : event.numbers) {
+    const std::vector<Process>& view = event.As<ev::View>().processes;
+    for (const Process process : view) {
       if (!hearer.view.contains(process)) hearer.added[process] = event.at;
     }
-    hearer.view = {event.numbers.begin(), event.numbers.end()};
+    hearer.view = {view.begin(), view.end()};
     std::vector<Process> odd;
     std::ranges::set_symmetric_difference(told, hearer.view, std::back_inserter(odd));
     if (is_first || odd.empty()) return;
@@ -200,11 +196,12 @@ class GroupJudge {
     hearer.synchronised_at = event.at;
     // A process hears of rings before it has joined.
     if (!hearer.view.contains(hearer.self)) return;
-    hearer.stretches.push_back({Ring(event.number(0), event.number(1)), &event});
-    LookForGhosts(event, hearer, static_cast<NodeSet>(event.number(2)));
+    const auto& ring = event.As<ev::Ring>();
+    hearer.stretches.push_back({Ring(ring.leader, ring.sequence), &event});
+    LookForGhosts(event, hearer, ring.members);
   }
 
-  void LookForGhosts(const ClusterEvent& at, const Hearer& hearer, NodeSet members) {
+  void LookForGhosts(TimeAndNode at, const Hearer& hearer, NodeSet members) {
     const Ring ring =
         hearer.stretches.empty() ? Ring() : hearer.stretches.back().ring.value_or(Ring());
     // Two known defects leave such a process after an interrupted synchronisation. Only one needs
@@ -224,7 +221,7 @@ class GroupJudge {
   }
 
   void OnLeave(Hearer& hearer, const ClusterEvent& event) {
-    const Process gone = event.number(0);
+    const Process gone = event.As<ev::Left>().process;
     hearer.last.erase(gone);
     if (!hearer.stretches.empty()) hearer.stretches.back().left.insert(gone);
     if (hearer.view.erase(gone) != 0) return;
@@ -259,9 +256,10 @@ class GroupJudge {
     if (is_unheard && (end == ended_.end() || end->second > to)) return "nobody-got-it";
     if (WereApart(node, with, from, to)) return WasInterrupted(to) ? "were-apart" : "not-told";
     for (const ClusterEvent& event : trace_.events) {
-      if (event.node != node || event.at < from || event.at > to) continue;
-      if (event.text.find("fragmented continuation") != std::string::npos) return "fragments";
-      if (event.text.find("Unknown node") != std::string::npos) return "unknown-sender";
+      const auto* const says = event.If<ev::Says>();
+      if (says == nullptr || event.node != node || event.at < from || event.at > to) continue;
+      if (says->meaning == LogMeaning::kDropsFragment) return "fragments";
+      if (says->meaning == LogMeaning::kDropsUnknownSender) return "unknown-sender";
     }
     if (is_unheard) return "nobody-got-it";
     // A sender that stays in the ring has its messages sent again.
@@ -272,7 +270,7 @@ class GroupJudge {
   }
 
   void OnMessage(Hearer& hearer, const ClusterEvent& event) {
-    const auto [sender, number] = MessageIn(event);
+    const auto [sender, number, size] = event.As<ev::Got>();
     int64_t& highest = hearer.highest[sender];
     if (number <= highest) {
       return Find(
@@ -391,7 +389,7 @@ class GroupJudge {
 
   void JudgeEnd(const ClusterEvent& calm) {
     for (const auto& [node, hearer] : living_) {
-      const ClusterEvent at = {calm.at, node};
+      const TimeAndNode at = {calm.at, node};
       hearer->calm = &calm;
       LookForGhosts(at, *hearer, hearer->members);
       for (const Process process : hearer->view) {
@@ -410,7 +408,7 @@ class GroupJudge {
     }
   }
 
-  void JudgeMember(const ClusterEvent& at, Hearer& hearer, const Hearer& other) {
+  void JudgeMember(TimeAndNode at, Hearer& hearer, const Hearer& other) {
     const std::string name = NameOf(other.self);
     if (!hearer.view.contains(other.self)) {
       Find(at, "group.absent", "lacks the process of the member " + name + " in the CPG group",

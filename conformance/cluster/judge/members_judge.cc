@@ -6,9 +6,9 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/judge/daemon_log.h"
-#include "conformance/cluster/judge/recovery_log.h"
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -35,13 +35,11 @@ struct NodeState {
 
 class MembersJudge : public EventJudge {
  public:
-  MembersJudge(const ClusterCase& judged, const ClusterTrace& trace, const RecoveryLog& recoveries,
-               Verdicts& verdicts)
-      : plan_(judged.plan),
-        rules_(judged.rules),
-        trace_(trace),
-        recoveries_(recoveries),
-        verdicts_(verdicts) {}
+  explicit MembersJudge(Judging& all) : EventJudge(all) {
+    const std::string why = "a quorum device or the plan's votes decide";
+    if (!rules_.one_verdict) verdicts_.Suspend(0, "quorum.agreed", why);
+    if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", why);
+  }
 
   void Take(const ClusterEvent& event) override {
     LookForSplit(event.at);
@@ -52,7 +50,6 @@ class MembersJudge : public EventJudge {
     }
     if (event.kind == EventKind::kQuorum) LookForSplit(event.at);
   }
-  void Finish(Nanos /*now*/, bool /*whole*/) override {}
 
  private:
   NodeState& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
@@ -76,6 +73,8 @@ class MembersJudge : public EventJudge {
         const NodeState& one = At(i);
         const NodeState& other = At(j);
         if (!one.quorate || !other.quorate || (one.members & other.members) != 0) continue;
+        if (one.members == 0 || other.members == 0 || verdicts_.IsSuspended("quorum.split"))
+          continue;
         const Nanos begin = std::max({one.since, other.since, one.held_until, other.held_until});
         const bool real =
             one.members == (one.reach & running) && other.members == (other.reach & running);
@@ -91,7 +90,7 @@ class MembersJudge : public EventJudge {
           verdicts_.Find({now}, is_first ? "quorum.split" : WithOptions("quorum.split"), text,
                          one.members | other.members);
         } else {
-          verdicts_.Remark({now}, text + "; " + rules_.may_split);
+          verdicts_.Note({{now}, ev::Allowed{"quorum.split", text + "; " + rules_.may_split}});
         }
       }
     }
@@ -102,7 +101,7 @@ class MembersJudge : public EventJudge {
       case EventKind::kUnformed:
         return TellUnformed();
       case EventKind::kStep:
-        if (!plan_.steps.at(static_cast<size_t>(event.number(0))).changes_nodelist()) return;
+        if (!StepOf(event).changes_nodelist()) return;
         for (NodeState& node : nodes_) node.has_old_nodelist = node.runs;
         return;
       case EventKind::kLook:
@@ -113,11 +112,10 @@ class MembersJudge : public EventJudge {
         }
         return;
       case EventKind::kTwice: {
-        const auto nodes = static_cast<NodeSet>(event.number(1));
-        return verdicts_.Find(event, "resource.once",
-                              plan_.once.at(static_cast<size_t>(event.number(0))) +
-                                  " is on several nodes: " + trace_.NamesOf(nodes),
-                              nodes);
+        const auto [index, nodes] = event.As<ev::Twice>();
+        return verdicts_.Find(
+            event, "resource.once",
+            plan_.once.at(index) + " is on several nodes: " + trace_.NamesOf(nodes), nodes);
       }
       case EventKind::kStorm: {
         // The known storm is one of join messages.
@@ -125,11 +123,12 @@ class MembersJudge : public EventJudge {
           return node.runs &&
                  (node.phase < Phase::kMembership || event.at - node.phase_at < kSecond);
         });
-        return verdicts_.Find(event, forms ? "daemon.storm" : "daemon.storm/settled",
-                              fmt::format("{} datagrams in one second", event.number(0)));
+        return verdicts_.Find(
+            event, forms ? "daemon.storm" : "daemon.storm/settled",
+            fmt::format("{} datagrams in one second", event.As<ev::Storm>().datagrams));
       }
       case EventKind::kUnjudged:
-        return verdicts_.LeaveOut(event, kEndOfRun, event.text);
+        return LeaveOutEnd(event, event.As<ev::Unjudged>().why);
       case EventKind::kRestless:
         return JudgeUnrest(event);
       case EventKind::kCalm:
@@ -157,19 +156,19 @@ class MembersJudge : public EventJudge {
         node = {.reach = node.reach, .held_until = node.held_until};
         return;
       case EventKind::kReach:
-        node.reach = static_cast<NodeSet>(event.number(0));
+        node.reach = event.As<ev::Reach>().nodes;
         return;
       case EventKind::kHeld:
-        node.held_until = std::max(node.held_until, event.number(0));
+        node.held_until = std::max(node.held_until, event.As<ev::Held>().until);
         return;
       case EventKind::kPhase:
-        node.phase = static_cast<Phase>(event.number(0));
+        node.phase = event.As<ev::Phase>().phase;
         node.phase_at = event.at;
         node.rings += node.phase == Phase::kMembership ? 1 : 0;
         return;
       case EventKind::kBlind:
       case EventKind::kQuorum: {
-        const std::pair view(event.number(0) != 0, static_cast<NodeSet>(event.number(1)));
+        const std::pair view(QuorumIn(event).is_quorate, QuorumIn(event).members);
         if (view != std::pair(node.quorate, node.members)) {
           node.has_old_vote = rules_.device_poll != 0 && view == std::pair(true, node.members) &&
                               !Has(node.members, 0) && event.at - node.since < kLogDelay;
@@ -179,11 +178,21 @@ class MembersJudge : public EventJudge {
         if (node.members == plan_.members()) node.rings = 0;
         return;
       }
-      case EventKind::kLog:
-        if (TellsReload(event.text)) node.has_old_nodelist = false;
+      case EventKind::kNoProvider:
+        return verdicts_.Suspend(0, "quorum.*,members.answers",
+                                 "corosync.conf has no `quorum.provider`", "quorum");
+      case EventKind::kEffect:
+        if (!AffectsVotes(event.As<ev::Effect>())) return;
+        rules_.may_split = kVotesByHand;
+        rules_.by_majority = false;
+        return verdicts_.Suspend(event.at, "quorum.agreed,quorum.majority",
+                                 SentenceOfEffect(event.As<ev::Effect>()),
+                                 "a part of the final quorum");
+      case EventKind::kSays:
+        if (event.As<ev::Says>().meaning == LogMeaning::kReloads) node.has_old_nodelist = false;
         return;
       case EventKind::kCmap:
-        node.cmap = static_cast<NodeSet>(event.number(0));
+        node.cmap = event.As<ev::Cmap>().members;
         return;
       case EventKind::kAnswers:
         node.answers = event;
@@ -197,7 +206,7 @@ class MembersJudge : public EventJudge {
 
   void JudgeSpin(const ClusterEvent& event) {
     const std::string text = "corosync polls for a second without any wait";
-    switch (static_cast<Spin>(event.number(1))) {
+    switch (event.As<ev::Spins>().spin) {
       case Spin::kClientWaits:
         return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin/client-waits",
                                 text + ", while a client waits");
@@ -207,6 +216,18 @@ class MembersJudge : public EventJudge {
         return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin",
                                 "corosync never waits, though nothing happens");
     }
+  }
+
+  // `knows_return`: it is certain that the cluster has failed to recover.
+  void LeaveOutEnd(TimeAndNode at, const std::string& why, bool knows_return = false) {
+    std::string clauses;
+    for (const auto& [id, when, promise] : ClusterClauses()) {
+      if (knows_return ? when == JudgedWhen::kAtEnd && id != "members.return"
+                       : when != JudgedWhen::kAlways)
+        AddListed(clauses, id, ",");
+    }
+    verdicts_.LeaveOut(at, Omission::kPartial, clauses,
+                       knows_return ? "a part of the end" : "the end", why);
   }
 
   void TellUnformed() {
@@ -227,14 +248,15 @@ class MembersJudge : public EventJudge {
 
   void JudgeUnrest(const ClusterEvent& event) {
     if (!rules_.must_merge) {
-      return verdicts_.LeaveOut(event, kEndOfRun, "the nodes have different settings");
+      return LeaveOutEnd(event, "the nodes have different settings");
     }
     const auto is_behind = [](const NodeState& node) {
       return node.has_old_nodelist && !node.stops;
     };
     if (std::ranges::any_of(nodes_, is_behind)) {
-      return verdicts_.LeaveOut(event, kEndOfRun, "a node has missed the reload of the nodelist");
+      return LeaveOutEnd(event, "a node has missed the reload of the nodelist");
     }
+    LeaveOutEnd(event, "the cluster has not recovered", /*knows_return=*/true);
     const NodeSet running = Running();
     const std::string late =
         FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last failure it ";
@@ -242,11 +264,11 @@ class MembersJudge : public EventJudge {
     for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
       for (int i = 0; i < plan_.size(); ++i) {
         const NodeState& node = At(i);
-        const ClusterEvent at = {event.at, i};
+        const TimeAndNode at = {event.at, i};
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         if (!node.runs) continue;
         if (reason == "stop" && node.stops) {
-          return verdicts_.FindIn(kBlockedDaemon, at, "daemon.hang/at-stop",
+          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "daemon.hang/at-stop",
                                   late + "has not ended after SIGTERM");
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
@@ -254,16 +276,16 @@ class MembersJudge : public EventJudge {
           const std::string how = recoveries_.keeps_node_out() ? "failed-list"
                                   : alone                      ? "forming-alone"
                                                                : "forming";
-          return verdicts_.FindIn(kBlockedDaemon, at, "members.return/" + how,
+          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "members.return/" + how,
                                   late + "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
-          return verdicts_.FindIn(kBlockedDaemon, at, "members.return/synchronising",
+          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "members.return/synchronising",
                                   late + "still synchronises");
         }
         if (reason == "apart" && node.members != (node.reach & running)) {
           const bool more = (node.members & ~(node.reach & running)) != 0;
-          return verdicts_.FindIn(kBlockedDaemon, at,
+          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at,
                                   more ? "members.return/stale" : "members.return/apart",
                                   late + "has the members " + trace_.NamesOf(node.members) +
                                       ", but reaches " + trace_.NamesOf(node.reach & running));
@@ -272,10 +294,10 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  void JudgeCalm(const ClusterEvent& at, const NodeState& node) {
+  void JudgeCalm(TimeAndNode at, const NodeState& node) {
     const std::string members = trace_.NamesOf(node.members);
     if (!node.cmap) {
-      verdicts_.FindIn(kBlockedDaemon, at, "daemon.hang/no-answer",
+      verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "daemon.hang/no-answer",
                        "corosync does not answer a client of CMAP");
     } else if (*node.cmap != node.members) {
       verdicts_.Find(
@@ -284,56 +306,52 @@ class MembersJudge : public EventJudge {
     }
     if (node.answers && node.since < looked_at_) JudgeAnswers(*node.answers, node);
     const int first = std::countr_zero(node.members);
-    if (rules_.one_verdict && first < plan_.size() && At(first).quorate != node.quorate) {
+    if (first < plan_.size() && At(first).quorate != node.quorate) {
       return verdicts_.Find(at, WithOptions("quorum.agreed"),
                             "only some members of one partition are quorate: " + members,
                             node.members);
     }
     const bool most = 2 * std::popcount(node.members) > std::popcount(plan_.members());
-    const bool whole = rules_.whole_quorate && node.members == plan_.members();
+    const bool whole = node.members == plan_.members();
     if ((rules_.by_majority || whole) && node.quorate != most) {
       verdicts_.Find(at, WithOptions("quorum.majority"),
                      (node.quorate ? "is quorate with " : "is not quorate with ") + members);
     }
   }
 
-  void JudgeAnswers(const ClusterEvent& answers, const NodeState& node) {
+  void JudgeAnswers(const ClusterEvent& event, const NodeState& node) {
+    const auto& answers = event.As<ev::Answers>();
     const auto differs = [&](const std::string& id, const std::string& text) {
-      verdicts_.Find(answers, "members.answers/" + id,
+      verdicts_.Find(event, "members.answers/" + id,
                      fmt::format("{}, but its clients last received \"{}quorate: {}\"", text,
                                  node.quorate ? "" : "not ", trace_.NamesOf(node.members)));
     };
-    if ((answers.number(0) != 0) != node.quorate) {
-      differs("quorum_getquorate", fmt::format("quorum_getquorate says {}", answers.number(0)));
+    if ((answers.quorate != 0) != node.quorate) {
+      differs("quorum_getquorate", fmt::format("quorum_getquorate says {}", answers.quorate));
     }
-    if ((answers.number(1) != 0) != node.quorate) {
+    if (answers.has_quorate_flag != node.quorate) {
       differs("flag", node.quorate ? "votequorum_getinfo lacks the quorate flag"
                                    : "votequorum_getinfo has the quorate flag");
     }
-    if (const auto voters = static_cast<NodeSet>(answers.number(2)); voters != node.members) {
+    if (const NodeSet voters = answers.voters; voters != node.members) {
       return differs("voters", "votequorum_getinfo calls these members: " + trace_.NamesOf(voters));
     }
-    if (rules_.by_majority && (answers.number(3) != std::popcount(node.members) ||
-                               answers.number(4) != std::popcount(plan_.members()))) {
+    if (rules_.by_majority && (answers.votes != std::popcount(node.members) ||
+                               answers.expected_votes != std::popcount(plan_.members()))) {
       differs("votes", fmt::format("votequorum_getinfo counts {} of {} expected votes",
-                                   answers.number(3), answers.number(4)));
+                                   answers.votes, answers.expected_votes));
     }
   }
 
-  const ClusterPlan& plan_;
-  const ClusterRules& rules_;
-  const ClusterTrace& trace_;
-  const RecoveryLog& recoveries_;
-  Verdicts& verdicts_;
+  ClusterRules rules_ = case_.rules;
   std::vector<NodeState> nodes_ = std::vector<NodeState>(plan_.nodes.size());
   Nanos looked_at_ = 0;
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged, const ClusterTrace& trace,
-                                             const RecoveryLog& recoveries, Verdicts& verdicts) {
-  return std::make_unique<MembersJudge>(judged, trace, recoveries, verdicts);
+std::unique_ptr<EventJudge> MakeMembersJudge(Judging& all) {
+  return std::make_unique<MembersJudge>(all);
 }
 
 }  // namespace cluster

@@ -14,7 +14,7 @@ TEST(MembersJudge, KnowsTheOldVoteOnlyByItsQuickReturn) {
         .Reach(1, "ac")
         .Ring(5, "ac", true)
         .Ring(6, "b", false)
-        .Event(6 + pause, "b", EventKind::kQuorum, {1, 2})
+        .Event(6 + pause, "b", ev::Quorum{true, 2})
         .Ids("quorum.split");
   };
   EXPECT_EQ(quorate_after(0.01, "quorum.device.model: cmapsim"), "quorum.split/old-vote");

@@ -5,13 +5,15 @@
 #include <initializer_list>
 #include <string>
 
+#include "sim/trace/cluster/corosync_log.h"
+
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
 void Log(RecoveryLog& log, std::initializer_list<const char*> lines) {
   for (const char* const line : lines) {
-    log.Take({.at = 5, .node = 0, .text = std::string("debug   [TOTEM ] ") + line});
+    log.Take({{5, 0}, MeaningOfLog(std::string("debug   [TOTEM ] ") + line).value()});
   }
 }
 

@@ -3,7 +3,6 @@
 #include <map>
 #include <utility>
 
-#include "conformance/cluster/judge/daemon_log.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"
 
@@ -47,31 +46,33 @@ Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues
 // Compares the keys of a daemon that has reloaded with those of one that starts with its file.
 class ReloadJudge : public EventJudge {
  public:
-  ReloadJudge(const ClusterCase& judged, Verdicts& verdicts)
-      : plan_(judged.plan), verdicts_(verdicts) {}
+  using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
-    if (event.kind == EventKind::kStep)
-      OnStep(plan_.steps.at(static_cast<size_t>(event.number(0))));
+    if (event.kind == EventKind::kStep) OnStep(StepOf(event));
     if (event.node == kNoNode || event.node >= plan_.size()) return;
     Reloader& node = nodes_[static_cast<size_t>(event.node)];
     if (event.kind == EventKind::kStart) node.has_objected = false;
-    if (event.kind == EventKind::kLog) {
-      node.has_objected =
-          node.has_objected || TellsIgnoredSetting(event.text) || TellsRefusedReload(event.text);
+    if (const auto* says = event.If<ev::Says>()) {
+      node.has_objected |= says->meaning == LogMeaning::kIgnoresSetting ||
+                           says->meaning == LogMeaning::kRefusesReload;
     }
-    if (event.kind != EventKind::kKeys) return;
-    if (event.number(1) == 0) {
-      if (!node.has_objected && !sets_keys_) node.reloaded[event.number(0)] = event;
-    } else if (const auto found = node.reloaded.find(event.number(0));
-               found != node.reloaded.end()) {
-      Compare(found->second, KeysIn(event.text));
+    if (const auto* done = event.If<ev::Effect>())
+      sets_keys_ |=
+          done->effect == CommandEffect::kSetsKey || done->effect == CommandEffect::kUsesSockets;
+    const auto* const read = event.If<ev::Keys>();
+    if (read == nullptr) return;
+    if (!read->is_of_new_daemon) {
+      if (!node.has_objected && !sets_keys_) node.reloaded.insert_or_assign(read->reload, event);
+    } else if (node.reloaded.contains(read->reload)) {
+      Compare(node.reloaded.at(read->reload), KeysIn(read->keys));
     }
   }
   void Finish(Nanos now, bool whole) override {
     if (!whole || !is_owed_) return;
-    verdicts_.LeaveOut({now}, std::string(kPartOfCommand) + "reload.keys",
-                       "no daemon has taken all of the last file, or a step has set keys");
+    verdicts_.Suspend(now, "reload.keys",
+                      "no daemon has taken all of the last file, or a step has set keys",
+                      "a part of reload.keys");
   }
 
  private:
@@ -85,15 +86,11 @@ class ReloadJudge : public EventJudge {
       sets_keys_ = false;
       is_owed_ = true;
     }
-    const bool by_command =
-        step.verb == Verb::kRun &&
-        HasAnyOf(step.text, {"cmapctl -s", "cmapctl -d", "cmapctl -D", "cmapctl -p"});
-    sets_keys_ = sets_keys_ || by_command || (step.verb == Verb::kCall && CallsSetKeys(step.text));
   }
 
   void Compare(const ClusterEvent& reloaded, const KeyValues& restarted) {
     is_owed_ = false;
-    const KeyValues keys = KeysIn(reloaded.text);
+    const KeyValues keys = KeysIn(reloaded.As<ev::Keys>().keys);
     for (const KeyValues* const some : {&restarted, &keys}) {
       for (const auto& [key, value] : *some) {
         if (ValueOf(keys, key) == ValueOf(restarted, key)) continue;
@@ -110,17 +107,15 @@ class ReloadJudge : public EventJudge {
     }
   }
 
-  const ClusterPlan& plan_;
-  Verdicts& verdicts_;
   std::vector<Reloader> nodes_ = std::vector<Reloader>(plan_.nodes.size());
   bool is_owed_ = false;    // a comparison
-  bool sets_keys_ = false;  // a step since the last reload may have
+  bool sets_keys_ = false;  // a command or a call has, since the last reload
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeReloadJudge(const ClusterCase& judged, Verdicts& verdicts) {
-  return std::make_unique<ReloadJudge>(judged, verdicts);
+std::unique_ptr<EventJudge> MakeReloadJudge(Judging& all) {
+  return std::make_unique<ReloadJudge>(all);
 }
 
 }  // namespace cluster

@@ -39,8 +39,7 @@ std::string FunctionIn(const std::vector<std::string>& lines) {
 
 }  // namespace
 
-std::optional<SanitizerFinding> SanitizerLines::Take(const ClusterEvent& line) {
-  const std::string& text = line.text;
+std::optional<SanitizerFinding> SanitizerLines::Take(TimeAndNode where, const std::string& text) {
   if (open_) {
     const bool ends = text.starts_with(kSummaryHead);
     if (ends || open_->lines.size() < kMostReportLines) open_->lines.push_back(text);
@@ -52,7 +51,7 @@ std::optional<SanitizerFinding> SanitizerLines::Take(const ClusterEvent& line) {
   if (const size_t at = text.find(kUndefined);
       at != text.npos && at > 0 && text[at - 1] >= '0' && text[at - 1] <= '9') {
     const std::string file = text.substr(0, text.find(':'));
-    return SanitizerFinding{line,
+    return SanitizerFinding{where,
                             "undefined-in-" + WordForId(file.substr(file.rfind('/') + 1)),
                             "UndefinedBehaviorSanitizer: " + text,
                             {}};
@@ -61,7 +60,7 @@ std::optional<SanitizerFinding> SanitizerLines::Take(const ClusterEvent& line) {
   for (const std::string_view head : {"ERROR: ", "WARNING: "}) {
     const size_t at = text.find(head);
     if (name == text.npos || at > name || text.find(' ', at + head.size()) < name) continue;
-    open_ = {line, KindIn(text), text.substr(at + head.size()), {text}};
+    open_ = {where, KindIn(text), text.substr(at + head.size()), {text}};
   }
   return std::nullopt;
 }

@@ -1,6 +1,6 @@
 // Finds the reports of the sanitizers of gcc and clang among the lines that a process prints.
 //
-//   if (const auto report = lines.Take(event)) verdicts.Find(report->begin, report->kind, ...);
+//   if (const auto report = lines.Take(at, line)) verdicts.Find(report->begin, report->kind, ...);
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 struct SanitizerFinding {
-  ClusterEvent begin;
+  TimeAndNode begin;
   std::string kind;     // for an id: "heap-use-after-free-in-deliver"
   std::string summary;  // one line
   std::vector<std::string> lines;
@@ -22,7 +22,7 @@ struct SanitizerFinding {
 class SanitizerLines {
  public:
   // Returns the report that ends with this line.
-  [[nodiscard]] std::optional<SanitizerFinding> Take(const ClusterEvent& line);
+  [[nodiscard]] std::optional<SanitizerFinding> Take(TimeAndNode where, const std::string& text);
   // No more lines come. Returns a report that has begun.
   [[nodiscard]] std::optional<SanitizerFinding> Finish();
 

@@ -1,33 +1,80 @@
 #include "conformance/cluster/judge/verdicts.h"
 
+#include <signal.h>
+
+#include "conformance/cluster/clauses.h"
+#include "sim/plan/host_calls.h"
+
 namespace cmapsim {
 inline namespace cluster {
 
-void Verdicts::FindIn(const std::string& program, const ClusterEvent& at, std::string id,
-                      std::string text, bool names_function,
-                      const std::vector<std::string>& report) {
+void Verdicts::Find(TimeAndNode at, const std::string& id, const std::string& text, NodeSet nodes,
+                    const std::vector<std::string>& report) {
+  if (IsSuspended(ClauseOfId(id)) || !ids_.insert(id).second) return;
+  if (std::ranges::any_of(allowed_, [&](const std::string& glob) { return MatchesId(glob, id); })) {
+    events_.emplace_back(at, ev::Allowed{id, "allowed: " + id + " " + text});
+  } else {
+    events_.emplace_back(at,
+                         ev::Finding{at.node == kNoNode ? nodes : nodes | Only(at.node), id, text});
+  }
+  for (const std::string& line : report) events_.emplace_back(at, ev::Report{.line = line});
+}
+
+void Verdicts::FindIn(const StackOwner& owner, TimeAndNode at, std::string id, std::string text,
+                      bool names_function, const std::vector<std::string>& report) {
   constexpr size_t kLongestFunction = 80;
-  const int node = stacks_.contains({at.node, program}) ? at.node : kNoNode;
-  const auto [stack, is_cause, process, who] = std::exchange(stacks_[{node, program}], {});
+  const int node = stacks_.contains({at.node, owner}) ? at.node : kNoNode;
+  const auto [stack, is_cause, process, who] = std::exchange(stacks_[{node, owner}], {});
   if (const std::string function = stack.Function();
       names_function && is_cause && !function.empty())
     id += "/" + WordForId(function).substr(0, kLongestFunction);
-  if (ids_.contains(id)) return;
+  if (IsSuspended(ClauseOfId(id)) || ids_.contains(id)) return;
   if (const std::string place = PlaceOf(stack); !place.empty())
     text += (node == kNoNode       ? "; " + who + " is in "
              : stack.has_left_main ? ", returned by "
                                    : ", in ") +
             place;
   Find(at, id, text, 0, report);
-  if (process != 0) {
-    events_.push_back({at.at,
-                       at.node,
-                       EventKind::kReport,
-                       {1, process},
-                       who + ", process " + std::to_string(process)});
-  }
+  if (process != 0)
+    events_.emplace_back(at,
+                         ev::Report{true, process, who + ", process " + std::to_string(process)});
   for (const std::string& line : LinesOf(stack))
-    events_.push_back({at.at, at.node, EventKind::kReport, {1}, line});
+    events_.emplace_back(at, ev::Report{true, 0, line});
+}
+
+void Verdicts::Note(const ClusterEvent& event) {
+  ClusterEvent anywhere = event;
+  static_cast<TimeAndNode&>(anywhere) = {};
+  if (noted_.insert(FormatEvent(anywhere)).second) events_.push_back(event);
+}
+
+void Verdicts::Suspend(Nanos at, const std::string& clauses, const std::string& why,
+                       const std::string& what) {
+  const size_t before = suspended_.size();
+  for (const ClusterClause& clause : ClusterClauses()) {
+    if (NamesClause(clauses, clause.id)) suspended_.insert(clause.id);
+  }
+  if (suspended_.size() == before) return;
+  LeaveOut({at}, what.empty() ? Omission::kInapplicable : Omission::kPartial, clauses, what, why);
+}
+
+bool AffectsVotes(const ev::Effect& done) {
+  return done.effect == CommandEffect::kSetsVotes || done.effect == CommandEffect::kUsesSockets ||
+         done.key.starts_with("quorum.") || done.key.starts_with("nodelist.");
+}
+
+bool AsksDaemonToEnd(const ev::Effect& done) {
+  return done.effect == CommandEffect::kEndsDaemon || done.signal == SIGTERM ||
+         done.signal == SIGINT || done.signal == SIGQUIT || done.signal == SIGKILL;
+}
+
+std::string SentenceOfEffect(const ev::Effect& done) {
+  using enum CommandEffect;
+  if (done.effect == kUsesSockets) return "what a command requests over sockets is not recorded";
+  if (done.effect == kSignalsDaemon)
+    return "a command has sent " + SignalName(done.signal) + " to corosync";
+  if (done.effect == kStartsDaemon) return "a command has started a corosync";
+  return "the plan has changed " + (done.effect == kSetsVotes ? "votes" : done.key);
 }
 
 }  // namespace cluster

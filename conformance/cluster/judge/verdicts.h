@@ -9,7 +9,9 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "conformance/cluster/cluster_trace.h"
@@ -31,13 +33,11 @@ struct ClusterTrouble {
 // The name of the program of each node's daemon, whatever its file is called.
 inline constexpr char kDaemonProgram[] = "corosync";
 
-// In place of a program's name: the process of a command that has exited with this status.
-[[nodiscard]] inline std::string FailureOfCommand(int64_t source, int64_t index, int64_t status) {
-  return std::to_string(source) + "/" + std::to_string(index) + "/" + std::to_string(status);
-}
-// Likewise, with kNoNode: the process that has made the world end, and a daemon that is blocked.
-inline constexpr char kEndOfWorld[] = "/end";
-inline constexpr char kBlockedDaemon[] = "/blocked";
+// Whose call stack it is: that of the program with this name, of the process of a command that has
+// exited with this status, or of a process that may be on any node.
+using FailedCommand = std::tuple<Source, int, int>;
+enum class AnyNode : uint8_t { kEndsWorld, kBlockedDaemon };
+using StackOwner = std::variant<std::string, FailedCommand, AnyNode>;
 
 struct KeptStack {
   CallStack stack;
@@ -49,29 +49,35 @@ struct KeptStack {
 // Collects what the judges find in one trace: each id once.
 class Verdicts {
  public:
-  // `at`: the event that shows it. `report`: lines of the daemon that belong to it.
-  void Find(const ClusterEvent& at, const std::string& id, const std::string& text,
-            NodeSet nodes = 0, const std::vector<std::string>& report = {}) {
-    if (!ids_.insert(id).second) return;
-    if (at.node != kNoNode) nodes |= Only(at.node);
-    events_.push_back({at.at, at.node, EventKind::kFinding, {AsNumber(nodes)}, id + " " + text});
-    for (const std::string& line : report) {
-      events_.push_back({at.at, at.node, EventKind::kReport, {}, line});
-    }
+  // `allowed`: globs of the ids that are no findings.
+  explicit Verdicts(std::vector<std::string> allowed) : allowed_(std::move(allowed)) {}
+
+  // `report`: lines of the daemon that belong to it.
+  void Find(TimeAndNode at, const std::string& id, const std::string& text, NodeSet nodes = 0,
+            const std::vector<std::string>& report = {});
+  // The next FindIn for this owner and node is about this stack.
+  void KeepStack(int node, const StackOwner& owner, KeptStack stack) {
+    stacks_[{node, owner}] = std::move(stack);
   }
-  // The next FindIn for this program and node is about this stack.
-  void KeepStack(int node, const std::string& program, KeptStack stack) {
-    stacks_[{node, program}] = std::move(stack);
-  }
-  void DropStack(int node, const std::string& program) { stacks_.erase({node, program}); }
+  void DropStack(int node, const StackOwner& owner) { stacks_.erase({node, owner}); }
   // As Find, with the place in the program's source. `names_function`: the id gets that of a crash.
-  void FindIn(const std::string& program, const ClusterEvent& at, std::string id, std::string text,
+  void FindIn(const StackOwner& owner, TimeAndNode at, std::string id, std::string text,
               bool names_function = false, const std::vector<std::string>& report = {});
-  void Remark(const ClusterEvent& at, const std::string& text) {
-    if (ids_.insert(text).second) events_.push_back({at.at, at.node, EventKind::kRemark, {}, text});
+  // Adds an event, unless it has one with these fields.
+  void Note(const ClusterEvent& event);
+  void Remark(TimeAndNode at, const std::string& text) { Note({at, ev::Remark{text}}); }
+
+  // Something is not judged, but the clauses (a list for NamesClause) can still be broken.
+  void LeaveOut(TimeAndNode at, Omission omission, const std::string& clauses,
+                const std::string& what, const std::string& why) {
+    Note({at, ev::LeftOut{omission, clauses, what, why}});
   }
-  void LeaveOut(const ClusterEvent& at, std::string_view what, const std::string& why) {
-    Remark(at, std::string(what).append(kNotJudged).append(why));
+  // The only way in which a judge stops: these clauses get no more findings, and their results say
+  // why. Without `what` they are inapplicable, and the last line does not mention them.
+  void Suspend(Nanos at, const std::string& clauses, const std::string& why,
+               const std::string& what = {});
+  [[nodiscard]] bool IsSuspended(std::string_view clause) const {
+    return suspended_.contains(clause);
   }
   // The run ends here.
   void GiveUp(ClusterTrouble trouble) {
@@ -87,8 +93,11 @@ class Verdicts {
   [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
 
  private:
-  std::map<std::pair<int, std::string>, KeptStack> stacks_;
+  const std::vector<std::string> allowed_;
+  std::map<std::pair<int, StackOwner>, KeptStack> stacks_;
   std::set<std::string> ids_;
+  std::set<std::string> noted_;
+  std::set<std::string_view> suspended_;
   std::vector<ClusterEvent> events_;
   std::optional<ClusterTrouble> trouble_;
 };
@@ -101,54 +110,56 @@ struct ClusterCase {
   std::vector<std::string> files = {};    // the corosync.conf with which each node begins
   int own_lines = 0;                      // of those, how many are from the plan's `configuration`
   std::vector<std::string> secrets = {};  // of the CIB
-  std::map<std::string, std::string> constraints = {};  // ConstraintsByResource
   ScriptReader read_script = [](const std::string&) { return std::nullopt; };
+};
+
+// What all judges of one run share.
+struct Judging {
+  const ClusterCase given;
+  ClusterTrace trace = {};
+  RecoveryLog recoveries = {};
+  Verdicts verdicts{given.plan.allow};
 };
 
 class EventJudge {
  public:
+  explicit EventJudge(Judging& all)
+      : case_(all.given), trace_(all.trace), recoveries_(all.recoveries), verdicts_(all.verdicts) {}
   virtual ~EventJudge() = default;
   virtual void Take(const ClusterEvent& event) = 0;
   // No more events come. `whole`: the first process has come to the end of the plan.
-  virtual void Finish(Nanos now, bool whole) = 0;
+  virtual void Finish(Nanos /*now*/, bool /*whole*/) {}
+
+ protected:
+  [[nodiscard]] const ClusterStep& StepOf(const ClusterEvent& event) const {
+    return plan_.steps.at(event.As<ev::Step>().index);
+  }
+
+  const ClusterCase& case_;
+  const ClusterPlan& plan_ = case_.plan;
+  const ClusterTrace& trace_;
+  const RecoveryLog& recoveries_;
+  Verdicts& verdicts_;
 };
 
-// Quorum and members (members_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeMembersJudge(const ClusterCase& judged,
-                                                           const ClusterTrace& trace,
-                                                           const RecoveryLog& recoveries,
-                                                           Verdicts& verdicts);
-// Each membership by the model of votequorum(5) (votequorum/votes_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeVotesJudge(const ClusterCase& judged,
-                                                         const ClusterTrace& trace,
-                                                         Verdicts& verdicts);
-// When memberships change, and how soon (time/time_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeTimeJudge(const ClusterCase& judged,
-                                                        const ClusterTrace& trace,
-                                                        const RecoveryLog& recoveries,
-                                                        Verdicts& verdicts);
-// What the daemons log and refuse, and how they end (daemon_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeDaemonJudge(const ClusterCase& judged,
-                                                          Verdicts& verdicts);
-// Programs, oracles and `run` (command_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeCommandJudge(const ClusterCase& judged,
-                                                           Verdicts& verdicts);
-// The answers that a step `call` expects (call_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeCallJudge(const ClusterCase& judged,
-                                                        Verdicts& verdicts);
-// The keys after a reload (reload_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeReloadJudge(const ClusterCase& judged,
-                                                          Verdicts& verdicts);
-// Who is fenced or reset, and how often (stack/power_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakePowerJudge(const ClusterCase& judged,
-                                                         const ClusterTrace& trace,
-                                                         Verdicts& verdicts);
-// Where the resources run, and whether pacemaker gets its fencing done (stack/resource_judge.cc).
-[[nodiscard]] std::unique_ptr<EventJudge> MakeResourceJudge(const ClusterCase& judged,
-                                                            const ClusterTrace& trace,
-                                                            Verdicts& verdicts);
+using JudgeMaker = std::unique_ptr<EventJudge>(Judging& all);
+JudgeMaker MakeMembersJudge;   // quorum and members
+JudgeMaker MakeVotesJudge;     // each membership by the model of votequorum(5)
+JudgeMaker MakeTimeJudge;      // when memberships change, and how soon
+JudgeMaker MakeDaemonJudge;    // what the daemons log and refuse, and how they end
+JudgeMaker MakeCommandJudge;   // programs, oracles and `run`
+JudgeMaker MakeCallJudge;      // the answers that a step `call` expects
+JudgeMaker MakeReloadJudge;    // the keys after a reload
+JudgeMaker MakePowerJudge;     // who is fenced or reset, and how often
+JudgeMaker MakeResourceJudge;  // where the resources run, and whether fencing succeeds
 // What the processes of the group have heard (group_judge.cc). It needs the whole trace.
 void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdicts& verdicts);
+
+// Whether the effect can change which partitions are quorate.
+[[nodiscard]] bool AffectsVotes(const ev::Effect& done);
+[[nodiscard]] bool AsksDaemonToEnd(const ev::Effect& done);
+// As the reason of a suspension: "the plan has changed totem.token".
+[[nodiscard]] std::string SentenceOfEffect(const ev::Effect& done);
 
 // A client can notice what a daemon does before the first process has read it in the log. So the
 // verdict on the client waits this long.

@@ -18,11 +18,6 @@ namespace {
 constexpr std::string_view kRightForm = "; expected what `pcs cluster cib` or `cibadmin -Q` writes";
 constexpr size_t kMostResources = 1000;
 
-bool IsTrue(std::string_view text) {
-  constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
-  return std::ranges::count(kWords, LowerCase(text)) != 0;
-}
-
 class CibReader {
  public:
   CibReader(Cib& cib, const std::string& file)
@@ -36,7 +31,7 @@ class CibReader {
       }
     }
     const std::string timeout = Property("stonith-watchdog-timeout");
-    cib_.needs_sbd = IsTrue(Property("have-watchdog")) || ParseInterval(timeout) != 0 ||
+    cib_.needs_sbd = IsTrueInCib(Property("have-watchdog")) || ParseInterval(timeout) != 0 ||
                      timeout.starts_with('-');
     const XmlElement* const resources = configuration_.Child("resources");
     if (resources == nullptr) return {};
@@ -117,7 +112,7 @@ class CibReader {
     for (const XmlElement* const parent : path_) {
       if (parent != &primitive) resource.parents.push_back(parent->Get("id"));
       resource.is_promotable = resource.is_promotable || parent->name == "master" ||
-                               (parent->name == "clone" && IsTrue(Meta("promotable")));
+                               (parent->name == "clone" && IsTrueInCib(Meta("promotable")));
     }
     resource.is_enabled = LowerCase(Meta("target-role")) != "stopped";
     resource.forgets_failures = ParseInterval(Meta("failure-timeout")) != 0;
@@ -175,6 +170,11 @@ std::string LowerCase(std::string_view text) {
   std::string lower(text);
   for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   return lower;
+}
+
+bool IsTrueInCib(std::string_view text) {
+  constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
+  return std::ranges::count(kWords, LowerCase(text)) != 0;
 }
 
 bool KeepsItsFenceAgent(const PlannedResource& resource) {

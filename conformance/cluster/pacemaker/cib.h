@@ -42,6 +42,7 @@ struct Cib {
 // Whether fence_cmapsim does not take its place: the plan says so, or it is no real agent anyway.
 [[nodiscard]] bool KeepsItsFenceAgent(const PlannedResource& resource);
 [[nodiscard]] std::string LowerCase(std::string_view text);
+[[nodiscard]] bool IsTrueInCib(std::string_view text);
 // As pacemaker takes them: "10", "10s", "2min", "PT1M30S". 0: it is none.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);
 

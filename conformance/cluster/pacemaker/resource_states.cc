@@ -45,19 +45,19 @@ bool ResourceStates::Take(const ClusterEvent& event) {
   if (event.node == kNoNode) return false;
   bool changes = false;
   if (event.kind == EventKind::kResource) {
-    changes = Change(event);
-  } else if (event.kind == EventKind::kHeld && event.number(1) != 0) {
-    frozen_until_[event.node] = std::max(frozen_until_[event.node], event.number(0));
+    changes = Change(event.node, event.As<ev::Resource>());
+  } else if (const auto* held = event.If<ev::Held>(); held && held->is_frozen) {
+    frozen_until_[event.node] = std::max(frozen_until_[event.node], held->until);
   } else if (event.kind == EventKind::kKill) {
     frozen_until_.erase(event.node);
     for (auto& [id, state] : all_)
       std::erase_if(state.instances,
                     [&](const auto& one) { return one.first.first == event.node; });
-  } else if (event.kind == EventKind::kFence &&
-             static_cast<FenceEffect>(event.number(1)) == FenceEffect::kStorageOff) {
+  } else if (const auto* fence = event.If<ev::Fence>();
+             fence && fence->effect == FenceEffect::kStorageOff) {
     for (auto& [id, state] : all_) {
       for (auto& [key, instance] : state.instances)
-        instance.is_fenced = instance.is_fenced || key.first == event.number(0);
+        instance.is_fenced = instance.is_fenced || key.first == fence->target;
     }
   } else {
     return false;
@@ -66,20 +66,20 @@ bool ResourceStates::Take(const ClusterEvent& event) {
   return changes;
 }
 
-bool ResourceStates::Change(const ClusterEvent& event) {
-  const auto change = static_cast<ResourceChange>(event.number(0));
-  const std::pair key(event.node, event.number(1));
+bool ResourceStates::Change(int node, const ev::Resource& told) {
+  const ResourceChange change = told.change;
+  const std::pair key(node, told.instance);
   if (change == ResourceChange::kStarted) {
-    ResourceState& state = all_[event.text];
-    state.most = event.number(2);
-    state.most_promoted = event.number(3);
+    ResourceState& state = all_[told.id];
+    state.most = told.most;
+    state.most_promoted = told.most_promoted;
     state.instances[key] = {};
     return true;
   }
-  const auto state = all_.find(event.text);
+  const auto state = all_.find(told.id);
   if (state == all_.end() || !state->second.instances.contains(key)) return false;
   ResourceState::Instance& instance = state->second.instances[key];
-  if (change == ResourceChange::kPromoted) state->second.most_promoted = event.number(3);
+  if (change == ResourceChange::kPromoted) state->second.most_promoted = told.most_promoted;
   if (change == ResourceChange::kPromoted) instance.is_promoted = instance.leads = true;
   if (change == ResourceChange::kDemoting) instance.leads = false;
   if (change == ResourceChange::kDemoted) instance.is_promoted = false;

@@ -64,7 +64,7 @@ class ResourceStates {
   [[nodiscard]] NodeSet frozen() const;
 
  private:
-  bool Change(const ClusterEvent& event);
+  bool Change(int node, const ev::Resource& told);
   void Place(Nanos at);
 
   std::map<std::string, ResourceState> all_;

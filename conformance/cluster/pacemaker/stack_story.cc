@@ -2,16 +2,16 @@
 
 #include <fmt/format.h>
 
-#include "sim/core/text.h"
+#include "conformance/search/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
 std::string FenceSentence(const std::string& node, const std::string& target,
-                          const ClusterEvent& event) {
-  const std::string device = event.text.empty() ? "" : ", with " + event.text;
-  switch (static_cast<FenceEffect>(event.number(1))) {
+                          const ev::Fence& fence) {
+  const std::string device = fence.device.empty() ? "" : ", with " + fence.device;
+  switch (fence.effect) {
     case FenceEffect::kReboot:
       return fmt::format("{} fences {}: reboot{}", node, target, device);
     case FenceEffect::kOff:
@@ -25,7 +25,7 @@ std::string FenceSentence(const std::string& node, const std::string& target,
     case FenceEffect::kNothing:
       return fmt::format("{} hears that {} writes a dump{}", node, target, device);
     default:
-      return fmt::format("{} fails to fence {}: {}", node, target, event.text);
+      return fmt::format("{} fails to fence {}: {}", node, target, fence.device);
   }
 }
 
@@ -48,57 +48,80 @@ std::string_view VerbOfChange(ResourceChange change) {
 
 }  // namespace
 
-std::string CauseOfPowerOff(const ClusterTrace& trace, const ClusterEvent& event) {
-  switch (static_cast<PowerCause>(event.number(0))) {
+std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power) {
+  switch (power.cause) {
     case PowerCause::kFenced:
-      return "fenced by " + trace.NameOf(static_cast<int>(event.number(1)));
+      return "fenced by " + trace.NameOf(power.by);
     case PowerCause::kWatchdog:
       return "reset by its watchdog";
     case PowerCause::kRestart:
-      return "reset by its own " + event.text;
+      return "reset by its own " + power.program;
     case PowerCause::kPowerOff:
-      return "switched off by its own " + event.text;
+      return "switched off by its own " + power.program;
     case PowerCause::kCrash:
-      return "crashed by its own " + event.text;
+      return "crashed by its own " + power.program;
     default:
       return "reset by the plan";
   }
 }
 
+std::string StackStory::EndWishes(const ClusterTrace& trace, NodeSet nodes,
+                                  const std::string& why) {
+  std::string text;
+  for (auto& [ends, is_open] : wishes_) {
+    if (!Has(nodes, ends.first) || !std::exchange(is_open, false)) continue;
+    AddListed(text, trace.NameOf(ends.first) + " does not fence " + trace.NameOf(ends.second));
+  }
+  return text.empty() ? text : text + ": " + why;
+}
+
 std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
   const bool changes = states_.Take(event);
-  if (event.kind < EventKind::kPower || event.node == kNoNode) return {};
+  if (event.kind == EventKind::kRest)
+    return EndWishes(trace, ~NodeSet{0}, "the run ends, and pacemaker has logged no reason");
+  if (event.node == kNoNode) return {};
   const std::string node = trace.NameOf(event.node);
-  const std::string target = trace.NameOf(static_cast<int>(event.number(0)));
   switch (event.kind) {
     case EventKind::kPower:
-      return node + " is off: " + CauseOfPowerOff(trace, event);
+      return node + " is off: " + CauseOfPowerOff(trace, event.As<ev::Power>());
+    case EventKind::kKill:
+      return EndWishes(trace, Only(event.node), "it has lost its own power first");
     case EventKind::kBoot:
-      wishes_.clear();
+      std::erase_if(wishes_, [](const auto& wish) { return !wish.second; });
       return node + " boots";
-    case EventKind::kFence:
-      return FenceSentence(node, target, event);
+    case EventKind::kFence: {
+      const auto& fence = event.As<ev::Fence>();
+      for (auto& [ends, is_open] : wishes_) is_open = is_open && ends.second != fence.target;
+      return FenceSentence(node, trace.NameOf(fence.target), fence);
+    }
     case EventKind::kResource: {
-      const std::string_view verb = VerbOfChange(static_cast<ResourceChange>(event.number(0)));
-      return changes && !verb.empty() ? fmt::format("{} {} on {}", event.text, verb, node) : "";
+      const auto& told = event.As<ev::Resource>();
+      const std::string_view verb = VerbOfChange(told.change);
+      return changes && !verb.empty() ? fmt::format("{} {} on {}", told.id, verb, node) : "";
     }
     case EventKind::kCoordinator:
-      coordinators_ = event.number(0) != 0 ? coordinators_ | Only(event.node)
-                                           : coordinators_ & ~Only(event.node);
-      return event.number(0) != 0 ? node + " is the DC" : "";
+      coordinators_ &= ~Only(event.node);
+      if (!event.As<ev::Coordinator>().is_it) return {};
+      coordinators_ |= Only(event.node);
+      return node + " is the DC";
     case EventKind::kFenceWanted: {
-      const std::string wish = fmt::format("{} wants to fence {}", node, target);
-      return wishes_.insert(wish).second ? wish + ": " + event.text : "";
+      const auto& wanted = event.As<ev::FenceWanted>();
+      if (!wishes_.try_emplace({event.node, wanted.target}, true).second) return {};
+      return fmt::format("{} wants to fence {}: {}", node, trace.NameOf(wanted.target), wanted.why);
     }
-    case EventKind::kFenceResult:
-      if (!Has(coordinators_, event.node)) return {};
-      if (event.number(1) != 0) return fmt::format("{} considers {} fenced", node, target);
-      return fmt::format("{} could not fence {}: {}", node, target, event.text);
+    case EventKind::kFenceDeclined:
+      return EndWishes(trace, Only(event.node), event.As<ev::FenceDeclined>().why);
+    case EventKind::kFenceResult: {
+      const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
+      const auto wish = wishes_.find({event.node, target});
+      const bool was_open = wish != wishes_.end() && std::exchange(wish->second, false);
+      if (!was_open && !Has(coordinators_, event.node)) return {};
+      if (succeeds) return fmt::format("{} considers {} fenced", node, trace.NameOf(target));
+      return fmt::format("{} could not fence {}: {}", node, trace.NameOf(target), why);
+    }
     case EventKind::kOperationFails: {
-      std::string_view result = event.text;
-      const std::string_view operation = TakeTo(result, " ");
-      const std::string_view resource = TakeTo(result, " ");
-      return fmt::format("the {} of {} on {} gives: {}", operation, resource, node, result);
+      const auto& [operation, instance, result] = event.As<ev::OperationFails>();
+      return fmt::format("the {} of {} on {} gives: {}", operation, instance, node, result);
     }
     default:
       return {};

@@ -1,8 +1,9 @@
 // Sentences about power, fencing, resources and the DC, for the output and for the page.
 #pragma once
 
-#include <set>
+#include <map>
 #include <string>
+#include <utility>
 
 #include "conformance/cluster/pacemaker/resource_states.h"
 
@@ -15,13 +16,17 @@ class StackStory {
   [[nodiscard]] std::string Take(const ClusterTrace& trace, const ClusterEvent& event);
 
  private:
+  // Why each open wish of these nodes has not led to fencing.
+  std::string EndWishes(const ClusterTrace& trace, NodeSet nodes, const std::string& why);
+
   ResourceStates states_;
   NodeSet coordinators_ = 0;
-  std::set<std::string> wishes_;  // to fence, since the last change of power
+  // Who has wanted to fence whom since the last boot, and whether nothing has followed yet.
+  std::map<std::pair<int, int>, bool> wishes_;
 };
 
-// Of a kPower: "fenced by alpha".
-[[nodiscard]] std::string CauseOfPowerOff(const ClusterTrace& trace, const ClusterEvent& event);
+// "fenced by alpha".
+[[nodiscard]] std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -249,24 +249,6 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   return notes;
 }
 
-std::map<std::string, std::string> ConstraintsByResource(Cib cib, const ClusterPlan& plan) {
-  std::map<std::string, std::string> ids;
-  cib.root.ForEach([&](XmlElement& constraint) {
-    if (!constraint.name.starts_with("rsc_") || constraint.name == "rsc_defaults") return;
-    std::vector<std::string> named = {constraint.Get("rsc"), constraint.Get("then")};
-    constraint.ForEach([&](const XmlElement& inner) {
-      if (inner.name == "resource_ref") named.push_back(inner.Get("id"));
-    });
-    for (const PlannedResource& resource : plan.resources) {
-      const auto is_it = [&](const std::string& id) {
-        return !id.empty() && resource.IsNamedBy(id);
-      };
-      if (std::ranges::any_of(named, is_it)) AddListed(ids[resource.id], constraint.Get("id"));
-    }
-  });
-  return ids;
-}
-
 std::string WithoutSecrets(std::string text, const std::vector<std::string>& secrets) {
   const auto is_in_word = [&](size_t at) {
     return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;

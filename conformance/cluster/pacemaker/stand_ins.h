@@ -23,9 +23,6 @@ struct SimulatedCib {
 // Sentences that say what is replaced, and what is left out.
 [[nodiscard]] std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan);
 
-// For each resource, the ids of the constraints that can keep it from a node, with commas.
-[[nodiscard]] std::map<std::string, std::string> ConstraintsByResource(Cib cib,
-                                                                       const ClusterPlan& plan);
 // Replaces each secret that stands as a word.
 [[nodiscard]] std::string WithoutSecrets(std::string text, const std::vector<std::string>& secrets);
 

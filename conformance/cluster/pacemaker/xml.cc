@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <iterator>
 #include <memory>
 
 // expat salts its hash tables with this (tools/bazel/system.BUILD).
@@ -83,6 +84,16 @@ void XmlElement::Remove(std::string_view attribute) {
 const XmlElement* XmlElement::Child(std::string_view child) const {
   const auto found = std::ranges::find(children, child, &XmlElement::name);
   return found == children.end() ? nullptr : &*found;
+}
+
+std::vector<const XmlElement*> XmlElement::All(std::string_view wanted, std::string_view attribute,
+                                               std::string_view value) const {
+  std::vector<const XmlElement*> found;
+  for (const XmlElement& child : children) {
+    if (child.name == wanted && child.Get(attribute) == value) found.push_back(&child);
+    std::ranges::copy(child.All(wanted, attribute, value), std::back_inserter(found));
+  }
+  return found;
 }
 
 ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file) {

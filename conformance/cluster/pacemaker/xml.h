@@ -26,6 +26,11 @@ struct XmlElement {
   // The first one. Null: there is none.
   [[nodiscard]] const XmlElement* Child(std::string_view child) const;
 
+  // The elements below it with this name, and with this value of the attribute if one is given.
+  [[nodiscard]] std::vector<const XmlElement*> All(std::string_view wanted,
+                                                   std::string_view attribute = {},
+                                                   std::string_view value = {}) const;
+
   // This one and all below it, in the order of the file.
   template <typename Visit>
   void ForEach(const Visit& visit) {

@@ -178,7 +178,6 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
       SetUpStack(plan, ConfigurationFile(*configuration).settings(), corosync->nodes);
   if (!stack) return Error(stack.error());
   judged.secrets = stack->secrets;
-  judged.constraints = stack->constraints;
   ClusterJudge judge(judged);
   size_t read = 0;
   const auto follow = [&](std::string_view events) {
@@ -228,8 +227,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (WasInterrupted()) judge.GiveUp("interrupted");
   if (!world && !judge.trouble()) return Error(world.error());
   if (world) follow(world->trace);
-  const std::string ending = world ? world->ending.text : "";
-  if (ending == "limit real-time") {
+  const RunEnding ending = world ? world->ending : RunEnding();
+  if (ending.limit == RunLimit::kRealTime) {
     judge.GiveUp("the run takes more than " + FormatDuration(BoundsFor(plan).real_limit_ns) +
                  " of real time");
   }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "conformance/cluster/clauses.h"
@@ -22,19 +21,17 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-bool IsAboutEnd(const std::string& unjudged) {
-  return unjudged.starts_with(kEndOfRun) || unjudged.starts_with(kRestOfRun);
-}
-
 class Searcher {
  public:
   Searcher(const ClusterSearchSettings& settings, const Builds& builds, const ClusterSearch& search)
       : settings_(settings), builds_(builds), search_(search) {}
 
   ErrorOr<ClusterSearchEnd> Run() {
+    results_.glob = settings_.clause;
     if (settings_.duration_ns) deadline_ = RealNow() + *settings_.duration_ns;
     if (auto done = RunAll(); !done) results_.trouble = done.error();
-    if (missed_ > 0 && missed_ == results_.runs) results_.trouble = "in each run, " + last_missed_;
+    if (results_.runs > 0 && results_.skipped == results_.runs)
+      results_.trouble = "in each run, " + last_missed_;
     if (auto done = ShrinkAll(); !done) results_.trouble = done.error();
     if (WasInterrupted()) results_.trouble = "interrupted";
     for (auto& [id, found] : found_) {
@@ -54,11 +51,11 @@ class Searcher {
 
   // Whether the run may become the example of a finding.
   [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
-    const auto is_new = [&](const ClusterFinding& finding) {
+    const auto is_new = [&](const ev::Finding& finding) {
       const auto known = found_.find(finding.id);
       return known == found_.end() || RankOf(plan) < RankOf(known->second.smallest);
     };
-    return run.trouble || std::ranges::any_of(Counting(settings_.clause, run.trace), is_new);
+    return run.trouble || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
   }
 
   // A trace, or why there is none.
@@ -68,7 +65,7 @@ class Searcher {
     // People repeat a run from nothing, so that is how it counts.
     if (run && run->start.place && HasNews(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
-    if (run->trouble && Counting(settings_.clause, run->trace).empty()) {
+    if (run->trouble && run->trace.findings(settings_.clause).empty()) {
       return run->trouble->line + "\n" + run->trouble->details;
     }
     return HasNews(plan, *run) || !start.store ? FormatTraceAndLogs(run->trace)
@@ -115,20 +112,9 @@ class Searcher {
       constexpr int64_t kEnough = 3;
       return results_.runs > 0 || unjudged_ < kEnough;
     }
-    ++results_.runs;
     search_.NoteRun(index * settings_.shards + settings_.shard, results_);
-    const std::vector<std::string> left_out = trace->unjudged();
-    results_.partial += std::ranges::any_of(left_out, &IsAboutEnd) ? 1 : 0;
-    if (MissesWhatWasAsked(settings_.clause, *trace)) {
-      ++missed_;
-      last_missed_ = left_out.back();
-    }
-    std::set<std::string_view> clauses;
-    const std::vector<ClusterFinding> findings = Counting(settings_.clause, *trace);
-    for (const ClusterFinding& finding : findings) {
-      if (clauses.insert(ClauseOfId(finding.id)).second) {
-        ++results_.failing[std::string(ClauseOfId(finding.id))];
-      }
+    last_missed_ = FormatOmissions(*trace, results_.AddRun(*trace));
+    for (const ev::Finding& finding : trace->findings(settings_.clause)) {
       Found& found = found_[finding.id];
       found.numbers.push_back(index * settings_.shards + settings_.shard);
       const ClusterPlan plan = PlanOf(index);
@@ -179,14 +165,14 @@ class Searcher {
     bool is_its = false;  // the event is the finding, or of its report
     for (const ClusterEvent& event : trace.events) {
       if (event.kind == EventKind::kReport) {
-        if (is_its) cause.report.push_back(event.text);
+        if (is_its) cause.report.push_back(event.As<ev::Report>().line);
         continue;
       }
-      is_its = event.kind == EventKind::kFinding && event.text.starts_with(cause.id + " ");
+      is_its = event.kind == EventKind::kFinding && event.As<ev::Finding>().id == cause.id;
       if (!is_its) continue;
       cause.debug = DebugCommandOf(trace, event, builds_.words, cause.path);
       cause.detail = (event.node == kNoNode ? "" : trace.NameOf(event.node) + ": ") +
-                     event.text.substr(cause.id.size() + 1);
+                     event.As<ev::Finding>().text;
     }
     if (cause.detail.empty()) {
       cause.detail = "it did not show again; do the plan's commands depend on the machine?";
@@ -208,44 +194,18 @@ class Searcher {
   Progress progress_{stderr};
   std::map<std::string, Found> found_;
   int64_t unjudged_ = 0;
-  int64_t missed_ = 0;  // runs that left out what was asked
-  std::string last_missed_;
-  int64_t last_ = 0;  // the number of the last run among those of all shards
+  std::string last_missed_;  // what the last run has left out
+  int64_t last_ = 0;         // the number of the last run among those of all shards
   ClusterResults results_;
 };
 
 }  // namespace
 
-std::vector<ClusterFinding> Counting(const std::string& clause, const ClusterTrace& trace) {
-  std::vector<ClusterFinding> findings = trace.findings();
-  std::erase_if(findings, [&](const auto& one) { return !MatchesId(clause, one.id); });
-  return findings;
-}
-
-bool MissesWhatWasAsked(const std::string& clause, const ClusterTrace& trace) {
-  const std::vector<ClusterClause> asked = ClausesMatching(clause);
-  const bool asks_commands = std::ranges::count(asked, "command.expected", &ClusterClause::id) != 0;
-  const bool asks_only_end =
-      std::ranges::count(asked, JudgedWhen::kAlways, &ClusterClause::when) == 0;
-  return std::ranges::any_of(trace.unjudged(), [&](const std::string& unjudged) {
-    if (unjudged.starts_with(kRestOfRun)) return true;
-    if (unjudged.starts_with(kPlacesOfResources)) {
-      return std::ranges::any_of(asked, [](const ClusterClause& one) {
-        return one.id.starts_with("resource.") || one.id.starts_with("fencing.");
-      });
-    }
-    if (unjudged.starts_with(kPartOfCommand)) {
-      return asked.size() == 1 && unjudged.substr(kPartOfCommand.size()).starts_with(asked[0].id);
-    }
-    return unjudged.starts_with(kEndOfRun) ? asks_only_end : asks_commands;
-  });
-}
-
 ClusterPlan ShrinkFor(const std::string& id, const ClusterPlan& plan, const Builds& builds,
                       int runs) {
   const auto shows = [&](const ErrorOr<ClusterRun>& run) {
     return run && !WasInterrupted() &&
-           std::ranges::count(run->trace.findings(), id, &ClusterFinding::id) > 0;
+           std::ranges::count(run->trace.findings(), id, &ev::Finding::id) > 0;
   };
   CheckpointStore store;
   ClusterPlan best = plan;

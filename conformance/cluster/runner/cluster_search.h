@@ -15,12 +15,6 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// `clause`: a glob of the ids that count.
-[[nodiscard]] std::vector<ClusterFinding> Counting(const std::string& clause,
-                                                   const ClusterTrace& trace);
-// Whether the run left out a command's expectation, the oracles, or all clauses that count.
-[[nodiscard]] bool MissesWhatWasAsked(const std::string& clause, const ClusterTrace& trace);
-
 struct ClusterSearch {
   std::string words;             // of the command that repeats it, but for the common options
   std::string runs_option = {};  // the option that gets the number of runs; empty: none

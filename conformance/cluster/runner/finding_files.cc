@@ -37,14 +37,14 @@ ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
 }
 
 std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding) {
-  const std::string id = FindingIn(finding).id;
-  const std::string_view clause = ClauseOfId(id);
+  const std::string_view clause = ClauseOfId(finding.As<ev::Finding>().id);
   const std::string node = finding.node == kNoNode ? "" : ",node=" + trace.NameOf(finding.node);
   std::string process;
   const ClusterEvent* const end = trace.events.data() + trace.events.size();
   for (const ClusterEvent* line = &finding + 1; line < end && line->kind == EventKind::kReport;
        ++line) {
-    if (line->number(1) != 0) process = ",process=" + std::to_string(line->number(1));
+    if (const int id = line->As<ev::Report>().process; id != 0)
+      process = ",process=" + std::to_string(id);
   }
   if (clause.ends_with(".crash") || clause.ends_with(".sanitizer")) return "crash" + node + process;
   // The process has ended when such a finding is made.

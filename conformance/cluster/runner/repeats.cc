@@ -49,17 +49,21 @@ class Repeater {
         text, id,
         [](const std::string&) -> ErrorOr<std::vector<std::string>> { return Error(""); });
     if (!plan || !done_) return repeats;
-    const auto run_one = [&](int64_t i) -> std::string {
+    const auto run_one = [&](int64_t i) {
       const auto run = RunCluster(WithOtherDelays(*plan, seeks ? i : i + 1), builds);
-      if (run && std::ranges::count(run->trace.findings(), id, &ClusterFinding::id) != 0) {
-        return "shows";
-      }
-      return run && !run->trouble ? "clean" : "not judged";
+      const bool shows =
+          run && std::ranges::count(run->trace.findings(), id, &ev::Finding::id) != 0;
+      const Verdict verdict = shows                  ? Verdict::kFail
+                              : run && !run->trouble ? Verdict::kPass
+                                                     : Verdict::kSkipped;
+      return std::string(1, static_cast<char>(verdict));
     };
     progress_.Begin("repeating");
     done_ = InProcesses(kRepeats, jobs_, run_one, [&](int64_t i, const std::string& result) {
-      repeats.runs += result == "shows" || result == "clean" ? 1 : 0;
-      repeats.showing += result == "shows" ? 1 : 0;
+      const Verdict verdict =
+          result.size() == 1 ? static_cast<Verdict>(result[0]) : Verdict::kSkipped;
+      repeats.runs += verdict != Verdict::kSkipped ? 1 : 0;
+      repeats.showing += verdict == Verdict::kFail ? 1 : 0;
       progress_.Update(i + 1, kRepeats);
       return !seeks || repeats.showing == 0;
     });
@@ -101,7 +105,7 @@ ErrorOr<void> RepeatFindings(ClusterResults& results, const Builds& builds,
   if (baseline == nullptr) return repeater.done();
   for (const ShownPlan& plan : baseline->plans) {
     for (const std::string& id : plan.clauses) {
-      const bool is_judged = std::ranges::count(results.clauses, ClauseOfId(id)) != 0;
+      const bool is_judged = results.clauses.contains(ClauseOfId(id));
       if (!is_judged || std::ranges::count(results.causes, id, &ClusterCause::id) != 0) continue;
       results.absent[id] = repeater.Seek(id, plan.text, builds);
     }

@@ -56,7 +56,8 @@ void StackReader::ReadStack(const WorldStop& stop) {
       ends || stop.reason() == StopReason::kHang) {
     kept.who += " on " + thread.node_name;
     if (!thread.is_own)
-      judge_.KeepStack(kNoNode, ends ? kEndOfWorld : kBlockedDaemon, std::move(kept));
+      judge_.KeepStack(kNoNode, ends ? AnyNode::kEndsWorld : AnyNode::kBlockedDaemon,
+                       std::move(kept));
     return;
   }
   const bool is_daemon = thread.program == daemon_;
@@ -69,7 +70,7 @@ void StackReader::ReadFailure(const WorldStop& stop) {
   constexpr int kMostStacks = 8;
   const StoppedThread thread = stop.subject();
   const auto [source, index] = *thread.command;
-  const std::string name = FailureOfCommand(source, index, WEXITSTATUS(stop.state().status));
+  const FailedCommand name(static_cast<Source>(source), index, WEXITSTATUS(stop.state().status));
   const Nanos now = stop.moment().at;
   KeptStack kept = {.stack = {}, .process = thread.process, .who = thread.program};
   if (PassesStatusOn(stop.FileOf(thread))) {

@@ -34,8 +34,8 @@ class StackReader : public WorldWatcher {
   const World::Follower follow_;
   const std::string daemon_;
   WorldWatcher* const debugger_;
-  std::map<std::pair<int, std::string>, Nanos> failed_at_;  // by node and FailureOfCommand
-  std::map<std::pair<int, std::string>, int> failures_;     // by node and program
+  std::map<std::pair<int, FailedCommand>, Nanos> failed_at_;  // by node and command
+  std::map<std::pair<int, std::string>, int> failures_;       // by node and program
 };
 
 }  // namespace cluster

@@ -143,7 +143,6 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
   }
   SimulatedCib simulated = WithStandIns(*cib, plan, SchemaFor(*cib), ids);
   setup.files.push_back({kFirstCib, std::move(simulated.text)});
-  setup.constraints = ConstraintsByResource(*cib, plan);
   setup.secrets = std::move(simulated.secrets);
   return setup;
 }

@@ -2,7 +2,6 @@
 // what this machine must have for that.
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
@@ -18,7 +17,6 @@ struct StackSetup {
   std::vector<PlannedFile> files = {};
   std::vector<std::string> shared = {};  // directories
   std::vector<std::string> secrets = {};
-  std::map<std::string, std::string> constraints = {};
   bool needs_certificates = false;
 };
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/outages.h"
@@ -21,21 +22,29 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   std::vector<std::string> sentences;
   std::map<std::string, int> counts;
   const Nanos formed = trace.formed();
+  std::set<std::pair<int, int>> fencing;  // who is fencing whom, perhaps with several devices
+  StackStory story;
   for (const ClusterEvent& event : trace.events) {
-    if (event.at < formed || event.node == kNoNode) continue;
+    const std::string told = story.Take(trace, event);
+    if (event.at < formed) continue;
     const std::string node = trace.NameOf(event.node);
-    const auto effect = static_cast<FenceEffect>(event.number(1));
-    const bool is_fence = event.kind == EventKind::kFence;
+    const auto* const result = event.If<ev::FenceResult>();
+    std::erase_if(fencing, [&](const auto& ends) {
+      return result ? ends.second == result->target
+                    : event.kind == EventKind::kStart && ends.second == event.node;
+    });
     std::string sentence;
-    if (is_fence && FencesNode(effect)) {
-      sentence = node + " fences " + trace.NameOf(static_cast<int>(event.number(0)));
-    } else if (event.kind == EventKind::kFenceResult && event.number(1) == 0) {
+    if (const auto* fence = event.If<ev::Fence>(); fence && FencesNode(fence->effect)) {
+      if (fencing.emplace(event.node, fence->target).second)
+        sentence = node + " fences " + trace.NameOf(fence->target);
+    } else if (result != nullptr && !result->succeeds) {
       // Each node reports it, so it is not counted.
-      AddIfNew("fencing of " + trace.NameOf(static_cast<int>(event.number(0))) + " fails",
-               sentences);
-    } else if (event.kind == EventKind::kPower &&
-               static_cast<PowerCause>(event.number(0)) != PowerCause::kFenced) {
-      sentence = node + " is " + CauseOfPowerOff(trace, event);
+      AddIfNew("fencing of " + trace.NameOf(result->target) + " fails", sentences);
+    } else if (event.kind == EventKind::kFenceDeclined || event.kind == EventKind::kRest) {
+      sentence = told;
+    } else if (const auto* power = event.If<ev::Power>();
+               power && power->cause != PowerCause::kFenced) {
+      sentence = node + " is " + CauseOfPowerOff(trace, *power);
     }
     if (!sentence.empty() && counts[sentence]++ == 0) sentences.push_back(sentence);
   }
@@ -45,53 +54,80 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   return sentences;
 }
 
+// What is worth telling only if nothing else has happened.
+std::vector<std::string> MinorEventsOf(const ClusterTrace& trace) {
+  std::vector<std::string> sentences;
+  const Nanos formed = trace.formed();
+  StackStory story;
+  for (const ClusterEvent& event : trace.events) {
+    std::string told = story.Take(trace, event);
+    if (event.kind == EventKind::kPhase) told = "the membership changes";
+    if (event.at > formed && !told.empty()) AddIfNew(told, sentences);
+  }
+  return sentences;
+}
+
 // The verb for one resource, that for several, and what follows. Empty: nothing has happened.
-std::array<std::string, 3> CourseOfResource(const ClusterTrace& trace, const ResourceState& state) {
+using Course = std::array<std::string, 3>;
+
+Course Nowhere(bool is_promotable) {
+  return is_promotable ? Course{"is promoted", "are promoted", "nowhere"}
+                       : Course{"runs", "run", "nowhere"};
+}
+
+Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, NodeSet quorate) {
   std::vector<NodeSet> places;
+  NodeSet served = 0;  // at time 0
   for (const Placement& placement : state.placements) {
-    if (placement.since <= trace.formed()) places.clear();
+    if (placement.since <= trace.formed()) {
+      places.clear();
+      served = placement.serving;
+    }
     if (places.empty() || places.back() != state.Wanted(placement))
       places.push_back(state.Wanted(placement));
   }
   const bool is_promotable = state.most_promoted > 0;
   const NodeSet first = places.front();
   const NodeSet last = places.back();
-  if (places.size() == 1) return {};
-  if (last == 0 && is_promotable) return {"is promoted", "are promoted", "nowhere"};
-  if (last == 0) return {"runs", "run", "nowhere"};
+  // A clone loses an instance with each node, but not on a node that is still there.
+  const NodeSet stopped = served & ~state.now().serving & quorate;
+  if (std::ranges::all_of(places, [&](NodeSet nodes) {
+        return places.size() == 1 || (nodes != 0 && (nodes & ~first) == 0);
+      })) {
+    if (stopped == 0) return {};
+    return {"is", "are", "stopped on " + trace.NamesOf(stopped)};
+  }
+  if (last == 0) return Nowhere(is_promotable);
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
   const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
   if (others != 0 && is_promotable) return {"is promoted", "are promoted", "on " + to};
   if (others != 0) return {"moves", "move", "to " + to};
-  // A clone loses an instance with each node.
-  if (std::ranges::count(places, 0) == 0) return {};
   return {"comes", "come", "back on " + trace.NamesOf(last)};
 }
 
 struct QuorumCourse {
   NodeSet quorate = 0;  // in the end
   NodeSet forming = 0;  // likewise; these have no working membership
-  Nanos missing = 0;    // for so long no node was quorate, apart from frozen ones
+  Nanos missing = 0;    // the longest time in which no node was quorate, apart from frozen ones
 };
 
 QuorumCourse CourseOfQuorum(const ClusterTrace& trace) {
   QuorumCourse course;
   ResourceStates states;
-  Nanos last = trace.formed();
+  Nanos last = trace.formed();  // at which a node was quorate
   for (const ClusterEvent& event : trace.events) {
-    if (event.at > last && (course.quorate & ~states.frozen()) == 0)
-      course.missing += event.at - last;
-    last = std::max(last, event.at);
+    if ((course.quorate & ~states.frozen()) != 0) last = std::max(last, event.at);
+    course.missing = std::max(course.missing, event.at - last);
     states.Take(event);
     if (event.kind == EventKind::kPhase) {
-      const bool is_ready = static_cast<Phase>(event.number(0)) == Phase::kReady;
+      const bool is_ready = event.As<ev::Phase>().phase == Phase::kReady;
       course.forming = (course.forming & ~Only(event.node)) | (is_ready ? 0 : Only(event.node));
     }
     const bool ends = event.kind == EventKind::kKill || event.kind == EventKind::kEnd;
     if (event.node == kNoNode || (!ends && event.kind != EventKind::kQuorum)) continue;
     course.quorate &= ~Only(event.node);
-    if (!ends && event.number(0) != 0) course.quorate |= Only(event.node);
+    if (QuorumIn(event).is_quorate) course.quorate |= Only(event.node);
   }
   return course;
 }
@@ -120,36 +156,46 @@ std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
 }  // namespace
 
 FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
-                        const std::vector<ClusterFinding>& findings) {
+                        const std::string& glob) {
   std::vector<std::string> sentences = PowerEventsOf(trace);
   const ResourceStates states(trace);
-  std::map<std::array<std::string, 3>, std::vector<std::string>> by_course;
+  std::map<Course, std::vector<std::string>> by_course;
+  const QuorumCourse quorum = CourseOfQuorum(trace);
   Outages worst;
   for (const auto& [id, state] : states.all()) {
-    const auto course = CourseOfResource(trace, state);
+    const auto course = CourseOfResource(trace, state, quorum.quorate);
     if (course[0].empty()) continue;
     by_course[course].push_back(id);
     const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);
-    worst = {.total = std::max(worst.total, outages.total), .lasts = worst.lasts || outages.lasts};
+    worst = {.longest = std::max(worst.longest, outages.longest),
+             .lasts = worst.lasts || outages.lasts};
+  }
+  const bool has_steps = trace.First(EventKind::kStep) != nullptr;
+  for (const ClusterEvent& event : trace.events) {
+    const auto* const stopped = event.If<ev::Stopped>();
+    if (stopped == nullptr) continue;
+    if (stopped->is_fence_device) {
+      sentences.push_back("the fence device " + stopped->id + " is stopped" +
+                          (stopped->has_failed ? ", and needs a cleanup" : ""));
+    } else if (!has_steps || failure.empty()) {
+      // A table tells what never starts once, in the row without a failure.
+      const auto state = states.all().find(stopped->id);
+      AddIfNew(
+          stopped->id,
+          by_course[Nowhere(state != states.all().end() && (state->second.most_promoted > 0 ||
+                                                            state->second.now().serving != 0))]);
+      worst.lasts = true;
+    }
   }
   for (const auto& [course, ids] : by_course) {
     sentences.push_back(
         fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
   }
-  // What never starts is told once, in the row without a failure.
-  for (const ClusterEvent& event : trace.events) {
-    const size_t end =
-        event.kind == EventKind::kRemark ? event.text.find(" nowhere: ") : std::string::npos;
-    if (end == std::string::npos || trace.First(EventKind::kStep) != nullptr) continue;
-    sentences.push_back(event.text.substr(0, end) + " nowhere");
-    worst.lasts = true;
-  }
-  const QuorumCourse quorum = CourseOfQuorum(trace);
   const bool has_quorum = quorum.quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
     const bool is_stalled = has_quorum && (quorum.quorate & ~quorum.forming) == 0;
-    worst = {.total = quorum.missing, .lasts = !has_quorum || is_stalled};
+    worst = {.longest = quorum.missing, .lasts = !has_quorum || is_stalled};
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " +
                           trace.NamesOf(quorum.quorate));
@@ -159,21 +205,22 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     }
   }
   std::vector<std::string_view> clauses;
-  for (const ClusterFinding& finding : findings) {
-    if (std::ranges::count(clauses, ClauseOfId(finding.id)) == 0)
-      clauses.push_back(ClauseOfId(finding.id));
-  }
+  const std::vector<ev::Finding> findings = trace.findings(glob);
+  for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
+  if (VerdictOfRun(ResultsOfClauses(trace, glob)) == Verdict::kSkipped) clauses = {"not judged"};
   const ClusterEvent* const rest = trace.First(EventKind::kRest);
-  const bool is_unstable = rest != nullptr ? static_cast<Rest>(rest->number(0)) == Rest::kUnstable
-                                           : HasUnsettledRing(trace);
+  const bool is_unstable =
+      rest != nullptr ? rest->As<ev::Rest>().rest == Rest::kUnstable : HasUnsettledRing(trace);
   if (is_unstable) sentences.emplace_back("the membership does not settle");
-  if (clauses.empty())
-    clauses.emplace_back(worst.lasts || !has_quorum ? "down" : is_unstable ? "unstable" : "ok");
+  if (sentences.empty()) sentences = MinorEventsOf(trace);
+  const bool is_down = worst.lasts || !has_quorum;
+  const bool is_ok = clauses.empty() && !is_down && !is_unstable;
+  if (clauses.empty()) clauses.emplace_back(is_down ? "down" : is_unstable ? "unstable" : "ok");
   return {failure, sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),
-          worst.lasts        ? "lasts"
-          : worst.total == 0 ? "none"
-                             : FormatTenths(worst.total),
-          fmt::format("{}", fmt::join(clauses, " "))};
+          worst.lasts          ? "lasts"
+          : worst.longest == 0 ? "none"
+                               : FormatTenths(worst.longest),
+          fmt::format("{}", fmt::join(clauses, " ")), is_ok};
 }
 
 std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width) {

@@ -1,12 +1,12 @@
 // The table of what a cluster does at each single failure.
 //
-//   FormatFailureTable({RowOfFailure("alpha dies", trace)}, 80)
+//   FormatFailureTable({RowOfFailure("alpha dies", trace, "*")}, 80)
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/clause_results.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -16,11 +16,12 @@ struct FailureRow {
   std::string course;  // what happened
   std::string outage;
   std::string verdict;
+  bool is_ok = false;
 };
 
-// `findings`: those of the trace that count.
+// `failure`: empty if the run is no row of a table. `glob`: of the ids that count.
 [[nodiscard]] FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
-                                      const std::vector<ClusterFinding>& findings);
+                                      const std::string& glob);
 [[nodiscard]] std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width);
 
 }  // namespace cluster

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/cluster/clause_results.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 
 namespace cmapsim {
@@ -87,7 +88,7 @@ std::string Html(std::string_view text) {
 bool ChangesLinks(const ClusterEvent& event) {
   const auto links = std::span(kVerbNames).first(static_cast<size_t>(Verb::kDown) + 1);
   return event.kind == EventKind::kStep &&
-         std::ranges::count(links, event.text.substr(0, event.text.find(':'))) != 0;
+         std::ranges::count(links, event.As<ev::Step>().verb) != 0;
 }
 
 class Picture {
@@ -261,8 +262,8 @@ class Picture {
 
   // Arrows that go down bend to the left, and the others to the right. So those of a race differ.
   void DrawFence(const ClusterEvent& event) {
-    const auto effect = static_cast<FenceEffect>(event.number(1));
-    const int64_t target = event.number(0);
+    const auto effect = event.As<ev::Fence>().effect;
+    const int target = event.As<ev::Fence>().target;
     const bool fails = effect == FenceEffect::kFails;
     const bool fences = FencesNode(effect);
     if (event.at < begin_ || target < 0 || target >= std::ssize(lanes_) || !(fails || fences))
@@ -272,7 +273,7 @@ class Picture {
     const double from = Y(event.node) + (side < 0 ? kBand : 0);
     const double to = Y(target) + (side < 0 ? 0 : kBand);
     const std::string text = trace_.NameOf(event.node) + (fails ? " fails to fence " : " fences ") +
-                             trace_.NameOf(static_cast<int>(target));
+                             trace_.NameOf(target);
     fences_ += fmt::format(
         R"(<path class="fence{}" d="M{:.1f} {}Q{:.1f} {} {:.1f} {}"><title>{}</title></path>)",
         fails ? " failed" : "", x + 3 * side, from, x + 24 * side, (from + to) / 2, x + 3 * side,
@@ -291,14 +292,15 @@ class Picture {
 
   void TakeOfStack(const ClusterEvent& event, Lane& lane) {
     if (event.kind == EventKind::kFence) DrawFence(event);
-    if (event.kind == EventKind::kPower) lane.off = ": " + CauseOfPowerOff(trace_, event);
+    if (event.kind == EventKind::kPower)
+      lane.off = ": " + CauseOfPowerOff(trace_, event.As<ev::Power>());
     if (event.kind == EventKind::kKill && lane.off_since < 0) lane.off_since = event.at;
     if (event.kind == EventKind::kKill) EndHeld(event.node, event.at);
     if (event.kind == EventKind::kStart || event.kind == EventKind::kRuns)
       EndOff(event.node, event.at);
     if (event.kind != EventKind::kCoordinator) return;
     EndCoordinator(event.node, event.at);
-    if (event.number(0) != 0) lane.coordinator_since = event.at;
+    if (event.As<ev::Coordinator>().is_it) lane.coordinator_since = event.at;
   }
 
   void UpdateBands(Nanos at) {
@@ -317,46 +319,43 @@ class Picture {
     }
   }
 
-  void DrawStep(const ClusterEvent& event) {
+  void DrawStep(const ClusterEvent& event, const ev::Step& step) {
+    const std::string text = step.verb + ": " + step.details;
+    if (ChangesLinks(event)) {
+      EndLinks(event.at);
+      if (step.verb != "heal" || step.details != "all") links_ = text;
+    }
     const double x = X(event.at);
     above_ += fmt::format(R"(<line class="step" x1="{0:.1f}" x2="{0:.1f}" y1="{1}" y2="{2}"/>)", x,
                           kTop - 18, Bottom() - 8);
     for (int node = 0; node < std::ssize(lanes_); ++node) {
-      if (!Has(static_cast<NodeSet>(event.number(1)), node)) continue;
+      if (!Has(step.nodes, node)) continue;
       above_ += fmt::format(R"(<circle class="step" cx="{:.1f}" cy="{}" r="3"/>)", x, Y(node));
     }
     // Labels of steps that come close together stand side by side, and name only their numbers.
-    const std::string verb = event.text.substr(0, event.text.find(':'));
-    const std::string label = fmt::format("{} {}", ++count_, verb);
+    const std::string label = fmt::format("{} {}", ++count_, step.verb);
     const size_t row = free_[0] <= x || free_[0] <= free_[1] ? 0 : 1;
     const double left = std::max(x - 3, free_[row]);
     const std::string shown = left > x ? std::to_string(count_) : label;
     free_[row] = left + 7 * static_cast<double>(shown.size()) + 4;
     above_ += fmt::format(R"(<text class="step" x="{:.1f}" y="{}"><title>{}</title>{}</text>)"
                           "\n",
-                          left, row == 0 ? 24 : 11, Html(event.text), Html(shown));
-    steps_ +=
-        fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(event.text));
+                          left, row == 0 ? 24 : 11, Html(text), Html(shown));
+    steps_ += fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(text));
   }
 
-  void DrawFinding(const ClusterEvent& event) {
-    const int node = event.node != kNoNode
-                         ? event.node
-                         : std::countr_zero(static_cast<NodeSet>(event.number(0)));
+  void DrawFinding(const ClusterEvent& event, const ev::Finding& finding) {
+    const int node = event.node != kNoNode ? event.node : std::countr_zero(finding.nodes);
     const double y = Y(node < std::ssize(lanes_) ? node : 0);
     above_ +=
         fmt::format(R"(<path class="finding" d="M{:.1f} {}l-9 -15h18z"><title>{}</title></path>)"
                     "\n",
-                    X(event.at), y + 3, Html(event.text));
+                    X(event.at), y + 3, Html(finding.id + " " + finding.text));
   }
 
   void Take(const ClusterEvent& event) {
-    if (event.kind == EventKind::kStep) DrawStep(event);
-    if (event.kind == EventKind::kFinding) DrawFinding(event);
-    if (ChangesLinks(event)) {
-      EndLinks(event.at);
-      if (event.text != "heal: all") links_ = event.text;
-    }
+    if (const auto* step = event.If<ev::Step>()) DrawStep(event, *step);
+    if (const auto* finding = event.If<ev::Finding>()) DrawFinding(event, *finding);
     if (const std::string sentence = story_.Take(trace_, event);
         !sentence.empty() && event.at >= begin_)
       course_ +=
@@ -371,18 +370,18 @@ class Picture {
     if (event.kind == EventKind::kHeld) {
       EndHeld(event.node, event.at);
       lane.held_since = event.at;
-      lane.held_until = event.number(0);
+      lane.held_until = event.As<ev::Held>().until;
     }
     const bool ends = event.kind == EventKind::kEnd || event.kind == EventKind::kKill;
     const bool phase = event.kind == EventKind::kPhase;
-    if (ends || (phase && event.number(0) == static_cast<int>(Phase::kReady))) {
+    if (ends || (phase && event.As<ev::Phase>().phase == Phase::kReady)) {
       EndForming(event.node, event.at);
     } else if (phase && lane.forming_since < 0) {
       lane.forming_since = event.at;
     }
     if (ends || event.kind == EventKind::kQuorum) {
-      lane.quorate = !ends && event.number(0) != 0;
-      lane.members = ends ? 0 : static_cast<NodeSet>(event.number(1));
+      lane.quorate = QuorumIn(event).is_quorate;
+      lane.members = QuorumIn(event).members;
     }
     UpdateBands(event.at);
   }
@@ -415,19 +414,23 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
   for (const ShownRun& run : runs) {
     page += "<h2>" + Html(run.title) + "</h2>\n";
     for (const ClusterEvent& event : run.trace.events) {
-      if (event.kind != EventKind::kFinding && event.kind != EventKind::kRemark) continue;
-      const bool found = event.kind == EventKind::kFinding;
-      const size_t end = found ? std::min(event.text.find(' '), event.text.size()) : 0;
-      page += fmt::format(R"(<p class="{}">{} s: {} {}{}</p>)"
+      const auto* const found = event.If<ev::Finding>();
+      const std::string text = found ? " " + found->text + " (" + found->id + ")" : RemarkIn(event);
+      if (text.empty()) continue;
+      page += fmt::format(R"(<p class="{}">{} s: {} {}</p>)"
                           "\n",
                           found ? "finding" : "muted", FormatSeconds(event.at - run.trace.formed()),
                           event.node == kNoNode ? "" : Html(run.trace.NameOf(event.node)) + ":",
-                          Html(event.text.substr(end)),
-                          found ? " (" + Html(event.text.substr(0, end)) + ")" : "");
+                          Html(text));
     }
     if (const std::string away = FormatTimesAway(run.trace); !away.empty())
       page += "<p>" + Html(away) + "</p>\n";
     page += Picture(run.trace).Draw();
+    std::vector<ClauseResult> results = ResultsOfClauses(run.trace, "*");
+    // An older trace does not say which clauses were left out, so none is listed as held.
+    std::erase_if(results, [](const ClauseResult& one) { return one.verdict == Verdict::kPass; });
+    for (const std::string& line : FormatClauseResults(results))
+      page += R"(<p class="muted">)" + Html(line) + "</p>\n";
     if (!run.replay.empty()) page += "<p><code>" + Html(run.replay) + "</code></p>\n";
   }
   return page + "</html>\n";

@@ -37,28 +37,30 @@ Json LinesOf(std::string_view text) {
   return lines;
 }
 
-void AddClause(const ClusterResults& results, const std::string& clause, Json& target) {
-  const auto failing = results.failing.find(clause);
-  const bool fails = failing != results.failing.end();
+void AddClause(const ClusterResults& results, std::string_view clause, Json& target) {
+  const ClauseRuns runs = results.RunsOf(clause);
+  const bool fails = runs.failing > 0;
   const ClusterCause* cause = nullptr;
   for (const ClusterCause& one : results.causes) {
     if (ClauseOfId(one.id) == clause && (cause == nullptr || !cause->counts())) cause = &one;
   }
-  const char* const compatible = fails && cause->counts() ? "fail" : "pass";
+  const char* const compatible = fails && cause->counts() ? "fail"
+                                 : runs.judged > 0        ? "pass"
+                                                          : "not reached";
   const char* const verdict = fails && !cause->counts() ? "expected fail" : compatible;
   target["results"].push_back({{"clause", clause},
                                {"property", "cluster"},
                                {"verdict", verdict},
                                {"compatible", compatible},
-                               {"cases", results.runs},
-                               {"detail", fails ? cause->detail : ""},
+                               {"cases", runs.judged},
+                               {"detail", fails ? cause->detail : runs.why},
                                {"plan", fails ? Json(cause->path) : Json()}});
   target["situations"].push_back({{"clause", clause},
                                   {"situation", "cluster"},
                                   {"verdict", verdict},
                                   {"compatible", compatible},
-                                  {"cases", results.runs},
-                                  {"failing", fails ? failing->second : 0},
+                                  {"cases", runs.judged},
+                                  {"failing", runs.failing},
                                   {"outcomes", Json::object()}});
 }
 
@@ -76,8 +78,39 @@ Json JsonOfId(const ClusterCause& cause) {
 
 }  // namespace
 
+std::vector<ClauseResult> ClusterResults::AddRun(const ClusterTrace& trace) {
+  std::vector<ClauseResult> results = ResultsOfClauses(trace, glob);
+  ++runs;
+  partial += ResultsOfClauses(trace, "members.return").at(0).is_judged() ? 0 : 1;
+  skipped += VerdictOfRun(results) == Verdict::kSkipped ? 1 : 0;
+  for (const ClauseResult& result : results) {
+    ClauseRuns& sum = clauses[result.clause];
+    sum.failing += result.verdict == Verdict::kFail ? 1 : 0;
+    sum.judged += result.is_judged() ? 1 : 0;
+    if (!result.is_judged()) sum.why = result.why;
+  }
+  return results;
+}
+
+ClauseRuns ClusterResults::RunsOf(std::string_view clause) const {
+  return clauses.contains(clause) ? clauses.at(clause) : ClauseRuns{.why = trouble};
+}
+
 int64_t ClusterResults::findings() const {
   return std::ranges::count_if(causes, &ClusterCause::counts);
+}
+
+std::vector<std::string> FormatSelectedClauses(const ClusterResults& results) {
+  std::vector<std::string> lines;
+  if (results.glob == "*") return lines;
+  for (const auto& [clause, runs] : results.clauses) {
+    lines.push_back(
+        fmt::format("{}: broken in {} of {}", clause, runs.failing, Count(runs.judged, "run")));
+    if (runs.judged < results.runs)
+      lines.back() +=
+          fmt::format("; not judged in {} more, as when {}", results.runs - runs.judged, runs.why);
+  }
+  return lines;
 }
 
 std::string FormatClusterResults(const ClusterResults& results) {
@@ -97,7 +130,9 @@ std::string FormatClusterResults(const ClusterResults& results) {
     text += "  replay: " + cause.replay + "\n";
     if (cause.counts() && !cause.debug.empty()) text += "  debug: " + cause.debug + "\n";
   }
-  return text + "\nagain: " + results.command + "\n" + OutcomeLine(results) + "\n";
+  text += "\nagain: " + results.command + "\n";
+  for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
+  return text + OutcomeLine(results) + "\n";
 }
 
 std::string FormatClusterJson(const ClusterResults& results) {
@@ -128,7 +163,8 @@ std::string FormatClusterJson(const ClusterResults& results) {
   for (const char* const list : {"results", "situations", "causes", "plans", "lacking", "ids"}) {
     target[list] = Json::array();
   }
-  for (const std::string& clause : results.clauses) AddClause(results, clause, target);
+  for (const ClusterClause& clause : ClausesMatching(results.glob))
+    AddClause(results, clause.id, target);
   for (const ClusterCause& cause : results.causes) {
     const std::string_view clause = ClauseOfId(cause.id);
     target["causes"].push_back({{"clause", clause},

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/cluster/clause_results.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {
@@ -34,6 +35,12 @@ struct ClusterCause : Finding {
   [[nodiscard]] bool counts() const { return !is_expected && !is_by_chance; }
 };
 
+struct ClauseRuns {
+  int64_t judged = 0;
+  int64_t failing = 0;
+  std::string why = {};  // of the last run that has not judged it
+};
+
 struct ClusterResults {
   std::string daemon;
   std::string version;
@@ -41,21 +48,27 @@ struct ClusterResults {
   std::string cmapsim;  // its version
   std::string command;  // repeats the search
   uint64_t seed = 1;
-  std::vector<std::string> clauses = {};  // that count
+  std::string glob = "*";  // of the ids that count
   int64_t runs = 0;
-  std::map<std::string, int64_t> failing = {};  // runs, by clause
-  std::vector<ClusterCause> causes = {};        // by id
-  int64_t partial = 0;                          // runs whose end was not judged
-  std::string trouble = {};                     // why it is not complete
+  std::map<std::string_view, ClauseRuns> clauses = {};
+  std::vector<ClusterCause> causes = {};  // by id
+  int64_t partial = 0;                    // runs whose end was not judged
+  int64_t skipped = 0;                    // runs whose verdict is kSkipped
+  std::string trouble = {};               // why it is not complete
   int status = 0;
   std::vector<std::string> fixed_plans = {};   // that have run
   std::map<std::string, Repeats> absent = {};  // ids that only the baseline has
   std::string baseline_sha256 = {};            // of the daemon of `on_baseline`
 
+  // Returns the results of the clauses that count.
+  std::vector<ClauseResult> AddRun(const ClusterTrace& trace);
+  [[nodiscard]] ClauseRuns RunsOf(std::string_view clause) const;
   // The causes that count.
   [[nodiscard]] int64_t findings() const;
 };
 
+// With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
+[[nodiscard]] std::vector<std::string> FormatSelectedClauses(const ClusterResults& results);
 [[nodiscard]] std::string FormatClusterResults(const ClusterResults& results);
 [[nodiscard]] std::string FormatClusterJson(const ClusterResults& results);
 

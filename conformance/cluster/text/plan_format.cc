@@ -166,12 +166,11 @@ std::string ResourcesText(const ClusterPlan& plan) {
 
 std::string FormatScalar(std::string_view text) { return Scalar(text); }
 
-std::string FormatAction(const ClusterPlan& plan, const ClusterStep& step) {
+std::string FormatDetails(const ClusterPlan& plan, const ClusterStep& step) {
   const std::string value = ValueText(step);
   const std::string nodes =
       step.parts.empty() ? SetText(plan, step.nodes) : PartsText(plan, step.parts);
-  std::string text = fmt::format("{}: {}", kVerbNames[static_cast<size_t>(step.verb)],
-                                 value.empty() ? nodes : value);
+  std::string text = value.empty() ? nodes : value;
   if (!value.empty() && step.nodes != 0) text += ", on: " + nodes;
   if (step.others != 0)
     text += (step.one_way ? ", from: " : ", and: ") + SetText(plan, step.others);
@@ -242,7 +241,8 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
   add(!plan.allow.empty(), "allow", Scalars(plan.allow));
   if (!plan.steps.empty()) text += "steps:\n";
   for (const ClusterStep& step : plan.steps) {
-    text += "  - {" + MomentText(plan, step) + FormatAction(plan, step) + "}\n";
+    text += "  - {" + MomentText(plan, step).append(kVerbNames[static_cast<size_t>(step.verb)]) +
+            ": " + FormatDetails(plan, step) + "}\n";
   }
   add(plan.until != 0, "until", FormatDuration(plan.until));
   return text;

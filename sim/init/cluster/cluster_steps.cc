@@ -52,12 +52,12 @@ class ClusterSteps {
     PutFiles();
     Prepare();
     if (!Form()) {
-      Note(kNoNode, EventKind::kUnformed);
+      Note(kNoNode, ev::Unformed());
       return SwitchOff();
     }
     if (!plan_.cib.empty()) AwaitRest(kQuietAtStart);
     formed_ = TheClock().now;
-    Note(kNoNode, EventKind::kFormed);
+    Note(kNoNode, ev::Formed());
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
     if (plan_.rest_after_forming() >= kClusterTick) {
       Pass(next_tick_);
@@ -194,7 +194,7 @@ class ClusterSteps {
       const NodeSet with = Where(
           [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
       if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
-      Note(kNoNode, EventKind::kTwice, {static_cast<int64_t>(i), AsNumber(with)});
+      Note(kNoNode, ev::Twice{i, with});
     }
     if (TheClock().now / kSecond != second_) {
       second_ = TheClock().now / kSecond;
@@ -204,7 +204,7 @@ class ClusterSteps {
     const auto turns = static_cast<uint64_t>(kSecond / std::max(plan_.latency, kMicrosecond));
     const uint64_t carried = TheNetwork().carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
-    Note(kNoNode, EventKind::kStorm, {static_cast<int64_t>(carried)});
+    Note(kNoNode, ev::Storm{carried});
     TheEnd().closed_at = TheClock().now;
     _exit(0);
   }
@@ -242,7 +242,7 @@ class ClusterSteps {
       awaited_ = &step;
       seen_ = 0;
       if (!Await([&] { return seen_ >= step.nth; }, TheClock().now + 3 * timing_.detect)) {
-        Note(kNoNode, EventKind::kMissed, {number});
+        Note(kNoNode, ev::Missed{number});
       }
       awaited_ = nullptr;
     }
@@ -251,7 +251,7 @@ class ClusterSteps {
   }
 
   void Take(const ClusterStep& step, int number) {
-    Note(kNoNode, EventKind::kStep, {number});
+    Note(kNoNode, ev::Step{static_cast<size_t>(number)});
     TheCluster().steps_taken = static_cast<size_t>(number) + 1;
     noticed_by_ = std::max(noticed_by_, TheClock().now + TimeToNotice(step));
     failed_before_ = TheCluster().failed_operations;
@@ -347,7 +347,7 @@ class ClusterSteps {
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
       Await([&] { return plan_.talk == Talk::kNone || has_changed() || ForAllRunning(has_joined); },
             TheClock().now + timing_.patience);
-      Note(kNoNode, EventKind::kLook);
+      Note(kNoNode, ev::Look());
       ++looks_;
       for (NodeSteps& node : nodes_) node.Look(looks_);
       AwaitGroup(
@@ -410,7 +410,7 @@ class ClusterSteps {
         At(i).RunService(Service::kSimulation, /*awaited=*/true);
     }
     AwaitCommands();
-    Note(kNoNode, EventKind::kRest, {static_cast<int>(rest)});
+    Note(kNoNode, ev::Rest{rest});
     return rest;
   }
 
@@ -418,7 +418,7 @@ class ClusterSteps {
     AwaitCommands();
     const bool awaits_rest = !plan_.cib.empty() || power_.is_in_use();
     if (awaits_rest && LookAtResources() == Rest::kResetLoop) {
-      return Note(kNoNode, EventKind::kUnjudged, {}, "a node is reset again and again");
+      return Note(kNoNode, ev::Unjudged{"a node is reset again and again"});
     }
     const char* trouble = TroubleOfLinks(Running());
     if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
@@ -426,22 +426,24 @@ class ClusterSteps {
     }
     if (trouble != nullptr) {
       if (!awaits_rest) Pass(TheClock().now + 2 * timing_.detect);
-      return Note(kNoNode, EventKind::kUnjudged, {}, trouble);
+      return Note(kNoNode, ev::Unjudged{trouble});
     }
     const bool comes_back =
         ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : TheClock().now);
     if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
     for (const NodeSteps& node : nodes_) node.ShowIfHanging();
     if (!comes_back) {
-      if (!Reorders(Running())) return Note(kNoNode, EventKind::kRestless);
-      return Note(kNoNode, EventKind::kUnjudged, {},
-                  "the cluster has not come back, but jitter without `ordered: true` reorders");
+      if (!Reorders(Running())) return Note(kNoNode, ev::Restless());
+      return Note(
+          kNoNode,
+          ev::Unjudged{
+              "the cluster has not come back, but jitter without `ordered: true` reorders"});
     }
     for (int i = 0; i < plan_.size(); ++i) {
       const Nanos spinning = At(i).Spinning();
       if (spinning >= timing_.token) At(i).NoteSpin(spinning, Spin::kAtEnd);
     }
-    Note(kNoNode, EventKind::kCalm);
+    Note(kNoNode, ev::Calm());
     for (size_t i = 0; i < plan_.oracles.size(); ++i) {
       for (NodeSteps& node : nodes_) {
         if (node.runs()) node.Run(plan_.oracles[i], Source::kOracle, static_cast<int>(i), true);
@@ -456,7 +458,7 @@ class ClusterSteps {
     constexpr int kMostRestarts = 8;
     NodeSet reloaded = Where([&](int i) { return At(i).reloaded_keys().has_reloaded(); });
     if (reloaded == 0 && scenario_.coverage_directory.empty()) return;
-    Note(kNoNode, EventKind::kOver);
+    Note(kNoNode, ev::Over());
     for (Node& node : machines_) node.PowerOff();
     for (int left = kMostRestarts; reloaded != 0 && left > 0; --left, reloaded &= reloaded - 1) {
       At(std::countr_zero(reloaded)).reloaded_keys().RecordRestarted();

@@ -23,7 +23,7 @@ namespace {
 class RunningCommand {
  public:
   RunningCommand(int node, Source source, int index)
-      : node_(node), source_(static_cast<int>(source)), index_(index) {}
+      : node_(node), source_(source), index_(index) {}
 
   // Records the lines that are there. Returns false at the end of the output.
   bool Read(int output) {
@@ -44,15 +44,15 @@ class RunningCommand {
   void End(int status) {
     if (code_) return;
     code_ = WIFEXITED(status) ? WEXITSTATUS(status) : kBySignal + WTERMSIG(status);
-    Note(node_, EventKind::kStatus, {source_, index_, *code_});
+    Note(node_, ev::Status{source_, index_, *code_});
   }
   [[nodiscard]] int code() const { return code_.value_or(0); }
 
  private:
-  void EndLine() { Note(node_, EventKind::kOutput, {source_, index_}, std::exchange(line_, {})); }
+  void EndLine() { Note(node_, ev::Output{source_, index_, std::exchange(line_, {})}); }
 
   const int node_;
-  const int source_;
+  const Source source_;
   const int index_;
   std::string line_;
   std::optional<int> code_;

@@ -37,6 +37,7 @@ struct VoteInfo {
 inline constexpr uint32_t kByOwnCall = 1;    // CPG_REASON_JOIN
 inline constexpr int kAgreed = 2;            // one order for all
 inline constexpr int kMostInGroup = 128;     // CPG_MEMBERS_MAX
+inline constexpr uint32_t kQuorumFree = 0;   // QUORUM_FREE
 inline constexpr uint32_t kMemberState = 1;  // VOTEQUORUM_NODESTATE_MEMBER
 inline constexpr uint32_t kQuorateFlag = 2;  // VOTEQUORUM_INFO_QUORATE
 inline constexpr uint32_t kTrackCurrentAndChanges = CS_TRACK_CURRENT | CS_TRACK_CHANGES;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <string_view>
 #include <utility>
 
@@ -20,6 +21,8 @@
 #include "sim/init/corosync_client.h"
 #include "sim/init/virtual_time.h"
 #include "sim/plan/cluster/client_calls.h"
+#include "sim/plan/corosync/configuration_file.h"
+#include "sim/trace/cluster/corosync_log.h"
 #include "sim/trace/trace.h"
 
 namespace cmapsim {
@@ -35,8 +38,8 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = TheClock().now + step.value;
   if (step.is_about_part()) return InjectIntoParts(step);
   if (is_reset_ && (step.verb == Verb::kRun || step.verb == Verb::kCall)) {
-    Note(index_, EventKind::kRemark, {}, "is off, so the step does nothing there");
-    return Note(index_, EventKind::kKill);
+    Note(index_, ev::Remark{"is off, so the step does nothing there"});
+    return Note(index_, ev::Kill());
   }
   switch (step.verb) {
     case Verb::kKill:
@@ -47,12 +50,12 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       return Stop();
     case Verb::kFreeze:
       node_.FreezeUntil(end);
-      return Note(index_, EventKind::kHeld, {end, 1});
+      return Note(index_, ev::Held{end, true});
     case Verb::kPause:
       if (!runs()) return;
       if (paused_until_ == 0) node_.corosync().Apply(ServiceAction::kStop);
       paused_until_ = std::max(paused_until_, end);
-      return Note(index_, EventKind::kHeld, {end});
+      return Note(index_, ev::Held{end});
     case Verb::kClock:
       node_.machine().clock_ahead += step.value;
       return;
@@ -100,13 +103,13 @@ void NodeSteps::Stop() {
   next_start_.reset();
   if (scenario_.plan.cib.empty()) return StopCorosync();
   if (!has_power() || stops_ || services_.shuts_down()) return;
-  Note(index_, EventKind::kShutdown);
+  Note(index_, ev::Shutdown());
   services_.BeginShutdown();
 }
 
 void NodeSteps::StopCorosync() {
   if (!runs() || std::exchange(stops_, true)) return;
-  Note(index_, EventKind::kStop);
+  Note(index_, ev::Stop());
   node_.corosync().Terminate();
 }
 
@@ -128,16 +131,27 @@ void NodeSteps::Call(const ClusterStep& step, int number) {
   if (ExpectsAnswers(step.text)) awaited_.push_back(pid);
 }
 
-void NodeSteps::Configure(const std::string& sections) const {
-  if (sections.empty()) return;
-  node_.Configure(WithUnlisted(node_.Configuration() + sections, unlisted_));
+void NodeSteps::Configure(const std::string& sections) {
+  NoteEdits();
+  const std::string text = WithUnlisted(node_.Configuration() + sections, unlisted_);
+  node_.Configure(text);
+  if (settings_) settings_ = ConfigurationFile(text).Keys();
+}
+
+void NodeSteps::NoteEdits() {
+  if (!settings_) return;
+  const auto before = *std::exchange(settings_, ConfigurationFile(node_.Configuration()).Keys());
+  std::map<std::string, std::string> edited;
+  std::ranges::set_symmetric_difference(before, *settings_, std::inserter(edited, edited.end()));
+  for (const auto& [key, value] : edited)
+    Note(index_, ev::Effect{CommandEffect::kEditsSetting, 0, key});
 }
 
 void NodeSteps::Unlist(NodeSet nodes) {
   has_old_nodelist_ = runs();
   if (!planned_.member || std::exchange(unlisted_, nodes) == nodes) return;
   if (runs()) reloaded_keys_.Expect();
-  node_.Configure(WithUnlisted(node_.Configuration(), unlisted_));
+  Configure({});
 }
 
 bool NodeSteps::NeedsReload() const {
@@ -154,7 +168,7 @@ void NodeSteps::Start(const ClusterStep& step) {
   }
   if (served_) services_.Start();
   if (runs()) return;
-  Configure(step.text);
+  step.text.empty() ? NoteEdits() : Configure(step.text);
   if (Has(unlisted_, index_)) return;
   has_old_nodelist_ = false;
   std::array<int, 2> ends = {};
@@ -162,7 +176,7 @@ void NodeSteps::Start(const ClusterStep& step) {
   if (log_ >= 0) close(log_);
   log_ = ends[0];
   fcntl(log_, F_SETFL, O_NONBLOCK);
-  Note(index_, EventKind::kStart);
+  Note(index_, ev::Start());
   if (step.build >= 0) build_ = step.build;
   node_.StartCorosync(StartOfCorosync(ends[1]));
   close(ends[1]);
@@ -195,19 +209,20 @@ void NodeSteps::EndProbe() {
   if (!has_probe()) return;
   kill(std::exchange(probe_, -1), SIGKILL);
   state_.members = 0;
-  Note(index_, EventKind::kBlind);
+  Note(index_, ev::Blind());
 }
 
 void NodeSteps::StartPrograms() {
   services_.Start();
   int number = 0;
   for (const std::string& program : scenario_.plan.ProgramsOf(index_)) {
+    services_.StartLog(/*follows_controller=*/false);
     Run(program, Source::kProgram, number++, false);
   }
 }
 
 void NodeSteps::Kill(bool loses_unsynced) {
-  Note(index_, EventKind::kKill);
+  Note(index_, ev::Kill());
   EndProbe();
   node_.PowerOff(loses_unsynced);
   services_.NotePowerOff();
@@ -228,8 +243,7 @@ void NodeSteps::Reload(int number) {
   reloader_ = node_.Fork();
   if (reloader_ != 0) return;
   if (const cs_error_t result = CorosyncClient::Reload(); result != CS_OK) {
-    Note(index_, EventKind::kRefused, {static_cast<int>(Source::kStep), number},
-         CsErrorName(result));
+    Note(index_, ev::Refused{Source::kStep, number, CsErrorName(result)});
   }
   _exit(0);
 }
@@ -246,9 +260,10 @@ void NodeSteps::SetKeys() {
     step.op = Op::kSet;
     step.key = key.key;
     step.value = ParseValue(key.value);
+    if (IsKeyOfDaemon(key.key)) Note(index_, ev::Effect{CommandEffect::kSetsKey, 0, key.key});
     const std::string result = client.CarryOut(step);
     if (result == "CS_OK") continue;
-    Note(index_, EventKind::kRefused, {static_cast<int>(Source::kKey), number}, result);
+    Note(index_, ev::Refused{Source::kKey, number, result});
   }
   client.Disconnect();
   _exit(0);
@@ -257,7 +272,9 @@ void NodeSteps::SetKeys() {
 pid_t NodeSteps::Run(std::string_view command, Source source, int number, bool awaited) {
   has_commands_ = true;
   if (!std::exchange(has_agents_, true)) InstallAgents(scenario_.plan, node_);
-  if (source != Source::kStep) Note(index_, EventKind::kRuns, {static_cast<int>(source), number});
+  if (!settings_ && source != Source::kService)
+    settings_ = ConfigurationFile(node_.Configuration()).Keys();
+  if (source != Source::kStep) Note(index_, ev::Runs{source, number});
   const pid_t pid = node_.Fork();
   if (pid == 0) BecomeCommand(index_, std::string(command), source, number);
   if (awaited) awaited_.push_back(pid);
@@ -274,6 +291,15 @@ void NodeSteps::Look(int look) {
   if (has_probe()) kill(probe_, kWake);
 }
 
+void NodeSteps::TakeLine(const ev::Says& says) {
+  if (says.meaning == LogMeaning::kNodeShutsDown && says.name == std::to_string(node_.machine().id))
+    Note(index_, ev::Effect{CommandEffect::kEndsDaemon});
+  if (says.meaning != LogMeaning::kReloads) return;
+  has_old_nodelist_ = false;
+  NoteEdits();
+  if (runs()) reloaded_keys_.RecordReloaded(StartOfCorosync(-1));
+}
+
 void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
   std::array<char, 16384> bytes;
   ssize_t size = -1;
@@ -283,16 +309,12 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
   if (size == 0) close(std::exchange(log_, -1));
   for (size_t end = 0; (end = unread_.find('\n')) != unread_.npos; unread_.erase(0, end + 1)) {
     const std::string line = unread_.substr(0, end);
-    Note(index_, EventKind::kLog, {}, line);
-    if (line.find(kReloadLine) != line.npos) {
-      has_old_nodelist_ = false;
-      if (runs()) reloaded_keys_.RecordReloaded(StartOfCorosync(-1));
-    }
-    const auto* const found = std::ranges::find_if(
-        kPhaseLines, [&](std::string_view part) { return line.find(part) != line.npos; });
-    if (found == kPhaseLines.end() || !runs()) continue;
-    phase_ = static_cast<Phase>(found - kPhaseLines.begin());
-    Note(index_, EventKind::kPhase, {static_cast<int>(phase_)});
+    Note(index_, ev::Log{line});
+    const std::optional<ev::Says> says = MeaningOfLog(line);
+    if (says) TakeLine(*says);
+    if (!says || says->phase == Phase::kNone || !runs()) continue;
+    phase_ = says->phase;
+    Note(index_, ev::Phase{phase_});
     on_phase(phase_);
     if (phase_ != Phase::kReady || std::exchange(served_, true)) continue;
     StartProbe();
@@ -319,7 +341,7 @@ void NodeSteps::NoteChild(pid_t pid, int status) {
 void NodeSteps::NoteEndOfCorosync() {
   ReadLog({});
   EndProbe();
-  Note(index_, EventKind::kEnd, {node_.corosync().status()});
+  Note(index_, ev::End{node_.corosync().status()});
   phase_ = Phase::kNone;
   served_ = stops_ = false;
   paused_until_ = 0;
@@ -346,7 +368,7 @@ void NodeSteps::LookForSpinning() {
 void NodeSteps::NoteSpin(Nanos duration, Spin spin) const {
   if (const Thread* const thread = SpinningThread(0))
     OfferStop(StopReason::kSpin, static_cast<int>(thread - UsedThreads().data()));
-  Note(index_, EventKind::kSpins, {duration, static_cast<int>(spin)});
+  Note(index_, ev::Spins{duration, spin});
 }
 
 void NodeSteps::ShowIfHanging() const {

@@ -9,6 +9,7 @@
 #include <sys/types.h>
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -93,7 +94,11 @@ class NodeSteps {
   void StartPrograms();
   void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
-  void Configure(const std::string& sections) const;
+  // Writes corosync.conf again, with the present nodelist and these sections at its end.
+  void Configure(const std::string& sections);
+  // Records the settings that commands have changed in that file.
+  void NoteEdits();
+  void TakeLine(const ev::Says& says);
 
   const ClusterScenario& scenario_;
   const PlannedNode& planned_;
@@ -103,6 +108,8 @@ class NodeSteps {
   ReloadedKeys reloaded_keys_{node_};
   NodeServices services_{scenario_.plan, node_,
                          [this](Service service) { return RunService(service, false); }};
+  // Of corosync.conf at the last look. Nothing: no command can have changed the file.
+  std::optional<std::map<std::string, std::string>> settings_;
   bool has_agents_ = false;
   bool is_reset_ = false;
   int build_ = planned_.build;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include "sim/init/cluster/recorder.h"
 
@@ -17,9 +18,13 @@ void PowerControl::Reset(int node, PowerCause cause, bool boots, int by, const s
   has_reset_ = true;
   TheCluster().changed_at = TheClock().now;
   StatusOfNode(node).boots_at = 0;
+  NodeDevices& devices = DevicesAt(node);
+  const bool is_asked = std::exchange(devices.is_reset_asked, false) ||
+                        (cause == PowerCause::kWatchdog && devices.watchdog.is_of_step);
   if (At(node).has_power()) {
-    Note(node, EventKind::kPower, {static_cast<int>(cause), by}, who);
+    Note(node, ev::Power{cause, by, is_asked, who});
     ++resets_[static_cast<size_t>(node)];
+    if (is_asked) std::ranges::fill(resets_, 0);
     StatusOfNode(node).has_crashed = cause == PowerCause::kCrash;
     At(node).Reset();
   }
@@ -72,7 +77,7 @@ void PowerControl::GoOn() {
     if (Nanos& boots_at = StatusOfNode(node).boots_at; boots_at != 0 && boots_at <= now) {
       boots_at = 0;
       TheCluster().changed_at = now;
-      Note(node, EventKind::kBoot);
+      Note(node, ev::Boot());
       At(node).Take({.verb = Verb::kStart}, 0);
     }
   }

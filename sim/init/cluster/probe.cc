@@ -41,7 +41,7 @@ constexpr Nanos kBetweenReads = 10 * kMillisecond;
 // Long enough that some messages take several datagrams.
 constexpr size_t kLongest = 4000;
 
-// libcpg sends a longer message in parts. Its event has the size as a further number.
+// libcpg sends a longer message in parts.
 constexpr size_t kLongestWhole = (1 << 20) - 2048;
 
 struct Head {
@@ -84,7 +84,8 @@ std::string MessageOf(const Head& head, uint32_t pid) {
 struct {
   int node = 0;
   ProbeState* probe_state = nullptr;
-  bool has_news = false;  // the group has changed
+  bool has_news = false;        // the group has changed
+  bool lacks_provider = false;  // of quorum, so only CMAP and CPG name the members
   uint32_t pid = 0;
   uint32_t last_said = 0;  // the number of that message
 } own;
@@ -105,21 +106,20 @@ NodeSet NodesOfIds(std::span<const uint32_t> ids) {
 int64_t ProcessOf(const Address& address) { return ProcessId(NodeOfId(address.node), address.pid); }
 
 void OnQuorum(uint64_t /*handle*/, uint32_t quorate, uint64_t /*ring*/, uint32_t count,
-              uint32_t* ids) {
+              const uint32_t* ids) {
   own.probe_state->members = NodesOfIds({ids, count});
   own.probe_state->quorate = quorate != 0;
-  Note(own.node, EventKind::kQuorum,
-       {own.probe_state->quorate ? 1 : 0, AsNumber(own.probe_state->members)});
+  Note(own.node, ev::Quorum{own.probe_state->quorate, own.probe_state->members});
 }
 
 void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* members, size_t count,
               const Address* left, size_t left_count, const Address* joined, size_t joined_count) {
   for (const Address& one : std::span(left, left_count)) {
-    Note(own.node, EventKind::kLeft, {ProcessOf(one)});
+    Note(own.node, ev::Left{ProcessOf(one)});
   }
   for (const Address& one : std::span(joined, joined_count)) {
-    const EventKind kind = one.reason == kByOwnCall ? EventKind::kJoins : EventKind::kMeets;
-    Note(own.node, kind, {ProcessOf(one)});
+    one.reason == kByOwnCall ? Note(own.node, ev::Joins{ProcessOf(one)})
+                             : Note(own.node, ev::Meets{ProcessOf(one)});
   }
   std::vector<int64_t> view;
   own.probe_state->group = 0;
@@ -127,13 +127,13 @@ void OnChange(uint64_t /*handle*/, const GroupName* /*group*/, const Address* me
     view.push_back(ProcessOf(one));
     own.probe_state->group |= Only(NodeOfId(one.node));
   }
-  Note(own.node, EventKind::kView, std::move(view));
+  Note(own.node, ev::View{std::move(view)});
   own.has_news = true;
 }
 
 void OnRing(uint64_t /*handle*/, RingId ring, uint32_t count, const uint32_t* ids) {
-  Note(own.node, EventKind::kRing,
-       {ring.node, static_cast<int64_t>(ring.sequence), AsNumber(NodesOfIds({ids, count}))});
+  if (own.lacks_provider) OnQuorum(0, 1, 0, count, ids);
+  Note(own.node, ev::Ring{ring.node, ring.sequence, NodesOfIds({ids, count})});
 }
 
 void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, uint32_t pid,
@@ -143,20 +143,18 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
   if (size >= sizeof head) std::memcpy(&head, bytes, sizeof head);
   if (size < sizeof head || head.size != size ||
       MessageOf(head, pid) != std::string_view(static_cast<char*>(bytes), size)) {
-    return Note(own.node, EventKind::kBroken, {sender});
+    return Note(own.node, ev::Broken{sender});
   }
   ++own.probe_state->got;
   if (pid == own.pid && head.number == own.last_said) own.probe_state->is_owed = false;
-  std::vector<int64_t> numbers = {sender, head.number};
-  if (size > kLongestWhole) numbers.push_back(head.size);
-  Note(own.node, EventKind::kGot, std::move(numbers));
+  Note(own.node, ev::Got{sender, head.number, size > kLongestWhole ? size : 0});
   if (head.look != 0 && head.look == own.probe_state->look)
     own.probe_state->heard |= Only(NodeOfId(node));
 }
 
 [[noreturn]] void End() {
   own.probe_state->members = 0;
-  Note(own.node, EventKind::kBlind);
+  Note(own.node, ev::Blind());
   _exit(0);
 }
 
@@ -178,7 +176,7 @@ class Probe {
       if (is_first || polled_[0].revents != 0) {
         Insist(quorum_, "quorum_dispatch", quorum_handle_, CS_DISPATCH_ALL);
       }
-      if (talks_) Insist(cpg_, "cpg_dispatch", cpg_handle_, CS_DISPATCH_ALL);
+      if (polled_[1].fd >= 0) Insist(cpg_, "cpg_dispatch", cpg_handle_, CS_DISPATCH_ALL);
       if (state_.leaves && Has(state_.group, own.node)) {
         Insist(cpg_, "cpg_leave", cpg_handle_, &kGroup);
         End();
@@ -193,9 +191,11 @@ class Probe {
     uint32_t type = 0;
     auto* notify = &OnQuorum;
     Insist(quorum_, "quorum_initialize", &quorum_handle_, &notify, &type);
-    Insist(quorum_, "quorum_trackstart", quorum_handle_, kTrackCurrentAndChanges);
+    own.lacks_provider = type == kQuorumFree;
+    if (!own.lacks_provider)
+      Insist(quorum_, "quorum_trackstart", quorum_handle_, kTrackCurrentAndChanges);
     Insist(quorum_, "quorum_fd_get", quorum_handle_, &polled_[0].fd);
-    if (!talks_) return;
+    if (!talks_ && !own.lacks_provider) return;
     struct {
       int model = 1;
       decltype(&OnMessage) deliver = &OnMessage;
@@ -204,26 +204,35 @@ class Probe {
       unsigned flags = 0;
     } model;
     Insist(cpg_, "cpg_model_initialize", &cpg_handle_, model.model, &model, nullptr);
-    Insist(cpg_, "cpg_join", cpg_handle_, &kGroup);
+    if (talks_) Insist(cpg_, "cpg_join", cpg_handle_, &kGroup);
     Insist(cpg_, "cpg_fd_get", cpg_handle_, &polled_[1].fd);
+    if (!own.lacks_provider) return;
+    Note(own.node, ev::NoProvider());
+    const std::vector<uint32_t> ids = MembersInCmap();
+    OnQuorum(0, 1, 0, static_cast<uint32_t>(ids.size()), ids.data());
+  }
+
+  static std::vector<uint32_t> MembersInCmap() {
+    CorosyncClient client;
+    if (!client.Load()) End();
+    std::vector<uint32_t> ids = client.Members();
+    client.Disconnect();
+    return ids;
   }
 
   void Answer() {
     const int look = state_.look;
-    CorosyncClient client;
-    if (!client.Load()) End();
-    const NodeSet members = NodesOfIds(client.Members());
-    client.Disconnect();
-    std::vector<int64_t> answers = AskForQuorum();
+    const NodeSet members = NodesOfIds(MembersInCmap());
+    const std::optional<ev::Answers> answers = AskForQuorum();
     if (look == state_.look) {
-      Note(own.node, EventKind::kCmap, {AsNumber(members)});
-      if (!answers.empty()) Note(own.node, EventKind::kAnswers, std::move(answers));
+      Note(own.node, ev::Cmap{members});
+      if (answers) Note(own.node, *answers);
     }
     state_.answered = look;
   }
 
-  // The numbers of kAnswers. Empty: the daemon has no votequorum.
-  [[nodiscard]] std::vector<int64_t> AskForQuorum() const {
+  // Nothing: the daemon has no votequorum.
+  [[nodiscard]] std::optional<ev::Answers> AskForQuorum() const {
     const CorosyncLibrary votes("libvotequorum.so.8");
     uint64_t handle = 0;
     std::array<void*, 3> callbacks = {};  // later libraries crash without any
@@ -240,8 +249,8 @@ class Probe {
       if (node == own.node) mine = info;
     }
     votes.Call("votequorum_finalize", handle);
-    return {quorate, (mine.flags & kQuorateFlag) != 0 ? 1 : 0, AsNumber(members), mine.total,
-            mine.highest_expected};
+    return ev::Answers{quorate, (mine.flags & kQuorateFlag) != 0, members, mine.total,
+                       mine.highest_expected};
   }
 
   // Returns false if the daemon takes no message at present.
@@ -253,7 +262,7 @@ class Probe {
     state_.is_owed = true;
     const iovec part = {message.data(), message.size()};
     if (cpg_.Call("cpg_mcast_joined", cpg_handle_, kAgreed, &part, 1U) != CS_OK) return false;
-    if (look != 0) Note(own.node, EventKind::kLast, {number_});
+    if (look != 0) Note(own.node, ev::Last{number_});
     ++number_;
     return true;
   }
@@ -322,7 +331,7 @@ void RunProbe(int node, Talk talk, ProbeState& probe_state) {
   Probe watcher(talk, probe_state);
   // libcpg prints a line whenever it waits between the parts of a long message.
   dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
-  Note(node, EventKind::kWatch, {ProcessId(node, getpid())});
+  Note(node, ev::Watch{ProcessId(node, getpid())});
   watcher.Run();
 }
 

@@ -1,13 +1,10 @@
 // Writes the events of a cluster where a world has its trace. That takes no system call, and so
 // neither time nor the turn.
 //
-//   Note(node, EventKind::kQuorum, {1, members});
+//   Note(node, ev::Quorum{true, members});
 #pragma once
 
-#include <cstdint>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "sim/client/worker_protocol.h"
 #include "sim/kernel/shared/memory.h"
@@ -17,14 +14,17 @@ namespace cmapsim {
 inline namespace init {
 
 // From the first event that does not fit, none is written: a gap would look like a defect.
-inline void Note(int node, EventKind kind, std::vector<int64_t> numbers = {},
-                 std::string text = {}) {
+inline void Note(int node, ClusterEvent event) {
   char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
   auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
   if (size + kLongestEvent > kTraceTextCapacity) return;
-  const std::string line =
-      FormatEvent({TheClock().now, node, kind, std::move(numbers), std::move(text)});
-  size += line.copy(trace + kTraceTextOffset + size, kLongestEvent);
+  event.at = TheClock().now;
+  event.node = node;
+  size += FormatEvent(std::move(event)).copy(trace + kTraceTextOffset + size, kLongestEvent);
+}
+template <typename Kind>
+void Note(int node, Kind fields) {
+  Note(node, ClusterEvent({}, std::move(fields)));
 }
 
 }  // namespace init

@@ -45,7 +45,7 @@ constexpr const char* kConfiguredKeys[] = {"logging.",
   }
   client.Disconnect();
   if (text.size() < kLongestEvent / 2) {
-    Note(node, EventKind::kKeys, {reload, has_restarted ? 1 : 0}, text);
+    Note(node, ev::Keys{reload, has_restarted, text});
   }
   _exit(0);
 }

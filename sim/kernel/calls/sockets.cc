@@ -18,6 +18,7 @@
 #include "sim/kernel/calls/socket_buffers.h"
 #include "sim/kernel/clock.h"
 #include "sim/kernel/names.h"
+#include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/nodes/users.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
@@ -217,6 +218,7 @@ long GetSocketOption(Call& call) {
 }
 
 long SendTo(Call& call) {
+  if (call.arguments[2] == 1) RecordRequests();
   SocketName name = {};
   const auto* const address = call.Pointer<void>(4);
   if (const long error = LinuxSocketName(address, static_cast<socklen_t>(call.arguments[5]), name);

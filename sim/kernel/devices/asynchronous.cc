@@ -83,6 +83,8 @@ long SubmitIo(Call& call) {
     }
     const Device device = DeviceOf(static_cast<int>(block->aio_fildes));
     *free = {block, TheClock().now, device.kind == Mount::kDisk ? device.index : -1};
+    if (free->disk >= 0 && block->aio_lio_opcode == IOCB_CMD_PWRITE && Me().command.is_step())
+      TheDevices().has_message_of_step = true;
     ++count;
   }
   return count;

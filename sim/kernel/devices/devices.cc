@@ -14,6 +14,7 @@
 #include "sim/kernel/devices/halt.h"
 #include "sim/kernel/devices/watchdog.h"
 #include "sim/kernel/files/resolve.h"
+#include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
 
@@ -77,7 +78,10 @@ std::optional<long> WriteDevice(const Call& call, mode_t mode) {
   const int fd = call.Int(0);
   const Device device = DeviceOf(fd, mode);
   if (device.kind == Mount::kNone) return std::nullopt;
-  if (device.kind == Mount::kDisk) return AwaitDisk(call);
+  if (device.kind == Mount::kDisk) {
+    if (Me().command.is_step()) RecordEffect(CommandEffect::kWritesDisk);
+    return AwaitDisk(call);
+  }
   if ((Syscall(SYS_fcntl, fd, F_GETFL) & O_ACCMODE) == O_RDONLY) return -EBADF;
   const iovec whole = {call.Pointer<void>(1), call.arguments[2]};
   const std::span<const iovec> parts =

@@ -16,6 +16,7 @@ namespace {
   NodeDevices& devices = DevicesAt(Me().node);
   devices.halt = halt;
   devices.halter = Me().program;
+  if (Me().command.is_step()) devices.is_reset_asked = true;
   MachineAt(Me().node).frozen_until = TheClock().now + kHour;
   for (;;) Wait(kNothing, kNever);
 }

@@ -36,7 +36,7 @@ long StartWatchdog(int fd) {
   }
   WatchdogState& watchdog = OwnWatchdog();
   const Nanos timeout = watchdog.timeout != 0 ? watchdog.timeout : kFirstTimeout;
-  watchdog = {.timeout = timeout, .due = TheClock().now + timeout, .may_stop = false};
+  watchdog = {timeout, TheClock().now + timeout, /*may_stop=*/false, Me().command.is_step()};
   return fd;
 }
 

@@ -8,6 +8,7 @@
 
 #include "sim/kernel/clock.h"
 #include "sim/kernel/log.h"
+#include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/syscall.h"
@@ -60,6 +61,7 @@ void NoteChange(const struct stat& status, bool by_hand) {
 void NoteEntryChange(const FileEntry& entry, bool is_new) {
   // libqb makes and removes files there for each connection.
   if (entry.mount == nullptr || entry.path.view().starts_with("/dev/shm/qb-")) return;
+  RecordChangeOfFile(entry.path.view());
   const bool is_of_world = entry.is_layered() || entry.mount->is_own();
   Path name(is_of_world ? RootOf(*entry.mount, Me().node).view() : "");
   name << entry.path.view();

@@ -10,6 +10,7 @@
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/files/syncs.h"
+#include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"
 
 namespace cmapsim {
@@ -70,6 +71,8 @@ void FinishOpening(FileEntry& entry, int flags, long fd) {
   if (fd >= 0 && (flags & O_CREAT) != 0 && !entry.exists())
     NoteEntryChange(entry, /*is_new=*/false);
   if (fd < 0 || !Writes(flags)) return;
+  RecordChangeOfFile(entry.path.view());
+  WatchRequestsIn(entry.path.view());
   if ((flags & O_DSYNC) != 0) NoteAlwaysSynced(fd);
   struct stat status = {};
   const bool empties = (flags & (O_CREAT | O_TRUNC)) != 0;

@@ -1,7 +1,10 @@
 #include "sim/kernel/nodes/command_events.h"
 
+#include <signal.h>
+
 #include <algorithm>
 #include <array>
+#include <initializer_list>
 #include <string_view>
 #include <utility>
 
@@ -17,19 +20,22 @@ constexpr std::string_view kWhyNotStarted[] = {" not found", ": No such file", "
                                                ": Permission denied", ": Exec format error"};
 
 // As the first process records its events, but without a C library.
-void RecordOfCommand(const Thread& thread, std::string_view word, int signal,
-                     std::string_view text) {
+void RecordEvent(int node, std::string_view word, std::initializer_list<int> numbers,
+                 std::string_view text) {
   char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
   auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
   if (size + kLongestEvent > kTraceTextCapacity) return;
   Text<kLongestMessage + 128> line;
-  line << static_cast<uint64_t>(TheClock().now) << " " << static_cast<uint64_t>(thread.node) << " "
+  line << static_cast<uint64_t>(TheClock().now) << " " << static_cast<uint64_t>(node) << " "
        << word;
-  for (const int number : {thread.command.source, thread.command.index, signal}) {
-    line << " " << static_cast<uint64_t>(number);
-  }
+  for (const int number : numbers) line << " " << static_cast<uint64_t>(number);
   line << " : " << text << "\n";
   size += line.view().copy(trace + kTraceTextOffset + size, line.size());
+}
+
+void RecordOfCommand(const Thread& thread, std::string_view word, int signal,
+                     std::string_view text) {
+  RecordEvent(thread.node, word, {thread.command.source, thread.command.index, signal}, text);
 }
 
 }  // namespace
@@ -43,9 +49,25 @@ void RecordSignal(int pid, int signal) {
   const auto receiver = std::ranges::find_if(UsedThreads(), [pid](const Thread& thread) {
     return thread.state != State::kFree && thread.pid == pid;
   });
-  if (receiver == UsedThreads().end() || !receiver->command.exists) return;
-  if (receiver->command == Me().command) return;
-  RecordOfCommand(*receiver, "signal", signal, receiver->program.data());
+  if (receiver == UsedThreads().end() || receiver->command == Me().command) return;
+  if (receiver->command.exists)
+    return RecordOfCommand(*receiver, "signal", signal, receiver->program.data());
+  // corosync only writes its state to the log at SIGUSR2.
+  if (receiver->runs_init || signal == SIGCONT || signal == SIGUSR2) return;
+  RecordEvent(receiver->node, "effect", {static_cast<int>(CommandEffect::kSignalsDaemon), signal},
+              {});
+}
+
+void RecordEffect(CommandEffect effect, std::string_view key) {
+  // One event is enough, however many blocks the process writes.
+  static bool has_written_disk;
+  if (effect == CommandEffect::kWritesDisk && std::exchange(has_written_disk, true)) return;
+  if (Me().command.exists) RecordEvent(Me().node, "effect", {static_cast<int>(effect)}, key);
+}
+
+void RecordChangeOfFile(std::string_view path) {
+  if (path.starts_with("/etc/corosync")) RecordEffect(CommandEffect::kWritesFile);
+  if (path.ends_with("/run/corosync.pid")) RecordEffect(CommandEffect::kStartsDaemon);
 }
 
 void RecordErrorOutput(std::string_view bytes) {

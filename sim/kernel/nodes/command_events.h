@@ -1,8 +1,10 @@
-// Records what happens to the processes of a plan's commands, as events of their nodes.
+// Records what the processes of a plan's commands do and suffer, as events of their nodes.
 // The shell of a command does not see the end of each process, nor who sends a signal.
 #pragma once
 
 #include <string_view>
+
+#include "sim/trace/cluster/terms.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -13,6 +15,14 @@ void RecordCrash(int signal);
 void RecordSignal(int pid, int signal);
 // This process has written the bytes to its standard error, wherever that leads.
 void RecordErrorOutput(std::string_view bytes);
+// This process has opened the file for writing, or has created, renamed or removed it.
+void RecordChangeOfFile(std::string_view path);
+void RecordEffect(CommandEffect effect, std::string_view key = {});
+
+// A client of corosync puts each request into a ring in shared memory, and then sends one byte on
+// a socket (docs/corosync/wire.md). These two see the file of the ring, and that byte.
+void WatchRequestsIn(std::string_view path);
+void RecordRequests();
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -5,6 +5,7 @@
 #include <cerrno>
 
 #include "sim/kernel/calls/calls.h"
+#include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/proc/text.h"
 #include "sim/kernel/scheduler.h"
@@ -65,6 +66,7 @@ long KillProcess(int number, int signal) {
 long SendDirectly(int pid, int tid, int signal, const siginfo_t* given) {
   // The scheduler must know what these do.
   if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(pid, signal);
+  RecordSignal(pid, signal);
   if (signal == SIGCONT) ContinueThreadsOf(pid);
   siginfo_t information = given == nullptr ? siginfo_t() : *given;
   if (information.si_code == SI_QUEUE) information.si_pid = PidOf(information.si_pid);

@@ -11,9 +11,10 @@ namespace cmapsim {
 inline namespace kernel {
 
 struct WatchdogState {
-  Nanos timeout;  // 0: no program has opened it since the node started
-  Nanos due;      // then the first process resets the node; 0: it does not run
-  bool may_stop;  // the last write had the magic "V", so it stops when it is closed
+  Nanos timeout;    // 0: no program has opened it since the node started
+  Nanos due;        // then the first process resets the node; 0: it does not run
+  bool may_stop;    // the last write had the magic "V", so it stops when it is closed
+  bool is_of_step;  // a step `run` has opened it
 };
 
 // What a program has asked of its node, by reboot(2) or by sysrq.
@@ -30,11 +31,13 @@ struct NodeDevices {
   WatchdogState watchdog;
   Halt halt;                    // the node stands still until the first process acts on it
   std::array<char, 16> halter;  // the program that has asked
+  bool is_reset_asked;          // by a step `run`, and it has not happened yet
   std::array<DiskPath, kMostDisks> disks;
 };
 
 struct DeviceState {
-  bool has_bad_paths;  // the first process has set a DiskPath
+  bool has_bad_paths;        // the first process has set a DiskPath
+  bool has_message_of_step;  // it has written as sbd does, since pacemaker last asked for fencing
   std::array<NodeDevices, kMostNodes + 1> nodes;
 };
 

@@ -10,6 +10,7 @@
 #include "sim/kernel/shared/policy.h"
 #include "sim/kernel/shared/program_state.h"
 #include "sim/kernel/shared/wait_index.h"
+#include "sim/trace/cluster/terms.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -40,6 +41,7 @@ struct PlannedCommand {
   int source;
   int index;
 
+  [[nodiscard]] bool is_step() const { return exists && source == static_cast<int>(Source::kStep); }
   bool operator==(const PlannedCommand&) const = default;
 };
 

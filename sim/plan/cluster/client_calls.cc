@@ -142,12 +142,6 @@ std::vector<ClientCall> CallsIn(std::string_view text) {
   return ParseCalls(text).value_or(std::vector<ClientCall>());
 }
 
-bool CallsAnyOf(std::string_view text, std::initializer_list<std::string_view> functions) {
-  return std::ranges::any_of(CallsIn(text), [&](const ClientCall& call) {
-    return std::ranges::count(functions, call.function) != 0;
-  });
-}
-
 bool ExpectsAnswers(std::string_view text) {
   return std::ranges::any_of(CallsIn(text), [](auto& call) { return !call.expected.empty(); });
 }

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,8 +30,6 @@ struct ClientCall {
 [[nodiscard]] ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text);
 // Of a text that ParseCalls has accepted.
 [[nodiscard]] std::vector<ClientCall> CallsIn(std::string_view text);
-[[nodiscard]] bool CallsAnyOf(std::string_view text,
-                              std::initializer_list<std::string_view> functions);
 [[nodiscard]] bool ExpectsAnswers(std::string_view text);
 [[nodiscard]] std::string WithoutExpectations(std::string_view text);
 

@@ -10,16 +10,10 @@
 #include <vector>
 
 #include "sim/core/time.h"
+#include "sim/trace/cluster/terms.h"
 
 namespace cmapsim {
 inline namespace plan {
-
-// A bit for each node, by its index in the plan.
-using NodeSet = uint64_t;
-[[nodiscard]] constexpr NodeSet Only(int node) { return NodeSet{1} << node; }
-[[nodiscard]] constexpr bool Has(NodeSet nodes, int node) { return (nodes >> node & 1) != 0; }
-// As a number of an event. With the last of 64 nodes it is negative.
-[[nodiscard]] constexpr int64_t AsNumber(NodeSet nodes) { return static_cast<int64_t>(nodes); }
 
 // Those up to kRate change links.
 enum class Verb : uint8_t {
@@ -55,37 +49,6 @@ inline constexpr std::array<std::string_view, 26> kVerbNames = {
     "cut",  "heal",   "latency", "jitter", "loss",  "mtu",    "rate",   "down",  "kill",
     "stop", "start",  "freeze",  "pause",  "clock", "reload", "rejoin", "say",   "run",
     "add",  "remove", "call",    "reset",  "fail",  "hang",   "slow",   "repair"};
-
-// What a daemon goes through when the membership changes, in this order, and what it logs then.
-enum class Phase : uint8_t {
-  kGather,
-  kCommit,
-  kRecovery,
-  kMembership,
-  kSync,
-  kCmap,
-  kCpg,
-  kQuorum,
-  kVotequorum,
-  kReady,
-  kNone,
-};
-inline constexpr std::array<std::string_view, 10> kPhaseNames = {
-    "gather", "commit", "recovery", "membership", "sync",
-    "cmap",   "cpg",    "quorum",   "votequorum", "ready"};
-inline constexpr std::array<std::string_view, 10> kPhaseLines = {
-    "entering GATHER state",
-    "entering COMMIT state",
-    "entering RECOVERY state",
-    "A new membership",
-    "enter sync process",
-    "Committing synchronization for corosync configuration map",
-    "Committing synchronization for corosync cluster closed process group",
-    "Committing synchronization for corosync cluster quorum",
-    "Committing synchronization for corosync vote quorum",
-    "Completed service synchronization"};
-// What a daemon logs before it reads its file again.
-inline constexpr std::string_view kReloadLine = "Config reload requested";
 
 enum class Talk : uint8_t { kNone, kLittle, kMuch };
 inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};

@@ -23,7 +23,7 @@ enum class Service : uint8_t {
   kQdevice,
   kSbd,
   kPacemaker,
-  // In the end: what pacemaker would do with quorum, and with fencing that works.
+  // In the end: what pacemaker would do with quorum, and with fencing that works; and why not.
   kSimulation,
 };
 
@@ -57,7 +57,9 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
       test -e cib/cib.xml || install -o hacluster -g haclient -m 600 first-cib.xml cib/cib.xml
       exec pacemakerd >/dev/null 2>&1)"},
     // pacemaker 2.1 ignores --quorum if that is the only change.
-    {"crm_simulate", "crm_simulate --live-check --run --quorum=true --ticket-revoke=cmapsim"},
+    {"crm_simulate", R"(exec 2>/dev/null
+      crm_simulate --live-check --run --quorum=true --ticket-revoke=cmapsim --output-as=xml || exit
+      crm_mon --output-as=xml --include=bans,tickets --exclude=fencing; cibadmin -Q -o configuration; :)"},
 });
 
 [[nodiscard]] constexpr const ServiceCommand& CommandOf(Service service) {

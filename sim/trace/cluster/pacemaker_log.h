@@ -1,6 +1,4 @@
-// What a line of pacemaker in the system log says. Versions 2.1 and 3.0 have these words.
-//
-//   NewControllerState("pacemaker-controld[7]: notice: State transition S_A -> S_IDLE") == "S_IDLE"
+// What a line of pacemaker or sbd in the system log says. pacemaker 2.1 and 3.0 have these words.
 #pragma once
 
 #include <optional>
@@ -13,11 +11,17 @@
 namespace cmapsim {
 inline namespace trace {
 
-// Empty: the line is about something else.
-[[nodiscard]] std::string_view NewControllerState(std::string_view line);
+[[nodiscard]] bool IsLineOfPacemaker(std::string_view line);
+[[nodiscard]] bool IsErrorLine(std::string_view line);
 
-// One of kFenceWanted, kFenceResult and kOperationFails, without its time and node. `names` are
-// those of the nodes.
+struct ControllerState {
+  bool is_busy;
+  std::optional<bool> is_coordinator;  // nothing: as before
+};
+// Nothing: the line is about something else.
+[[nodiscard]] std::optional<ControllerState> NewControllerState(std::string_view line);
+
+// The event lacks its time and node. `names` are those of the nodes.
 [[nodiscard]] std::optional<ClusterEvent> EventInLog(std::string_view line,
                                                      std::span<const std::string> names);
 

@@ -16,9 +16,21 @@ std::string Read(const std::string& line) {
 }
 
 TEST(PacemakerLog, FollowsTheController) {
-  EXPECT_EQ(NewControllerState("pacemaker-controld[7]: notice: State transition S_A -> S_IDLE | x"),
-            "S_IDLE");
-  EXPECT_EQ(NewControllerState("app[7]: State transition S_A -> S_IDLE"), "");
+  const auto idle =
+      NewControllerState("pacemaker-controld[7]: notice: State transition S_A -> S_IDLE | x")
+          .value();
+  EXPECT_FALSE(idle.is_busy);
+  EXPECT_EQ(idle.is_coordinator, true);
+  EXPECT_FALSE(NewControllerState("app[7]: State transition S_A -> S_IDLE"));
+}
+
+TEST(PacemakerLog, KnowsWhoAsksForFencing) {
+  const std::string client =
+      "pacemaker-fenced[7]: notice: Client stonith_admin.222 wants to fence ";
+  EXPECT_EQ(Read(client + "(reboot) beta using any device"), "request 1 222\n");
+  EXPECT_EQ(Read(client + "(on) beta using any device"), "");
+  EXPECT_EQ(Read("sbd[7]: notice: servant_md: Received command reset from alpha"), "pill\n");
+  EXPECT_EQ(Read("sbd[7]: notice: servant_md: Received command test from alpha"), "");
 }
 
 TEST(PacemakerLog, KnowsWhoIsToBeFencedAndWhetherThatHasWorked) {

@@ -18,6 +18,7 @@
 #include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
+#include "conformance/targets/replay_command.h"
 #include "tools/commands/cluster/cluster_debugger.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/each_failure.h"
@@ -46,20 +47,13 @@ struct ClusterOptions {
   std::string folder;
 };
 
-// "; the end is not judged: ..."
-std::string LeftOutOf(const ClusterTrace& trace) {
-  std::string text;
-  for (const std::string& sentence : trace.unjudged()) text += "; " + sentence;
-  return text;
-}
-
 ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
   return options.log.empty() ? ErrorOr<void>() : WriteOutput(options.log, run.log);
 }
 
-void SayKnown(const std::vector<ClusterFinding>& findings, const Builds& builds) {
+void SayKnown(const std::vector<ev::Finding>& findings, const Builds& builds) {
   const std::string version = findings.empty() ? "" : VersionOf(builds);
-  for (const ClusterFinding& finding : findings) {
+  for (const ev::Finding& finding : findings) {
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version)) {
       Inform("cmapsim: " + finding.id + " is a known defect of corosync: " + known->reason);
     }
@@ -71,10 +65,38 @@ void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
   if (!options.debug.place.empty() || options.files[0] == "-") return;
   std::vector<std::string> commands;
   for (const ClusterEvent& event : trace.events) {
-    if (event.kind == EventKind::kFinding && MatchesId(options.verdict.clause, FindingIn(event).id))
+    if (event.kind == EventKind::kFinding &&
+        MatchesId(options.verdict.clause, event.As<ev::Finding>().id))
       AddIfNew(DebugCommandOf(trace, event, words, options.files[0]), commands);
   }
   for (const std::string& command : commands) Inform("cmapsim: debug: " + command);
+}
+
+ErrorOr<void> WriteJunitOfRun(const ClusterOptions& options, const ClusterTrace& trace,
+                              const std::string& words) {
+  if (options.verdict.junit.empty()) return {};
+  ClusterResults sum;
+  sum.glob = options.verdict.clause;
+  const std::string omissions = FormatOmissions(trace, sum.AddRun(trace));
+  if (sum.skipped > 0) sum.trouble = omissions;
+  for (const ev::Finding& finding : trace.findings(sum.glob)) {
+    ClusterCause& cause = sum.causes.emplace_back();
+    cause.id = finding.id;
+    cause.detail = finding.text;
+    cause.replay = OwnCommand() + " cluster" + words + " " + ShellWord(options.files[0]);
+    cause.plan = ClusterStory(/*verbose=*/false, &Fitted).Finish(trace);
+  }
+  return WriteJunit(options.verdict, sum);
+}
+
+// With --clause, of each selected clause. Otherwise of those that a judge has left out.
+void SayResults(const ClusterOptions& options, const ClusterRun& run,
+                std::vector<ClauseResult> results) {
+  std::erase_if(results, [&](const ClauseResult& result) {
+    return options.verdict.clause == "*" &&
+           (run.trouble || result.is_judged() || result.verdict == Verdict::kNotReached);
+  });
+  for (const std::string& line : FormatClauseResults(results)) Inform("cmapsim: " + line);
 }
 
 // Writes the trace and the last line, and returns the exit status. `seed`: if it is not the plan's.
@@ -90,28 +112,33 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterRun& run, cons
   if (run.trouble && !run.trouble->details.empty()) {
     std::fputs(("cmapsim: " + run.trouble->details).c_str(), stderr);
   }
-  const std::vector<ClusterFinding> findings = Counting(options.verdict.clause, trace);
-  const bool found = !findings.empty();
+  const std::string words = builds.words + (seed ? " --seed=" + std::to_string(*seed) : "");
+  if (auto written = WriteJunitOfRun(options, trace, words); !written)
+    return Error(written.error());
+  const std::vector<ClauseResult> results = ResultsOfClauses(trace, options.verdict.clause);
+  const Verdict verdict = VerdictOfRun(results);
+  const bool found = verdict == Verdict::kFail;
   if (const std::string outages = FormatOutages(trace); !outages.empty())
     Inform("cmapsim: " + outages);
   if (const std::string away = FormatTimesAway(trace); !away.empty()) Inform("cmapsim: " + away);
   if (trace.First(EventKind::kRest) != nullptr && trace.First(EventKind::kStep) != nullptr)
-    Inform("cmapsim: what happened: " + RowOfFailure("", trace, findings).course);
-  SayDebugCommands(options, trace, builds.words + (seed ? " --seed=" + std::to_string(*seed) : ""));
-  SayKnown(findings, builds);
+    Inform("cmapsim: what happened: " + RowOfFailure("", trace, "*").course);
+  SayDebugCommands(options, trace, words);
+  SayKnown(trace.findings(options.verdict.clause), builds);
+  SayResults(options, run, results);
   if (run.trouble && !found && !Interrupted()) return Error("not judged: " + run.trouble->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
+  std::string left_out = FormatOmissions(trace, results);
+  if (!left_out.empty()) left_out.insert(0, "; ");
   if (run.trouble) {
-    Inform("cmapsim: stopped, " + outcome + LeftOutOf(trace));
+    Inform("cmapsim: stopped, " + outcome + left_out);
   } else {
     const Nanos end = trace.events.empty() ? 0 : trace.events.back().at;
     Inform("cmapsim: finished, " + outcome + ", after " + RoundedDuration(end - trace.formed()) +
-           " of virtual time" + LeftOutOf(trace));
+           " of virtual time" + left_out);
   }
   if (Interrupted()) return kInterruptedStatus;
-  return found                                               ? kFinding
-         : MissesWhatWasAsked(options.verdict.clause, trace) ? kTrouble
-                                                             : kConforms;
+  return found ? kFinding : verdict == Verdict::kSkipped ? kTrouble : kConforms;
 }
 
 ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
@@ -166,7 +193,8 @@ ClusterPlan NthRun(ClusterPlan plan, int64_t run) {
 ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& file,
                         const Builds& builds) {
   int64_t partial = 0;
-  int64_t missed = 0;
+  ClusterResults sum;
+  sum.glob = options.verdict.clause;
   std::string left_out;
   CheckpointStore store;
   for (int64_t number = 1; number <= options.runs; ++number) {
@@ -178,11 +206,11 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& fi
         {.source = file.source, .logs = !options.log.empty(), .start = {&store, common}});
     // People repeat a run from nothing, so that is how it counts.
     if (run && run->start.place &&
-        (run->trouble || !Counting(options.verdict.clause, run->trace).empty())) {
+        (run->trouble || !run->trace.findings(options.verdict.clause).empty())) {
       run = RunCluster(plan, builds, {file.source});
     }
     if (!run) return Error(run.error());
-    const bool found = !Counting(options.verdict.clause, run->trace).empty();
+    const bool found = !run->trace.findings(options.verdict.clause).empty();
     if (found || run->trouble) {
       Inform(std::string("cmapsim: ") + (found ? "found" : "stopped") + " in run " +
              std::to_string(number) + "; --seed=" + std::to_string(plan.seed) + " repeats it");
@@ -191,32 +219,37 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& fi
       return Conclude(options, *run, builds, plan.seed);
     }
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
-    if (run->trace.unjudged().empty()) continue;
-    ++partial;
-    missed += MissesWhatWasAsked(options.verdict.clause, run->trace) ? 1 : 0;
-    left_out = LeftOutOf(run->trace).replace(0, 1, "; in " + std::to_string(partial) + " of them");
+    const std::string omissions = FormatOmissions(run->trace, sum.AddRun(run->trace));
+    if (!omissions.empty())
+      left_out = "; in " + std::to_string(++partial) + " of them " + omissions;
+    if (sum.skipped == options.runs) sum.trouble = omissions;
   }
+  if (auto written = WriteJunit(options.verdict, sum); !written) return Error(written.error());
+  for (const std::string& line : FormatSelectedClauses(sum)) Inform("cmapsim: " + line);
   Inform("cmapsim: nothing found in " + std::to_string(options.runs) + " runs" + left_out);
-  return missed == options.runs ? kTrouble : kConforms;
+  return sum.skipped == options.runs ? kTrouble : kConforms;
 }
 
 ErrorOr<int> Cluster(const ClusterOptions& options) {
-  if (auto right = CheckVerdictOptions(options.verdict); !right) return Error(right.error());
+  if (auto right = CheckVerdictOptions(options.verdict, options.files); !right)
+    return Error(right.error());
   auto file = ReadClusterPlan(options.files);
   if (!file) return Error(file.error());
   ClusterPlan& plan = file->plan;
   for (const auto& [option, path] :
-       {std::pair("--trace", options.trace), std::pair("--world-log", options.log)}) {
+       {std::pair("--trace", options.trace), std::pair("--world-log", options.log),
+        std::pair("--junit", options.verdict.junit)}) {
     if (auto ready = CheckOutput(
             option, path, {options.files[0], plan.configuration, plan.cib, file->source.sbd_file});
         !ready) {
       return Error(ready.error());
     }
   }
-  if (file->is_of_files &&
-      (options.runs != 1 || options.verbose || !(options.trace + options.log).empty())) {
+  if (file->is_of_files && (options.runs != 1 || options.verbose ||
+                            !(options.trace + options.log + options.verdict.junit).empty())) {
     return Error(
-        "--runs, --trace, --world-log and -v are for one plan; each row of the table gets its own");
+        "--runs, --trace, --junit, --world-log and -v are for one plan; each row of the table gets "
+        "its own");
   }
   if (options.debug.any() && (file->is_of_files || options.runs != 1)) {
     return Error(

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -30,7 +31,7 @@ ErrorOr<DebugPlace> Resolve(const ClusterTrace& trace, DebugPlace place) {
   std::optional<ClusterEvent> event;
   if (place.kind == DebugPlace::kWrong) {
     const auto is_crash = [](const ClusterEvent& one) {
-      return one.kind == EventKind::kFinding && one.text.find(".crash/") < one.text.find(' ');
+      return one.kind == EventKind::kFinding && MatchesId("*.crash", one.As<ev::Finding>().id);
     };
     const auto crash = std::ranges::find_if(trace.events, is_crash);
     const ClusterEvent* const finding =

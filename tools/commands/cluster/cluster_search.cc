@@ -8,6 +8,7 @@
 #include "conformance/cluster/runner/expected_defects.h"
 #include "conformance/cluster/runner/repeats.h"
 #include "conformance/cluster/shown/results.h"
+#include "conformance/report/junit.h"
 #include "conformance/report/results/compare.h"
 #include "conformance/report/results/compare_ids.h"
 #include "conformance/report/terminal/wrap.h"
@@ -69,7 +70,6 @@ ClusterResults Described(const ClusterSearchOptions& options, const Builds& buil
   if (!options.shard.empty()) results.command += " --shard=" + options.shard;
   const std::string& glob = options.verdict.clause;
   if (glob != "*") results.command += " --clause=" + ShellWord(glob);
-  for (const ClusterClause& clause : ClausesMatching(glob)) results.clauses.emplace_back(clause.id);
   return results;
 }
 
@@ -86,6 +86,7 @@ ErrorOr<int> Tell(const ClusterSearchOptions& options, const ClusterResults& res
           ? json
           : WrapLines(FormatClusterResults(results), options.output.empty() ? OutputWidth() : 0);
   if (auto written = WriteOutput(options.output, text); !written) return Error(written.error());
+  if (auto written = WriteJunit(options.verdict, results); !written) return Error(written.error());
   if (options.baseline.empty() || Interrupted()) return results.status;
   const auto now = ReadResults(json, "this check");
   if (!now) return Error(now.error());
@@ -114,16 +115,40 @@ void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
                "For `git bisect run`: stop at the first finding, and exit with 125 instead of 2; "
                "--bisect=mended swaps 0 and 1, to find a fix")
       .TypeName("mended");
+  line.AddOption("--junit", options.junit, "Also write each clause's result there, as JUnit XML")
+      .TypeName("FILE");
 }
 
-ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options) {
+ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options,
+                                  const std::vector<std::string>& inputs) {
   if (!options.bisect.empty() && options.bisect != "broken" && options.bisect != "mended") {
     return Error("--bisect=" + options.bisect + ": expected --bisect, or --bisect=mended");
   }
   if (auto known = CheckClauseGlob(options.clause); !known) {
     return Error("--clause=" + options.clause + ": " + known.error());
   }
-  return {};
+  return CheckOutput("--junit", options.junit, inputs);
+}
+
+ErrorOr<void> WriteJunit(const VerdictOptions& options, const ClusterResults& results) {
+  if (options.junit.empty()) return {};
+  JunitSuite suite("cluster", "cluster");
+  for (const ClusterClause& clause : ClausesMatching(results.glob)) {
+    const ClauseRuns runs = results.RunsOf(clause.id);
+    std::string elements =
+        runs.judged > 0 ? "" : JunitElement("skipped", {{"message", "not judged: " + runs.why}});
+    for (const ClusterCause& cause : results.causes) {
+      if (ClauseOfId(cause.id) != clause.id || !cause.counts()) continue;
+      elements += JunitElement("failure",
+                               {{"message", cause.id + ": " + cause.detail}, {"type", "finding"}},
+                               "# replay: " + cause.replay + "\n" + cause.plan);
+    }
+    suite.AddCase(std::string(clause.id), elements);
+  }
+  const std::string error =
+      JunitElement("error", {{"message", results.trouble}, {"type", "not complete"}});
+  suite.AddCase("complete", results.trouble.empty() ? "" : error);
+  return WriteOutput(options.junit, JunitDocument(suite.Text()));
 }
 
 int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "conformance/cluster/runner/cluster_search.h"
 #include "tools/commands/command_line.h"
@@ -18,9 +19,14 @@ void AddBuildOptions(CommandLine& line, BuildOptions& options);
 struct VerdictOptions {
   std::string clause = "*";
   std::string bisect = {};  // empty, "broken" or "mended"
+  std::string junit = {};   // a path
 };
 void AddVerdictOptions(CommandLine& line, VerdictOptions& options);
-[[nodiscard]] ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options);
+[[nodiscard]] ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options,
+                                                const std::vector<std::string>& inputs);
+// With --junit: a test case for each clause.
+[[nodiscard]] ErrorOr<void> WriteJunit(const VerdictOptions& options,
+                                       const ClusterResults& results);
 // The exit status of a command that would otherwise have this one. Says why it failed.
 [[nodiscard]] int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status);
 

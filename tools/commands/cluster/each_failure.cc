@@ -34,13 +34,14 @@ class FailureTrial {
                 Sha256Hex(FormatClusterPlan(file.plan)).substr(0, 8)) {}
 
   ErrorOr<int> Run() {
+    results_.glob = options_.clause;
     // It is at rest for as long as the others are before their step, and so saves their checkpoint.
     ClusterPlan plain = file_.plan;
     plain.until = kSecond;
     const auto first = RunCluster(plain, builds_, {.source = file_.source, .start = {&store_, 0}});
     if (!first) return Error(first.error());
     if (first->trouble) std::fputs(first->trouble->details.c_str(), stderr);
-    const bool is_sound = Counting(options_.clause, first->trace).empty();
+    const bool is_sound = first->trace.findings(options_.clause).empty();
     if (first->trouble && is_sound) return Error("not judged: " + first->trouble->line);
     auto done = Add("none", plain, FormatTraceAndLogs(first->trace));
     if (done && is_sound)
@@ -51,14 +52,15 @@ class FailureTrial {
         !written)
       return Error(written.error());
     Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(folder_));
+    for (const std::string& line : FormatSelectedClauses(results_)) Inform("cmapsim: " + line);
     const std::string count = std::to_string(rows_.size() - 1) + " failures";
     Inform("cmapsim: " +
            (!is_sound       ? "the cluster has findings without any failure, so none was tried"
             : failing_ == 0 ? "nothing found in " + count
                             : "findings in " + std::to_string(failing_) + " of " + count) +
-           (unjudged_ == 0 ? "" : "; not judged: " + std::to_string(unjudged_)));
+           (results_.skipped == 0 ? "" : "; not judged: " + std::to_string(results_.skipped)));
     if (Interrupted()) return kInterruptedStatus;
-    return failing_ > 0 ? kFinding : unjudged_ > 0 ? kTrouble : kConforms;
+    return failing_ > 0 ? kFinding : results_.skipped > 0 ? kTrouble : kConforms;
   }
 
  private:
@@ -92,28 +94,24 @@ class FailureTrial {
                     const std::string& result) {
     const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) return Error(failure + ": " + result);
-    const std::vector<ClusterFinding> findings = Counting(options_.clause, *trace);
-    FailureRow& row = rows_.emplace_back(RowOfFailure(failure, *trace, findings));
+    const FailureRow& row = rows_.emplace_back(RowOfFailure(failure, *trace, options_.clause));
     std::string name = failure;
     std::ranges::replace(name, ' ', '-');
     const std::string path = folder_ + "/" + FileNameOf(name);
     const std::string replay =
-        "replay: " + OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(path + ".yaml");
-    const bool is_unjudged = findings.empty() && MissesWhatWasAsked(options_.clause, *trace);
-    if (is_unjudged) row.verdict = "not judged";
-    failing_ += findings.empty() ? 0 : 1;
-    unjudged_ += is_unjudged ? 1 : 0;
-    if (row.verdict != "ok")
-      details_ += "\n" + failure + "\n" + DetailsOf(*trace) + "  " + replay + "\n";
+        OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(path + ".yaml");
+    failing_ += VerdictOfRun(results_.AddRun(*trace)) == Verdict::kFail ? 1 : 0;
+    if (!row.is_ok)
+      details_ += "\n" + failure + "\n" + DetailsOf(*trace) + "  replay: " + replay + "\n";
     if (const ClusterEvent* const first = trace->First(EventKind::kFinding)) {
       details_ += "  timeline: " + AbsoluteWord(path + ".html") +
                   "\n  debug: " + DebugCommandOf(*trace, *first, builds_.words, path + ".yaml") +
                   "\n";
     }
-    return WriteRunFiles(path, result, failure, replay.substr(replay.find(' ') + 1)).and_then([&] {
+    return WriteRunFiles(path, result, failure, replay).and_then([&] {
       return WriteFindingFile(
           path + ".yaml",
-          Commented(failure + ": " + row.course + "\n" + replay) + FormatClusterPlan(plan));
+          Commented(failure + ": " + row.course + "\nreplay: " + replay) + FormatClusterPlan(plan));
     });
   }
 
@@ -121,10 +119,10 @@ class FailureTrial {
     std::string text;
     for (const ClusterEvent& event : trace.events) {
       const std::string node = event.node == kNoNode ? "" : trace.NameOf(event.node) + " ";
-      if (event.kind == EventKind::kRemark) text += "  " + node + event.text + "\n";
-      if (event.kind == EventKind::kReport) text += "  > " + event.text + "\n";
+      if (!RemarkIn(event).empty()) text += "  " + node + RemarkIn(event) + "\n";
+      if (event.kind == EventKind::kReport) text += "  > " + event.As<ev::Report>().line + "\n";
       if (event.kind != EventKind::kFinding) continue;
-      const ClusterFinding finding = FindingIn(event);
+      const auto& finding = event.As<ev::Finding>();
       text += "  " + finding.id + ": " + node + finding.text + "\n";
       if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version_))
         text += "  a known defect of corosync: " + known->reason + "\n";
@@ -141,7 +139,7 @@ class FailureTrial {
   std::vector<FailureRow> rows_;
   std::string details_;  // of the rows that are not ok
   int failing_ = 0;
-  int unjudged_ = 0;
+  ClusterResults results_;
 };
 
 }  // namespace

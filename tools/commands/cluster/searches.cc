@@ -82,7 +82,7 @@ ErrorOr<ClusterTrace> FirstRun(const SearchLine& line, const ClusterPlanFile& fi
                                const Builds& builds) {
   auto run = RunCluster(file.plan, builds, {file.source});
   if (!run) return Error(run.error());
-  if (!run->trouble || !Counting(line.common.verdict.clause, run->trace).empty()) return run->trace;
+  if (!run->trouble || !run->trace.findings(line.common.verdict.clause).empty()) return run->trace;
   if (!run->trouble->details.empty())
     std::fputs(("cmapsim: " + run->trouble->details).c_str(), stderr);
   return Error("not judged: " + run->trouble->line);
@@ -171,7 +171,7 @@ ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {
   }
   const auto trace = FirstRun(line, *file, builds);
   if (!trace) return Error(trace.error());
-  const std::vector<ClusterFinding> findings = Counting(line.common.verdict.clause, *trace);
+  const std::vector<ev::Finding> findings = trace->findings(line.common.verdict.clause);
   if (findings.empty()) return Error(line.plan + ": shows no finding; there is nothing to shrink");
   const std::string& id = findings.front().id;
   TakeInterrupt();
@@ -281,7 +281,9 @@ std::optional<Command> AddForClusters(CommandLine& line, std::span<char* const> 
                   "The command is about clusters (docs/guides/cluster.md)");
   found->add(command, *options);
   const auto run = [options, found]() -> ErrorOr<int> {
-    if (auto right = CheckVerdictOptions(options->common.verdict); !right)
+    std::vector<std::string> inputs = options->files;
+    inputs.insert(inputs.end(), {options->plan, options->common.baseline});
+    if (auto right = CheckVerdictOptions(options->common.verdict, inputs); !right)
       return Error(right.error());
     const auto builds = FindBuilds(options->common.builds);
     if (!builds) return Error(builds.error());

@@ -28,15 +28,6 @@ call 0 cluster "$examples/promotable.yaml"
 in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync ends' 'fences beta'
 says 'downtime: data '
 
-# with_cib STATUS CIB PLAN OPTION...: for alpha and beta.
-with_cib() {
-  cluster "$1" "nodes: [alpha, beta]
-corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
-cib: $2
-boot: never
-$3" "${@:4}"
-}
-
 # --- sbd's message on the disk resets a node that still runs
 
 with_cib 0 "$examples/sbd-disk.xml" 'steps: [{after: 1s, cut: beta}]'

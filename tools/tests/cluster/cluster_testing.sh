@@ -15,6 +15,15 @@ cluster() {
 # pair STATUS PLAN OPTION...: the same for two nodes a and b. The text begins in line 5.
 pair() { cluster "$1" "nodes: [a, b]"$'\n'"$quick"$'\ntalk: none\n'"$2" "${@:3}"; }
 
+# with_cib STATUS CIB PLAN OPTION...: for alpha and beta.
+with_cib() {
+  cluster "$1" "nodes: [alpha, beta]
+corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
+cib: $2
+boot: never
+$3" "${@:4}"
+}
+
 in_order() {
   local rest=$out line
   for line in "$@"; do

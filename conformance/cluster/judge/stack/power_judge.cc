@@ -5,7 +5,6 @@
 #include <map>
 #include <utility>
 
-#include "conformance/cluster/judge/daemon_log.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 
@@ -15,20 +14,18 @@ namespace {
 
 class PowerJudge : public EventJudge {
  public:
-  PowerJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
-      : plan_(judged.plan), trace_(trace), verdicts_(verdicts) {}
+  using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at && std::exchange(has_changed_, false))
       MarkOutvoted();
     if (event.kind == EventKind::kFormed) has_changed_ = has_formed_ = true;
-    if (event.kind == EventKind::kStep)
-      OnStep(plan_.steps.at(static_cast<size_t>(event.number(0))));
+    if (event.kind == EventKind::kStep) OnStep(StepOf(event));
     if (event.node == kNoNode) return;
     const NodeSet self = Only(event.node);
     switch (event.kind) {
       case EventKind::kReach:
-        reach_.at(static_cast<size_t>(event.node)) = static_cast<NodeSet>(event.number(0));
+        reach_.at(static_cast<size_t>(event.node)) = event.As<ev::Reach>().nodes;
         break;
       case EventKind::kStart:
         running_ |= self;
@@ -48,29 +45,47 @@ class PowerJudge : public EventJudge {
       case EventKind::kOperationFails:
         troubled_ |= self;
         return;
+      case EventKind::kSignal:
+        if (event.As<ev::Signal>().source != Source::kStep) troubled_ |= self;
+        return;
+      case EventKind::kFenceWanted:
+        if (const auto& wanted = event.As<ev::FenceWanted>();
+            wanted.reason == FenceReason::kOfResource)
+          troubled_ |= Only(wanted.target);
+        return;
+      case EventKind::kEffect:
+        return OnEffect(self, event.As<ev::Effect>());
       case EventKind::kPower:
-        return OnPowerOff(event);
+        return OnPowerOff(event, event.As<ev::Power>());
       case EventKind::kFence:
-        return OnFence(event);
+        return OnFence(event, event.As<ev::Fence>());
       default:
         return;
     }
     has_changed_ = has_formed_;
   }
 
-  void Finish(Nanos /*now*/, bool /*whole*/) override {}
-
  private:
+  void OnEffect(NodeSet self, const ev::Effect& done) {
+    if (done.effect == CommandEffect::kSignalsDaemon) troubled_ |= self;
+    if (AffectsVotes(done) || done.effect == CommandEffect::kWritesDisk) troubled_ = plan_.all();
+  }
+
+  // Whether all nodes that have been reset are back, and reach the others.
+  [[nodiscard]] bool HasRecovered() const {
+    return std::ranges::all_of(resets_, [&](const auto& reset) {
+      return !Has(off_, reset.first) &&
+             (plan_.members() & ~reach_.at(static_cast<size_t>(reset.first))) == 0;
+    });
+  }
+
   void OnStep(const ClusterStep& step) {
-    resets_.clear();
+    // Only the effects of a command count, so one that runs during a loop does not end it.
+    const bool is_command = step.verb == Verb::kRun || step.verb == Verb::kCall;
+    if (!is_command || HasRecovered()) resets_.clear();
+    if (is_command) return;
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
     const PlannedResource* const part = plan_.FindResource(step.part);
-    if (step.verb == Verb::kRun &&
-        HasAnyOf(step.text, {"fence", "stonith", "sbd", "terminate", "sysrq", "reboot", "poweroff",
-                             "watchdog"})) {
-      troubled_ = plan_.all();
-      is_asked_ = !HasAnyOf(step.text, {"--history", "cibadmin", "create", "crm_attribute"});
-    }
     if (step.one_way) troubled_ = plan_.all();
     // The reach of the nodes tells what these do.
     if (step.verb == Verb::kCut || step.verb == Verb::kHeal || step.verb == Verb::kRepair ||
@@ -108,23 +123,24 @@ class PowerJudge : public EventJudge {
                        (std::popcount(running_) == 1 ? "all that is left" : "a majority"));
   }
 
-  void OnFence(const ClusterEvent& event) {
-    if (static_cast<FenceEffect>(event.number(1)) != FenceEffect::kStorageOff) return;
-    JudgeHealth(event, static_cast<int>(event.number(0)), "fenced by " + trace_.NameOf(event.node));
+  void OnFence(const ClusterEvent& event, const ev::Fence& fence) {
+    if (fence.effect != FenceEffect::kStorageOff || fence.is_asked) return;
+    JudgeHealth(event, fence.target, "fenced by " + trace_.NameOf(event.node));
   }
 
-  void OnPowerOff(const ClusterEvent& event) {
-    const auto cause = static_cast<PowerCause>(event.number(0));
-    if (cause == PowerCause::kStep || !Has(plan_.members(), event.node)) return;
-    const std::string how = CauseOfPowerOff(trace_, event);
+  void OnPowerOff(const ClusterEvent& event, const ev::Power& power) {
+    // A reset that the plan asks for counts as a step.
+    if (power.is_asked) return resets_.clear();
+    if (power.cause == PowerCause::kStep || !Has(plan_.members(), event.node)) return;
+    const std::string how = CauseOfPowerOff(trace_, power);
     JudgeHealth(event, event.node, how);
     if (++resets_[event.node] == kResetsOfLoop) {
       verdicts_.Find(event, "fencing.loop",
                      fmt::format("is off for the third time since the last step, now {}", how));
     }
-    const auto by = static_cast<int>(event.number(1));
-    if (cause == PowerCause::kFenced) fenced_by_[event.node] = by;
-    if ((plan_.members() & ~off_ & ~Only(event.node)) != 0 || is_asked_) return;
+    const int by = power.by;
+    if (power.cause == PowerCause::kFenced) fenced_by_[event.node] = by;
+    if ((plan_.members() & ~off_ & ~Only(event.node)) != 0) return;
     const auto first = fenced_by_.find(by);
     if (by != event.node && first != fenced_by_.end() && first->second == event.node) {
       return verdicts_.Find({event.at}, "fencing.all-off/race",
@@ -137,9 +153,6 @@ class PowerJudge : public EventJudge {
                    Only(event.node));
   }
 
-  const ClusterPlan& plan_;
-  const ClusterTrace& trace_;
-  Verdicts& verdicts_;
   std::vector<NodeSet> reach_ = std::vector<NodeSet>(plan_.nodes.size());
   NodeSet running_ = 0;  // their corosync runs, and has never stood still
   NodeSet off_ = plan_.members();
@@ -149,14 +162,12 @@ class PowerJudge : public EventJudge {
   Nanos now_ = 0;
   bool has_formed_ = false;
   bool has_changed_ = false;  // who reaches whom, at this instant
-  bool is_asked_ = false;     // a command may have switched nodes off
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakePowerJudge(const ClusterCase& judged, const ClusterTrace& trace,
-                                           Verdicts& verdicts) {
-  return std::make_unique<PowerJudge>(judged, trace, verdicts);
+std::unique_ptr<EventJudge> MakePowerJudge(Judging& all) {
+  return std::make_unique<PowerJudge>(all);
 }
 
 }  // namespace cluster

@@ -7,10 +7,10 @@ inline namespace cluster {
 namespace {
 
 // `by`: the index of the node that has fenced it; otherwise its watchdog has.
-MadeUpCluster Off(MadeUpCluster cluster, double at, const char* node, int by = kNoNode) {
+MadeUpCluster Off(MadeUpCluster cluster, double at, const char* node, int by = kNoNode,
+                  bool is_asked = false) {
   const PowerCause cause = by == kNoNode ? PowerCause::kWatchdog : PowerCause::kFenced;
-  return cluster.Event(at, node, EventKind::kPower, {static_cast<int>(cause), by})
-      .Event(at, node, EventKind::kKill);
+  return cluster.Event(at, node, ev::Power{cause, by, is_asked}).Event(at, node, ev::Kill());
 }
 
 MadeUpCluster Parted(int nodes, const char* one, const char* others) {
@@ -26,16 +26,21 @@ TEST(PowerJudge, FindsThatAllNodesAreOffUnlessThePlanHasDoneIt) {
   EXPECT_EQ(Off(one_off, 9.5, "a", 1).Ids("fencing."), "fencing.all-off/race");
   EXPECT_EQ(Off(one_off, 9.5, "a").Ids("fencing."), "fencing.all-off");
   EXPECT_EQ(MadeUpCluster(one_off).Kill(10, "a").Ids("fencing."), "");
-  EXPECT_EQ(Off(MadeUpCluster(1, "").Step(1, "run: reboot -f"), 2, "a").Ids("fencing."), "");
+  EXPECT_EQ(Off(MadeUpCluster(1, ""), 2, "a", kNoNode, /*is_asked=*/true).Ids("fencing."), "");
+  EXPECT_EQ(Off(MadeUpCluster(one_off).Step(9, "run: echo testing the watchdog"), 10, "a")
+                .Ids("fencing."),
+            "fencing.all-off");
 }
 
 TEST(PowerJudge, FindsTheThirdResetSinceTheLastStep) {
   const auto again = [](const MadeUpCluster& cluster, double at) {
-    return Off(cluster, at, "b", 0).Event(at + 5, "b", EventKind::kStart);
+    return Off(cluster, at, "b", 0).Event(at + 5, "b", ev::Start());
   };
   MadeUpCluster twice = again(again(Parted(2, "b", "a"), 10), 20);
   EXPECT_EQ(twice.Ids("fencing."), "");
   EXPECT_EQ(again(twice, 30).Ids("fencing."), "fencing.loop");
+  EXPECT_EQ(Off(twice, 30, "b", 0, /*is_asked=*/true).Ids("fencing."), "");
+  EXPECT_EQ(again(twice.Step(28, "run: date"), 30).Ids("fencing."), "fencing.loop");
   EXPECT_EQ(again(twice.Step(29, "freeze: b, for: 9s"), 30).Ids("fencing."), "");
 }
 
@@ -47,8 +52,9 @@ TEST(PowerJudge, CallsOnlyANodeHealthyThatNothingHasTouched) {
       "");
   EXPECT_EQ(Off(MadeUpCluster(2, "").Kill(1, "b"), 9, "a").Ids("fencing.h"), "fencing.healthy");
   EXPECT_EQ(Off(MadeUpCluster(3, "").Kill(1, "b").Kill(1, "c"), 9, "a").Ids("fencing.h"), "");
-  EXPECT_EQ(Off(MadeUpCluster(3, "").Step(1, "run: stonith_admin -B c"), 2, "c", 0).Ids("fencing."),
-            "");
+  EXPECT_EQ(Off(MadeUpCluster(3, ""), 2, "c", 0, /*is_asked=*/true).Ids("fencing."), "");
+  EXPECT_EQ(Off(MadeUpCluster(3, "").Step(1, "run: echo fence, on: c"), 2, "c", 0).Ids("fencing."),
+            "fencing.healthy");
   EXPECT_EQ(Off(MadeUpCluster(3, "").Step(1, "loss: 50%, on: b"), 9, "c", 0).Ids("fencing."), "");
 }
 

@@ -7,29 +7,22 @@
 #include <set>
 #include <span>
 
-#include "conformance/cluster/judge/daemon_log.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
-#include "sim/core/text.h"
+#include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "sim/plan/cluster/part_faults.h"
-#include "sim/plan/cluster/services.h"
+#include "sim/trace/cluster/pacemaker_log.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// What crm_simulate says that a DC would do, if it had quorum and its fencing worked.
-struct Proposal {
-  std::set<std::string> starts;  // or promotes
-  std::set<std::string> fences;
-  bool is_in_maintenance = false;
-};
-
 struct NodeView {
   bool quorate = false;
   NodeSet members = 0;
-  Proposal proposal = {};
+  std::string output = {};  // of Service::kSimulation
+  SchedulerAnswer answer = {};
   std::set<std::string> failed_starts = {};  // or promotions, since the node has booted
   std::set<std::string> failed_stops = {};
   std::set<std::string> noticed = {};  // a monitor has failed since its last start
@@ -42,16 +35,15 @@ struct FencingFailures {
 
 class ResourceJudge : public EventJudge {
  public:
-  ResourceJudge(const ClusterCase& judged, const ClusterTrace& trace, Verdicts& verdicts)
-      : plan_(judged.plan), constraints_(judged.constraints), trace_(trace), verdicts_(verdicts) {}
+  using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
     const NodeSet frozen = states_.frozen();
     if (states_.Take(event) || states_.frozen() != frozen) JudgeNumbers(event);
-    if (event.kind == EventKind::kStep) steps_ = static_cast<size_t>(event.number(0)) + 1;
+    if (event.kind == EventKind::kStep) steps_ = event.As<ev::Step>().index + 1;
     if (event.kind == EventKind::kFormed && !has_had_coordinator_ && !has_lost_power_)
       GiveUp("pacemaker has elected no DC");
-    if (event.kind == EventKind::kRest) JudgeEnd({event.at}, static_cast<Rest>(event.number(0)));
+    if (event.kind == EventKind::kRest) JudgeEnd({event.at}, event.As<ev::Rest>().rest);
     if (event.node != kNoNode) OfNode(event, nodes_.at(static_cast<size_t>(event.node)));
   }
 
@@ -79,7 +71,6 @@ class ResourceJudge : public EventJudge {
   }
 
   void OfNode(const ClusterEvent& event, NodeView& node) {
-    std::string_view words = event.text;
     switch (event.kind) {
       case EventKind::kKill:
         node = {};
@@ -87,10 +78,9 @@ class ResourceJudge : public EventJudge {
         shutting_down_ &= ~Only(event.node);
         return;
       case EventKind::kStatus:
-        if (static_cast<Source>(event.number(0)) == Source::kService &&
-            static_cast<Service>(event.number(1)) == Service::kSimulation && event.number(2) != 0) {
-          lacks_proposal_ = true;
-        }
+        if (!IsOfScheduler(event.If<ev::Status>())) return;
+        node.answer = SchedulerAnswer(std::exchange(node.output, {}));
+        lacks_answer_ |= !node.answer.exists();
         return;
       case EventKind::kShutdown:
         shutting_down_ |= Only(event.node);
@@ -99,22 +89,21 @@ class ResourceJudge : public EventJudge {
         shutting_down_ &= ~Only(event.node);
         [[fallthrough]];
       case EventKind::kQuorum:
-        node.quorate = event.kind == EventKind::kQuorum && event.number(0) != 0;
-        node.members = static_cast<NodeSet>(event.number(1));
+        node.quorate = QuorumIn(event).is_quorate;
+        node.members = QuorumIn(event).members;
         return;
       case EventKind::kCoordinator:
         has_had_coordinator_ = true;
         return;
       case EventKind::kSystemLog:
-        return KeepError(event.text);
+        return KeepError(event.As<ev::SystemLog>().line);
       case EventKind::kResource:
-        if (static_cast<ResourceChange>(event.number(0)) != ResourceChange::kStarted) return;
-        node.noticed.erase(event.text);
-        node.failed_stops.erase(event.text);
+        if (event.As<ev::Resource>().change != ResourceChange::kStarted) return;
+        node.noticed.erase(event.As<ev::Resource>().id);
+        node.failed_stops.erase(event.As<ev::Resource>().id);
         return;
       case EventKind::kOperationFails: {
-        const std::string_view operation = TakeTo(words, " ");
-        const std::string_view instance = TakeTo(words, " ");
+        const auto& [operation, instance, result] = event.As<ev::OperationFails>();
         const std::string id(instance.substr(0, instance.find(':')));
         if (operation == "start" || operation == "promote") node.failed_starts.insert(id);
         if (operation == "stop") node.failed_stops.insert(id);
@@ -122,20 +111,20 @@ class ResourceJudge : public EventJudge {
         return;
       }
       case EventKind::kFence: {
-        const auto effect = static_cast<FenceEffect>(event.number(1));
-        const NodeSet target = Only(static_cast<int>(event.number(0)));
+        const auto effect = event.As<ev::Fence>().effect;
+        const NodeSet target = Only(event.As<ev::Fence>().target);
         if (effect == FenceEffect::kStorageOff) without_storage_ |= target;
         if (effect == FenceEffect::kStorageOn) without_storage_ &= ~target;
         return;
       }
       case EventKind::kFenceResult: {
-        FencingFailures& failures = fencing_[{event.node, static_cast<int>(event.number(0))}];
-        failures = {event.number(1) != 0 ? 0 : failures.count + 1, event.text};
+        const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
+        FencingFailures& failures = fencing_[{event.node, target}];
+        failures = {succeeds ? 0 : failures.count + 1, why};
         return;
       }
       case EventKind::kOutput:
-        if (static_cast<Source>(event.number(0)) == Source::kService)
-          ReadProposal(words, node.proposal);
+        if (IsOfScheduler(event.If<ev::Output>())) node.output += event.As<ev::Output>().line;
         return;
       default:
         return;
@@ -144,25 +133,10 @@ class ResourceJudge : public EventJudge {
 
   void KeepError(const std::string& line) {
     constexpr size_t kMostLines = 6;
-    if (!TellsError(line) || errors_.size() == kMostLines) return;
+    if (!IsErrorLine(line) || errors_.size() == kMostLines) return;
     const std::string text =
         line.substr(0, line.find('[')) + line.substr(std::min(line.find(": "), line.size()));
     if (std::ranges::count(errors_, text) == 0) errors_.push_back(text);
-  }
-
-  // "  * Move       vip     ( alpha -> beta )", "  * Fence (reboot) alpha 'peer is gone'"
-  static void ReadProposal(std::string_view line, Proposal& proposal) {
-    if (line.find("management is DISABLED") != line.npos) proposal.is_in_maintenance = true;
-    if (line.find("blocked") != line.npos) return;
-    std::vector<std::string> words;
-    while (!line.empty()) {
-      if (const std::string_view word = TakeTo(line, " \t"); !word.empty())
-        words.emplace_back(word);
-    }
-    if (words.size() < 4 || words[0] != "*") return;
-    if (words[1] == "Fence" && words[2] != "(on)") proposal.fences.insert(words[3]);
-    if (words[1] == "Start" || words[1] == "Move" || words[1] == "Recover" || words[1] == "Promote")
-      proposal.starts.insert(words[2].substr(0, words[2].find(':')));
   }
 
   void JudgeNumbers(const ClusterEvent& event) {
@@ -189,12 +163,15 @@ class ResourceJudge : public EventJudge {
   }
 
   // Returns whether some fencing fails.
-  bool JudgeFencing(const ClusterEvent& at) {
+  bool JudgeFencing(TimeAndNode at) {
     bool fails = false;
     for (const auto& [ends, failures] : fencing_) {
       const NodeView& node = nodes_.at(static_cast<size_t>(ends.first));
       const std::string target = trace_.NameOf(ends.second);
-      if (failures.count == 0 || !node.proposal.fences.contains(target)) continue;
+      if (failures.count != 0 && lacks_answer_)
+        verdicts_.LeaveOut(at, Omission::kPartial, "fencing.fails", "the failed fencing",
+                           "pacemaker's scheduler does not answer");
+      if (failures.count == 0 || !node.answer.Fences(target)) continue;
       if (Has(without_storage_, ends.first)) continue;  // it has lost the race
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
@@ -205,18 +182,23 @@ class ResourceJudge : public EventJudge {
     return fails;
   }
 
-  void JudgeEnd(const ClusterEvent& at, Rest rest) {
+  void LeaveOutPlaces(TimeAndNode at, const std::string& why,
+                      Omission omission = Omission::kAsked) {
+    verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "where the resources are", why);
+  }
+
+  void JudgeEnd(TimeAndNode at, Rest rest) {
     if (rest == Rest::kResetLoop) {
       const auto has_place = [](const PlannedResource& one) {
         return one.runs_on || one.promoted_on;
       };
-      if (std::ranges::any_of(plan_.resources, has_place))
-        verdicts_.LeaveOut(at, kPlacesOfResources, "a node is reset again and again");
-      return;
+      return LeaveOutPlaces(
+          at, "a node is reset again and again",
+          std::ranges::any_of(plan_.resources, has_place) ? Omission::kAsked : Omission::kPartial);
     }
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {
-      return verdicts_.LeaveOut(at, kPlacesOfResources, "the cluster does not settle");
+      return LeaveOutPlaces(at, "the cluster does not settle");
     }
     is_at_rest_ = true;
     is_unstable_ = rest == Rest::kUnstable;
@@ -228,7 +210,7 @@ class ResourceJudge : public EventJudge {
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : plan_.resources) {
       if (resource.is_fence_device()) {
-        TellFailedStarts(at, resource.id);
+        TellOfDevice(at, resource);
         continue;
       }
       const auto found = states_.all().find(resource.id);
@@ -245,6 +227,7 @@ class ResourceJudge : public EventJudge {
       if (runs && (!resource.is_promotable || state.now().promoted != 0)) continue;
       const auto reason = ReasonOfAbsence(resource, state, fencing_fails);
       if (reason.first.empty() && !resource.is_enabled) continue;
+      verdicts_.Note({at, ev::Stopped{.id = resource.id}});
       missing[reason].push_back(runs ? resource.id + " (promoted)" : resource.id);
     }
     for (const auto& [reason, ids] : missing) {
@@ -252,20 +235,28 @@ class ResourceJudge : public EventJudge {
                                            ids.size() == 1 ? "runs" : "run", reason.second);
       if (!reason.first.empty()) {
         verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
-      } else if (lacks_proposal_) {
-        verdicts_.LeaveOut(at, kPlacesOfResources,
-                           fmt::format("pacemaker's scheduler does not say where {} could run",
+      } else if (lacks_answer_) {
+        LeaveOutPlaces(at, fmt::format("pacemaker's scheduler does not say where {} could run",
                                        fmt::join(ids, ", ")));
       } else {
         verdicts_.Remark(at, text);
       }
     }
     if (!states_.all().empty() || missing.empty()) return;
-    GiveUp(std::string("pacemaker has started no resource") +
-           (IsInMaintenance() ? ", since the CIB has maintenance-mode" : ""));
+    const std::string why = Answer().WhyAllStopped();
+    GiveUp("pacemaker has started no resource" + (why.empty() ? "" : ", since " + why));
   }
 
-  void TellFailedStarts(const ClusterEvent& at, const std::string& device) {
+  void TellOfDevice(TimeAndNode at, const PlannedResource& resource) {
+    const std::string& device = resource.id;
+    const auto runs = [&](const NodeView& node) { return !node.answer.NodesOf(device).empty(); };
+    // Without quorum everything stops, which the summary says anyway.
+    if (resource.is_enabled && Answer().exists() &&
+        std::ranges::any_of(nodes_, &NodeView::quorate) && std::ranges::none_of(nodes_, runs)) {
+      verdicts_.Note({at, ev::Stopped{true, Answer().HasFailed(device), device}});
+      return verdicts_.Remark(
+          at, "the fence device " + device + " is stopped: " + Answer().WhyStopped(device, false));
+    }
     NodeSet nodes = 0;
     for (int i = 0; i < plan_.size(); ++i)
       nodes |= At(i).failed_starts.contains(device) ? Only(i) : 0;
@@ -274,7 +265,7 @@ class ResourceJudge : public EventJudge {
         at, "the fence device " + device + " failed to start earlier, on " + trace_.NamesOf(nodes));
   }
 
-  void JudgePlace(const ClusterEvent& at, const std::string& id, std::string_view verb,
+  void JudgePlace(TimeAndNode at, const std::string& id, std::string_view verb,
                   const std::optional<NodeSet>& wanted, NodeSet nodes, int64_t most) {
     if (!wanted) return;
     const int64_t count = std::min<int64_t>(std::max<int64_t>(most, 1), std::popcount(*wanted));
@@ -291,7 +282,7 @@ class ResourceJudge : public EventJudge {
   [[nodiscard]] std::pair<std::string, std::string> ReasonOfAbsence(const PlannedResource& resource,
                                                                     const ResourceState& state,
                                                                     bool fencing_fails) const {
-    if (IsInMaintenance()) return {"", ": the cluster is in maintenance mode"};
+    if (const std::string why = Answer().WhyAllStopped(); !why.empty()) return {"", ": " + why};
     for (const auto& [key, instance] : state.instances) {
       if (instance.has_crashed && !At(key.first).noticed.contains(resource.id))
         return {"unnoticed", ": no monitor has noticed the failure on " + trace_.NameOf(key.first)};
@@ -302,7 +293,7 @@ class ResourceJudge : public EventJudge {
     const bool has_quorum = std::ranges::any_of(nodes_, &NodeView::quorate);
     for (int i = 0; i < plan_.size(); ++i) {
       const NodeView& node = At(i);
-      if (!node.proposal.starts.contains(resource.id) || (has_quorum && !node.quorate) ||
+      if (!node.answer.Starts(resource.id) || (has_quorum && !node.quorate) ||
           Has(without_storage_, i)) {
         continue;
       }
@@ -329,19 +320,7 @@ class ResourceJudge : public EventJudge {
                                     ", and pacemaker does not try again without a cleanup"};
       }
     }
-    NodeSet failed = 0;
-    NodeSet untried = 0;
-    for (int i = 0; i < plan_.size(); ++i) {
-      if (At(i).quorate) (At(i).noticed.contains(resource.id) ? failed : untried) |= Only(i);
-    }
-    const auto own = constraints_.find(resource.id);
-    const std::string named = own == constraints_.end() ? "" : " (the CIB has " + own->second + ")";
-    if (failed == 0)
-      return {"", ": constraints" + named + ", node attributes or standby leave no node for that"};
-    const std::string text = ": it has failed on " + trace_.NamesOf(failed);
-    if (untried == 0) return {"", text + ", and the CIB allows no retry"};
-    return {"", text + ", and pacemaker does not try " + trace_.NamesOf(untried) +
-                    ", because of its group, standby or constraints" + named};
+    return {"", ": " + Answer().WhyStopped(resource.id, state.now().serving != 0)};
   }
 
   [[nodiscard]] NodeSet NodesWithFailedStop(const std::string& id,
@@ -351,9 +330,12 @@ class ResourceJudge : public EventJudge {
       nodes |= At(key.first).failed_stops.contains(id) ? Only(key.first) : 0;
     return nodes;
   }
-  [[nodiscard]] bool IsInMaintenance() const {
-    return std::ranges::any_of(
-        nodes_, [](const NodeView& node) { return node.proposal.is_in_maintenance; });
+  // That of a quorate DC, if there is one.
+  [[nodiscard]] const SchedulerAnswer& Answer() const {
+    const auto rank = [](const NodeView& node) {
+      return std::pair(node.answer.exists(), node.quorate);
+    };
+    return std::ranges::max_element(nodes_, {}, rank)->answer;
   }
 
   // Whether the quorum device, if there is one, has been left alone.
@@ -368,10 +350,6 @@ class ResourceJudge : public EventJudge {
 
   [[nodiscard]] const NodeView& At(int node) const { return nodes_.at(static_cast<size_t>(node)); }
 
-  const ClusterPlan& plan_;
-  const std::map<std::string, std::string>& constraints_;
-  const ClusterTrace& trace_;
-  Verdicts& verdicts_;
   ResourceStates states_;
   std::vector<NodeView> nodes_ = std::vector<NodeView>(plan_.nodes.size());
   std::map<std::pair<int, int>, FencingFailures> fencing_;  // by who has heard of them, and target
@@ -381,16 +359,15 @@ class ResourceJudge : public EventJudge {
   NodeSet without_storage_ = 0;
   bool has_had_coordinator_ = false;
   bool has_lost_power_ = false;
-  bool lacks_proposal_ = false;  // crm_simulate has failed
+  bool lacks_answer_ = false;  // crm_simulate has failed
   bool is_at_rest_ = false;
   bool is_unstable_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeResourceJudge(const ClusterCase& judged, const ClusterTrace& trace,
-                                              Verdicts& verdicts) {
-  return std::make_unique<ResourceJudge>(judged, trace, verdicts);
+std::unique_ptr<EventJudge> MakeResourceJudge(Judging& all) {
+  return std::make_unique<ResourceJudge>(all);
 }
 
 }  // namespace cluster

@@ -3,6 +3,7 @@
 #include "conformance/cluster/judge/cluster_for_test.h"
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
+#include "conformance/cluster/shown/failure_table.h"
 #include "sim/plan/cluster/services.h"
 
 namespace cmapsim {
@@ -21,23 +22,26 @@ class Made : public MadeUpCluster {
     Vip(0, "a", kStarted);
   }
   Made& Vip(double at, const char* node, ResourceChange change) {
-    Event(at, node, EventKind::kResource, {static_cast<int>(change), 0, 1, 0}, "vip");
+    Event(at, node, ev::Resource{change, 0, 1, 0, "vip"});
     return *this;
   }
   Made& Db(double at, const char* nodes, ResourceChange change) {
-    Event(at, nodes, EventKind::kResource, {static_cast<int>(change), 0, 3, 1}, "db");
+    Event(at, nodes, ev::Resource{change, 0, 3, 1, "db"});
     return *this;
   }
   // `proposal`: of crm_simulate on b.
   std::string AtRest(const std::string& proposal = "", Rest rest = Rest::kAtRest) {
-    Event(90, "b", EventKind::kOutput,
-          {static_cast<int>(Source::kService), static_cast<int>(Service::kSimulation)}, proposal);
-    OfAll(90, EventKind::kRest, {static_cast<int>(rest)});
+    constexpr int kIndex = static_cast<int>(Service::kSimulation);
+    Event(90, "b",
+          ev::Output{Source::kService, kIndex,
+                     "<r><node name='b' online='true'/>" + proposal + "</r>"});
+    Event(90, "b", ev::Status{Source::kService, kIndex, 0});
+    OfAll(90, ev::Rest{rest});
     return Ids("resource.", 90);
   }
 };
 
-constexpr char kMoves[] = "  * Move       vip     ( a -> b )";
+const std::string kMoves = "<rsc_action action='move' resource='vip'/>";
 
 TEST(ResourceJudge, CountsAnInstanceUntilItsStopHasEnded) {
   EXPECT_EQ(Made(2).Vip(5, "a", kStopping).Vip(6, "b", kStarted).AtRest(), "resource.once/running");
@@ -49,7 +53,7 @@ TEST(ResourceJudge, CountsAnInstanceUntilItsStopHasEnded) {
 
 TEST(ResourceJudge, CountsAFrozenNodeWhenItGoesOn) {
   Made frozen(2);
-  frozen.Event(1, "a", EventKind::kHeld, {50 * kSecond, 1});
+  frozen.Event(1, "a", ev::Held{50 * kSecond, true});
   frozen.Vip(9, "b", kStarted);
   EXPECT_EQ(FormatTimesAway(frozen.Judged(40)), "downtime: vip 8.0 s");
   EXPECT_EQ(frozen.Ids("resource.", 40), "");
@@ -65,13 +69,13 @@ TEST(ResourceJudge, TellsWhyAResourceRunsNowhere) {
   };
   EXPECT_EQ(without_a(2, "b", false).AtRest(kMoves), "resource.nowhere/no-quorum");
   EXPECT_EQ(without_a(3, "b", false).AtRest(kMoves), "");
-  EXPECT_EQ(without_a(3, "bc", true).AtRest("  * Start  vip ( b ) due to x (blocked)"), "");
+  EXPECT_EQ(
+      without_a(3, "bc", true).AtRest("<rsc_action action='start' resource='vip' blocked='true'/>"),
+      "");
   Made unfenced = without_a(3, "bc", true);
-  unfenced.Event(9, "b", EventKind::kFenceResult, {0, 0}, "error");
-  unfenced.Event(89, "b", EventKind::kOutput,
-                 {static_cast<int>(Source::kService), static_cast<int>(Service::kSimulation)},
-                 "  * Fence (reboot) a 'it is gone'");
-  EXPECT_EQ(unfenced.AtRest(kMoves), "resource.nowhere/fencing");
+  unfenced.Event(9, "b", ev::FenceResult{0, false, "error"});
+  EXPECT_EQ(unfenced.AtRest(kMoves + "<node_action task='Fence (reboot)' node='a'/>"),
+            "resource.nowhere/fencing");
   EXPECT_EQ(unfenced.Ids("fencing."), "fencing.fails");
   EXPECT_EQ(Made(2).Vip(5, "a", kCrashed).AtRest(), "resource.nowhere/unnoticed");
 }
@@ -79,7 +83,7 @@ TEST(ResourceJudge, TellsWhyAResourceRunsNowhere) {
 TEST(ResourceJudge, BlamesAFailedStartOnlyIfItWouldWorkNow) {
   Made failing(2);
   failing.Step(1, "fail: vip, operation: start");
-  failing.Vip(2, "a", kStopped).Event(3, "ab", EventKind::kOperationFails, {}, "start vip error");
+  failing.Vip(2, "a", kStopped).Event(3, "ab", ev::OperationFails{"start", "vip", "error"});
   EXPECT_EQ(Made(failing).AtRest(), "");
   failing.Step(9, "repair: vip");
   EXPECT_EQ(failing.AtRest(), "resource.nowhere/failed-start");
@@ -95,7 +99,55 @@ TEST(ResourceJudge, HoldsAResourceToWhatThePlanSays) {
   EXPECT_EQ(moved("longest_outage: 9s").AtRest(), "resource.outage/vip");
   Made busy = moved("runs_on: a");
   EXPECT_EQ(busy.AtRest("", Rest::kBusy), "");
-  EXPECT_TRUE(busy.Judged(90).unjudged().at(0).starts_with("where the resources are"));
+  EXPECT_EQ(busy.ResultOf("resource.place"),
+            "not judged from 90.0 s on: the cluster does not settle");
+}
+
+TEST(ResourceJudge, SaysWhatAFenceLoopLeavesUnjudged) {
+  Made loop(2);
+  loop.AtRest("", Rest::kResetLoop);
+  EXPECT_EQ(loop.ResultOf("resource.nowhere"),
+            "not judged from 90.0 s on: a node is reset again and again");
+}
+
+FailureRow RowOf(const MadeUpCluster& cluster) {
+  return RowOfFailure("x", cluster.Judged(90), "*");
+}
+
+TEST(FailureTable, HasTheLongestOutage) {
+  EXPECT_EQ(RowOf(Made(2)
+                      .Vip(1, "a", kStopped)
+                      .Vip(4, "a", kStarted)
+                      .Vip(9, "a", kStopped)
+                      .Vip(11, "a", kStarted))
+                .outage,
+            "3.0 s");
+  EXPECT_EQ(RowOf(Made(2)).course, "nothing");
+}
+
+TEST(FailureTable, TellsOneFencingOnce) {
+  Made cluster(2);
+  cluster.Event(5, "a", ev::Fence{1, FenceEffect::kOff, false, "left"})
+      .Event(6, "a", ev::Fence{1, FenceEffect::kOff, false, "right"})
+      .Event(7, "a", ev::FenceResult{1, true});
+  EXPECT_EQ(RowOf(cluster).course, "a fences b");
+  EXPECT_EQ(RowOf(cluster.Event(9, "a", ev::Fence{1, FenceEffect::kOff})).course,
+            "a fences b 2 times");
+}
+
+TEST(FailureTable, TellsWhatFollowsAWishToFence) {
+  MadeUpCluster wants = Made(2).Event(5, "a", ev::FenceWanted{1});
+  EXPECT_EQ(RowOf(MadeUpCluster(wants).Event(5, "a", ev::FenceDeclined{"so"})).course,
+            "a does not fence b: so");
+  EXPECT_EQ(RowOf(wants.OfAll(80, ev::Rest())).course,
+            "a does not fence b: the run ends, and pacemaker has logged no reason");
+}
+
+TEST(FailureTable, NamesAnInstanceThatStopsOrRestarts) {
+  Made cluster(2);
+  cluster.Db(0, "ab", kStarted).Db(0, "a", kPromoted).Db(5, "b", kStopped);
+  EXPECT_EQ(RowOf(cluster).course, "db is stopped on b");
+  EXPECT_EQ(RowOf(cluster.Db(6, "b", kStarted)).course, "db stops on b; db starts on b");
 }
 
 }  // namespace

@@ -101,7 +101,7 @@ bool Conditions::Take(const ClusterStep& step) {
       const auto [token, consensus] = TimeoutsOfFile();
       shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
       longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};
-      is_known_ = is_known_ && step.text.find("nodelist") == std::string::npos;
+      is_known_ = is_known_ && ConfigurationFile(step.text).Nodes().empty();
       return false;
     }
     case Verb::kAdd:

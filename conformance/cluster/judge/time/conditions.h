@@ -25,7 +25,9 @@ class Conditions {
   // All daemons have read the file of the last reload.
   void TakeReloaded() { shortest_ = longest_ = TimeoutsOfFile(); }
 
-  // They may lose a little.
+  // Whether the settings, the nodes and the jitter are such that the times are known.
+  [[nodiscard]] bool are_known() const { return is_known_; }
+  // The links may lose a little.
   [[nodiscard]] bool are_good() const { return is_known_ && !spoiled_ && !uneven_; }
   [[nodiscard]] bool loses() const { return loses_; }
   // The token's turn through all nodes.

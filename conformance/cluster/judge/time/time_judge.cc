@@ -5,8 +5,6 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/cluster/judge/daemon_log.h"
-#include "conformance/cluster/judge/recovery_log.h"
 #include "conformance/cluster/judge/time/conditions.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/outages.h"
@@ -14,6 +12,8 @@
 namespace cmapsim {
 inline namespace cluster {
 namespace {
+
+constexpr char kTimeClauses[] = "quorum.stale,members.prompt,members.stable";
 
 // So many memberships without a reason have no end in sight.
 constexpr int kManyRings = 8;
@@ -41,15 +41,11 @@ struct Notice {
 
 class TimeJudge : public EventJudge {
  public:
-  TimeJudge(const ClusterCase& judged, const ClusterTrace& trace, const RecoveryLog& recoveries,
-            Verdicts& verdicts)
-      : plan_(judged.plan),
-        timing_(judged.rules.timing),
-        trace_(trace),
-        recoveries_(recoveries),
-        verdicts_(verdicts),
-        conditions_(plan_, judged.files.empty() ? "" : judged.files.front()),
-        is_judged_(judged.rules.must_merge) {}
+  explicit TimeJudge(Judging& all) : EventJudge(all) {
+    if (!case_.rules.must_merge)
+      verdicts_.Suspend(0, kTimeClauses, "the nodes have different settings");
+    FollowConditions();
+  }
 
   void Take(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at) Pass();
@@ -57,10 +53,7 @@ class TimeJudge : public EventJudge {
       formed_ = now_;
       for (TimedNode& node : nodes_) node.rings = 0;
     }
-    if (event.kind == EventKind::kStep)
-      OnStep(plan_.steps.at(static_cast<size_t>(event.number(0))));
-    // A command can do anything to a daemon.
-    if (event.kind == EventKind::kRuns || event.kind == EventKind::kPower) is_judged_ = false;
+    if (event.kind == EventKind::kStep) OnStep(StepOf(event));
     if (event.node != kNoNode) OfNode(event, At(event.node));
   }
 
@@ -68,11 +61,19 @@ class TimeJudge : public EventJudge {
     now_ = now;
     RemarkOnRings();
     for (int i = 0; i < plan_.size(); ++i) EndStall(i);
+    if (bad_since_)
+      verdicts_.Suspend(*bad_since_, kTimeClauses,
+                        "the links are neither good nor cleanly partitioned");
+    if (first_loss_ && !has_timed_loss_)
+      verdicts_.Suspend(*first_loss_, "members.prompt",
+                        "no `kill`, `stop` or partition came alone in a stable cluster");
   }
 
  private:
   TimedNode& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
-  [[nodiscard]] bool is_good() const { return formed_ && is_judged_ && conditions_.are_good(); }
+  [[nodiscard]] bool is_good() const {
+    return formed_ && !verdicts_.IsSuspended("members.stable") && conditions_.are_good();
+  }
   [[nodiscard]] Nanos undisturbed() const {
     return now_ - reason_at_.value_or(formed_.value_or(0));
   }
@@ -102,23 +103,44 @@ class TimeJudge : public EventJudge {
     for (TimedNode& node : nodes_) node.rings = 0;
   }
 
+  void FollowConditions() {
+    if (!conditions_.are_known())
+      verdicts_.Suspend(
+          now_, kTimeClauses,
+          "with these nodes, settings or jitter, timeouts alone do not decide the timing");
+    bad_since_ = conditions_.are_good() ? std::nullopt : std::optional(bad_since_.value_or(now_));
+  }
+
+  void OnEffect(int node, const ev::Effect& done) {
+    using enum CommandEffect;
+    const bool is_timing_key = IsKeyOfDaemon(done.key) && !done.key.starts_with("logging.") &&
+                               !done.key.starts_with("uidgid.") && !done.key.starts_with("quorum.");
+    if (AsksDaemonToEnd(done)) {
+      stopping_ |= Only(node) & running_;
+      notice_.reset();
+      Disturb(now_);
+    } else if (done.effect == kRegistersDevice) {
+      verdicts_.Suspend(now_, "quorum.stale", "the synchronisation waits for a quorum device");
+    } else if (is_timing_key || done.effect == kSignalsDaemon || done.effect == kStartsDaemon ||
+               done.effect == kUsesSockets) {
+      verdicts_.Suspend(now_, kTimeClauses, SentenceOfEffect(done), "a part of the timing");
+    }
+  }
+
   void OnStep(const ClusterStep& step) {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
-    const bool calls = step.verb == Verb::kCall;
-    if (step.verb == Verb::kRun ||
-        (calls && (CallsEndDaemon(step.text) || CallsSetKeys(step.text)))) {
-      is_judged_ = false;
-    }
     if (step.verb == Verb::kReload) unread_ = running_;
     if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
+    FollowConditions();
     if (step.verb == Verb::kFreeze || step.verb == Verb::kPause) {
       const bool is_harmless = was_calm && step.value <= conditions_.harmless_hold() &&
                                (held_until_ == 0 || now_ >= held_until_ + timing_.token);
       held_until_ = std::max(held_until_, now_ + step.value);
       if (!is_harmless) Disturb(held_until_);
     }
-    if (step.verb == Verb::kClock || step.verb == Verb::kSay || step.verb == Verb::kRejoin || calls)
+    if (step.verb == Verb::kClock || step.verb == Verb::kSay || step.verb == Verb::kRejoin ||
+        step.verb == Verb::kCall || step.verb == Verb::kRun || step.is_about_part())
       return;
     notice_.reset();
     // The leave of a second node can come while the others form a ring, and they then drop it.
@@ -140,29 +162,39 @@ class TimeJudge : public EventJudge {
         running_ |= self;
         notice_.reset();
         return Disturb(now_);
+      case EventKind::kEffect:
+        return OnEffect(event.node, event.As<ev::Effect>());
+      case EventKind::kPower:
+        return notice_.reset();
       case EventKind::kStop:
+        // With a CIB, corosync stops long after its step.
+        if (!is_new_notice_) notice_.reset();
         stopping_ |= self;
         return Disturb(now_);
       case EventKind::kEnd:
       case EventKind::kKill:
         return OnEnd(event, node);
       case EventKind::kReach:
-        node.reach = static_cast<NodeSet>(event.number(0));
+        node.reach = event.As<ev::Reach>().nodes;
         return;
       case EventKind::kHeld:
-        node.held_until = std::max(node.held_until, event.number(0));
+        node.held_until = std::max(node.held_until, event.As<ev::Held>().until);
         return;
       case EventKind::kBlind:
       case EventKind::kQuorum:
         // The probe may tell the new membership before the log does.
         if (event.kind == EventKind::kQuorum && node.is_synchronising) EndStall(event.node);
-        node.quorate = event.number(0) != 0;
-        node.members = static_cast<NodeSet>(event.number(1));
+        if (formed_ && !first_loss_ && (node.members & ~QuorumIn(event).members) != 0 &&
+            event.kind == EventKind::kQuorum)
+          first_loss_ = reason_at_.value_or(now_);
+        node.quorate = QuorumIn(event).is_quorate;
+        node.members = QuorumIn(event).members;
         return;
       case EventKind::kPhase:
         return OnPhase(event, node);
-      case EventKind::kLog:
-        if (!Has(unread_, event.node) || !TellsReload(event.text)) return;
+      case EventKind::kSays:
+        if (!Has(unread_, event.node) || event.As<ev::Says>().meaning != LogMeaning::kReloads)
+          return;
         unread_ &= ~self;
         if (unread_ == 0) reread_at_ = now_;
         return;
@@ -184,7 +216,7 @@ class TimeJudge : public EventJudge {
   }
 
   void OnPhase(const ClusterEvent& event, TimedNode& node) {
-    const auto phase = static_cast<Phase>(event.number(0));
+    const auto phase = event.As<ev::Phase>().phase;
     if (phase == Phase::kGather && IsCalm()) {
       verdicts_.Find(event, "members.stable/no-reason",
                      "abandons its membership, though no node or link has failed");
@@ -202,6 +234,7 @@ class TimeJudge : public EventJudge {
           fmt::format("gives up {} after {}, before `token` and `consensus` are over",
                       trace_.NamesOf(notice_->lost & node.members), FormatTenths(undisturbed())));
     }
+    has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
       verdicts_.Find(
@@ -293,13 +326,8 @@ class TimeJudge : public EventJudge {
     verdicts_.Remark({now_, static_cast<int>(most - nodes_.begin())}, RingsOf(*most));
   }
 
-  const ClusterPlan& plan_;
-  const Timing& timing_;
-  const ClusterTrace& trace_;
-  const RecoveryLog& recoveries_;
-  Verdicts& verdicts_;
-  Conditions conditions_;
-  bool is_judged_;
+  const Timing& timing_ = case_.rules.timing;
+  Conditions conditions_{plan_, case_.files.empty() ? "" : case_.files.front()};
   std::vector<TimedNode> nodes_ = std::vector<TimedNode>(plan_.nodes.size());
   NodeSet running_ = 0;
   NodeSet stopping_ = 0;
@@ -312,14 +340,14 @@ class TimeJudge : public EventJudge {
   std::optional<Nanos> reread_at_;
   std::optional<Notice> notice_;
   bool is_new_notice_ = false;
+  std::optional<Nanos> bad_since_;   // of the links
+  std::optional<Nanos> first_loss_;  // of a member
+  bool has_timed_loss_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<EventJudge> MakeTimeJudge(const ClusterCase& judged, const ClusterTrace& trace,
-                                          const RecoveryLog& recoveries, Verdicts& verdicts) {
-  return std::make_unique<TimeJudge>(judged, trace, recoveries, verdicts);
-}
+std::unique_ptr<EventJudge> MakeTimeJudge(Judging& all) { return std::make_unique<TimeJudge>(all); }
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -18,7 +18,7 @@ MadeUpCluster Three(const std::string& more = "") { return {3, kQuick, more}; }
 std::string Remarks(const MadeUpCluster& cluster, double end) {
   std::string remarks;
   for (const ClusterEvent& event : cluster.Judged(end).events) {
-    if (event.kind == EventKind::kRemark && event.node != kNoNode) remarks += event.text;
+    if (event.kind == EventKind::kRemark && event.node != kNoNode) remarks += RemarkIn(event);
   }
   return remarks;
 }
@@ -42,9 +42,9 @@ TEST(TimeJudge, WantsADeathNoticedSoonerAfterAReload) {
   const auto noticed = [](double at) {
     return Three()
         .Step(1, "reload: {totem.token: 4000}")
-        .Event(1, "abc", EventKind::kLog, {}, "Config reload requested")
+        .Event(1, "abc", ev::Log{"Config reload requested"})
         .Step(9, "reload: {totem.token: 1000}")
-        .Event(9, "abc", EventKind::kLog, {}, "Config reload requested")
+        .Event(9, "abc", ev::Log{"Config reload requested"})
         .Kill(20, "c")
         .Ring(at, "ab", true)
         .Ids("members.");
@@ -55,14 +55,14 @@ TEST(TimeJudge, WantsADeathNoticedSoonerAfterAReload) {
 
 TEST(TimeJudge, WantsALeaveNoticedAtOnce) {
   const MadeUpCluster left =
-      Three().Step(1, "stop: c").Event(1, "c", EventKind::kStop).Event(2, "c", EventKind::kEnd);
+      Three().Step(1, "stop: c").Event(1, "c", ev::Stop()).Event(2, "c", ev::End());
   EXPECT_EQ(MadeUpCluster(left).Ring(2.1, "ab", true).Ids("members."), "");
   EXPECT_EQ(MadeUpCluster(left).Ring(3, "ab", true).Ids("members."), "members.prompt/leave");
 }
 
 TEST(TimeJudge, LetsTwoLeavesAtOnceNeedATimeout) {
-  MadeUpCluster left = Three().Step(1, "stop: [b, c]").Event(1, "bc", EventKind::kStop);
-  EXPECT_EQ(left.Event(2, "bc", EventKind::kEnd).Ring(4, "a", false).Ids("members."), "");
+  MadeUpCluster left = Three().Step(1, "stop: [b, c]").Event(1, "bc", ev::Stop());
+  EXPECT_EQ(left.Event(2, "bc", ev::End()).Ring(4, "a", false).Ids("members."), "");
 }
 
 TEST(TimeJudge, WantsAReasonForANewMembership) {
@@ -74,9 +74,10 @@ TEST(TimeJudge, WantsAReasonForANewMembership) {
     EXPECT_EQ(after(step), "members.stable/no-reason") << step;
   }
   for (const std::string step : {"loss: 2%", "freeze: a, for: 900ms", "cut: a, from: b", "mtu: 600",
-                                 "run: date", "reload: {totem.hold: 900}"}) {
+                                 "reload: {totem.hold: 900}"}) {
     EXPECT_EQ(after(step), "") << step;
   }
+  EXPECT_EQ(after("run: date"), "members.stable/no-reason");
   EXPECT_EQ(MadeUpCluster(3, "").Step(1, "loss: 1%").Ring(5, "abc", true).Ids("members."), "");
 }
 
@@ -84,7 +85,7 @@ TEST(TimeJudge, TakesTheTokenOfAReload) {
   const auto frozen = [](const std::string& readers) {
     return Three()
         .Step(1, "reload: {totem.token: 8000}")
-        .Event(1, readers, EventKind::kLog, {}, "Config reload requested by node 1")
+        .Event(1, readers, ev::Log{"Config reload requested by node 1"})
         .Step(3, "freeze: b, for: 4s")
         .Ring(7, "abc", true)
         .Ids("members.");

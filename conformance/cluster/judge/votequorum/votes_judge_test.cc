@@ -50,7 +50,7 @@ TEST(VotesJudge, KnowsTwoNode) {
   EXPECT_EQ(Demanded(MadeUpCluster(2, "quorum.two_node: 1").Kill(0, "a"), 5, "b"), "+two_node");
   EXPECT_EQ(Demanded({3, "quorum.two_node: 1"}, 5, "b"), "-two_node_disabled");
   const auto restarted = [](const std::string& settings) {
-    return MadeUpCluster(2, settings).Kill(1, "a").Kill(1, "b").Event(2, "a", EventKind::kStart);
+    return MadeUpCluster(2, settings).Kill(1, "a").Kill(1, "b").Event(2, "a", ev::Start());
   };
   EXPECT_EQ(Demanded(restarted("quorum.two_node: 1"), 5, "a"), "-wait_for_all");
   EXPECT_EQ(Demanded(restarted("quorum.two_node: 1, quorum.wait_for_all: 0"), 5, "a"), "+two_node");
@@ -60,8 +60,8 @@ TEST(VotesJudge, WaitsForAllOnlyTheFirstTime) {
   const MadeUpCluster formed(3, "quorum.wait_for_all: 1");
   EXPECT_EQ(Demanded(formed, 5, "ab"), "+majority");
   MadeUpCluster parted = MadeUpCluster(formed).Reach(1, "ab").Reach(1, "c").Kill(1, "a");
-  EXPECT_EQ(Demanded(MadeUpCluster(parted).Event(2, "a", EventKind::kStart), 5, "ab"), "");
-  parted.Kill(1, "b").Event(2, "ab", EventKind::kStart);
+  EXPECT_EQ(Demanded(MadeUpCluster(parted).Event(2, "a", ev::Start()), 5, "ab"), "");
+  parted.Kill(1, "b").Event(2, "ab", ev::Start());
   EXPECT_EQ(Demanded(parted, 5, "ab"), "-wait_for_all");
   EXPECT_EQ(Demanded(parted.Reach(3, "abc"), 5, "abc"), "+majority");
 }
@@ -94,14 +94,14 @@ TEST(VotesJudge, LetsOnlyALeaveInGoodOrderScaleDown) {
   const MadeUpCluster formed(4, "quorum.allow_downscale: 1");
   EXPECT_EQ(Demanded(MadeUpCluster(formed).Kill(1, "d").Ring(5, "abc", true), 9, "ab"),
             "-minority");
-  EXPECT_EQ(Demanded(MadeUpCluster(formed).Event(1, "d", EventKind::kStop), 9, "ab"), "");
+  EXPECT_EQ(Demanded(MadeUpCluster(formed).Event(1, "d", ev::Stop()), 9, "ab"), "");
 }
 
 TEST(VotesJudge, FollowsReloads) {
   const auto reloaded = [](int nodes, const std::string& settings, const std::string& readers) {
     return MadeUpCluster(nodes, "")
         .Step(1, "reload: " + settings)
-        .Event(1, readers, EventKind::kLog, {}, "Config reload requested by node 1");
+        .Event(1, readers, ev::Log{"Config reload requested by node 1"});
   };
   EXPECT_EQ(Demanded(reloaded(3, "{quorum.expected_votes: 5}", "abc"), 20, "ab"), "-override");
   EXPECT_EQ(Demanded(reloaded(3, "{quorum.expected_votes: 5}", "ab"), 20, "ab"), "");
@@ -114,20 +114,27 @@ TEST(VotesJudge, FollowsTheNodelist) {
   const std::string reload = "Config reload requested by node 1";
   MadeUpCluster cluster = MadeUpCluster(4, "").Kill(1, "d").Ring(5, "abc", true);
   EXPECT_EQ(Demanded(cluster, 30, "ab"), "-minority");
-  cluster.Step(10, "remove: d").Event(10, "abc", EventKind::kLog, {}, reload);
+  cluster.Step(10, "remove: d").Event(10, "abc", ev::Log{reload});
   EXPECT_EQ(Demanded(cluster, 30, "ab"), "+majority");
-  cluster.Step(30, "add: d").Event(30, "abc", EventKind::kLog, {}, reload);
-  EXPECT_EQ(Demanded(cluster.Event(30, "d", EventKind::kStart).Ring(31, "abcd", true), 50, "ab"),
+  cluster.Step(30, "add: d").Event(30, "abc", ev::Log{reload});
+  EXPECT_EQ(Demanded(cluster.Event(30, "d", ev::Start()).Ring(31, "abcd", true), 50, "ab"),
             "-minority");
 }
 
 TEST(VotesJudge, SaysThatItDoesNotKnowWhatACommandHasChanged) {
-  EXPECT_EQ(Demanded(MadeUpCluster(3, "").Step(1, "run: date"), 5, "a"), "-minority");
-  for (const std::string step : {"run: corosync-quorumtool -e 1", "run: vi corosync.conf",
-                                 "reload: {quorum.expected_votes: 1}, on: a"}) {
-    const MadeUpCluster cluster = MadeUpCluster(3, "").Step(1, step);
-    EXPECT_EQ(Demanded(cluster, 5, "a"), "") << step;
-    EXPECT_TRUE(cluster.Judged(9).unjudged().at(0).starts_with("a part of quorum.votes")) << step;
+  using enum CommandEffect;
+  const auto after = [](const ev::Effect& effect) {
+    return MadeUpCluster(3, "").Event(1, "a", effect);
+  };
+  for (const MadeUpCluster& cluster :
+       {MadeUpCluster(3, "").Step(1, "run: grep expected_votes corosync.conf"), after({kReloads}),
+        after({kEditsSetting, 0, "logging.debug"})})
+    EXPECT_EQ(Demanded(cluster, 5, "a"), "-minority");
+  for (const MadeUpCluster& cluster :
+       {after({kSetsVotes}), after({kEditsSetting, 0, "quorum.two_node"}),
+        MadeUpCluster(3, "").Step(1, "reload: {quorum.expected_votes: 1}, on: a")}) {
+    EXPECT_EQ(Demanded(cluster, 5, "a"), "");
+    EXPECT_TRUE(cluster.ResultOf("quorum.votes").starts_with("not judged from 1.0 s on"));
   }
 }
 

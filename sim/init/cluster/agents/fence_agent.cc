@@ -101,7 +101,10 @@ class FenceAgent {
     return 1;
   }
   void Tell(FenceEffect effect, const std::string& text) const {
-    Note(RunningThread().node, EventKind::kFence, {target_, static_cast<int>(effect)}, text);
+    bool& is_asked = DevicesAt(target_).is_reset_asked;
+    const bool is_step = RunningThread().command.is_step();
+    Note(RunningThread().node, ev::Fence{target_, effect, is_asked || is_step, text});
+    if (is_step) is_asked = effect == FenceEffect::kReboot || effect == FenceEffect::kOff;
   }
   int FailToFence(const std::string& why) {
     const std::string& id = given_["resource"];

@@ -82,10 +82,9 @@ class ResourceAgent {
 
   void Tell(ResourceChange change, int node = RunningThread().node) const {
     const int promoted = NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0);
-    Note(node, EventKind::kResource,
-         {static_cast<int>(change), InstanceIn(instance_),
-          NumberInVariable("OCF_RESKEY_CRM_meta_clone_max", 1), promoted},
-         resource_.id);
+    Note(node, ev::Resource{change, InstanceIn(instance_),
+                            NumberInVariable("OCF_RESKEY_CRM_meta_clone_max", 1), promoted,
+                            resource_.id});
   }
 
   void Become(std::string_view state, ResourceChange change) {
@@ -211,8 +210,7 @@ void CrashResource(const Node& node, const std::string& id) {
   for (const std::string& file : files) {
     if (file.substr(0, file.find(':')) != id || file.ends_with('=')) continue;
     std::ofstream(kStateDirectory + file) << kFailed << "\n";
-    Note(node.index(), EventKind::kResource,
-         {static_cast<int>(ResourceChange::kCrashed), InstanceIn(file)}, id);
+    Note(node.index(), ev::Resource{ResourceChange::kCrashed, InstanceIn(file), 0, 0, id});
   }
 }
 

@@ -60,9 +60,13 @@ void BecomeCaller(int node, const std::string& calls, int step) {
   BecomeClient();
   const std::vector<ClientCall> all = CallsIn(calls);  // CorosyncLibrary keeps their names
   for (const ClientCall& call : all) {
+    if (const std::string_view key = call.changed_key(); IsKeyOfDaemon(key))
+      Note(node, ev::Effect{CommandEffect::kSetsKey, 0, std::string(key)});
+    if (call.function.starts_with("votequorum_set") ||
+        call.function.starts_with("votequorum_qdevice_"))
+      Note(node, ev::Effect{CommandEffect::kSetsVotes});
     const std::string answer = Carry(call);
-    Note(node, EventKind::kOutput, {static_cast<int>(Source::kStep), step},
-         call.text() + ": " + answer);
+    Note(node, ev::Output{Source::kStep, step, call.text() + ": " + answer});
   }
   _exit(0);
 }

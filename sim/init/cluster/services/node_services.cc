@@ -20,9 +20,13 @@ constexpr Nanos kStopOfOthers = 90 * kSecond;
 
 }  // namespace
 
+void NodeServices::StartLog(bool follows_controller) {
+  if (!std::exchange(has_log_, true)) StartSystemLog(node_, follows_controller);
+}
+
 void NodeServices::StartOne(Service service) {
   if (!HasService(plan_, node_.index(), service) || ProcessOf(service) != 0) return;
-  if (!std::exchange(has_log_, true)) StartSystemLog(node_);
+  StartLog(/*follows_controller=*/true);
   if (service == Service::kPacemaker) NotePacemaker(node_.index(), /*runs=*/true);
   if (service == Service::kSbd) {
     const OnNode here(node_.index());

@@ -27,6 +27,8 @@ class NodeServices {
 
   // Those that do not run.
   void Start();
+  // StartSystemLog, unless the node has one.
+  void StartLog(bool follows_controller);
   // Ends them and the plan's programs, one after the other.
   void BeginShutdown();
   void GoOn();

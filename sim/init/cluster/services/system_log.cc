@@ -5,6 +5,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
@@ -21,15 +22,31 @@ namespace {
 
 void SetCoordinator(int node, bool is_it) {
   if (std::exchange(StatusOfNode(node).is_coordinator, is_it) == is_it) return;
-  Note(node, EventKind::kCoordinator, {is_it ? 1 : 0});
+  Note(node, ev::Coordinator{is_it});
 }
 
-void FollowController(int node, std::string_view state) {
+void FollowController(int node, const ControllerState& state) {
   TheCluster().changed_at = TheClock().now;
-  StatusOfNode(node).is_busy = state != "S_IDLE" && state != "S_NOT_DC";
-  if (state == "S_INTEGRATION" || state == "S_IDLE") SetCoordinator(node, true);
-  if (state == "S_NOT_DC" || state == "S_PENDING" || state == "S_RELEASE_DC") {
-    SetCoordinator(node, false);
+  StatusOfNode(node).is_busy = state.is_busy;
+  if (state.is_coordinator) SetCoordinator(node, *state.is_coordinator);
+}
+
+// Marks the nodes that a step `run` has asked pacemaker or sbd to fence.
+void FollowFencing(int node, const ClusterEvent& event) {
+  if (const auto* request = event.If<ev::FenceRequest>()) {
+    TheDevices().has_message_of_step = false;
+    const auto is_step = [&](const Thread& thread) {
+      return thread.process == request->client && thread.command.is_step();
+    };
+    if (std::ranges::any_of(UsedThreads(), is_step))
+      DevicesAt(request->target).is_reset_asked = true;
+  } else if (const auto* wanted = event.If<ev::FenceWanted>()) {
+    if (wanted->reason == FenceReason::kOfAdministrator)
+      DevicesAt(wanted->target).is_reset_asked = true;
+  } else if (const auto* result = event.If<ev::FenceResult>()) {
+    DevicesAt(result->target).is_reset_asked = false;
+  } else if (event.kind == EventKind::kPoisonPill && TheDevices().has_message_of_step) {
+    DevicesAt(node).is_reset_asked = true;
   }
 }
 
@@ -42,33 +59,35 @@ std::string_view WithoutHead(std::string_view message) {
   return message;
 }
 
-[[noreturn]] void ReadSystemLog(int node, int socket) {
+[[noreturn]] void ReadSystemLog(int node, int socket, bool follows_controller) {
   std::vector<std::string> names;
   names.reserve(kMostNodes);
   for (int i = 0; i < TheNodes().count; ++i) names.emplace_back(MachineAt(i).name.data());
   std::array<char, 2048> bytes;
   for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
     const std::string_view line = WithoutHead({bytes.data(), static_cast<size_t>(size)});
-    Note(node, EventKind::kSystemLog, {}, std::string(line));
+    Note(node, ev::SystemLog{std::string(line)});
     if (const auto event = EventInLog(line, names)) {
-      Note(node, event->kind, event->numbers, event->text);
+      Note(node, *event);
+      FollowFencing(node, *event);
       if (event->kind == EventKind::kOperationFails) ++TheCluster().failed_operations;
     }
-    if (const auto state = NewControllerState(line); !state.empty()) FollowController(node, state);
+    if (const auto state = NewControllerState(line); state && follows_controller)
+      FollowController(node, *state);
   }
   _exit(1);
 }
 
 }  // namespace
 
-void StartSystemLog(Node& node) {
+void StartSystemLog(Node& node, bool follows_controller) {
   const OnNode here(node.index());
   const sockaddr_un address = {AF_UNIX, "/dev/log"};
   unlink(address.sun_path);
   const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   if (bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) _exit(1);
   chmod(address.sun_path, DEFFILEMODE);
-  if (node.Fork() == 0) ReadSystemLog(node.index(), fd);
+  if (node.Fork() == 0) ReadSystemLog(node.index(), fd, follows_controller);
   close(fd);
 }
 

@@ -7,7 +7,8 @@ namespace cmapsim {
 inline namespace init {
 
 // It works when this returns, and until the node loses its power.
-void StartSystemLog(Node& node);
+// `follows_controller`: the run waits while pacemaker is busy.
+void StartSystemLog(Node& node, bool follows_controller);
 // The node's pacemaker has started, or has ended.
 void NotePacemaker(int node, bool runs);
 

@@ -1,0 +1,225 @@
+#include "conformance/cluster/pacemaker/scheduler_answer.h"
+
+#include <algorithm>
+
+#include "conformance/cluster/pacemaker/cib.h"
+#include "conformance/cluster/pacemaker/references.h"
+#include "conformance/search/lists.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+constexpr int kInfiniteScore = 1'000'000;
+
+int ScoreIn(const std::string& text) {
+  if (text.ends_with("INFINITY")) return text.starts_with('-') ? -kInfiniteScore : kInfiniteScore;
+  return std::clamp(ParseNumber<int>(text).value_or(0), -kInfiniteScore, kInfiniteScore);
+}
+
+std::string WithoutInstance(const std::string& id) { return id.substr(0, id.find(':')); }
+bool IsPromotedRole(const std::string& role) { return role == "Promoted" || role == "Master"; }
+
+bool FindPrimitive(const XmlElement& element, const std::string& id,
+                   std::vector<const XmlElement*>& path) {
+  const auto has_it = [&](const XmlElement& child) { return FindPrimitive(child, id, path); };
+  const bool found = element.name == "primitive" ? element.Get("id") == id
+                                                 : std::ranges::any_of(element.children, has_it);
+  if (found && !element.Get("id").empty()) path.push_back(&element);
+  return found;
+}
+
+bool IsInPath(const std::vector<const XmlElement*>& path, const std::string& id) {
+  return std::ranges::any_of(path, [&](const XmlElement* one) { return one->Get("id") == id; });
+}
+
+// Whether a meta attribute keeps pacemaker from starting, or promoting, its resource.
+bool PreventsStart(const XmlElement& pair, bool promoted) {
+  const std::string name = pair.Get("name");
+  const std::string value = LowerCase(pair.Get("value"));
+  if (name == "target-role")
+    return value == "stopped" || (promoted && (value == "unpromoted" || value == "slave"));
+  return name == (IsTrueInCib(value) ? "maintenance" : "is-managed") && value != "default";
+}
+
+std::string WithId(const std::string& sentence, const std::string& id) {
+  return id.empty() ? sentence : sentence + " (" + id + ")";
+}
+
+}  // namespace
+
+SchedulerAnswer::SchedulerAnswer(const std::string& output) {
+  const auto all = ParseXml("<all>" + output + "</all>", {});
+  if (!all || all->children.empty()) return;
+  const XmlElement& simulation = all->children[0];
+  if (all->children.size() > 1) status_ = all->children[1];
+  if (const XmlElement* const given = all->Child("configuration"))
+    ResolveReferences(configuration_ = *given);
+  if (const XmlElement* const given = configuration_.Child("constraints")) constraints_ = *given;
+  for (const XmlElement* const node : simulation.All("node", "online", "true"))
+    online_.emplace(node->Get("name"), *node);
+  for (const XmlElement* const action : simulation.All("rsc_action", "blocked", "")) {
+    constexpr std::string_view kStarting[] = {"start", "move", "recover", "promote"};
+    if (IsListed(action->Get("action"), kStarting))
+      starts_.insert(WithoutInstance(action->Get("resource")));
+  }
+  for (const XmlElement* const action : simulation.All("node_action")) {
+    const std::string task = action->Get("task");
+    if (task.starts_with("Fence") && task != "Fence (on)") fences_.insert(action->Get("node"));
+  }
+  for (const XmlElement* const resources : simulation.All("resources")) {
+    for (const bool promoted : {false, true}) ReadPlaces(*resources, promoted);
+  }
+}
+
+// A group runs where its last member does.
+std::set<std::string> SchedulerAnswer::ReadPlaces(const XmlElement& resource, bool promoted) {
+  std::set<std::string> nodes;
+  for (const XmlElement& child : resource.children) {
+    if (resource.name == "group") nodes.clear();
+    if (child.name != "node") {
+      nodes.merge(ReadPlaces(child, promoted));
+    } else if (online_.contains(child.Get("name")) &&
+               (!promoted || IsPromotedRole(resource.Get("role")))) {
+      nodes.insert(child.Get("name"));
+    }
+  }
+  places_[{WithoutInstance(resource.Get("id")), promoted}].insert(nodes.begin(), nodes.end());
+  return nodes;
+}
+
+std::set<std::string> SchedulerAnswer::NodesOf(const std::string& id, bool promoted) const {
+  return places_.contains({id, promoted}) ? places_.at({id, promoted}) : std::set<std::string>();
+}
+
+bool SchedulerAnswer::HasFailed(const std::string& id) const {
+  return std::ranges::any_of(status_.All("resource_history", "id", id),
+                             [](auto* one) { return ScoreIn(one->Get("fail-count")) > 0; });
+}
+
+// Empty: the property has another value.
+std::string SchedulerAnswer::IdOfProperty(const std::string& name, const std::string& value) const {
+  if (status_.All("cluster_options", name, value).empty()) return {};
+  const auto pairs = configuration_.All("nvpair", "name", name);
+  return pairs.empty() ? name : pairs[0]->Get("id");
+}
+
+std::string SchedulerAnswer::WhyAllStopped() const {
+  for (const std::string name : {"maintenance-mode", "stop-all-resources"}) {
+    if (const std::string id = IdOfProperty(name, "true"); !id.empty())
+      return WithId("the CIB has " + name, id);
+  }
+  return {};
+}
+
+SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool promoted) const {
+  for (const XmlElement* const element : path) {
+    for (const XmlElement& set : element->children) {
+      for (const XmlElement& pair : set.children) {
+        if (set.name == "meta_attributes" && set.Child("rule") == nullptr &&
+            PreventsStart(pair, promoted))
+          return {"it has " + pair.Get("name") + "=" + pair.Get("value"), pair.Get("id")};
+      }
+    }
+  }
+  for (const XmlElement* const operation : path[0]->All("op", "on-fail", "stop")) {
+    if (HasFailed(path[0]->Get("id")))
+      return {"it has failed, and has on-fail=stop", operation->Get("id")};
+  }
+  for (const XmlElement& one : constraints_.children) {
+    const std::string action = one.Get("first-action");
+    const std::string then = one.Get("then-action").empty() ? action : one.Get("then-action");
+    const bool is_order =
+        IsInPath(path, one.Get("then")) &&
+        (one.Get("kind").empty() ? one.Get("score") != "0" : one.Get("kind") == "Mandatory") &&
+        action != "stop" && action != "demote";
+    if (is_order && promoted == (then == "promote") &&
+        NodesOf(one.Get("first"), action == "promote").empty())
+      return {"it waits for " + one.Get("first"), one.Get("id")};
+    if (one.name != "rsc_ticket" || !IsInPath(path, one.Get("rsc")) ||
+        promoted != IsPromotedRole(one.Get("rsc-role")))
+      continue;
+    const auto tickets = status_.All("ticket", "id", one.Get("ticket"));
+    if (!tickets.empty() && tickets[0]->Get("status") != "granted")
+      return {"the ticket " + one.Get("ticket") + " is not granted", one.Get("id")};
+  }
+  return {};
+}
+
+SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std::string& node,
+                                                    bool promoted) const {
+  for (const std::string mode : {"standby", "maintenance"}) {
+    if (online_.at(node).Get(mode) != "true") continue;
+    const auto nodes = configuration_.All("node", "uname", node);
+    const Path pairs = nodes.empty() ? Path() : nodes[0]->All("nvpair", "name", mode);
+    return {mode + " is set", pairs.empty() ? "" : pairs[0]->Get("id")};
+  }
+  for (const XmlElement* const ban : status_.All("ban", "node", node)) {
+    const std::string banned = ban->Get("resource");
+    if (ScoreIn(ban->Get("weight")) != -kInfiniteScore ||
+        (!promoted && ban->Get("promoted-only") == "true"))
+      continue;
+    if (IsInPath(path, banned)) return {"it is banned", ban->Get("id")};
+    if (!path.back()->All("primitive", "id", banned).empty())
+      return {banned + " of its group is banned", ban->Get("id")};
+  }
+  for (const XmlElement* const history : status_.All("node", "name", node)) {
+    for (const XmlElement* const own : history->All("resource_history", "id", path[0]->Get("id"))) {
+      const int failures = ScoreIn(own->Get("fail-count"));
+      const int most = ScoreIn(own->Get("migration-threshold"));
+      if (most > 0 && failures >= most)
+        return {"it has failed",
+                failures == kInfiniteScore ? "start-failure-is-fatal" : "migration-threshold"};
+    }
+  }
+  return CauseInOthers(path, node, promoted);
+}
+
+SchedulerAnswer::Cause SchedulerAnswer::CauseInOthers(const Path& path, const std::string& node,
+                                                      bool promoted) const {
+  for (const XmlElement* const member : path.back()->All("primitive")) {
+    if (member == path[0]) break;
+    if (!NodesOf(member->Get("id")).contains(node))
+      return {"it lacks " + member->Get("id"), path[1]->Get("id")};
+  }
+  bool may_have_location = false;
+  for (const XmlElement& one : constraints_.children) {
+    const bool is_own = IsInPath(path, one.Get("rsc"));
+    may_have_location |= one.name == "rsc_location" && (is_own || one.Get("rsc").empty()) &&
+                         (one.Get("node").empty() || one.Get("node") == node);
+    if (one.name != "rsc_colocation" || !is_own ||
+        promoted != IsPromotedRole(one.Get("rsc-role")) || !one.Get("node-attribute").empty())
+      continue;
+    const bool with_promoted = IsPromotedRole(one.Get("with-rsc-role"));
+    const bool is_there = NodesOf(one.Get("with-rsc"), with_promoted).contains(node);
+    if (ScoreIn(one.Get("score")) != (is_there ? -kInfiniteScore : kInfiniteScore)) continue;
+    return {(is_there ? "it must avoid " : "it lacks ") +
+                std::string(with_promoted ? "the promoted " : "") + one.Get("with-rsc"),
+            one.Get("id")};
+  }
+  const std::string opt_in = IdOfProperty("symmetric-cluster", "false");
+  if (!opt_in.empty() && !may_have_location && !promoted)
+    return {"no constraint allows it", opt_in};
+  return {"the cause is unknown", {}};
+}
+
+std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) const {
+  if (std::string why = WhyAllStopped(); !why.empty()) return why;
+  if (Starts(id)) return "pacemaker has not executed its start";
+  Path path;
+  if (!FindPrimitive(configuration_, id, path))
+    return configuration_.children.empty() ? "the cause is unknown" : "it was deleted from the CIB";
+  if (const auto [sentence, of] = CauseEverywhere(path, promoted); !sentence.empty())
+    return WithId(sentence, of);
+  InOrder<Cause, std::string> nodes;
+  for (const auto& [node, state] : online_)
+    AddListed(nodes[CauseOnNode(path, node, promoted)], node, " ");
+  std::string text;
+  for (const auto& [cause, names] : nodes)
+    AddListed(text, WithId(cause.first + " on " + names, cause.second));
+  return text;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim

@@ -1,0 +1,64 @@
+// What a DC answers at the end of a run, as XML: the actions that crm_simulate proposes if there were
+// quorum, the bans and failures that crm_mon lists, and the present configuration.
+//
+//   SchedulerAnswer(output).WhyStopped("vip", false) == "it is banned on alpha (cli-ban-vip-on-alpha)"
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "conformance/cluster/pacemaker/xml.h"
+#include "sim/plan/cluster/services.h"
+
+namespace cmapsim {
+inline namespace cluster {
+
+// Of an ev::Output or an ev::Status, or of null.
+[[nodiscard]] bool IsOfScheduler(const auto* event) {
+  return event != nullptr && event->source == Source::kService &&
+         static_cast<Service>(event->index) == Service::kSimulation;
+}
+
+class SchedulerAnswer {
+ public:
+  SchedulerAnswer() = default;
+  explicit SchedulerAnswer(const std::string& output);
+
+  // Whether crm_simulate has answered.
+  [[nodiscard]] bool exists() const { return !online_.empty(); }
+  [[nodiscard]] bool Starts(const std::string& id) const {
+    return starts_.contains(id);
+  }  // or promotes
+  [[nodiscard]] bool Fences(const std::string& node) const { return fences_.contains(node); }
+  // The nodes on which a primitive, a group or a clone runs.
+  [[nodiscard]] std::set<std::string> NodesOf(const std::string& id, bool promoted = false) const;
+  [[nodiscard]] bool HasFailed(const std::string& id) const;
+  // The property that keeps all resources as they are, or stopped. Empty: there is none.
+  [[nodiscard]] std::string WhyAllStopped() const;
+  // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.
+  [[nodiscard]] std::string WhyStopped(const std::string& id, bool promoted) const;
+
+ private:
+  using Path = std::vector<const XmlElement*>;  // from a primitive to its outermost clone or group
+  using Cause = std::pair<std::string, std::string>;  // a sentence, and the id behind it
+
+  std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
+  [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
+  [[nodiscard]] Cause CauseEverywhere(const Path& path, bool promoted) const;
+  [[nodiscard]] Cause CauseOnNode(const Path& path, const std::string& node, bool promoted) const;
+  [[nodiscard]] Cause CauseInOthers(const Path& path, const std::string& node, bool promoted) const;
+
+  XmlElement status_;
+  XmlElement configuration_;
+  XmlElement constraints_;
+  std::map<std::string, XmlElement> online_;  // nodes
+  std::set<std::string> starts_;
+  std::set<std::string> fences_;
+  std::map<std::pair<std::string, bool>, std::set<std::string>> places_;  // of NodesOf
+};
+
+}  // namespace cluster
+}  // namespace cmapsim

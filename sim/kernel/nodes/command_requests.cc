@@ -1,0 +1,93 @@
+// Records the requests with which a command changes its corosync.
+#include <fcntl.h>
+
+#include <algorithm>
+#include <array>
+
+#include "sim/kernel/files/resolve.h"
+#include "sim/kernel/nodes/command_events.h"
+#include "sim/kernel/scheduler.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+struct ChangingRequest {
+  std::string_view ring;
+  uint32_t id;  // from corosync's ipc_*.h
+  CommandEffect effect;
+};
+constexpr ChangingRequest kChangingRequests[] = {
+    {"request-cmap-", 0, CommandEffect::kSetsKey},  // set
+    {"request-cmap-", 1, CommandEffect::kSetsKey},  // delete
+    {"request-cmap-", 3, CommandEffect::kSetsKey},  // increment or decrement
+    {"request-votequorum-", 1, CommandEffect::kSetsVotes},
+    {"request-votequorum-", 2, CommandEffect::kSetsVotes},
+    {"request-votequorum-", 5, CommandEffect::kRegistersDevice},
+    {"request-cfg-", 7, CommandEffect::kReloads}};
+
+// The paths of this process's rings, without "header" or "data". An empty one is free.
+std::array<std::array<char, 96>, 16> request_rings;
+
+// The ring continues at the beginning of its file. Returns false if the connection is gone.
+bool ReadRing(std::string_view ring, std::string_view part, uint32_t word, void* to, long size) {
+  Path room;
+  const long fd =
+      Syscall(SYS_open, FileName((Text<128>(ring) << part).c_str(), room), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return false;
+  const long got = Syscall(SYS_pread64, fd, to, size, word * sizeof word);
+  if (got >= 0 && got < size) Syscall(SYS_pread64, fd, static_cast<char*>(to) + got, size - got, 0);
+  Syscall(SYS_close, fd);
+  return true;
+}
+
+bool RecordRequestIn(std::string_view ring) {
+  struct {
+    uint32_t written, read;
+  } words = {};
+  if (!ReadRing(ring, "header", 0, &words, sizeof words)) return false;
+  struct {
+    uint64_t chunk_head;
+    alignas(8) uint32_t id;
+    alignas(8) uint32_t size;
+    alignas(8) uint16_t key_size;  // of a request of CMAP
+    alignas(8) char key[256];
+  } request = {};
+  if (words.written == words.read || !ReadRing(ring, "data", words.read, &request, sizeof request))
+    return true;
+  const std::string_view key(request.key, std::min<size_t>(request.key_size, sizeof request.key));
+  for (const auto& [name, id, effect] : kChangingRequests) {
+    if (!ring.ends_with(name) || request.id != id) continue;
+    if (effect != CommandEffect::kSetsKey) {
+      RecordEffect(effect);
+    } else if (IsKeyOfDaemon(key) && std::ranges::count(key, '\n') == 0) {
+      RecordEffect(effect, key);
+    }
+  }
+  return true;
+}
+
+}  // namespace
+
+void WatchRequestsIn(std::string_view path) {
+  constexpr std::string_view kHeader = "header";
+  if (!Me().command.exists || !path.starts_with("/dev/shm/qb-")) return;
+  if (path.ends_with("control-cmap") || path.ends_with("control-votequorum"))
+    RecordEffect(CommandEffect::kUsesSockets);
+  if (!path.ends_with(kHeader)) return;
+  path.remove_suffix(kHeader.size());
+  const auto is_its = [&](const ChangingRequest& one) { return path.ends_with(one.ring); };
+  if (std::ranges::none_of(kChangingRequests, is_its)) return;
+  auto& free = *std::ranges::min_element(request_rings, {}, [](auto& ring) { return ring[0]; });
+  free[path.copy(free.data(), free.size() - 1)] = '\0';
+}
+
+void RecordRequests() {
+  if (!Me().command.exists) return;
+  for (auto& ring : request_rings) {
+    if (ring[0] != '\0' && !RecordRequestIn(ring.data())) ring[0] = '\0';
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

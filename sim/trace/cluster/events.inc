@@ -1,0 +1,104 @@
+// The kinds of events of a cluster: EVENT(name, word in a trace, fields). A line of a trace has the
+// numbers in this order, and then the strings behind a colon.
+//
+//   NUMBER(type, name)   always in the line
+//   EXTRA(type, name)    left out if it is 0 and no other number follows
+//   NUMBERS(name)        all further numbers
+//   NAME(name, end)      a string of cmapsim or of the plan; `end` separates it from the next one
+//   TEXT(name, end)      the same, but it may contain a secret of the CIB
+
+// Of the first process.
+EVENT(Formed, "formed", )      // the plan's time begins
+EVENT(Unformed, "unformed", )  // it never will
+// The first process gives only the index, and ReadEvent adds the rest.
+EVENT(Step, "step", NUMBER(size_t, index) EXTRA(NodeSet, nodes) NAME(verb, ": ") NAME(details, ""))
+EVENT(Missed, "missed", NUMBER(int, step))     // the phase that the step waited for did not come
+EVENT(Reach, "reach", NUMBER(NodeSet, nodes))  // in both directions, the node itself included
+// The daemon stands still, or the whole node.
+EVENT(Held, "held", NUMBER(Nanos, until) EXTRA(bool, is_frozen))
+EVENT(Start, "start", )                 // of the daemon
+EVENT(Stop, "stop", )                   // a step asks the daemon to end
+EVENT(Kill, "kill", )                   // the node loses its power
+EVENT(End, "end", NUMBER(int, status))  // of the daemon, as from wait(2)
+EVENT(Log, "log", TEXT(line, ""))
+EVENT(Phase, "phase", NUMBER(trace::Phase, phase))  // a line has its name, or in old files its number
+EVENT(Twice, "twice", NUMBER(size_t, index) NUMBER(NodeSet, nodes))  // they have this file of `once`
+EVENT(Storm, "storm", NUMBER(uint64_t, datagrams))                   // in one second
+EVENT(Spins, "spins", NUMBER(Nanos, duration) NUMBER(Spin, spin))
+EVENT(Look, "look", )                       // all probes are asked what they see
+EVENT(Calm, "calm", )                       // the last look was at a cluster that had recovered
+EVENT(Restless, "restless", )               // or at one that had not
+EVENT(Unjudged, "unjudged", TEXT(why, ""))  // or there was no look
+EVENT(Over, "over", )  // the nodes are switched off; of the later events only Keys count
+// "KEY VALUE", each before a tab, after the node's reload with this number.
+EVENT(Keys, "keys", NUMBER(int64_t, reload) NUMBER(bool, is_of_new_daemon) TEXT(keys, ""))
+// What the Log before it means (corosync_log.h).
+EVENT(Says, "says", NUMBER(LogMeaning, meaning) NUMBER(trace::Phase, phase) NUMBER(uint32_t, message)
+      NUMBER(uint32_t, received) NAME(name, " ") TEXT(line, ""))
+
+// Of the probe of a node. A process is a ProcessId.
+EVENT(Watch, "watch", NUMBER(int64_t, process))  // a new probe begins
+EVENT(Blind, "blind", )                          // it has ended
+EVENT(NoProvider, "no-provider", )               // of quorum, so the daemon is always quorate
+EVENT(Quorum, "quorum", NUMBER(bool, is_quorate) NUMBER(NodeSet, members))
+// The CPG group has synchronised.
+EVENT(Ring, "ring", NUMBER(int64_t, leader) NUMBER(uint64_t, sequence) NUMBER(NodeSet, members))
+EVENT(Left, "left", NUMBER(int64_t, process))
+EVENT(Joins, "joins", NUMBER(int64_t, process))  // by its own call, and so before its first message
+EVENT(Meets, "meets", NUMBER(int64_t, process))  // it comes into the group with its node
+EVENT(View, "view", NUMBERS(processes))          // the whole group, after the three above
+// Only a message that libcpg sends in parts has a size.
+EVENT(Got, "got", NUMBER(int64_t, sender) NUMBER(int64_t, message) EXTRA(size_t, size))
+EVENT(Broken, "broken", NUMBER(int64_t, sender))  // a message is not as it was sent
+// The answers to a Look: the last message, `runtime.members`, and the results of quorum_getquorate
+// and votequorum_getinfo.
+EVENT(Last, "last", NUMBER(int64_t, message))
+EVENT(Cmap, "cmap", NUMBER(NodeSet, members))
+EVENT(Answers, "answers", NUMBER(int, quorate) NUMBER(bool, has_quorate_flag) NUMBER(NodeSet, voters)
+      NUMBER(int64_t, votes) NUMBER(int64_t, expected_votes))
+
+// Of the plan's commands and requests.
+#define OF_COMMAND NUMBER(Source, source) NUMBER(int, index)
+EVENT(Runs, "runs", OF_COMMAND)  // a program or an oracle begins
+EVENT(Output, "output", OF_COMMAND TEXT(line, ""))
+EVENT(Complaint, "complaint", OF_COMMAND TEXT(line, ""))  // it may be about a missing program
+EVENT(Status, "status", OF_COMMAND NUMBER(int, status))
+EVENT(Crash, "crash", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))
+EVENT(Signal, "signal", OF_COMMAND NUMBER(int, signal) TEXT(program, ""))  // from another command
+EVENT(Refused, "refused", OF_COMMAND NAME(error, ""))  // a reload or an initial key
+EVENT(Effect, "effect", NUMBER(CommandEffect, effect) EXTRA(int, signal) TEXT(key, ""))
+#undef OF_COMMAND
+
+// Of power, fencing and resources. `is_asked`: a step `run` has asked for it.
+EVENT(Power, "power", NUMBER(PowerCause, cause) NUMBER(int, by) EXTRA(bool, is_asked)
+      TEXT(program, ""))       // it comes before the Kill
+EVENT(Boot, "boot", )          // the node comes back by itself
+EVENT(Shutdown, "shutdown", )  // its programs are asked to end, before the Stop
+// Of the agents. If fencing fails, the reason follows the device.
+EVENT(Fence, "fence", NUMBER(int, target) NUMBER(FenceEffect, effect) EXTRA(bool, is_asked)
+      TEXT(device, ""))
+EVENT(Resource, "resource", NUMBER(ResourceChange, change) NUMBER(int64_t, instance)
+      NUMBER(int64_t, most) NUMBER(int64_t, most_promoted) NAME(id, ""))
+EVENT(Rest, "rest", NUMBER(trace::Rest, rest))  // the last look at power and resources
+EVENT(SystemLog, "syslog", TEXT(line, ""))
+// What pacemaker and sbd say in it (pacemaker_log.h).
+EVENT(Coordinator, "dc", NUMBER(bool, is_it))
+EVENT(FenceWanted, "wanted", NUMBER(int, target) EXTRA(FenceReason, reason) TEXT(why, ""))
+EVENT(FenceDeclined, "declined", TEXT(why, ""))
+EVENT(FenceRequest, "request", NUMBER(int, target) NUMBER(int, client))  // a process id
+EVENT(FenceResult, "fenced", NUMBER(int, target) NUMBER(bool, succeeds) TEXT(why, ""))
+EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, ""))
+EVENT(PoisonPill, "pill", )         // sbd has read on its disk that it must reset the node
+EVENT(SbdStaysOut, "stays-out", )   // it has found such a message at its start
+
+// Of the judge.
+EVENT(Name, "name", NAME(name, ""))  // of the node, in a file
+EVENT(Finding, "finding", NUMBER(NodeSet, nodes) NAME(id, " ") TEXT(text, ""))
+EVENT(Allowed, "allowed", NAME(id, " ") TEXT(text, ""))  // by the plan, or by votequorum(5)
+// A line of the finding before it.
+EVENT(Report, "report", EXTRA(bool, is_of_stack) EXTRA(int, process) TEXT(line, ""))
+EVENT(Remark, "remark", TEXT(text, ""))
+// These clauses, with commas between them, have no full verdict from here on.
+EVENT(LeftOut, "left-out", NUMBER(Omission, omission) NAME(clauses, " ") TEXT(what, "\t") TEXT(why, ""))
+// In the end it runs nowhere, or is promoted nowhere.
+EVENT(Stopped, "stopped", NUMBER(bool, is_fence_device) NUMBER(bool, has_failed) NAME(id, ""))

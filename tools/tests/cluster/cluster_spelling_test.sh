@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# Tests that harmless commands, and other names of resources, leave the ids of each shipped plan with
+# a finding as they are. The second part (tools/bazel/parts.bzl) has the plans that take long.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+
+cp -RL fixtures/clusters "$work/spelt"
+chmod -R u+w "$work/spelt"
+sed -i 's/\bvip\b/fence-reload-blocked/g' "$work"/spelt/pacemaker/*
+words='fence stonith sbd watchdog reboot reload cfgtool corosync.conf quorumtool -e cmapctl -s two_node'
+ids() { grep -oP '^\S+ \S+ ! \K[^:]+' <<<"$out" | sort; }
+
+plans=(pacemaker/fence-race.yaml findings/{moving-tie-breaker,two-node-of-three}.yaml)
+((${GTEST_SHARD_INDEX:-0} == 0)) ||
+  mapfile -t plans < <(cd fixtures/clusters && printf '%s\n' pacemaker/{fence-loop,large-cluster}.yaml findings/{,*/}*.yaml)
+for plan in "${plans[@]}"; do
+  call 1 cluster "fixtures/clusters/$plan"
+  before=$(ids)
+  sed -i "s/^steps:$/&\n  - {run: 'true $words'}/" "$work/spelt/$plan"
+  call 1 cluster "$work/spelt/$plan"
+  prints 'run: "true fence'
+  [[ $(ids) == "$before" ]] || fail "$last" "expected: $before" "got: $(ids)"
+done
+
+finish

@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# Tests what a cluster with a CIB says about fencing, and about resources that end up stopped.
+set -uo pipefail
+
+# shellcheck source=tools/tests/cluster/cluster_testing.sh
+source tools/tests/cluster/cluster_testing.sh
+examples=$PWD/fixtures/clusters/pacemaker
+tells() { [[ $(tr -s '\n ' ' ' <<<"$out") == *"$1"* ]] || fail "$last" "expected: $1" "$out"; }
+
+# --- each resource has another reason
+
+primitives() { printf '<primitive id="%s" class="ocf" provider="heartbeat" type="Dummy"/>' "$@"; }
+sed -e "s|</resources>|$(primitives near later far ticketed)<group id=\"pair\">$(primitives first second)</group>$(primitives last)&|" \
+  -e 's|<constraints/>|<constraints>\
+    <rsc_location id="home" rsc="vip" node="alpha" score="50"/>\
+    <rsc_colocation id="with-vip" rsc="near" with-rsc="vip" score="INFINITY"/>\
+    <rsc_colocation id="not-with-last" rsc="far" with-rsc="last" score="-INFINITY"/>\
+    <rsc_order id="after-vip" first="vip" then="later"/>\
+    <rsc_ticket id="by-ticket" rsc="ticketed" ticket="site"/></constraints>|' "$examples/fence-race.xml" >"$work/many.xml"
+with_cib 0 many.xml 'steps:
+  - {run: crm_resource --ban -r vip -N alpha; crm_resource -r first --meta -p target-role -v Stopped}
+  - {after: 1s, run: crm_attribute -N beta -n standby -v on}
+  - {fail: ipmi-beta}'
+tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha), standby is set on beta (nodes-2-standby)'
+tells 'near runs nowhere: it lacks vip on alpha (with-vip)'
+tells 'far runs nowhere: it must avoid last on alpha (not-with-last)'
+tells 'later runs nowhere: it waits for vip (after-vip)'
+tells 'ticketed runs nowhere: the ticket site is not granted (by-ticket)'
+tells 'first runs nowhere: it has target-role=Stopped (first-meta_attributes-target-role)'
+tells 'second runs nowhere: it lacks first on alpha (pair)'
+says 'the fence device ipmi-beta is stopped, and needs a cleanup'
+
+# --- pacemaker declines to fence
+
+with_cib 0 "$examples/fence-race.xml" 'steps:
+  - {run: crm_attribute -n maintenance-mode -v true}
+  - {after: 2s, kill: beta}'
+in_order 'alpha wants to fence beta' 'alpha does not fence beta: pacemaker manages no resource'
+
+# --- a healthy node may be fenced on request
+
+for command in 'stonith_admin -B beta' 'sbd message beta reset' 'attrd_updater -N beta -n terminate -U true'; do
+  with_cib 0 "$examples/sbd-disk.xml" "steps: [{run: $command}]"
+  prints 'beta is off'
+done
+
+finish
