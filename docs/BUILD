@@ -96,11 +96,19 @@ sh_test(
     ],
 )
 
-# Writes schemas/*.schema.json.
+# Writes schemas/*.schema.json and reference/cluster-plans.md.
 cc_binary(
     name = "write_schemas",
-    srcs = ["schemas_main.cc"],
-    deps = ["//conformance/report"],
+    srcs = [
+        "cluster_plans.cc",
+        "cluster_plans.h",
+        "schemas_main.cc",
+    ],
+    copts = ["-O0"],
+    deps = [
+        "//conformance/cluster",
+        "//conformance/report",
+    ],
 )
 
 sh_test(
@@ -108,6 +116,7 @@ sh_test(
     size = "small",
     srcs = ["schemas_test.sh"],
     data = glob(["schemas/*.json"]) + [
+        "reference/cluster-plans.md",
         "schemas_test.py",
         ":write_schemas",
         "//fixtures/clusters",

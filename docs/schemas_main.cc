@@ -1,4 +1,4 @@
-// Writes the JSON Schemas of docs/schemas, or, with a folder, writes them there.
+// Writes docs/schemas and docs/reference/cluster-plans.md. A given directory stands for docs.
 //
 //   bazel run //docs:write_schemas
 #include <cstdlib>
@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/report/results/schemas.h"
+#include "docs/cluster_plans.h"
 
 int main(int argc, char** argv) {
   const char* workspace = std::getenv("BUILD_WORKSPACE_DIRECTORY");
@@ -15,15 +16,17 @@ int main(int argc, char** argv) {
     std::cerr << "usage: bazel run //docs:write_schemas [-- DIR]\n";
     return 2;
   }
-  const std::string folder = argc == 2 ? argv[1] : std::string(workspace) + "/docs/schemas";
+  const std::string folder = argc == 2 ? argv[1] : std::string(workspace) + "/docs";
   const std::pair<const char*, std::string> schemas[] = {
-      {"plan", cmapsim::PlanSchema()},
-      {"expectations", cmapsim::ExpectationsSchema()},
-      {"results", cmapsim::ResultsSchema()},
-      {"programs", cmapsim::ProgramsSchema()},
+      {"schemas/plan.schema.json", cmapsim::PlanSchema()},
+      {"schemas/expectations.schema.json", cmapsim::ExpectationsSchema()},
+      {"schemas/results.schema.json", cmapsim::ResultsSchema()},
+      {"schemas/programs.schema.json", cmapsim::ProgramsSchema()},
+      {"schemas/cluster.schema.json", cmapsim::ClusterSchema()},
+      {"reference/cluster-plans.md", cmapsim::ClusterPlansPage()},
   };
   for (const auto& [name, text] : schemas) {
-    const std::string path = folder + "/" + name + ".schema.json";
+    const std::string path = folder + "/" + name;
     std::ofstream out(path, std::ios::trunc);
     out << text;
     if (!out.flush()) {

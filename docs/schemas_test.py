@@ -56,12 +56,14 @@ def accept(schema, document, name):
 
 def check_generated():
     made = pathlib.Path(os.environ["TEST_TMPDIR"])
+    for directory in ("schemas", "reference"):
+        (made / directory).mkdir()
     subprocess.run(["docs/write_schemas", made], check=True)
-    for name in ("plan", "expectations", "results", "programs"):
-        file = f"{name}.schema.json"
+    names = ("plan", "expectations", "results", "programs", "cluster")
+    for file in ["reference/cluster-plans.md", *(f"schemas/{name}.schema.json" for name in names)]:
         expect(
-            (made / file).read_text() == (SCHEMAS / file).read_text(),
-            f"docs/schemas/{file} is not what its generator makes: bazel run //docs:write_schemas",
+            (made / file).read_text() == (SCHEMAS.parent / file).read_text(),
+            f"docs/{file} is not what its generator makes: bazel run //docs:write_schemas",
         )
 
 
@@ -90,7 +92,8 @@ def check_clusters():
     expect(len(files) >= 8, f"only {len(files)} plans of clusters are there")
     for file in files:
         accept(schema, yaml.load(file.read_text(), Loader), file)
-    steps = ("{kil: a}", "{freeze: a}", "{kill: a, stop: a}", "{when: soon, cut: a}", "{loss: 5}")
+    steps = ("{kil: a}", "{freeze: a}", "{kill: a, stop: a}", "{when: soon, cut: a}", "{loss: 5}",
+             "{kill: a, for: 1s}")
     check_wrong(schema, {step: "{cmapsim: 1, nodes: [a, b], steps: [" + step + "]}" for step in steps})
 
 

@@ -45,23 +45,29 @@ std::span<const ClusterClause> ClusterClauses() {
       {"group.gap", kAlways,
        "No message is missing, unless the CPG group was notified that its sender had left."},
       {"group.same", kAlways,
-       "Processes that go through the same memberships get the same messages in them."},
+       "Processes that go through the same memberships get the same messages in them, the first "
+       "and last included."},
       {"group.leave", kAlways, "No process is reported to leave the CPG group unless it is in it."},
       {"group.change", kAlways,
        "The members of the CPG group change by exactly those processes that are reported to join "
        "or leave."},
       {"group.flow", kAtEnd, "A message of each member reaches each member."},
       {"daemon.crash", kAlways, "No corosync crashes."},
-      {"daemon.exit", kAlways, "No corosync exits without a reason in the plan."},
-      {"daemon.sanitizer", kAlways, "No sanitizer reports an error in a corosync."},
+      {"daemon.exit", kAlways,
+       "No corosync exits without a reason in the plan: `stop`, a command, an older "
+       "`config_version`, or a start while its interface is down."},
+      {"daemon.sanitizer", kAlways,
+       "No sanitizer reports an error in a corosync. Every corosync leaks at exit, so leaks count "
+       "only with `ASAN_OPTIONS=detect_leaks=1`."},
       {"daemon.hang", kAtEnd, "Each corosync answers, and has stopped if it was asked to."},
-      {"daemon.spin", kAlways, "No corosync polls for a second without a wait."},
+      {"daemon.spin", kAlways,
+       "No corosync polls for a second without a wait and with almost no data."},
       {"daemon.storm", kAlways,
        "The nodes send at most about 20,000 datagrams a second each, besides the token and `say`."},
       {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},
       {"program.exit", kAlways,
-       "No program of the plan ends with an error, unless its corosync has gone or another command "
-       "has terminated it."},
+       "No program of the plan ends with an error, unless its corosync has gone, another command "
+       "has terminated it, or an earlier instance was still running."},
       {"program.sanitizer", kAlways,
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,

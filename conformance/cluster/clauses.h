@@ -1,4 +1,4 @@
-// What a cluster promises. docs/guides/cluster.md has the same clauses.
+// What a cluster promises. `cmapsim explain` and docs/reference/cluster-plans.md show these words.
 #pragma once
 
 #include <cstdint>

@@ -65,17 +65,13 @@ std::optional<ClusterEvent> ReadEvent(const ClusterPlan& plan, std::string_view 
   if (!event || event->kind != EventKind::kStep) return event;
   const size_t index = event->As<ev::Step>().index;
   ClusterStep step = plan.steps.at(index);
-  if (step.verb == Verb::kCall) {
-    const std::vector<ClientCall> calls = CallsIn(step.text);
-    step.text = calls.at(0).text() + (calls.size() > 1 ? " ..." : "");
-  }
-  if (step.verb == Verb::kRun && step.text.find('\n') < step.text.size() - 1) {
-    step.text = step.text.substr(0, step.text.find('\n')) + " ...";
-  }
-  return ClusterEvent(
-      *event,
-      ev::Step{index, step.nodes != 0 ? step.nodes | step.others : plan.all(),
-               std::string(kVerbNames[static_cast<size_t>(step.verb)]), FormatDetails(plan, step)});
+  if (const std::vector<ClientCall> calls = CallsIn(step.calls); !calls.empty())
+    step.calls = calls[0].text() + (calls.size() > 1 ? " ..." : "");
+  if (const size_t end = step.command.find('\n'); end < step.command.size() - 1)
+    step.command.replace(end, step.command.npos, " ...");
+  return ClusterEvent(*event,
+                      ev::Step{index, step.nodes != 0 ? step.nodes | step.others : plan.all(),
+                               std::string(step.row().name()), FormatDetails(plan, step)});
 }
 
 std::string FormatClusterTrace(const ClusterTrace& trace) {

@@ -13,7 +13,7 @@ namespace {
 std::vector<ClusterStep> TroublesOf(const ClusterPlan& plan) {
   std::vector<ClusterStep> troubles;
   for (ClusterStep step : plan.steps) {
-    if (step.verb == Verb::kRun || step.verb == Verb::kCall) continue;
+    if (step.has(StepRow::kIsCommand)) continue;
     step.after = step.wait = 0;
     step.when = Phase::kNone;
     step.at = 0;
@@ -31,7 +31,7 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   for (ClusterStep& step : calm.steps) {
     step.prints.clear();
     step.status = -1;
-    if (step.verb == Verb::kCall) step.text = WithoutExpectations(step.text);
+    step.calls = WithoutExpectations(step.calls);
   }
   const std::vector<ClusterStep> troubles = TroublesOf(plan);
   std::vector<ClusterPlan> plans;

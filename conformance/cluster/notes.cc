@@ -24,7 +24,7 @@ class CutFollower {
       const ClusterStep& step = plan_.steps[i];
       if (step.after > earliest || step.when != Phase::kNone || step.wait > 0) fresh_.clear();
       earliest = std::max(earliest, step.after) + step.wait;
-      if (step.verb == Verb::kCut || step.verb == Verb::kHeal) Take(step, i);
+      if (step.has(StepRow::kCutsLinks) || step.has(StepRow::kRestoresLinks)) Take(step, i);
     }
     return notes_;
   }
@@ -42,7 +42,7 @@ class CutFollower {
           const Way way(from, to, ring);
           const bool concerned = step.Concerns(from, to);
           has_links = has_links || concerned;
-          if (concerned && step.verb == Verb::kCut) {
+          if (concerned && step.has(StepRow::kCutsLinks)) {
             if (cut_.insert(way).second) fresh_[index].insert(way);
           } else if (concerned || step.is_partition()) {
             cut_.erase(way);
@@ -50,7 +50,7 @@ class CutFollower {
         }
       }
     }
-    if (step.verb == Verb::kCut && cut_ == before) {
+    if (step.has(StepRow::kCutsLinks) && cut_ == before) {
       notes_[index] = has_links ? "this cut has no effect: its links are cut already"
                                 : "this cut has no effect: it names no link between two nodes";
     }
@@ -113,12 +113,25 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
       const std::string& name = plan.nodes[static_cast<size_t>(std::countr_zero(nodes))].name;
       notes.push_back(source.Place(source.steps.at(i)).append(name).append(text));
     };
-    if (step.verb == Verb::kAdd) {
+    if (step.has(StepRow::kListsNodes)) {
       note(step.nodes & ~unlisted,
            " is in the nodelist already; a node with `listed: false` begins outside it");
     }
-    if (step.verb == Verb::kStart && step.nodes != plan.all()) {
+    if (step.has(StepRow::kStartsDaemon) && step.nodes != plan.all()) {
       note(step.nodes & unlisted, " is not in the nodelist, so it does not start; expected `add`");
+    }
+    const auto listed = ConfigurationFile(step.sections).Nodes();
+    for (const auto& node : listed) {
+      if (!step.reloads() || node.position >= std::popcount(plan.members())) continue;
+      const std::map<std::string, std::string> keys(node.settings.begin(), node.settings.end());
+      const bool is_new =
+          keys.contains("name")
+              ? keys.at("name") != plan.nodes[static_cast<size_t>(node.position)].name
+              : keys.contains("ring0_addr") && std::ssize(listed) < std::popcount(plan.members());
+      if (is_new)
+        note(Only(node.position),
+             " is replaced by this `node`, because corosync counts each nodelist from its first "
+             "node; expected the step `add`, for a node with `listed: false`");
     }
     unlisted = step.Unlisted(unlisted);
   }

@@ -41,6 +41,16 @@ TEST(ClusterNotes, NameStepsThatMistakeTheNodelist) {
             "p:5: b is not in the nodelist, so it does not start; expected `add`\n");
 }
 
+TEST(ClusterNotes, NameAReloadThatReplacesANode) {
+  const auto reload = [](const std::string& node) {
+    return NotesOn("steps:\n- reload: {nodelist: {node: {" + node + "}}}");
+  };
+  EXPECT_TRUE(reload("name: new, nodeid: 9").starts_with("p:4: a is replaced by this `node`"));
+  EXPECT_NE(reload("ring0_addr: 10.0.0.9").find("the step `add`"), std::string::npos);
+  EXPECT_EQ(reload("name: a, quorum_votes: 2"), "");
+  EXPECT_EQ(reload("quorum_votes: 2"), "");
+}
+
 TEST(ClusterSettings, MayBeTextsMapsOrDotted) {
   for (const std::string form :
        {R"("totem {\ntoken: 9\n}")", "{totem: {token: 9}}", "{totem.token: 9}", "'totem.token: 9'",

@@ -63,11 +63,8 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
   for (const ClusterStep& step : plan.steps) {
     by_hand = by_hand || step.changes_nodelist();
-    if (step.verb == Verb::kCall) {
-      AddTimeouts(step.text, values);
-    } else if (step.verb != Verb::kRun) {
-      AddValues(step.text, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
-    }
+    AddTimeouts(step.calls, values);
+    AddValues(step.sections, step.nodes == 0 || step.nodes == plan.members() ? values : uneven);
   }
   values.insert(uneven.begin(), uneven.end());
   const int nodes = std::popcount(plan.members());

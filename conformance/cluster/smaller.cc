@@ -42,7 +42,7 @@ void RemoveLastNode(ClusterPlan& plan) {
     for (NodeSet& part : step.parts) {
       if ((part &= fewer.all()) == 0) return;
     }
-    if (step.verb <= Verb::kRate && step.nodes == fewer.all() && step.parts.empty()) return;
+    if (step.changes_links() && step.nodes == fewer.all() && step.parts.empty()) return;
   }
   plan = std::move(fewer);
 }
@@ -70,8 +70,7 @@ std::optional<std::string> WithoutSetting(std::string_view settings, size_t nth)
 void RoundTimes(ClusterStep& step) {
   const auto whole = [](Nanos time) { return (time + kSecond / 2) / kSecond * kSecond; };
   if (step.wait > kSecond / 2) step.wait = whole(step.wait);
-  const bool holds = step.verb == Verb::kFreeze || step.verb == Verb::kPause;
-  if (holds && step.value > kSecond) step.value = whole(step.value);
+  if (step.has(StepRow::kSuspends) && step.duration > kSecond) step.duration = whole(step.duration);
 }
 
 // From the end: that leaves all before it as it was.
@@ -98,7 +97,7 @@ void DropSettings(Shrinker<ClusterPlan>& shrinker) {
 void SimplifySteps(Shrinker<ClusterPlan>& shrinker) {
   const ClusterPlan& best = shrinker.best();
   for (size_t i = 0; i < best.steps.size(); ++i) {
-    for (int node = 0; node < best.size() && best.steps[i].verb > Verb::kRate; ++node) {
+    for (int node = 0; node < best.size() && !best.steps[i].changes_links(); ++node) {
       if (std::popcount(best.steps[i].nodes) < 2) break;
       shrinker.Try([&](ClusterPlan& plan) { plan.steps[i].nodes &= ~Only(node); });
     }

@@ -4,10 +4,15 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string>
 
+#include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/text/units.h"
+#include "sim/core/random.h"
+#include "sim/plan/cluster/cluster_scenario.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -48,6 +53,59 @@ until: 9s)");
   }
 }
 
+// A value of the field as the formatter writes it, and not its default.
+std::string AnyValue(const NamedField& field, Random& random) {
+  static const std::map<std::string, std::vector<std::string>> kValues = {
+      {"NODES", {"a", "c", "[a, b]"}},
+      {"DURATION", {"1ns", "1500ms", "7h"}},
+      {"N", {"2", "7"}},
+      {"BYTES", {"68", "65535"}},
+      {"PERCENT", {"0.0001%", "12.5%", "100%"}},
+      {"RATE", {"1kbit", "2000kbit"}},
+      {"SECTIONS", {R"("totem {\ntoken: 9\n}\n")"}},
+      {"COMMAND", {"date", R"("a: {b}, \"c\"\n#")"}},
+      {"TEXT", {R"("null")", "7"}},
+      {"CALLS", {R"("cpg_join g -> CS_OK\nsleep 1s")"}},
+      {"NAME", {"vip"}},
+      {"OPERATION", {"stop", "migrate_to"}}};
+  const std::string form =
+      units::VisitField(field.field, [](auto unit, auto) { return unit.form; });
+  if (!kValues.contains(form)) return form.substr(form.rfind(' ') + 1);  // the last of its words
+  return kValues.at(form)[random.Below(kValues.at(form).size())];
+}
+
+TEST(ClusterPlans, KeepEachFieldOfEachKindOfStep) {
+  const std::string head = "cmapsim: 1\nnodes: [a, b, c]\nrings: 8\ntalk: much\ncib: " +
+                           FileWith("steps.xml", CibWith(Primitive("vip"))) + "\nsteps:\n  - ";
+  Random random(1);
+  for (size_t i = 0; i < 30 * StepRows().size(); ++i) {
+    const StepRow& row = StepRows()[i % StepRows().size()];
+    std::vector<NamedField> fields(std::begin(kMomentFields), std::end(kMomentFields));
+    fields.insert(fields.end(), row.fields.begin(), row.fields.end());
+    std::set<ClusterField> given;
+    std::string step;
+    for (const NamedField& one : fields) {
+      const bool lacks_other =
+          one.field == ClusterField::others
+              ? !given.contains(ClusterField::nodes)
+              : (one.name == "at" || one.name == "nth") && !given.contains(ClusterField::when);
+      if (lacks_other || (!one.is_needed && random.Below(2) == 0) ||
+          !given.insert(one.field).second)
+        continue;
+      step += (step.empty() ? "{" : ", ") + std::string(one.name) + ": " + AnyValue(one, random);
+    }
+    step += "}\n";
+    const ClusterPlan plan = Parsed(head + step);
+    const std::string text = FormatClusterPlan(plan);
+    ASSERT_EQ(Parsed(text), plan) << step;
+    ASSERT_EQ(DecodeScenario(EncodeScenario({plan, {}, {}, {}})).plan.steps, plan.steps) << step;
+    // A command gets the first node by default.
+    ASSERT_TRUE(text.ends_with(step) ||
+                (plan.steps.at(0).has(StepRow::kIsCommand) && !given.contains(ClusterField::nodes)))
+        << step << text;
+  }
+}
+
 TEST(ClusterPlans, HaveAtMost64Nodes) {
   const ClusterPlan plan = Parsed("cmapsim: 1\nnodes: 64\nsteps: [{cut: [node33, node64]}]");
   EXPECT_EQ(plan.all(), ~NodeSet{0});
@@ -66,7 +124,9 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{after: 5s, heal: all}, {after: 3s, heal: all}]",
        "3:41: this time is before the last step"},
       {"steps: [{wait: 5s, heal: all}]\nuntil: 3s", "4:8: this time is before the last step"},
-      {"steps: [{kill: beta, for: 1s}]", "3:22: `kill` has no field `for`"},
+      {"steps: [{kill: beta, for: 1s}]", "3:22: `kill` has no field `for`; expected `kill: NODES`"},
+      {"steps: [{freez: beta, for: 1s}]", R"(did you mean "freeze"?)"},
+      {"steps: [{run: x, print: y}]", R"(did you mean "prints"?)"},
       {"steps: [{at: 5s, kill: beta}]", "3:10: `at` belongs to `when`; a time is `after`"},
       {"steps: [{kill: beta, stop: beta}]", "3:9: has kill, stop; expected a step for each"},
       {"steps: [{cut: [beta, gamma]}]", "3:15: leaves no node on the other side"},
@@ -116,7 +176,11 @@ TEST(DrawnClusters, AreTheirTextsAndHaveEveryTrouble) {
   }
   EXPECT_GT(ordered, 300);
   EXPECT_LT(ordered, 400);
-  EXPECT_EQ(verbs.size(), static_cast<size_t>(Verb::kCall));  // up to that one, without `run`
+  for (const StepRow& row : StepRows()) {
+    const bool is_generated =
+        row.target != StepRow::kPart && row.name() != "run" && row.name() != "reset";
+    EXPECT_EQ(verbs.contains(row.verb), is_generated) << row.name();
+  }
 }
 
 TEST(DrawnClusters, HaveACipherIfTheBuildNeedsOne) {

@@ -12,6 +12,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/plan_text.h"
 #include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
 #include "conformance/programs/judge_program.h"
@@ -125,6 +126,14 @@ std::string ListClusterClauses(const std::string& word) {
   return WrapLines(text, kWidth);
 }
 
+std::string ExplainStep(const std::string& word) {
+  const StepRow* const row = FindStepRow(word);
+  if (row == nullptr) return {};
+  return WrapLines(word + ", a step of a cluster's plan\n  " + FormatUsage(*row) + "\n  " +
+                       std::string(row->help) + "\n",
+                   80);
+}
+
 // The message for an unknown word: similar words, and what can be explained.
 std::string Unknown(const std::string& word) {
   std::vector<std::string_view> known;
@@ -141,6 +150,7 @@ std::string Unknown(const std::string& word) {
   }
   for (const std::string_view name : FaultNames()) known.push_back(name);
   for (const FindingKind kind : AllFindingKinds()) known.push_back(FindingKindName(kind));
+  for (const StepRow& row : StepRows()) known.push_back(row.name());
   for (const std::string_view id : SituationIds()) known.push_back(id);
   std::string message = "unknown clause, situation or fault " + Quoted(word);
   if (const auto near = NearestWord(word, known)) {
@@ -181,10 +191,11 @@ int Run(const std::string& word) {
     return FailWith("explain " + word + ": " + glob.error());
   } else if (text = ListClauses(word) + ListClusterClauses(word) +
                     ListProgramFindings(word, *glob) + ListFaults(*glob);
-             text.empty()) {
+             text.empty() && FindStepRow(word) == nullptr) {
     return FailWith(Unknown(word));
   }
-  if (auto written = WriteText(text); !written) return FailWith(written.error());
+  if (auto written = WriteText(text + ExplainStep(word)); !written)
+    return FailWith(written.error());
   return kConforms;
 }
 
@@ -194,10 +205,10 @@ Command AddExplain(CommandLine& line) {
   auto word = std::make_shared<std::string>();
   CommandLine& explain = line.AddSubcommand("explain", "Explain a clause, a situation or a fault");
   explain
-      .AddOption("clause-situation-or-fault", *word,
-                 "Id of a clause or a situation, or name of a fault or a finding; a glob of ids, "
-                 "or the name of "
-                 "a page, lists clauses; \"situations\" lists those")
+      .AddOption(
+          "clause-situation-or-fault", *word,
+          "Id of a clause or a situation, or name of a fault, a finding or a cluster's step; a "
+          "glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
       .Required()
       .TypeName("CLAUSE|SITUATION|FAULT");
   explain.SetFooter(

@@ -33,7 +33,7 @@ TESTS = {
     ],
     "cluster_input_test": [
         "cluster/cluster_testing.sh",
-        "//docs:guides/cluster.md",
+        "//docs:reference/cluster-plans.md",
         "//fixtures/clusters",
     ],
     "cluster_network_test": [

@@ -185,10 +185,9 @@ class Drawer {
   }
 
   void Add(ClusterStep step) {
-    if (plan_.talk == Talk::kNone && (step.verb == Verb::kSay || step.verb == Verb::kRejoin))
-      return;
+    if (plan_.talk == Talk::kNone && step.has(StepRow::kNeedsTalk)) return;
     // As the reader of plans has it.
-    if (step.verb <= Verb::kRate && step.nodes == plan_.all() && step.others == 0) step.nodes = 0;
+    if (step.changes_links() && step.nodes == plan_.all() && step.others == 0) step.nodes = 0;
     step.wait = std::exchange(wait_, 0);
     step.when = std::exchange(when_, Phase::kNone);
     step.at = std::exchange(at_, 0);
@@ -210,19 +209,19 @@ class Drawer {
   void MaybeSay() {
     if (!Chance(35)) return;
     if (Chance(4)) {  // more than the daemon's queue holds
-      Add({.verb = Verb::kSay, .nodes = One(), .value = 250, .size = 20'000});
+      Add({.verb = Verb::kSay, .nodes = One(), .messages = 250, .message_bytes = 20'000});
       return WaitBriefly();
     }
     const int64_t size = Pick({0, 0, 0, 100, 20'000, 20'000, 200'000, 1'200'000});
     const int64_t count = size > 100'000 ? 1 : size > 1000 ? Pick({3, 12}) : Pick({10, 60, 200});
     const NodeSet nodes = size > 200'000 || Chance(50) ? One() : all_;
-    Add({.verb = Verb::kSay, .nodes = nodes, .value = count, .size = size});
+    Add({.verb = Verb::kSay, .nodes = nodes, .messages = count, .message_bytes = size});
     WaitBriefly();
   }
 
   void Start(NodeSet nodes) {
     ClusterStep step = {.verb = Verb::kStart, .nodes = nodes};
-    if ((nodes & outdated_) != 0) step.text = "totem {\nconfig_version: 2\n}\n";
+    if ((nodes & outdated_) != 0) step.sections = "totem {\nconfig_version: 2\n}\n";
     if (options_.has_other) step.build = Pick({0, 1});
     Add(std::move(step));
     dead_ &= ~nodes;
@@ -235,7 +234,7 @@ class Drawer {
   void Hold(NodeSet nodes, Nanos duration) {
     Add({.verb = Pick({Verb::kFreeze, Verb::kFreeze, Verb::kPause}),
          .nodes = nodes,
-         .value = duration});
+         .duration = duration});
   }
 
   // The last step changes the membership: something else may strike in the midst of it. Returns
@@ -295,11 +294,12 @@ class Drawer {
     const NodeSet others = Chance(50) ? Some(all_ & ~one, 1) : all_ & ~one;
     const bool inwards = Chance(50);
     if (others == 0) return;
+    const bool one_way = Chance(60);
     Add({.verb = Verb::kCut,
          .nodes = inwards ? one : others,
          .others = inwards ? others : one,
-         .one_way = Chance(60),
-         .ring = plan_.rings > 1 ? Pick({-1, 0, 1}) : -1});
+         .ring = plan_.rings > 1 ? Pick({-1, 0, 1}) : -1,
+         .one_way = one_way});
     Wait(Lasting());
     if (Chance(40)) WaitLong();
     Heal(one);
@@ -310,10 +310,11 @@ class Drawer {
     ClusterStep step = {.verb = Pick({Verb::kLoss, Verb::kLoss, Verb::kLatency, Verb::kJitter,
                                       Verb::kMtu, Verb::kRate, Verb::kRate}),
                         .nodes = nodes};
-    if (step.verb == Verb::kLoss) step.value = Pick({2, 10, 25, 50}) * 10'000;
-    if (step.verb == Verb::kMtu) step.value = Pick({576, 1200, 1400});
-    if (step.verb == Verb::kRate) step.value = Pick({200, 1000, 5000}) * 1000;
-    if (step.value == 0) step.value = Pick({60, 200, 700, 2000}) * kMillisecond;
+    if (step.verb == Verb::kLoss) step.share_ppm = Pick({2, 10, 25, 50}) * 10'000;
+    if (step.verb == Verb::kMtu) step.mtu_bytes = Pick({576, 1200, 1400});
+    if (step.verb == Verb::kRate) step.bits_per_second = Pick({200, 1000, 5000}) * 1000;
+    if (step.verb == Verb::kLatency || step.verb == Verb::kJitter)
+      step.duration = Pick({60, 200, 700, 2000}) * kMillisecond;
     Add(std::move(step));
     MaybeSay();
     Wait(Between(0, timing_.token));
@@ -326,9 +327,12 @@ class Drawer {
   // that others have sent behind them.
   void LoseAndEnd() {
     const NodeSet victim = One();
-    Add({.verb = Verb::kSay, .nodes = all_, .value = 8, .size = Pick({0, 20'000, 20'000})});
+    Add({.verb = Verb::kSay,
+         .nodes = all_,
+         .messages = 8,
+         .message_bytes = Pick({0, 20'000, 20'000})});
     Wait(Between(0, Turn(), 10 * kMicrosecond));
-    Add({.verb = Verb::kLoss, .nodes = victim, .value = Pick({25, 25, 50}) * 10'000});
+    Add({.verb = Verb::kLoss, .nodes = victim, .share_ppm = Pick({25, 25, 50}) * 10'000});
     Wait(Between(Turn(), 4 * Turn(), 10 * kMicrosecond));
     if (Chance(50)) {
       End(Verb::kKill, victim);
@@ -358,7 +362,7 @@ class Drawer {
 
   // A step waits for its phase first, and then for its time. So a wait before a phase needs a step
   // of its own.
-  void Mark(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .value = 3}); }
+  void Mark(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .messages = 3}); }
 
   void Restart() {
     const NodeSet nodes = Part();
@@ -382,7 +386,7 @@ class Drawer {
     // It ends by itself as soon as it notices, and systemd starts it again.
     for (int64_t left = Pick({1, 2, 3}); left > 0; --left) {
       Add({.verb = Verb::kCut, .nodes = node});
-      Add({.verb = Verb::kStart, .nodes = node, .text = "totem {\nconfig_version: 1\n}\n"});
+      Add({.verb = Verb::kStart, .nodes = node, .sections = "totem {\nconfig_version: 1\n}\n"});
       Wait(Between(timing_.token / 4, timing_.token));
       Add({.verb = Verb::kHeal});
       WaitLong();
@@ -391,9 +395,9 @@ class Drawer {
 
   void Reload() {
     Add({.verb = Verb::kReload,
-         .text = fmt::format("totem {{\n{}\n}}\n",
-                             Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
-                                   "token_retransmits_before_loss_const: 10"}))});
+         .sections = fmt::format("totem {{\n{}\n}}\n",
+                                 Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
+                                       "token_retransmits_before_loss_const: 10"}))});
     if (Chance(50)) return Play(Pick({Episode::kPartition, Episode::kRestart}));
     Wait(Lasting());
   }
@@ -440,7 +444,7 @@ class Drawer {
       case Episode::kSmallThings:
         Add({.verb = Verb::kClock,
              .nodes = Part(),
-             .value = Pick({-3600, -10, 10, 86400}) * kSecond});
+             .jump = Pick({-3600, -10, 10, 86400}) * kSecond});
         Add({.verb = Verb::kRejoin, .nodes = Part()});
         return WaitBriefly();
     }

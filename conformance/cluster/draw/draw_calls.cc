@@ -55,14 +55,14 @@ class CallDrawer {
     const int id = AnyNode() + 1;
     plan_.steps.push_back({.verb = Verb::kCall,
                            .nodes = Only(node),
-                           .text = fmt::format(fmt::runtime(calls), id, plan_.size())});
+                           .calls = fmt::format(fmt::runtime(calls), id, plan_.size())});
   }
 
   void EndByCall(ClusterStep& step) {
     if (step.verb == Verb::kStop) {
-      step.text = fmt::format("corosync_cfg_try_shutdown {}", random_.Below(3));
+      step.calls = fmt::format("corosync_cfg_try_shutdown {}", random_.Below(3));
     } else if (step.verb == Verb::kKill) {
-      step.text = fmt::format("corosync_cfg_kill_node {}", std::countr_zero(step.nodes) + 1);
+      step.calls = fmt::format("corosync_cfg_kill_node {}", std::countr_zero(step.nodes) + 1);
       step.nodes = Only(AnyNode());
     } else {
       return;

@@ -65,8 +65,8 @@ class CallJudge : public EventJudge {
   };
 
   void OnStep(const ClusterStep& step, size_t index) {
-    for (int i = 0; i < plan_.size() && step.verb == Verb::kCall; ++i) {
-      if (step.is_on(i)) callers_[{i, index}] = {CallsIn(step.text)};
+    for (int i = 0; i < plan_.size() && !step.calls.empty(); ++i) {
+      if (step.is_on(i)) callers_[{i, index}] = {CallsIn(step.calls)};
     }
   }
 

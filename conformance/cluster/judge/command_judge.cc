@@ -167,7 +167,7 @@ class CommandJudge : public EventJudge {
     if (key.source == Source::kService) return std::string(kServices.at(key.index).program);
     if (key.source == Source::kProgram) return plan_.ProgramsOf(key.node).at(key.index);
     return key.source == Source::kOracle ? plan_.oracles.at(key.index)
-                                         : plan_.steps.at(key.index).text;
+                                         : plan_.steps.at(key.index).command;
   }
   // With `prints` and `status`.
   [[nodiscard]] ClusterStep WantedOf(const Key& key) const {
@@ -181,7 +181,7 @@ class CommandJudge : public EventJudge {
 
   void OnStep(size_t index) {
     const ClusterStep& step = plan_.steps.at(index);
-    for (int i = 0; i < plan_.size() && step.verb == Verb::kRun; ++i) {
+    for (int i = 0; i < plan_.size() && !step.command.empty(); ++i) {
       if (step.is_on(i)) Begin({i, Source::kStep, index});
     }
   }

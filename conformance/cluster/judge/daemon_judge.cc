@@ -117,26 +117,26 @@ class DaemonJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
-    if (step.verb == Verb::kReload || step.changes_nodelist()) reloads_ = true;
+    if (step.reloads()) reloads_ = true;
     bool has_daemon = false;
     for (int i = 0; i < plan_.size(); ++i) {
       DaemonHome& home = HomeOf(i);
       home.unproven = home.unproven || step.changes_nodelist();
-      if (step.verb == Verb::kReload || step.changes_nodelist()) home.daemon.was_asked = true;
+      if (step.reloads()) home.daemon.was_asked = true;
       if (!step.is_on(i)) continue;
       has_daemon = has_daemon || home.daemon.runs;
-      if (step.verb == Verb::kDown) home.down = home.daemon.was_down = true;
-      if (step.verb == Verb::kHeal) home.down = false;
-      if (step.verb == Verb::kReload) {
-        home.file += step.text;
+      if (step.row().target == StepRow::kInterface) home.down = home.daemon.was_down = true;
+      if (step.has(StepRow::kRestoresLinks)) home.down = false;
+      if (step.has(StepRow::kReloadsSections)) {
+        home.file += step.sections;
         home.unproven = true;
       }
-      if (step.verb == Verb::kStart && (!home.daemon.runs || home.daemon.stops)) {
-        home.next_sections = step.text;
-        home.unproven = home.unproven || !step.text.empty() || step.build >= 0;
+      if (step.has(StepRow::kStartsDaemon) && (!home.daemon.runs || home.daemon.stops)) {
+        home.next_sections = step.sections;
+        home.unproven = home.unproven || !step.sections.empty() || step.build >= 0;
       }
     }
-    if (step.verb == Verb::kReload && !has_daemon) {
+    if (step.has(StepRow::kReloadsSections) && !has_daemon) {
       verdicts_.Remark(event, "no corosync runs there to reload; only the file changes");
     }
   }

@@ -82,7 +82,7 @@ class ReloadJudge : public EventJudge {
   };
 
   void OnStep(const ClusterStep& step) {
-    if (step.verb == Verb::kReload || step.changes_nodelist()) {
+    if (step.reloads()) {
       sets_keys_ = false;
       is_owed_ = true;
     }

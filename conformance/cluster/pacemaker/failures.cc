@@ -49,7 +49,7 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
     failures.push_back({name + " dies", {.verb = Verb::kKill, .nodes = Only(node)}});
     if (!Has(plan.members(), node)) continue;
     failures.push_back(
-        {name + " hangs", {.verb = Verb::kFreeze, .nodes = Only(node), .value = kLongHang}});
+        {name + " hangs", {.verb = Verb::kFreeze, .nodes = Only(node), .duration = kLongHang}});
     if (plan.size() > 1)
       failures.push_back({name + " is cut off", {.verb = Verb::kCut, .nodes = Only(node)}});
   }

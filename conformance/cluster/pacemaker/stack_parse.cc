@@ -323,27 +323,28 @@ void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan) {
   StackReader(map, source, plan).Read();
 }
 
-void ReadPartOfStep(const YamlNode& value, const FieldMap& map, const ClusterPlan& plan,
-                    ClusterStep& step) {
+std::string ReadPart(const YamlNode& node, const ClusterPlan& plan) {
+  const std::vector<std::string_view> names = NamesOfParts(plan, /*with_disks=*/true);
+  if (names.empty()) Fail(node, "the plan has no resource and no disk; expected `cib` or `disks`");
+  std::string part(names[static_cast<size_t>(ReadChoice(node, "resource or disk", names))]);
+  if (const PlannedResource* resource = plan.FindResource(part);
+      resource && KeepsItsFenceAgent(*resource))
+    Fail(node, part + " keeps its agent, which takes no faults; expected another device");
+  return part;
+}
+
+std::string ReadOperationOf(const std::string& part, const YamlNode& node,
+                            const ClusterPlan& plan) {
   static constexpr std::string_view kOfResources[] = {
       "start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from"};
   static constexpr std::string_view kOfDevices[] = {"reboot", "off",  "on",
                                                     "status", "list", "monitor"};
-  const std::vector<std::string_view> names = NamesOfParts(plan, /*with_disks=*/true);
-  if (names.empty()) Fail(value, "the plan has no resource and no disk; expected `cib` or `disks`");
-  step.part = names[static_cast<size_t>(ReadChoice(value, "resource or disk", names))];
-  if (step.verb == Verb::kSlow) step.value = ReadTime(map.Needed("by"));
-  const PlannedResource* const resource = plan.FindResource(step.part);
-  const bool is_device = resource != nullptr && resource->is_fence_device();
-  if (is_device && KeepsItsFenceAgent(*resource)) {
-    Fail(value, resource->id + " keeps its agent, which takes no faults; expected another device");
-  }
-  const YamlNode* const operation = map["operation"];
-  if (operation == nullptr) return;
-  if (step.part.starts_with('/')) Fail(*operation, "a disk has no operations; expected none");
+  if (part.starts_with('/')) Fail(node, "a disk has no operations; expected none");
+  const PlannedResource* const resource = plan.FindResource(part);
   using Names = std::span<const std::string_view>;
-  const Names known = is_device ? Names(kOfDevices) : Names(kOfResources);
-  step.operation = known[static_cast<size_t>(ReadChoice(*operation, "operation", known))];
+  const Names known =
+      resource && resource->is_fence_device() ? Names(kOfDevices) : Names(kOfResources);
+  return std::string(known[static_cast<size_t>(ReadChoice(node, "operation", known))]);
 }
 
 bool IsIpAddress(const std::string& text) {

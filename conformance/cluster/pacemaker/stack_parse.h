@@ -11,9 +11,10 @@ inline namespace cluster {
 
 // The plan has its nodes, hosts and settings of corosync.
 void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan);
-// For `fail`, `hang`, `slow` and `repair`.
-void ReadPartOfStep(const YamlNode& value, const FieldMap& map, const ClusterPlan& plan,
-                    ClusterStep& step);
+// The name of a resource, a fence device or a disk.
+[[nodiscard]] std::string ReadPart(const YamlNode& node, const ClusterPlan& plan);
+[[nodiscard]] std::string ReadOperationOf(const std::string& part, const YamlNode& node,
+                                          const ClusterPlan& plan);
 [[nodiscard]] bool IsIpAddress(const std::string& text);
 
 }  // namespace cluster

@@ -6,7 +6,6 @@
 #include <array>
 #include <bit>
 #include <map>
-#include <span>
 #include <string_view>
 #include <utility>
 
@@ -86,9 +85,9 @@ std::string Html(std::string_view text) {
 }
 
 bool ChangesLinks(const ClusterEvent& event) {
-  const auto links = std::span(kVerbNames).first(static_cast<size_t>(Verb::kDown) + 1);
-  return event.kind == EventKind::kStep &&
-         std::ranges::count(links, event.As<ev::Step>().verb) != 0;
+  const auto* const step = event.If<ev::Step>();
+  const StepRow* const row = step ? FindStepRow(step->verb) : nullptr;
+  return row != nullptr && row->changes_network();
 }
 
 class Picture {

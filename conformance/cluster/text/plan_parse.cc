@@ -4,17 +4,14 @@
 #include <span>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/pacemaker/stack_parse.h"
 #include "conformance/cluster/plan_text.h"
-#include "conformance/cluster/text/plan_fields.h"
-#include "conformance/cluster/text/sections_parse.h"
-#include "sim/core/match/glob.h"
+#include "conformance/cluster/text/units.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
-#include "sim/plan/cluster/client_calls.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
 namespace cmapsim {
@@ -23,60 +20,6 @@ namespace {
 
 constexpr size_t kDeepest = 12;
 constexpr size_t kMostSteps = 2000;
-
-int ReadBuild(const YamlNode& node) {
-  static constexpr std::string_view kBuilds[] = {"first", "other"};
-  return ReadChoice(node, "build", kBuilds);
-}
-
-// One text of calls, or a list of them.
-std::string ReadCalls(const YamlNode& node) {
-  std::string calls;
-  const bool is_list = node.kind == YamlNode::Kind::kList && !node.children.empty();
-  for (const YamlNode& one : is_list ? std::span(node.children) : std::span(&node, 1)) {
-    const std::string text = ReadText(one, "a function and its arguments");
-    if (const auto parsed = ParseCalls(text); !parsed) Fail(one, parsed.error());
-    calls += (calls.empty() ? "" : "\n") + text;
-  }
-  if (calls.size() > kLongestText) FailExpected(node, "calls of at most 65536 bytes");
-  return calls;
-}
-
-// "0.5%" as 5000 of a million.
-int64_t ReadShare(const YamlNode& node) {
-  constexpr std::string_view kForm = "a share from 0% to 100%, such as 0.5%";
-  constexpr size_t kDigits = 4;
-  std::string_view text = ReadScalar(node, kForm);
-  if (text == "0") return 0;
-  if (!text.ends_with('%')) FailExpected(node, kForm);
-  text.remove_suffix(1);
-  const std::string whole(TakeTo(text, "."));
-  if (whole.empty() || text.size() > kDigits) FailExpected(node, kForm);
-  const auto share =
-      ParseNumber<uint32_t>(whole + std::string(text) + std::string(kDigits - text.size(), '0'));
-  if (!share || *share > 1'000'000) FailExpected(node, kForm);
-  return *share;
-}
-
-int64_t ReadRate(const YamlNode& node) {
-  constexpr std::string_view kForm = "bits a second, such as 500kbit or 10Mbit";
-  constexpr std::pair<std::string_view, int64_t> kUnits[] = {
-      {"kbit", 1'000}, {"Mbit", 1'000'000}, {"mbit", 1'000'000}, {"Gbit", 1'000'000'000}};
-  const std::string_view text = ReadScalar(node, kForm);
-  for (const auto& [unit, bits] : kUnits) {
-    if (!text.ends_with(unit)) continue;
-    const auto number = ParseNumber<uint32_t>(text.substr(0, text.size() - unit.size()));
-    if (number && *number > 0) return *number * bits;
-  }
-  FailExpected(node, kForm);
-}
-
-Nanos ReadJump(const YamlNode& node) {
-  YamlNode plain = node;
-  const bool back = node.text.starts_with('-');
-  if (back || node.text.starts_with('+')) plain.text.erase(0, 1);
-  return back ? -ReadTime(plain) : ReadTime(plain);
-}
 
 // "640" or "0640", as chmod(1) takes it.
 uint32_t ReadMode(const YamlNode& node) {
@@ -91,58 +34,44 @@ uint32_t ReadMode(const YamlNode& node) {
 class ClusterReader {
  public:
   ClusterReader(std::string_view text, const NamesIn& names_in, PlanSource& source)
-      : text_(text), names_in_(names_in), source_(source) {}
+      : names_in_(names_in), reading_{text, source} {}
 
   ClusterPlan Read(const YamlNode& root) {
     static constexpr std::string_view kNames[] = {
-        "cmapsim",  "nodes",   "configuration", "hosts", "corosync", "rings", "latency",
-        "jitter",   "ordered", "loss",          "turns", "seed",     "talk",  "keys",
-        "programs", "oracles", "once",          "allow", "steps",    "until", "files",
-        "shared",   "cib",     "resources",     "sbd",   "disks",    "boot",  "watchdog"};
+        "cmapsim",
+#define PLAIN(name, ...) #name,
+#define OWN PLAIN
+#include "conformance/cluster/text/plan_fields.inc"
+    };
     const FieldMap map(root, kNames, "a cluster's plan");
     static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
     if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
       Fail(root, "expected either `nodes` or `configuration`");
     }
-    if (const YamlNode* node = map["nodes"]) ReadNodes(*node);
-    if (const YamlNode* node = map["configuration"]) ReadConfiguration(*node);
-    if (const YamlNode* node = map["hosts"]) {
-      for (const YamlNode& child : ReadList(*node, "a list of names")) ReadNode(child, false);
-    }
-    if (const YamlNode* node = map["corosync"]) plan_.corosync = Sections(*node);
-    ReadStack(map, source_, plan_);
-    if (const YamlNode* node = map["rings"]) {
-      if (map["nodes"] == nullptr) Fail(*node, "the rings are those of `configuration`");
-      plan_.rings = ReadNumber<int>(*node, 1, kMostRings);
-    }
-    if (const YamlNode* node = map["latency"]) plan_.latency = ReadTime(*node);
-    if (const YamlNode* node = map["jitter"]) plan_.jitter = ReadTime(*node);
-    if (const YamlNode* node = map["ordered"]) plan_.ordered = ReadBool(*node);
-    if (const YamlNode* node = map["loss"]) plan_.loss = ReadShare(*node);
-    if (const YamlNode* node = map["turns"]) plan_.turns = ReadShare(*node);
-    if (const YamlNode* node = map["seed"]) plan_.seed = ReadNumber<uint64_t>(*node);
-    if (const YamlNode* node = map["talk"]) {
-      plan_.talk = static_cast<Talk>(ReadChoice(*node, "amount", kTalkNames));
-    }
-    if (const YamlNode* node = map["keys"]) ReadKeys(*node);
-    if (const YamlNode* node = map["files"]) ReadFiles(*node, plan_.files, /*may_choose=*/true);
-    plan_.shared = ReadTexts(map["shared"], "a directory");
-    for (const std::string& path : plan_.shared) CheckPath(*map["shared"], path);
-    plan_.programs = ReadTexts(map["programs"], "a command");
-    plan_.oracles = ReadTexts(map["oracles"], "a command");
-    ReadOnce(map["once"]);
-    ReadAllowed(map["allow"]);
-    if (const YamlNode* node = map["steps"]; node != nullptr && !IsNull(*node)) {
-      for (const YamlNode& step : ReadList(*node, "a list of steps")) ReadStep(step);
-    }
-    if (const YamlNode* node = map["until"]) plan_.until = ReadInstant(*node);
+    if (map["rings"] != nullptr && map["nodes"] == nullptr)
+      Fail(*map["rings"], "the rings are those of `configuration`");
+    using units::CheckGlob, units::CheckOwnPath;
+#define PLAIN(name, unit, help) \
+  if (map[#name] != nullptr) units::unit.Read(*map[#name], reading_, plan_.name);
+#define GIVEN(reader) \
+  if (node != nullptr) reader(*node)
+#define OWN(name, statement, ...)                             \
+  {                                                           \
+    [[maybe_unused]] const YamlNode* const node = map[#name]; \
+    statement;                                                \
+  }
+#include "conformance/cluster/text/plan_fields.inc"
     return std::move(plan_);
   }
 
  private:
-  static constexpr int kMostRings = 8;
-
-  std::string Sections(const YamlNode& node) { return ReadSections(node, text_, source_.settings); }
+  void ReadCorosync(const YamlNode& node) {
+    plan_.corosync = units::Sections().read(node, reading_);
+  }
+  void ReadCommonFiles(const YamlNode& node) { ReadFiles(node, plan_.files, /*may_choose=*/true); }
+  void ReadHosts(const YamlNode& node) {
+    for (const YamlNode& child : ReadList(node, "a list of names")) ReadNode(child, false);
+  }
 
   void Add(const YamlNode& place, PlannedNode node) {
     constexpr std::string_view kLetters =
@@ -176,8 +105,10 @@ class ClusterReader {
     if (const YamlNode* files = map["files"])
       ReadFiles(*files, planned.files, /*may_choose=*/false);
     if (const YamlNode* later = map["later"]) planned.later = ReadBool(*later);
-    if (member && map["corosync"] != nullptr) planned.corosync = Sections(*map["corosync"]);
-    if (member && map["build"] != nullptr) planned.build = ReadBuild(*map["build"]);
+    if (member && map["corosync"] != nullptr)
+      planned.corosync = units::Sections().read(*map["corosync"], reading_);
+    if (member && map["build"] != nullptr)
+      planned.build = ReadChoice(*map["build"], "build", units::kBuilds);
     if (member && map["listed"] != nullptr) planned.listed = ReadBool(*map["listed"]);
     if (!member && map["address"] != nullptr) {
       planned.address = ReadText(*map["address"], "an address");
@@ -270,114 +201,25 @@ class ClusterReader {
     }
   }
 
-  void ReadOnce(const YamlNode* node) {
-    plan_.once = ReadTexts(node, "a path");
-    for (const std::string& path : plan_.once) {
-      if (path.starts_with("/run/") && path.size() > 5 && path[5] != '/') continue;
-      Fail(*node, Quoted(path) + " is not a node's own; expected a file below /run");
+  static const StepRow& ReadVerb(const YamlNode& node, const FieldMap& map) {
+    std::vector<std::string_view> all;
+    std::vector<std::string_view> given;
+    for (const StepRow& row : StepRows()) {
+      if (map[all.emplace_back(row.name())] != nullptr) given.push_back(row.name());
     }
+    if (given.empty()) Fail(node, "does nothing; expected one of " + JoinWords(all));
+    if (given.size() > 1) Fail(node, "has " + JoinWords(given) + "; expected a step for each");
+    return *FindStepRow(given[0]);
   }
 
-  void ReadAllowed(const YamlNode* node) {
-    plan_.allow = ReadTexts(node, "a clause");
-    for (const std::string& pattern : plan_.allow) {
-      if (auto known = CheckClauseGlob(pattern); !known) Fail(*node, known.error());
+  // Into the last step.
+  void ReadFields(const FieldMap& map, std::span<const NamedField> fields) {
+    for (const NamedField& one : fields) {
+      if (!one.is_needed && map[one.name] == nullptr) continue;
+      units::VisitField(one.field, [&](const auto& unit, auto member) {
+        unit.Read(map.Needed(one.name), reading_, plan_.steps.back().*member);
+      });
     }
-  }
-
-  Nanos ReadInstant(const YamlNode& node) {
-    const Nanos instant = ReadTime(node);
-    if (instant < last_) {
-      Fail(node, "this time is before the last step; expected the time since the cluster formed, " +
-                     FormatDuration(last_) +
-                     " or later; a step's `wait` counts from the step before");
-    }
-    return last_ = instant;
-  }
-
-  // The fields that a step can have beside its verb and its moment.
-  static std::string_view FieldsOf(Verb verb) {
-    if (verb <= Verb::kHeal) return " from and ring ";
-    if (verb <= Verb::kRate) return " on from and ring ";
-    if (verb >= Verb::kFail) return verb == Verb::kSlow ? " on operation by " : " on operation ";
-    if (verb == Verb::kKill) return " unsynced ";
-    if (verb == Verb::kStart) return " corosync build ";
-    if (verb == Verb::kFreeze || verb == Verb::kPause) return " for ";
-    if (verb == Verb::kClock || verb == Verb::kRejoin) return " by ";
-    if (verb == Verb::kReload || verb == Verb::kCall) return " on ";
-    if (verb == Verb::kSay) return " on size ";
-    return verb == Verb::kRun ? " on prints status " : "";
-  }
-
-  static Verb ReadVerb(const YamlNode& node, const FieldMap& map,
-                       std::span<const std::string_view> details) {
-    std::vector<std::string_view> verbs;
-    for (const std::string_view verb : kVerbNames) {
-      if (map[verb] != nullptr) verbs.push_back(verb);
-    }
-    if (verbs.empty()) Fail(node, "does nothing; expected one of " + JoinWords(kVerbNames));
-    if (verbs.size() > 1) Fail(node, "has " + JoinWords(verbs) + "; expected a step for each");
-    const auto verb =
-        static_cast<Verb>(std::ranges::find(kVerbNames, verbs[0]) - kVerbNames.data());
-    for (const std::string_view field : details) {
-      const std::string word = " " + std::string(field) + " ";
-      if (map[field] == nullptr || FieldsOf(verb).find(word) != std::string_view::npos) continue;
-      Fail(map.Name(field), "`" + std::string(verbs[0]) + "` has no field `" + std::string(field) +
-                                "`; see docs/guides/cluster.md");
-    }
-    return verb;
-  }
-
-  void ReadMoment(const FieldMap& map, ClusterStep& step) {
-    if (const YamlNode* after = map["after"]) step.after = ReadInstant(*after);
-    if (const YamlNode* when = map["when"]) {
-      step.when = static_cast<Phase>(ReadChoice(*when, "phase", kPhaseNames));
-    }
-    for (const std::string_view field : {"at", "nth"}) {
-      if (map[field] == nullptr || step.when != Phase::kNone) continue;
-      Fail(map.Name(field), "`" + std::string(field) + "` belongs to `when`; a time is `after`");
-    }
-    if (const YamlNode* at = map["at"]) step.at = ReadNodeSet(plan_, *at, plan_.members());
-    if (const YamlNode* nth = map["nth"]) step.nth = ReadNumber<int>(*nth, 1);
-    if (const YamlNode* wait = map["wait"]) step.wait = ReadTime(*wait);
-    last_ = std::min(last_ + step.wait, kLongestTime);
-  }
-
-  void ReadAction(const YamlNode& value, const FieldMap& map, ClusterStep& step) {
-    const Verb verb = step.verb;
-    const bool of_daemon = verb == Verb::kStop || verb == Verb::kPause || verb == Verb::kReload ||
-                           verb == Verb::kRejoin || verb == Verb::kSay || verb == Verb::kCall ||
-                           step.changes_nodelist() || step.is_about_part();
-    const NodeSet among = of_daemon ? plan_.members() : plan_.all();
-    if (FieldsOf(verb).find(" on ") == std::string_view::npos)
-      step.nodes = ReadNodeSet(plan_, value, among);
-    if (const YamlNode* on = map["on"]) step.nodes = ReadNodeSet(plan_, *on, among);
-    if (step.is_about_part()) ReadPartOfStep(value, map, plan_, step);
-    if (verb == Verb::kLatency || verb == Verb::kJitter) step.value = ReadTime(value);
-    if (verb == Verb::kLoss) step.value = ReadShare(value);
-    if (verb == Verb::kMtu) step.value = ReadNumber<int>(value, 68, 65535);
-    if (verb == Verb::kRate) step.value = ReadRate(value);
-    if (verb == Verb::kFreeze || verb == Verb::kPause) step.value = ReadTime(map.Needed("for"));
-    if (verb == Verb::kClock) step.value = ReadJump(map.Needed("by"));
-    if (verb == Verb::kReload) step.text = Sections(value);
-    if (verb == Verb::kSay) step.value = ReadNumber<int>(value, 1, 100'000);
-    if (verb == Verb::kRun) step.text = ReadText(value, "a command");
-    if (verb == Verb::kCall) step.text = ReadCalls(value);
-    if ((verb == Verb::kRun || verb == Verb::kCall) && step.nodes == 0) step.nodes = Only(0);
-    static constexpr std::string_view kWays[] = {"kill", "cpg_leave"};
-    if (const YamlNode* way = map["by"]; way != nullptr && verb == Verb::kRejoin)
-      step.by_cpg_leave = ReadChoice(*way, "way", kWays) == 1;
-    if ((verb == Verb::kSay || verb == Verb::kRejoin) && plan_.talk == Talk::kNone) {
-      Fail(value, "nobody is in the CPG group; expected no `talk: none`");
-    }
-    static constexpr std::string_view kFates[] = {"kept", "lost"};
-    if (const YamlNode* fate = map["unsynced"])
-      step.loses_unsynced = ReadChoice(*fate, "word", kFates) == 1;
-    if (const YamlNode* size = map["size"]) step.size = ReadNumber<int>(*size, 12, 8 << 20);
-    if (const YamlNode* sections = map["corosync"]) step.text = Sections(*sections);
-    if (const YamlNode* build = map["build"]) step.build = ReadBuild(*build);
-    if (const YamlNode* prints = map["prints"]) step.prints = ReadText(*prints, "a text");
-    if (const YamlNode* status = map["status"]) step.status = ReadNumber<int>(*status, 0, 255);
   }
 
   // A list that has a list is a list of parts.
@@ -389,54 +231,66 @@ class ClusterReader {
       step.parts.push_back(ReadNodeSet(plan_, part, plan_.all()));
   }
 
+  // Completes a step that changes links.
   void ReadEnds(const YamlNode& value, const FieldMap& map, ClusterStep& step) const {
     if (map["from"] != nullptr && map["and"] != nullptr) {
       Fail(map.Name("and"), "expected `from` for one direction, or `and` for both");
     }
     step.one_way = map["from"] != nullptr;
-    if (const YamlNode* others = map[step.one_way ? "from" : "and"]) {
-      if (step.nodes == 0) Fail(*others, "is one end of the links; expected the other one in `on`");
-      step.others = ReadNodeSet(plan_, *others, plan_.all());
-    }
-    if (const YamlNode* ring = map["ring"]) {
-      step.ring =
-          ReadNumber<int>(*ring, 0, (plan_.configuration.empty() ? plan_.rings : kMostRings) - 1);
-    }
+    if (step.others != 0 && step.nodes == 0)
+      Fail(*map[step.one_way ? "from" : "and"],
+           "is one end of the links; expected the other one in `on`");
     if (step.is_partition()) ReadParts(value, step);
     if (step.nodes != plan_.all() || step.others != 0 || !step.parts.empty()) return;
-    if (step.verb == Verb::kCut && step.ring < 0 && value.text != "all") {
+    if (step.is_partition() && step.ring < 0 && value.text != "all") {
       Fail(value,
            "leaves no node on the other side; expected fewer nodes, a list of partitions such as "
-           "[[a], "
-           "[b]], or all for every link");
+           "[[a], [b]], or all for every link");
     }
     step.nodes = 0;
   }
 
-  void ReadStep(const YamlNode& node) {
-    static constexpr std::string_view kMoment[] = {"after", "when", "at", "nth", "wait"};
-    static constexpr std::string_view kDetails[] = {
-        "on",       "from",  "and",    "ring",   "for",      "by",       "size",
-        "corosync", "build", "prints", "status", "unsynced", "operation"};
-    std::vector<std::string_view> names(kVerbNames.begin(), kVerbNames.end());
-    names.insert(names.end(), std::begin(kMoment), std::end(kMoment));
-    names.insert(names.end(), std::begin(kDetails), std::end(kDetails));
+  void ReadStep(const YamlNode& node, std::span<const std::string_view> names) {
     if (plan_.steps.size() == kMostSteps) Fail(node, "one step too many; expected at most 2000");
     const FieldMap map(node, names, "a step");
-    ClusterStep step = {.verb = ReadVerb(node, map, kDetails)};
-    const YamlNode& value = *map[kVerbNames[static_cast<size_t>(step.verb)]];
-    ReadMoment(map, step);
-    ReadAction(value, map, step);
-    if (step.verb <= Verb::kRate) ReadEnds(value, map, step);
-    plan_.steps.push_back(std::move(step));
+    const StepRow& row = ReadVerb(node, map);
+    for (const std::string_view name : names) {
+      if (map[name] == nullptr) continue;
+      const std::string field = "`" + std::string(name) + "`";
+      if ((name == "at" || name == "nth") && map["when"] == nullptr)
+        Fail(map.Name(name), field + " belongs to `when`; a time is `after`");
+      if (std::ranges::count(row.fields, name, &NamedField::name) +
+              std::ranges::count(kMomentFields, name, &NamedField::name) ==
+          0)
+        Fail(map.Name(name), "`" + std::string(row.name()) + "` has no field " + field +
+                                 "; expected " + FormatUsage(row));
+    }
+    ClusterStep& step = plan_.steps.emplace_back(ClusterStep{row.verb});
     source_.steps.push_back(node.line);
+    ReadFields(map, kMomentFields);
+    reading_.earliest = std::min(reading_.earliest + step.wait, kLongestTime);
+    ReadFields(map, row.fields);
+    if (step.has(StepRow::kIsCommand) && step.nodes == 0) step.nodes = Only(0);
+    if (step.has(StepRow::kNeedsTalk) && plan_.talk == Talk::kNone)
+      Fail(*map[row.name()], "nobody is in the CPG group; expected no `talk: none`");
+    if (step.changes_links()) ReadEnds(*map[row.name()], map, step);
   }
 
-  std::string_view text_;
+  void ReadSteps(const YamlNode& node) {
+    if (IsNull(node)) return;
+    std::vector<std::string_view> names;
+    for (const StepRow& row : StepRows()) names.push_back(row.name());
+    for (const NamedField& field : kMomentFields) names.push_back(field.name);
+    for (const StepRow& row : StepRows()) {
+      for (const NamedField& field : row.fields) AddIfNew(field.name, names);
+    }
+    for (const YamlNode& step : ReadList(node, "a list of steps")) ReadStep(step, names);
+  }
+
   const NamesIn& names_in_;
-  PlanSource& source_;
-  ClusterPlan plan_;
-  Nanos last_ = 0;  // no later step can come before this
+  PlanReading reading_;
+  PlanSource& source_ = reading_.source;
+  ClusterPlan& plan_ = reading_.plan;
 };
 
 }  // namespace

@@ -256,12 +256,13 @@ class ClusterSteps {
     noticed_by_ = std::max(noticed_by_, TheClock().now + TimeToNotice(step));
     failed_before_ = TheCluster().failed_operations;
     power_.Take(step);
-    if (step.verb <= Verb::kDown) return ChangeLinks(plan_, step);
+    if (step.row().changes_network()) return ChangeLinks(plan_, step);
     if (step.changes_nodelist()) return ChangeNodelist(step, number);
     const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
     if (step.verb == Verb::kSay) {
       constexpr int64_t kInDatagram = 500;
-      asked_ += static_cast<uint64_t>(step.value * (step.size / kInDatagram + 8) * plan_.size());
+      asked_ += static_cast<uint64_t>(step.messages * (step.message_bytes / kInDatagram + 8) *
+                                      plan_.size());
     }
     TakeOn(nodes, step, number);
     if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
@@ -275,7 +276,8 @@ class ClusterSteps {
     for (const PlannedResource& resource : plan_.resources) {
       const bool watches_links =
           resource.agent == "ocf:pacemaker:ping" || resource.agent == "ocf:heartbeat:ethmonitor";
-      if (NamesPart(plan_, step, resource.id) || (watches_links && step.verb <= Verb::kKill)) {
+      if (NamesPart(plan_, step, resource.id) ||
+          (watches_links && (step.row().changes_network() || step.verb == Verb::kKill))) {
         longest = std::max(longest, resource.monitor);
       }
     }

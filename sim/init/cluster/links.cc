@@ -23,11 +23,11 @@ void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Li
   if (step.is_partition()) link.cut = false;
   if (!concerned) return;
   if (step.verb == Verb::kCut) link.cut = true;
-  if (step.verb == Verb::kLatency) link.latency = step.value;
-  if (step.verb == Verb::kJitter) link.jitter = step.value;
-  if (step.verb == Verb::kLoss) link.loss = static_cast<uint32_t>(step.value);
-  if (step.verb == Verb::kMtu) link.mtu = static_cast<uint32_t>(step.value);
-  if (step.verb == Verb::kRate) link.rate = step.value;
+  if (step.verb == Verb::kLatency) link.latency = step.duration;
+  if (step.verb == Verb::kJitter) link.jitter = step.duration;
+  if (step.verb == Verb::kLoss) link.loss = static_cast<uint32_t>(step.share_ppm);
+  if (step.verb == Verb::kMtu) link.mtu = static_cast<uint32_t>(step.mtu_bytes);
+  if (step.verb == Verb::kRate) link.rate = step.bits_per_second;
   if (step.verb != Verb::kHeal) return;
   const Nanos last_due = link.last_due;  // what is under way stays so
   link = {};

@@ -6,7 +6,7 @@
 namespace cmapsim {
 inline namespace init {
 
-// For the steps up to Verb::kDown. Records whom each node reaches then.
+// For the steps that change the network. Records whom each node reaches then.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.

@@ -35,9 +35,9 @@ NodeSteps::NodeSteps(const ClusterScenario& scenario, Node& node, ProbeState& pr
       state_(probe_state) {}
 
 void NodeSteps::Take(const ClusterStep& step, int number) {
-  const Nanos end = TheClock().now + step.value;
+  const Nanos end = TheClock().now + step.duration;
   if (step.is_about_part()) return InjectIntoParts(step);
-  if (is_reset_ && (step.verb == Verb::kRun || step.verb == Verb::kCall)) {
+  if (is_reset_ && step.has(StepRow::kIsCommand)) {
     Note(index_, ev::Remark{"is off, so the step does nothing there"});
     return Note(index_, ev::Kill());
   }
@@ -57,11 +57,11 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       paused_until_ = std::max(paused_until_, end);
       return Note(index_, ev::Held{end});
     case Verb::kClock:
-      node_.machine().clock_ahead += step.value;
+      node_.machine().clock_ahead += step.jump;
       return;
     case Verb::kReload:
       reloaded_keys_.Expect();
-      return Configure(step.text);
+      return Configure(step.sections);
     case Verb::kRejoin:
       if (!served_) return;
       if (step.by_cpg_leave && has_probe()) {
@@ -72,12 +72,12 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       EndProbe();
       return StartProbe();
     case Verb::kSay:
-      state_.says += step.value;
-      state_.size = step.size;
+      state_.says += step.messages;
+      state_.size = step.message_bytes;
       if (has_probe()) kill(probe_, kWake);
       return;
     case Verb::kRun:
-      Run(step.text, Source::kStep, number, step.status >= 0 || !step.prints.empty());
+      Run(step.command, Source::kStep, number, step.status >= 0 || !step.prints.empty());
       return;
     case Verb::kCall:
       return Call(step, number);
@@ -90,8 +90,7 @@ void NodeSteps::InjectIntoParts(const ClusterStep& step) {
   const ClusterPlan& plan = scenario_.plan;
   for (size_t i = 0; i < plan.disks.size(); ++i) {
     const PartFault fault = FaultAfter(plan, TheCluster().steps_taken, plan.disks[i], {}, index_);
-    DevicesAt(index_).disks.at(i) = {fault.verb == Verb::kFail, fault.verb == Verb::kHang,
-                                     fault.delay};
+    DevicesAt(index_).disks.at(i) = {fault.fails, fault.hangs, fault.delay};
     TheDevices().has_bad_paths = true;
   }
   for (const PlannedResource& resource : plan.resources) {
@@ -127,8 +126,8 @@ void NodeSteps::AttendToServices() {
 void NodeSteps::Call(const ClusterStep& step, int number) {
   has_commands_ = true;
   const pid_t pid = node_.Fork();
-  if (pid == 0) BecomeCaller(index_, step.text, number);
-  if (ExpectsAnswers(step.text)) awaited_.push_back(pid);
+  if (pid == 0) BecomeCaller(index_, step.calls, number);
+  if (ExpectsAnswers(step.calls)) awaited_.push_back(pid);
 }
 
 void NodeSteps::Configure(const std::string& sections) {
@@ -168,7 +167,7 @@ void NodeSteps::Start(const ClusterStep& step) {
   }
   if (served_) services_.Start();
   if (runs()) return;
-  step.text.empty() ? NoteEdits() : Configure(step.text);
+  step.sections.empty() ? NoteEdits() : Configure(step.sections);
   if (Has(unlisted_, index_)) return;
   has_old_nodelist_ = false;
   std::array<int, 2> ends = {};

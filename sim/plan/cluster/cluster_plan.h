@@ -1,4 +1,4 @@
-// A cluster's plan as a value. docs/guides/cluster.md explains each field.
+// A cluster's plan as a value. docs/reference/cluster-plans.md explains each field.
 #pragma once
 
 #include <algorithm>
@@ -10,100 +10,13 @@
 #include <vector>
 
 #include "sim/core/time.h"
-#include "sim/trace/cluster/terms.h"
+#include "sim/plan/cluster/cluster_step.h"
 
 namespace cmapsim {
 inline namespace plan {
 
-// Those up to kRate change links.
-enum class Verb : uint8_t {
-  kCut,
-  kHeal,
-  kLatency,
-  kJitter,
-  kLoss,
-  kMtu,
-  kRate,
-  kDown,
-  kKill,
-  kStop,
-  kStart,
-  kFreeze,
-  kPause,
-  kClock,
-  kReload,
-  kRejoin,
-  kSay,
-  kRun,
-  kAdd,
-  kRemove,
-  kCall,
-  kReset,
-  // These are about a part: a resource, a fence device or a disk.
-  kFail,
-  kHang,
-  kSlow,
-  kRepair,
-};
-inline constexpr std::array<std::string_view, 26> kVerbNames = {
-    "cut",  "heal",   "latency", "jitter", "loss",  "mtu",    "rate",   "down",  "kill",
-    "stop", "start",  "freeze",  "pause",  "clock", "reload", "rejoin", "say",   "run",
-    "add",  "remove", "call",    "reset",  "fail",  "hang",   "slow",   "repair"};
-
 enum class Talk : uint8_t { kNone, kLittle, kMuch };
 inline constexpr std::array<std::string_view, 3> kTalkNames = {"none", "little", "much"};
-
-struct ClusterStep {
-  Verb verb = Verb::kHeal;
-  // The step waits for these three, in this order.
-  Nanos after = 0;
-  Phase when = Phase::kNone;
-  NodeSet at = 0;  // whose phase; 0: anybody's
-  int nth = 1;
-  Nanos wait = 0;
-
-  NodeSet nodes = 0;                // 0: all
-  NodeSet others = 0;               // at the other end of the links; 0: all others
-  std::vector<NodeSet> parts = {};  // of a cut into several; `nodes` has all of them
-  bool one_way = false;
-  int ring = -1;          // -1: all
-  int64_t value = 0;      // nanoseconds, a share of a million, bytes, bits a second, or messages
-  int64_t size = 0;       // of the messages of kSay; 0: many sizes
-  int build = -1;         // of kStart: 0 the first, 1 the other, -1 as before
-  std::string text = {};  // a command, calls, or sections of corosync.conf
-  std::string prints = {};
-  int status = -1;  // -1: any
-
-  bool loses_unsynced = false;  // of kKill
-  bool by_cpg_leave = false;    // of kRejoin
-
-  std::string part = {};       // an id of the CIB, or the path of a disk
-  std::string operation = {};  // of its agent; empty: it names none
-
-  // For a step that changes links: whether it is about this one.
-  [[nodiscard]] bool Concerns(int from, int to) const {
-    if (!parts.empty()) {
-      const auto has_both = [&](NodeSet part) { return Has(part, from) && Has(part, to); };
-      return !has_both(~nodes) && std::ranges::none_of(parts, has_both);
-    }
-    if (nodes == 0) return true;
-    const NodeSet ends = others != 0 ? others : ~nodes;
-    return (Has(ends, from) && Has(nodes, to)) || (!one_way && Has(nodes, from) && Has(ends, to));
-  }
-  // A cut from all others, which ends earlier cuts.
-  [[nodiscard]] bool is_partition() const { return verb == Verb::kCut && others == 0; }
-  [[nodiscard]] bool is_about_part() const { return verb >= Verb::kFail; }
-  [[nodiscard]] bool changes_nodelist() const {
-    return verb == Verb::kAdd || verb == Verb::kRemove;
-  }
-  // The nodes that the nodelist lacks after this step.
-  [[nodiscard]] NodeSet Unlisted(NodeSet before) const {
-    if (!changes_nodelist()) return before;
-    return verb == Verb::kAdd ? before & ~nodes : before | nodes;
-  }
-  [[nodiscard]] bool is_on(int node) const { return nodes == 0 || Has(nodes, node); }
-  bool operator==(const ClusterStep&) const = default;
-};
 
 // A file that a node has from the beginning.
 struct PlannedFile {

@@ -56,10 +56,9 @@ class Words {
             resource.host);
   }
   void Visit(ClusterStep& step) {
-    (*this)(step.verb, step.after, step.when, step.at, step.nth, step.wait, step.nodes, step.others,
-            step.parts, step.one_way, step.ring, step.value, step.size, step.build, step.text,
-            step.prints, step.status, step.loses_unsynced, step.by_cpg_leave, step.part,
-            step.operation);
+    (*this)(step.verb, step.parts, step.one_way);
+#define FIELD(type, name, ...) Visit(step.name);
+#include "sim/plan/cluster/step_fields.inc"
   }
   void Visit(ClusterScenario& scenario) {
     ClusterPlan& plan = scenario.plan;

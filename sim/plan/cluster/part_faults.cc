@@ -23,7 +23,7 @@ PartFault FaultAfter(const ClusterPlan& plan, size_t steps, std::string_view par
   for (const ClusterStep& step : std::span(plan.steps).first(steps)) {
     if (!NamesPart(plan, step, part) || CrashesResource(plan, step, part)) continue;
     if (step.is_on(node) && (step.operation.empty() || step.operation == operation)) {
-      fault = {step.verb, step.value};
+      fault = {step.verb == Verb::kFail, step.verb == Verb::kHang, step.duration};
     }
   }
   return fault;

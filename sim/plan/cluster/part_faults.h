@@ -1,6 +1,6 @@
 // What the steps of a plan have done to a resource, a fence device or a disk.
 //
-//   FaultAfter(plan, steps_taken, "db", "stop", node).verb == Verb::kHang
+//   FaultAfter(plan, steps_taken, "db", "stop", node).hangs
 #pragma once
 
 #include <string_view>
@@ -11,7 +11,8 @@ namespace cmapsim {
 inline namespace plan {
 
 struct PartFault {
-  Verb verb = Verb::kRepair;  // or kFail, kHang, kSlow
+  bool fails = false;
+  bool hangs = false;
   Nanos delay = 0;
 };
 

@@ -76,11 +76,15 @@ prints 'command.expected/step'
 while read -r clause; do
   call 0 explain "$clause"
   prints "$clause, of clusters"
-done < <(sed -n '/^| clause/,/^$/p' docs/guides/cluster.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
+done < <(sed -n '/^| clause/,/^$/p' docs/reference/cluster-plans.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
 call 0 explain '*'
 while read -r clause; do
-  grep -qF "\`$clause\`" docs/guides/cluster.md || fail "$last" "docs/guides/cluster.md lacks $clause"
+  grep -qF "\`$clause\`" docs/reference/cluster-plans.md || fail "$last" "docs/reference/cluster-plans.md lacks $clause"
 done < <(sed -n 's/, of clusters$//p' "$work/out")
+for step in cut hang reload; do
+  call 0 explain $step
+  prints "$step, a step of a cluster's plan"
+done
 call 0 explain group.gap/were-apart
 prints 'No message is missing'
 prints 'known in corosync'

@@ -81,20 +81,14 @@ class PowerJudge : public EventJudge {
 
   void OnStep(const ClusterStep& step) {
     // Only the effects of a command count, so one that runs during a loop does not end it.
-    const bool is_command = step.verb == Verb::kRun || step.verb == Verb::kCall;
-    if (!is_command || HasRecovered()) resets_.clear();
-    if (is_command) return;
+    if (!step.has(StepRow::kIsCommand) || HasRecovered()) resets_.clear();
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
     const PlannedResource* const part = plan_.FindResource(step.part);
     if (step.one_way) troubled_ = plan_.all();
-    // The reach of the nodes tells what these do.
-    if (step.verb == Verb::kCut || step.verb == Verb::kHeal || step.verb == Verb::kRepair ||
-        step.verb == Verb::kSay || step.verb == Verb::kRejoin || step.verb == Verb::kReload ||
-        (part != nullptr && part->is_fence_device())) {
+    if (!step.has(StepRow::kJustifiesFencing) || (part != nullptr && part->is_fence_device()))
       return;
-    }
     // A bad link has two ends.
-    troubled_ |= step.verb <= Verb::kRate && step.others == 0 ? plan_.all() : nodes;
+    troubled_ |= step.changes_links() && step.others == 0 ? plan_.all() : nodes;
   }
 
   // A node stays healthy in a majority whose nodes all reach each other. Half of the nodes are

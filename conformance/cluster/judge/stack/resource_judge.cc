@@ -312,7 +312,8 @@ class ResourceJudge : public EventJudge {
     }
     for (int i = 0; i < plan_.size() && !resource.forgets_failures; ++i) {
       const auto is_sound = [&](const char* operation) {
-        return FaultAfter(plan_, steps_, resource.id, operation, i).verb == Verb::kRepair;
+        const PartFault fault = FaultAfter(plan_, steps_, resource.id, operation, i);
+        return !fault.fails && !fault.hangs && fault.delay == 0;
       };
       if (At(i).quorate && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
           is_sound("promote") && state.instances.empty()) {
@@ -342,7 +343,7 @@ class ResourceJudge : public EventJudge {
   [[nodiscard]] bool IsOnlyLoss(NodeSet part) const {
     return plan_.qnetd < 0 ||
            std::ranges::none_of(std::span(plan_.steps).first(steps_), [&](const ClusterStep& step) {
-             if (step.verb <= Verb::kRate)
+             if (step.changes_links())
                return step.Concerns(std::countr_zero(part) & kStranger, plan_.qnetd);
              return step.nodes != 0 && Has(step.nodes, plan_.qnetd);
            });

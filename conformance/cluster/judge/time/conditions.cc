@@ -71,46 +71,26 @@ void Conditions::Heal() {
 }
 
 bool Conditions::Take(const ClusterStep& step) {
-  const bool is_on_all = step.nodes == 0 && step.others == 0 && step.ring < 0;
-  switch (step.verb) {
-    case Verb::kHeal:
-      uneven_ = true;
-      if (is_on_all) Heal();
-      return true;
-    case Verb::kCut:
-      uneven_ = !step.is_partition() || step.ring >= 0;
-      return true;
-    case Verb::kLoss:
-      loses_ = true;
-      spoiled_ = spoiled_ || !IsLittle(step.value);
-      return !IsLittle(step.value);
-    case Verb::kLatency:
-    case Verb::kJitter:
-      longest_delay_ += step.value;
-      [[fallthrough]];
-    case Verb::kMtu:
-    case Verb::kRate:
-      spoiled_ = true;
-      return true;
-    case Verb::kDown:
-      if (!udpu_) longest_delay_ = std::max(longest_delay_, kPathDiscovery);
-      spoiled_ = true;
-      return true;
-    case Verb::kReload: {
-      Read(step.text);
-      const auto [token, consensus] = TimeoutsOfFile();
-      shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
-      longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};
-      is_known_ = is_known_ && ConfigurationFile(step.text).Nodes().empty();
-      return false;
-    }
-    case Verb::kAdd:
-    case Verb::kRemove:
+  if (step.has(StepRow::kRestoresLinks)) {
+    uneven_ = true;
+    if (step.nodes == 0 && step.others == 0 && step.ring < 0) Heal();
+  } else if (step.has(StepRow::kCutsLinks)) {
+    uneven_ = !step.is_partition() || step.ring >= 0;
+  } else if (step.row().changes_network()) {
+    loses_ = loses_ || step.has(StepRow::kLosesShare);
+    if (step.has(StepRow::kLosesShare) && IsLittle(step.share_ppm)) return false;
+    spoiled_ = true;
+    longest_delay_ += step.duration;
+    if (!step.changes_links() && !udpu_) longest_delay_ = std::max(longest_delay_, kPathDiscovery);
+  } else if (step.reloads()) {
+    Read(step.sections);
+    const auto [token, consensus] = TimeoutsOfFile();
+    shortest_ = {std::min(shortest_.token, token), std::min(shortest_.consensus, consensus)};
+    longest_ = {std::max(longest_.token, token), std::max(longest_.consensus, consensus)};
+    if (step.changes_nodelist() || !ConfigurationFile(step.sections).Nodes().empty())
       is_known_ = false;
-      return true;
-    default:
-      return false;
   }
+  return step.row().changes_network() || step.changes_nodelist();
 }
 
 }  // namespace cluster

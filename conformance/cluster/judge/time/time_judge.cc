@@ -130,25 +130,24 @@ class TimeJudge : public EventJudge {
   void OnStep(const ClusterStep& step) {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
-    if (step.verb == Verb::kReload) unread_ = running_;
+    if (step.has(StepRow::kReloadsSections)) unread_ = running_;
     if (conditions_.Take(step)) Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
-    if (step.verb == Verb::kFreeze || step.verb == Verb::kPause) {
-      const bool is_harmless = was_calm && step.value <= conditions_.harmless_hold() &&
+    if (step.has(StepRow::kSuspends)) {
+      const bool is_harmless = was_calm && step.duration <= conditions_.harmless_hold() &&
                                (held_until_ == 0 || now_ >= held_until_ + timing_.token);
-      held_until_ = std::max(held_until_, now_ + step.value);
+      held_until_ = std::max(held_until_, now_ + step.duration);
       if (!is_harmless) Disturb(held_until_);
     }
-    if (step.verb == Verb::kClock || step.verb == Verb::kSay || step.verb == Verb::kRejoin ||
-        step.verb == Verb::kCall || step.verb == Verb::kRun || step.is_about_part())
-      return;
+    if (!step.has(StepRow::kJustifiesMembership) && !step.reloads()) return;
     notice_.reset();
     // The leave of a second node can come while the others form a ring, and they then drop it.
-    const bool leaves = step.verb == Verb::kStop && std::has_single_bit(step.nodes & running_);
-    const bool parts = step.is_partition() || step.verb == Verb::kKill || leaves;
+    const bool leaves =
+        step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & running_);
+    const bool parts = step.is_partition() || step.has(StepRow::kEndsSilently) || leaves;
     if (was_calm && parts && now_ >= held_until_ && !conditions_.loses()) {
       const bool had_token = held_until_ == 0 || now_ >= held_until_ + timing_.token;
-      notice_ = {.is_leave = step.verb == Verb::kStop,
+      notice_ = {.is_leave = leaves,
                  .earliest = had_token ? now_ + conditions_.earliest_notice() : 0,
                  .longest = conditions_.latest_notice()};
       is_new_notice_ = true;

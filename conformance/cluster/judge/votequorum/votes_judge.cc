@@ -52,13 +52,12 @@ class VotesJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
-    if (step.verb != Verb::kStart && step.verb != Verb::kReload && !step.changes_nodelist()) return;
     unlisted_ = step.Unlisted(unlisted_);
     for (int i = 0; i < nodes_; ++i) {
       // A daemon that runs does not start, and keeps its file.
-      if (step.is_on(i) && (step.verb == Verb::kReload || !Has(stays_, i))) FileOf(i) += step.text;
+      if (step.is_on(i) && (step.reloads() || !Has(stays_, i))) FileOf(i) += step.sections;
     }
-    if (step.verb != Verb::kStart) Reload(event);
+    if (step.reloads()) Reload(event);
   }
 
   void Reload(const ClusterEvent& event) {

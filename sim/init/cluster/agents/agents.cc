@@ -123,7 +123,7 @@ PartFault AwaitFault(const ClusterPlan& plan, std::string_view id, std::string_v
   for (;; Sleep(kSecond)) {
     const PartFault fault =
         FaultAfter(plan, TheCluster().steps_taken, id, operation, RunningThread().node);
-    if (fault.verb != Verb::kHang) return fault;
+    if (!fault.hangs) return fault;
   }
 }
 

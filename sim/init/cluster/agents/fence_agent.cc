@@ -135,7 +135,7 @@ class FenceAgent {
       Sleep(kLoginTimeout);
       if (!Reaches(host)) return "the device does not answer";
     }
-    bool fails = fault.verb == Verb::kFail;
+    bool fails = fault.fails;
     for (std::string_view words = given_["fails"]; !words.empty();) {
       const std::string_view word = TakeTo(words, ", ");
       fails = fails || word == "all" || word == action;

@@ -60,7 +60,7 @@ class ResourceAgent {
   int Run(const std::string& action) {
     if (action == "monitor" && state_.empty() && !resource_.is_real) return kOcfNotRunning;
     const PartFault fault = AwaitFault(plan_, resource_.id, action);
-    if (fault.verb == Verb::kFail || LacksStorageFor(action)) return kOcfError;
+    if (fault.fails || LacksStorageFor(action)) return kOcfError;
     if (action == "stop") Tell(ResourceChange::kStopping);
     if (action == "demote") Tell(ResourceChange::kDemoting);
     Sleep(fault.delay);
