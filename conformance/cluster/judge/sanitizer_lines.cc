@@ -29,7 +29,7 @@ std::string KindIn(std::string_view line) {
 std::string FunctionIn(const std::vector<std::string>& lines) {
   for (const std::string_view line : lines) {
     const size_t in = line.find(" in ");
-    if (!WithoutEndBlanks(line).starts_with('#') || in == line.npos) continue;
+    if (!Trimmed(line).starts_with('#') || in == line.npos) continue;
     if (line.find("sanitizer") != line.npos || line.find("san.so") != line.npos) continue;
     std::string_view rest = line.substr(in + 4);
     return "-in-" + WordForId(TakeTo(rest, " ("));

@@ -154,16 +154,16 @@ class StackReader {
     std::string_view lines = *text;
     if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
     for (int number = 1; !lines.empty(); ++number) {
-      std::string_view line = WithoutEndBlanks(TakeTo(lines, "\n"));
+      std::string_view line = Trimmed(TakeTo(lines, "\n"));
       if (line.empty() || line.starts_with('#')) continue;
       if (line.starts_with("export ")) line.remove_prefix(line.find(' ') + 1);
       const bool assigns = line.starts_with("SBD_") && line.find('=') != line.npos;
       if (!assigns) Fail(node, path + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
-      const std::string name(WithoutEndBlanks(TakeTo(line, "=")));
-      line = WithoutEndBlanks(line);
+      const std::string name(Trimmed(TakeTo(line, "=")));
+      line = Trimmed(line);
       const bool is_quoted = line.starts_with('"') || line.starts_with('\'');
       variables[name] = is_quoted ? line.substr(1, line.find(line[0], 1) - 1)
-                                  : WithoutEndBlanks(line.substr(0, line.find(" #")));
+                                  : Trimmed(line.substr(0, line.find(" #")));
     }
   }
 

@@ -73,7 +73,7 @@ class SectionsReader {
       std::string_view rest = plan_;
       for (int line = 1; !rest.empty(); ++line) {
         const std::string_view text = TakeTo(rest, "\n");
-        if (line < node.line || WithoutEndBlanks(text).starts_with('#')) continue;
+        if (line < node.line || Trimmed(text).starts_with('#')) continue;
         if (text.find(wanted) != text.npos) return line;
       }
     }
@@ -155,7 +155,7 @@ class SectionsReader {
     SectionPath path = outer;
     for (std::string_view rest = ReadScalar(node, kSectionsForm); !rest.empty();) {
       const std::string_view whole = TakeTo(rest, "\n");
-      const std::string_view line = WithoutEndBlanks(whole);
+      const std::string_view line = Trimmed(whole);
       const auto [kind, name, value] = ConfigurationLine(line);
       if (kind == ConfigurationLine::kComment) {
       } else if (kind == ConfigurationLine::kOpens && line.find('{') == line.size() - 1) {

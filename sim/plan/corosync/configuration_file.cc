@@ -84,18 +84,13 @@ std::string TextOf(const Section& outer, const std::string& indent) {
 
 }  // namespace
 
-std::string_view WithoutEndBlanks(std::string_view text) {
-  text = text.substr(0, text.find_last_not_of(" \t\r") + 1);
-  return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
-}
-
 ConfigurationLine::ConfigurationLine(std::string_view line) {
-  line = WithoutEndBlanks(line);
+  line = Trimmed(line);
   if (line.find_first_of(":{") != line.npos) kind = line.ends_with('{') ? kOpens : kSets;
   if (line == "}") kind = kCloses;
   if (line.empty() || line.starts_with('#')) kind = kComment;
-  name = WithoutEndBlanks(TakeTo(line, ":{"));
-  value = WithoutEndBlanks(line);
+  name = Trimmed(TakeTo(line, ":{"));
+  value = Trimmed(line);
 }
 
 ConfigurationFile::ConfigurationFile(std::string_view text) {

@@ -35,7 +35,6 @@ struct Setting {
   const size_t dot = key.rfind('.');
   return key.substr(0, dot == key.npos ? 0 : dot);
 }
-[[nodiscard]] std::string_view WithoutEndBlanks(std::string_view text);
 
 struct ConfigurationLine {
   explicit ConfigurationLine(std::string_view line);
