@@ -19,6 +19,8 @@ TEST(ClauseResults, NameTheClausesOfEachJudgeThatStops) {
       {Three().Event(2, "a", ev::Effect{kSignalsDaemon, SIGSTOP}),
        {"quorum.stale", "members.prompt", "members.stable"}},
       {Three().Event(2, "a", ev::Effect{kSetsKey, 0, "totem.token"}), {"members.prompt"}},
+      {Three().Event(2, "a", ev::Effect{kEditsSetting, 0, "logging.to_stderr"}),
+       {"members.prompt", "quorum.votes"}},
       {Three().Step(2, "loss: 30%"), {"quorum.stale", "members.prompt", "members.stable"}},
       {Three().Step(2, "reload: {totem.hold: 900}"), {"members.stable", "reload.keys"}},
       {Three().Kill(2, "b").Kill(2, "c").Ring(9, "a", false), {"members.prompt"}},
@@ -55,6 +57,20 @@ TEST(ClauseResults, DecideTheVerdictOfARun) {
                 .Event(2, "a", ev::End{SIGSEGV})
                 .ResultOf("daemon.crash"),
             "broken, which is allowed");
+}
+
+TEST(ClauseResults, LeaveASplitUnjudgedOnlyIfVotesMayHaveChanged) {
+  const auto after = [](const std::string& key) {
+    return Three()
+        .Event(1, "a", ev::Effect{kSetsKey, 0, key})
+        .Reach(2, "a")
+        .Reach(2, "bc")
+        .Ring(9, "a", true)
+        .Ring(9, "bc", true)
+        .ResultOf("quorum.split");
+  };
+  EXPECT_EQ(after("nodelist.node.0.rack"), "broken");
+  EXPECT_TRUE(after("nodelist.node.0.quorum_votes").starts_with("not judged from 9.0 s on"));
 }
 
 TEST(ClauseResults, HaveNoFindingAboutAnEmptyMembership) {

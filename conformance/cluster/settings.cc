@@ -99,7 +99,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   if (has("last_man_standing") && !has("wait_for_all")) {
     rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
   }
-  if (expects || by_hand) rules.may_split = kVotesByHand;
+  if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
   // The nodelist may have nodes that are no machines of the plan.
   const bool lists_more = std::cmp_greater(values.count("nodelist.node.ring0_addr"), nodes);
   rules.one_verdict = !device && !by_hand;

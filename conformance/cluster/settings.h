@@ -26,8 +26,6 @@ struct ClusterRules {
   Nanos device_poll = 0;      // how often the device of the model `cmapsim` polls; 0: there is none
 };
 
-inline constexpr char kVotesByHand[] = "the plan changes the votes that nodes expect";
-
 // `configuration`: what all nodes begin with, the plan's `corosync` included.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 

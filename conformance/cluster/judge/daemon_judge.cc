@@ -46,7 +46,7 @@ struct DaemonHome {
   bool down = false;
   std::string file;               // corosync.conf, but for what commands have done to it
   std::string next_sections;      // of a `start` that has not happened yet
-  bool has_edited_files = false;  // a command has written in /etc/corosync
+  bool has_edited_files = false;  // the last untried change in /etc/corosync was a command's
   bool has_other_daemon = false;  // a command has started one
   bool unproven = true;           // no daemon has started with this file and build
 };
@@ -77,7 +77,7 @@ class DaemonJudge : public EventJudge {
       case EventKind::kPhase:
         if (event.As<ev::Phase>().phase == Phase::kMembership) home.daemon.joined = true;
         if (event.As<ev::Phase>().phase != Phase::kReady) return;
-        if (!std::exchange(home.daemon.served, true)) home.unproven = false;
+        if (!std::exchange(home.daemon.served, true)) home.unproven = home.has_edited_files = false;
         return;
       case EventKind::kLog:
         return OnLog(event, event.As<ev::Log>().line, home.daemon);
@@ -133,6 +133,7 @@ class DaemonJudge : public EventJudge {
       }
       if (step.has(StepRow::kStartsDaemon) && (!home.daemon.runs || home.daemon.stops)) {
         home.next_sections = step.sections;
+        if (!step.sections.empty()) home.has_edited_files = false;
         home.unproven = home.unproven || !step.sections.empty() || step.build >= 0;
       }
     }
@@ -148,7 +149,8 @@ class DaemonJudge : public EventJudge {
     if (done.effect == kWritesFile) home.has_edited_files = true;
     if (done.effect == kStartsDaemon) home.has_other_daemon = true;
     if (done.effect == kSignalsDaemon) home.daemon.signals.insert(done.signal);
-    if (AsksDaemonToEnd(done)) home.daemon.was_told_to_end = true;
+    // Without its log, a request to end would go unnoticed.
+    if (AsksDaemonToEnd(done) || AffectsLog(done)) home.daemon.was_told_to_end = true;
   }
 
   void OnLog(TimeAndNode at, const std::string& line, DaemonLife& daemon) {

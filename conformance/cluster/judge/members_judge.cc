@@ -89,6 +89,9 @@ class MembersJudge : public EventJudge {
           const bool is_first = one.rings == 1 && other.rings == 1;
           verdicts_.Find({now}, is_first ? "quorum.split" : WithOptions("quorum.split"), text,
                          one.members | other.members);
+        } else if (case_.rules.may_split.empty()) {
+          verdicts_.Remark({now}, text);
+          verdicts_.Suspend(now, "quorum.split", rules_.may_split, "a part of quorum.split");
         } else {
           verdicts_.Note({{now}, ev::Allowed{"quorum.split", text + "; " + rules_.may_split}});
         }
@@ -183,10 +186,9 @@ class MembersJudge : public EventJudge {
                                  "corosync.conf has no `quorum.provider`", "quorum");
       case EventKind::kEffect:
         if (!AffectsVotes(event.As<ev::Effect>())) return;
-        rules_.may_split = kVotesByHand;
+        rules_.may_split = SentenceOfEffect(event.As<ev::Effect>());
         rules_.by_majority = false;
-        return verdicts_.Suspend(event.at, "quorum.agreed,quorum.majority",
-                                 SentenceOfEffect(event.As<ev::Effect>()),
+        return verdicts_.Suspend(event.at, "quorum.agreed,quorum.majority", rules_.may_split,
                                  "a part of the final quorum");
       case EventKind::kSays:
         if (event.As<ev::Says>().meaning == LogMeaning::kReloads) node.has_old_nodelist = false;

@@ -58,9 +58,17 @@ void Verdicts::Suspend(Nanos at, const std::string& clauses, const std::string& 
   LeaveOut({at}, what.empty() ? Omission::kInapplicable : Omission::kPartial, clauses, what, why);
 }
 
+bool AffectsLog(const ev::Effect& done) {
+  return done.key.starts_with("logging.") &&
+         (done.key.ends_with(".to_stderr") || done.key.ends_with(".logfile_priority") ||
+          done.key.starts_with("logging.logger_subsys."));
+}
+
 bool AffectsVotes(const ev::Effect& done) {
+  const std::string_view name = done.key.starts_with("nodelist.") ? NameOfSetting(done.key) : "";
   return done.effect == CommandEffect::kSetsVotes || done.effect == CommandEffect::kUsesSockets ||
-         done.key.starts_with("quorum.") || done.key.starts_with("nodelist.");
+         done.key.starts_with("quorum.") || name == "quorum_votes" || name == "nodeid" ||
+         name == "ring0_addr";
 }
 
 bool AsksDaemonToEnd(const ev::Effect& done) {
@@ -73,6 +81,7 @@ std::string SentenceOfEffect(const ev::Effect& done) {
   if (done.effect == kUsesSockets) return "what a command requests over sockets is not recorded";
   if (done.effect == kSignalsDaemon)
     return "a command has sent " + SignalName(done.signal) + " to corosync";
+  if (done.effect == kWritesDisk) return "a command has written to a shared disk";
   if (done.effect == kStartsDaemon) return "a command has started a corosync";
   return "the plan has changed " + (done.effect == kSetsVotes ? "votes" : done.key);
 }

@@ -157,6 +157,8 @@ void JudgeGroup(const ClusterTrace& trace, const RecoveryLog& recoveries, Verdic
 
 // Whether the effect can change which partitions are quorate.
 [[nodiscard]] bool AffectsVotes(const ev::Effect& done);
+// Whether it can keep lines from the log that the judges read.
+[[nodiscard]] bool AffectsLog(const ev::Effect& done);
 [[nodiscard]] bool AsksDaemonToEnd(const ev::Effect& done);
 // As the reason of a suspension: "the plan has changed totem.token".
 [[nodiscard]] std::string SentenceOfEffect(const ev::Effect& done);

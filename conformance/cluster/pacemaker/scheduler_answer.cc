@@ -93,7 +93,13 @@ std::set<std::string> SchedulerAnswer::NodesOf(const std::string& id, bool promo
   return places_.contains({id, promoted}) ? places_.at({id, promoted}) : std::set<std::string>();
 }
 
-bool SchedulerAnswer::HasFailed(const std::string& id) const {
+bool SchedulerAnswer::IsEnabled(const std::string& id) const {
+  Path path;
+  return FindPrimitive(configuration_, id, path) && CauseInAttributes(path, false).first.empty();
+}
+
+std::optional<bool> SchedulerAnswer::HasFailed(const std::string& id) const {
+  if (status_.Child("nodes") == nullptr) return std::nullopt;
   return std::ranges::any_of(status_.All("resource_history", "id", id),
                              [](auto* one) { return ScoreIn(one->Get("fail-count")) > 0; });
 }
@@ -113,18 +119,26 @@ std::string SchedulerAnswer::WhyAllStopped() const {
   return {};
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool promoted) const {
+SchedulerAnswer::Cause SchedulerAnswer::CauseInAttributes(Path path, bool promoted) const {
+  if (const XmlElement* const defaults = configuration_.Child("rsc_defaults"))
+    path.push_back(defaults);
+  std::set<std::string> names;  // an inner attribute overrides an outer one
   for (const XmlElement* const element : path) {
     for (const XmlElement& set : element->children) {
       for (const XmlElement& pair : set.children) {
         if (set.name == "meta_attributes" && set.Child("rule") == nullptr &&
-            PreventsStart(pair, promoted))
+            names.insert(pair.Get("name")).second && PreventsStart(pair, promoted))
           return {"it has " + pair.Get("name") + "=" + pair.Get("value"), pair.Get("id")};
       }
     }
   }
+  return {};
+}
+
+SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool promoted) const {
+  if (Cause cause = CauseInAttributes(path, promoted); !cause.first.empty()) return cause;
   for (const XmlElement* const operation : path[0]->All("op", "on-fail", "stop")) {
-    if (HasFailed(path[0]->Get("id")))
+    if (HasFailed(path[0]->Get("id")).value_or(false))
       return {"it has failed, and has on-fail=stop", operation->Get("id")};
   }
   for (const XmlElement& one : constraints_.children) {

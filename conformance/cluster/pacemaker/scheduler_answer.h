@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -35,7 +36,10 @@ class SchedulerAnswer {
   [[nodiscard]] bool Fences(const std::string& node) const { return fences_.contains(node); }
   // The nodes on which a primitive, a group or a clone runs.
   [[nodiscard]] std::set<std::string> NodesOf(const std::string& id, bool promoted = false) const;
-  [[nodiscard]] bool HasFailed(const std::string& id) const;
+  // Nothing: crm_mon has not answered.
+  [[nodiscard]] std::optional<bool> HasFailed(const std::string& id) const;
+  // Whether the CIB has the primitive, and its meta attributes let it start.
+  [[nodiscard]] bool IsEnabled(const std::string& id) const;
   // The property that keeps all resources as they are, or stopped. Empty: there is none.
   [[nodiscard]] std::string WhyAllStopped() const;
   // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.
@@ -47,6 +51,7 @@ class SchedulerAnswer {
 
   std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
   [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
+  [[nodiscard]] Cause CauseInAttributes(Path path, bool promoted) const;
   [[nodiscard]] Cause CauseEverywhere(const Path& path, bool promoted) const;
   [[nodiscard]] Cause CauseOnNode(const Path& path, const std::string& node, bool promoted) const;
   [[nodiscard]] Cause CauseInOthers(const Path& path, const std::string& node, bool promoted) const;

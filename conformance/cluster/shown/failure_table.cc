@@ -30,7 +30,7 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
     const std::string node = trace.NameOf(event.node);
     const auto* const result = event.If<ev::FenceResult>();
     std::erase_if(fencing, [&](const auto& ends) {
-      return result ? ends.second == result->target
+      return result ? result->succeeds && ends.second == result->target
                     : event.kind == EventKind::kStart && ends.second == event.node;
     });
     std::string sentence;
@@ -70,9 +70,8 @@ std::vector<std::string> MinorEventsOf(const ClusterTrace& trace) {
 // The verb for one resource, that for several, and what follows. Empty: nothing has happened.
 using Course = std::array<std::string, 3>;
 
-Course Nowhere(bool is_promotable) {
-  return is_promotable ? Course{"is promoted", "are promoted", "nowhere"}
-                       : Course{"runs", "run", "nowhere"};
+Course Nowhere(bool runs) {
+  return runs ? Course{"is promoted", "are promoted", "nowhere"} : Course{"runs", "run", "nowhere"};
 }
 
 Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, NodeSet quorate) {
@@ -97,13 +96,16 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
     if (stopped == 0) return {};
     return {"is", "are", "stopped on " + trace.NamesOf(stopped)};
   }
-  if (last == 0) return Nowhere(is_promotable);
+  if (last == 0) return Nowhere(state.now().serving != 0);
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
   const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
   if (others != 0 && is_promotable) return {"is promoted", "are promoted", "on " + to};
+  if (first == 0) return {"starts", "start", "on " + to};
   if (others != 0) return {"moves", "move", "to " + to};
-  return {"comes", "come", "back on " + trace.NamesOf(last)};
+  return {"comes", "come",
+          "back on " + trace.NamesOf(last) +
+              (stopped == 0 ? "" : ", but not on " + trace.NamesOf(stopped))};
 }
 
 struct QuorumCourse {
@@ -180,10 +182,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     } else if (!has_steps || failure.empty()) {
       // A table tells what never starts once, in the row without a failure.
       const auto state = states.all().find(stopped->id);
-      AddIfNew(
-          stopped->id,
-          by_course[Nowhere(state != states.all().end() && (state->second.most_promoted > 0 ||
-                                                            state->second.now().serving != 0))]);
+      AddIfNew(stopped->id,
+               by_course[Nowhere(state != states.all().end() && state->second.now().serving != 0)]);
       worst.lasts = true;
     }
   }

@@ -66,7 +66,8 @@ void RecordEffect(CommandEffect effect, std::string_view key) {
 }
 
 void RecordChangeOfFile(std::string_view path) {
-  if (path.starts_with("/etc/corosync")) RecordEffect(CommandEffect::kWritesFile);
+  const bool is_backup = path.starts_with("/etc/corosync/corosync.conf.");
+  if (path.starts_with("/etc/corosync") && !is_backup) RecordEffect(CommandEffect::kWritesFile);
   if (path.ends_with("/run/corosync.pid")) RecordEffect(CommandEffect::kStartsDaemon);
 }
 

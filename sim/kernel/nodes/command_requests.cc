@@ -72,7 +72,9 @@ bool RecordRequestIn(std::string_view ring) {
 void WatchRequestsIn(std::string_view path) {
   constexpr std::string_view kHeader = "header";
   if (!Me().command.exists || !path.starts_with("/dev/shm/qb-")) return;
-  if (path.ends_with("control-cmap") || path.ends_with("control-votequorum"))
+  // The daemons that cmapsim starts set no keys and no votes.
+  const bool is_users = Me().command.source != static_cast<int>(Source::kService);
+  if (is_users && (path.ends_with("control-cmap") || path.ends_with("control-votequorum")))
     RecordEffect(CommandEffect::kUsesSockets);
   if (!path.ends_with(kHeader)) return;
   path.remove_suffix(kHeader.size());

@@ -33,6 +33,7 @@ for command in 'corosync-cfgtool -H' 'pkill -x corosync'; do
 done
 pair 0 "steps: [{stop: b}, {wait: 1s, run: 'echo } >>$conf', on: b}, {wait: 1s, start: b}]"
 prints 'b corosync ends with status'
+pair 2 "steps: [{stop: b}, {run: cp $conf $conf.old, on: b}, {wait: 1s, start: b, corosync: {totem.token: 1}}]"
 cluster 2 'nodes: 2
 corosync: {totem.transport: udpu, totem.token: 1000, system.qb_ipc_type: socket}
 steps: [{run: corosync-quorumtool -e 3}]' --clause=quorum.votes

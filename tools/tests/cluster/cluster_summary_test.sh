@@ -30,12 +30,27 @@ tells 'first runs nowhere: it has target-role=Stopped (first-meta_attributes-tar
 tells 'second runs nowhere: it lacks first on alpha (pair)'
 says 'the fence device ipmi-beta is stopped, and needs a cleanup'
 
-# --- pacemaker declines to fence
+# --- a failed start does not count after a cleanup, and a node's leave is timed
 
 with_cib 0 "$examples/fence-race.xml" 'steps:
+  - {fail: vip, operation: start}
+  - {fail: vip}
+  - {after: 15s, repair: vip}
+  - {run: crm_resource -r vip --meta -p target-role -v Stopped; crm_resource --cleanup}
+  - {after: 20s, stop: beta}' --clause='[rm]*'
+tells 'vip runs nowhere: it has target-role=Stopped'
+says 'members.prompt, members.stable, members.return'
+
+# --- pacemaker declines a request to fence, which then excuses nothing
+
+with_cib 1 "$examples/fence-race.xml" 'steps:
   - {run: crm_attribute -n maintenance-mode -v true}
-  - {after: 2s, kill: beta}'
-in_order 'alpha wants to fence beta' 'alpha does not fence beta: pacemaker manages no resource'
+  - {after: 2s, run: attrd_updater -N alpha -n terminate -U true}
+  - {after: 4s, run: attrd_updater -N alpha -n terminate -D}
+  - {after: 6s, run: crm_attribute -n maintenance-mode -D}
+  - {after: 12s, cut: beta}'
+in_order 'alpha wants to fence alpha' 'alpha does not fence alpha: pacemaker manages no resource' \
+  '! fencing.all-off/race'
 
 # --- a healthy node may be fenced on request
 

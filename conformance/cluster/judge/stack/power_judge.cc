@@ -21,6 +21,8 @@ class PowerJudge : public EventJudge {
       MarkOutvoted();
     if (event.kind == EventKind::kFormed) has_changed_ = has_formed_ = true;
     if (event.kind == EventKind::kStep) OnStep(StepOf(event));
+    // A command ends a loop only by an effect.
+    if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
     if (event.node == kNoNode) return;
     const NodeSet self = Only(event.node);
     switch (event.kind) {
@@ -68,20 +70,21 @@ class PowerJudge : public EventJudge {
  private:
   void OnEffect(NodeSet self, const ev::Effect& done) {
     if (done.effect == CommandEffect::kSignalsDaemon) troubled_ |= self;
-    if (AffectsVotes(done) || done.effect == CommandEffect::kWritesDisk) troubled_ = plan_.all();
+    const bool may_hit_sbd = done.effect == CommandEffect::kWritesDisk && !plan_.sbd.empty();
+    if (AffectsVotes(done) || may_hit_sbd) doubt_ = SentenceOfEffect(done);
   }
 
-  // Whether all nodes that have been reset are back, and reach the others.
-  [[nodiscard]] bool HasRecovered() const {
-    return std::ranges::all_of(resets_, [&](const auto& reset) {
-      return !Has(off_, reset.first) &&
-             (plan_.members() & ~reach_.at(static_cast<size_t>(reset.first))) == 0;
-    });
+  // Whether a command may have made something fail that had worked since the last boot.
+  static bool MayBeOfCommand(const ClusterEvent& event) {
+    if (const auto* failed = event.If<ev::OperationFails>())
+      return failed->operation == "monitor" || failed->operation == "asyncmon";
+    const auto* const done = event.If<ev::Effect>();
+    return done ? AsksDaemonToEnd(*done) || done->signal != 0 : event.kind == EventKind::kSignal;
   }
 
   void OnStep(const ClusterStep& step) {
-    // Only the effects of a command count, so one that runs during a loop does not end it.
-    if (!step.has(StepRow::kIsCommand) || HasRecovered()) resets_.clear();
+    has_new_command_ = step.has(StepRow::kIsCommand);
+    if (!has_new_command_) resets_.clear();
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
     const PlannedResource* const part = plan_.FindResource(step.part);
     if (step.one_way) troubled_ = plan_.all();
@@ -112,6 +115,8 @@ class PowerJudge : public EventJudge {
 
   void JudgeHealth(const ClusterEvent& event, int node, const std::string& how) {
     if (Has(troubled_ | ~running_, node)) return;
+    if (!doubt_.empty())
+      verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
     verdicts_.Find({event.at, node}, "fencing.healthy",
                    "is " + how + ", though nothing has happened to it, and it reaches " +
                        (std::popcount(running_) == 1 ? "all that is left" : "a majority"));
@@ -123,6 +128,7 @@ class PowerJudge : public EventJudge {
   }
 
   void OnPowerOff(const ClusterEvent& event, const ev::Power& power) {
+    has_new_command_ = false;
     // A reset that the plan asks for counts as a step.
     if (power.is_asked) return resets_.clear();
     if (power.cause == PowerCause::kStep || !Has(plan_.members(), event.node)) return;
@@ -153,6 +159,8 @@ class PowerJudge : public EventJudge {
   NodeSet troubled_ = 0;  // at some time there was a reason to fence them
   std::map<int, int> resets_;
   std::map<int, int> fenced_by_;
+  std::string doubt_;  // why any node may have to reset itself; empty: there is no such effect
+  bool has_new_command_ = false;  // since the last reset
   Nanos now_ = 0;
   bool has_formed_ = false;
   bool has_changed_ = false;  // who reaches whom, at this instant

@@ -44,6 +44,27 @@ TEST(PowerJudge, FindsTheThirdResetSinceTheLastStep) {
   EXPECT_EQ(again(twice.Step(29, "freeze: b, for: 9s"), 30).Ids("fencing."), "");
 }
 
+TEST(PowerJudge, LetsOnlyACommandWithAnEffectEndALoop) {
+  for (const std::string operation : {"start", "monitor"}) {
+    MadeUpCluster cluster(3, "");
+    for (const double at : {10, 20, 30}) {
+      cluster.Step(at, "run: date").Event(at, "b", ev::OperationFails{operation, "vip", "error"});
+      cluster = Off(cluster, at + 1, "b", 0).Event(at + 5, "b", ev::Start());
+    }
+    EXPECT_EQ(cluster.Ids("fencing."), operation == "start" ? "fencing.loop" : "");
+  }
+}
+
+TEST(PowerJudge, SaysThatChangedVotesMayExplainAReset) {
+  const auto after = [](CommandEffect effect) {
+    return Off(MadeUpCluster(3, "").Event(1, "a", ev::Effect{effect}), 2, "c")
+        .ResultOf("fencing.healthy");
+  };
+  EXPECT_EQ(after(CommandEffect::kSetsVotes),
+            "not judged from 2.0 s on: the plan has changed votes");
+  EXPECT_EQ(after(CommandEffect::kWritesDisk), "broken");  // there is no sbd
+}
+
 TEST(PowerJudge, CallsOnlyANodeHealthyThatNothingHasTouched) {
   EXPECT_EQ(Off(Parted(3, "c", "ab"), 9, "a").Ids("fencing."), "fencing.healthy");
   EXPECT_EQ(Off(Parted(3, "c", "ab"), 9, "c", 0).Ids("fencing."), "");

@@ -187,6 +187,18 @@ class ResourceJudge : public EventJudge {
     verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "where the resources are", why);
   }
 
+  // With those that commands have enabled or added.
+  [[nodiscard]] std::vector<PlannedResource> PresentResources() const {
+    std::vector<PlannedResource> resources = plan_.resources;
+    for (PlannedResource& one : resources)
+      one.is_enabled =
+          one.is_enabled || states_.all().contains(one.id) || Answer().IsEnabled(one.id);
+    for (const auto& [id, state] : states_.all()) {
+      if (plan_.FindResource(id) == nullptr && Answer().IsEnabled(id)) resources.push_back({id});
+    }
+    return resources;
+  }
+
   void JudgeEnd(TimeAndNode at, Rest rest) {
     if (rest == Rest::kResetLoop) {
       const auto has_place = [](const PlannedResource& one) {
@@ -208,7 +220,7 @@ class ResourceJudge : public EventJudge {
       verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(shutting_down_) + " has not ended");
     // The resources, by id and sentence of their finding. Without an id it is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
-    for (const PlannedResource& resource : plan_.resources) {
+    for (const PlannedResource& resource : PresentResources()) {
       if (resource.is_fence_device()) {
         TellOfDevice(at, resource);
         continue;
@@ -253,7 +265,7 @@ class ResourceJudge : public EventJudge {
     // Without quorum everything stops, which the summary says anyway.
     if (resource.is_enabled && Answer().exists() &&
         std::ranges::any_of(nodes_, &NodeView::quorate) && std::ranges::none_of(nodes_, runs)) {
-      verdicts_.Note({at, ev::Stopped{true, Answer().HasFailed(device), device}});
+      verdicts_.Note({at, ev::Stopped{true, Answer().HasFailed(device).value_or(false), device}});
       return verdicts_.Remark(
           at, "the fence device " + device + " is stopped: " + Answer().WhyStopped(device, false));
     }
@@ -310,7 +322,9 @@ class ResourceJudge : public EventJudge {
               ": its stop has failed on " + trace_.NamesOf(stuck) +
                   ", and pacemaker blocks it until that node is fenced or cleaned up"};
     }
-    for (int i = 0; i < plan_.size() && !resource.forgets_failures; ++i) {
+    const bool is_remembered =
+        !resource.forgets_failures && Answer().HasFailed(resource.id).value_or(true);
+    for (int i = 0; i < plan_.size() && is_remembered; ++i) {
       const auto is_sound = [&](const char* operation) {
         const PartFault fault = FaultAfter(plan_, steps_, resource.id, operation, i);
         return !fault.fails && !fault.hangs && fault.delay == 0;

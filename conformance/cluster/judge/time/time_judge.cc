@@ -44,6 +44,7 @@ class TimeJudge : public EventJudge {
   explicit TimeJudge(Judging& all) : EventJudge(all) {
     if (!case_.rules.must_merge)
       verdicts_.Suspend(0, kTimeClauses, "the nodes have different settings");
+    if (plan_.qnetd >= 0) OnEffect(0, {CommandEffect::kRegistersDevice});
     FollowConditions();
   }
 
@@ -121,8 +122,8 @@ class TimeJudge : public EventJudge {
       Disturb(now_);
     } else if (done.effect == kRegistersDevice) {
       verdicts_.Suspend(now_, "quorum.stale", "the synchronisation waits for a quorum device");
-    } else if (is_timing_key || done.effect == kSignalsDaemon || done.effect == kStartsDaemon ||
-               done.effect == kUsesSockets) {
+    } else if (is_timing_key || AffectsLog(done) || done.effect == kSignalsDaemon ||
+               done.effect == kStartsDaemon || done.effect == kUsesSockets) {
       verdicts_.Suspend(now_, kTimeClauses, SentenceOfEffect(done), "a part of the timing");
     }
   }
@@ -144,14 +145,18 @@ class TimeJudge : public EventJudge {
     // The leave of a second node can come while the others form a ring, and they then drop it.
     const bool leaves =
         step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & running_);
-    const bool parts = step.is_partition() || step.has(StepRow::kEndsSilently) || leaves;
-    if (was_calm && parts && now_ >= held_until_ && !conditions_.loses()) {
-      const bool had_token = held_until_ == 0 || now_ >= held_until_ + timing_.token;
-      notice_ = {.is_leave = leaves,
-                 .earliest = had_token ? now_ + conditions_.earliest_notice() : 0,
-                 .longest = conditions_.latest_notice()};
-      is_new_notice_ = true;
-    }
+    const bool parts =
+        step.is_partition() || step.has(StepRow::kEndsSilently) || (leaves && plan_.cib.empty());
+    if (was_calm && parts) ExpectNotice(leaves);
+  }
+
+  void ExpectNotice(bool is_leave) {
+    if (now_ < held_until_ || conditions_.loses()) return;
+    const bool had_token = held_until_ == 0 || now_ >= held_until_ + timing_.token;
+    notice_ = {.is_leave = is_leave,
+               .earliest = had_token ? now_ + conditions_.earliest_notice() : 0,
+               .longest = conditions_.latest_notice()};
+    is_new_notice_ = true;
   }
 
   void OfNode(const ClusterEvent& event, TimedNode& node) {
@@ -167,7 +172,7 @@ class TimeJudge : public EventJudge {
         return notice_.reset();
       case EventKind::kStop:
         // With a CIB, corosync stops long after its step.
-        if (!is_new_notice_) notice_.reset();
+        if (!plan_.cib.empty()) IsCalm() ? ExpectNotice(/*is_leave=*/true) : notice_.reset();
         stopping_ |= self;
         return Disturb(now_);
       case EventKind::kEnd:

@@ -103,7 +103,9 @@ class VotesJudge : public EventJudge {
 
   void OnEffect(const ClusterEvent& event, const ev::Effect& done) {
     if (done.effect == CommandEffect::kReloads) Reload(event);
-    if (AffectsVotes(done) || done.effect == CommandEffect::kStartsDaemon)
+    // At any change of the nodelist, votequorum computes its expected votes again.
+    if (AffectsVotes(done) || AffectsLog(done) || done.key.starts_with("nodelist.") ||
+        done.effect == CommandEffect::kStartsDaemon)
       Suspend(event, SentenceOfEffect(done));
   }
 

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -31,8 +32,9 @@ void FollowController(int node, const ControllerState& state) {
   if (state.is_coordinator) SetCoordinator(node, *state.is_coordinator);
 }
 
-// Marks the nodes that a step `run` has asked pacemaker or sbd to fence.
-void FollowFencing(int node, const ClusterEvent& event) {
+// Marks the nodes that a step `run` has asked pacemaker or sbd to fence. `terminated`: those that this
+// node's scheduler has last wanted to fence on request.
+void FollowFencing(int node, const ClusterEvent& event, std::set<int>& terminated) {
   if (const auto* request = event.If<ev::FenceRequest>()) {
     TheDevices().has_message_of_step = false;
     const auto is_step = [&](const Thread& thread) {
@@ -41,8 +43,12 @@ void FollowFencing(int node, const ClusterEvent& event) {
     if (std::ranges::any_of(UsedThreads(), is_step))
       DevicesAt(request->target).is_reset_asked = true;
   } else if (const auto* wanted = event.If<ev::FenceWanted>()) {
-    if (wanted->reason == FenceReason::kOfAdministrator)
-      DevicesAt(wanted->target).is_reset_asked = true;
+    const bool is_asked = wanted->reason == FenceReason::kOfAdministrator;
+    if (terminated.erase(wanted->target) != 0 || is_asked)
+      DevicesAt(wanted->target).is_reset_asked = is_asked;
+    if (is_asked) terminated.insert(wanted->target);
+  } else if (event.kind == EventKind::kFenceDeclined) {
+    for (const int target : std::exchange(terminated, {})) DevicesAt(target).is_reset_asked = false;
   } else if (const auto* result = event.If<ev::FenceResult>()) {
     DevicesAt(result->target).is_reset_asked = false;
   } else if (event.kind == EventKind::kPoisonPill && TheDevices().has_message_of_step) {
@@ -63,13 +69,14 @@ std::string_view WithoutHead(std::string_view message) {
   std::vector<std::string> names;
   names.reserve(kMostNodes);
   for (int i = 0; i < TheNodes().count; ++i) names.emplace_back(MachineAt(i).name.data());
+  std::set<int> terminated;
   std::array<char, 2048> bytes;
   for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
     const std::string_view line = WithoutHead({bytes.data(), static_cast<size_t>(size)});
     Note(node, ev::SystemLog{std::string(line)});
     if (const auto event = EventInLog(line, names)) {
       Note(node, *event);
-      FollowFencing(node, *event);
+      FollowFencing(node, *event, terminated);
       if (event->kind == EventKind::kOperationFails) ++TheCluster().failed_operations;
     }
     if (const auto state = NewControllerState(line); state && follows_controller)
