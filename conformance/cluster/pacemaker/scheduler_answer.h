@@ -1,7 +1,7 @@
-// What a DC answers at the end of a run, as XML: the actions that crm_simulate proposes if there were
+// What a DC answers at the end of a run, as XML: the actions that crm_simulate proposes with
 // quorum, the bans and failures that crm_mon lists, and the present configuration.
 //
-//   SchedulerAnswer(output).WhyStopped("vip", false) == "it is banned on alpha (cli-ban-vip-on-alpha)"
+//   SchedulerAnswer(output).WhyStopped("vip", false) == "it is banned on alpha (not-alpha)"
 #pragma once
 
 #include <map>
@@ -13,6 +13,7 @@
 
 #include "conformance/cluster/pacemaker/xml.h"
 #include "sim/plan/cluster/services.h"
+#include "sim/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,7 +1,5 @@
 #include "sim/kernel/nodes/command_events.h"
 
-#include <signal.h>
-
 #include <algorithm>
 #include <array>
 #include <initializer_list>
@@ -52,8 +50,7 @@ void RecordSignal(int pid, int signal) {
   if (receiver == UsedThreads().end() || receiver->command == Me().command) return;
   if (receiver->command.exists)
     return RecordOfCommand(*receiver, "signal", signal, receiver->program.data());
-  // corosync only writes its state to the log at SIGUSR2.
-  if (receiver->runs_init || signal == SIGCONT || signal == SIGUSR2) return;
+  if (receiver->runs_init || !DisturbsDaemon(signal)) return;
   RecordEvent(receiver->node, "effect", {static_cast<int>(CommandEffect::kSignalsDaemon), signal},
               {});
 }
@@ -66,9 +63,8 @@ void RecordEffect(CommandEffect effect, std::string_view key) {
 }
 
 void RecordChangeOfFile(std::string_view path) {
-  const bool is_backup = path.starts_with("/etc/corosync/corosync.conf.");
-  if (path.starts_with("/etc/corosync") && !is_backup) RecordEffect(CommandEffect::kWritesFile);
-  if (path.ends_with("/run/corosync.pid")) RecordEffect(CommandEffect::kStartsDaemon);
+  const auto effect = EffectOfFile(static_cast<Source>(Me().command.source), path);
+  if (effect) RecordEffect(*effect);
 }
 
 void RecordErrorOutput(std::string_view bytes) {

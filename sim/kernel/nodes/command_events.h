@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "sim/trace/cluster/terms.h"
+#include "sim/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace kernel {
@@ -19,8 +19,8 @@ void RecordErrorOutput(std::string_view bytes);
 void RecordChangeOfFile(std::string_view path);
 void RecordEffect(CommandEffect effect, std::string_view key = {});
 
-// A client of corosync puts each request into a ring in shared memory, and then sends one byte on
-// a socket (docs/corosync/wire.md). These two see the file of the ring, and that byte.
+// A client of libqb puts each request into a ring in shared memory, and then sends one byte on
+// a socket. These two see the file of the ring, and that byte.
 void WatchRequestsIn(std::string_view path);
 void RecordRequests();
 

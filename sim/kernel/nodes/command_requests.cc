@@ -1,4 +1,4 @@
-// Records the requests with which a command changes its corosync.
+// Records the requests with which a command changes its node's daemon.
 #include <fcntl.h>
 
 #include <algorithm>
@@ -11,20 +11,6 @@
 namespace cmapsim {
 inline namespace kernel {
 namespace {
-
-struct ChangingRequest {
-  std::string_view ring;
-  uint32_t id;  // from corosync's ipc_*.h
-  CommandEffect effect;
-};
-constexpr ChangingRequest kChangingRequests[] = {
-    {"request-cmap-", 0, CommandEffect::kSetsKey},  // set
-    {"request-cmap-", 1, CommandEffect::kSetsKey},  // delete
-    {"request-cmap-", 3, CommandEffect::kSetsKey},  // increment or decrement
-    {"request-votequorum-", 1, CommandEffect::kSetsVotes},
-    {"request-votequorum-", 2, CommandEffect::kSetsVotes},
-    {"request-votequorum-", 5, CommandEffect::kRegistersDevice},
-    {"request-cfg-", 7, CommandEffect::kReloads}};
 
 // The paths of this process's rings, without "header" or "data". An empty one is free.
 std::array<std::array<char, 96>, 16> request_rings;
@@ -72,10 +58,6 @@ bool RecordRequestIn(std::string_view ring) {
 void WatchRequestsIn(std::string_view path) {
   constexpr std::string_view kHeader = "header";
   if (!Me().command.exists || !path.starts_with("/dev/shm/qb-")) return;
-  // The daemons that cmapsim starts set no keys and no votes.
-  const bool is_users = Me().command.source != static_cast<int>(Source::kService);
-  if (is_users && (path.ends_with("control-cmap") || path.ends_with("control-votequorum")))
-    RecordEffect(CommandEffect::kUsesSockets);
   if (!path.ends_with(kHeader)) return;
   path.remove_suffix(kHeader.size());
   const auto is_its = [&](const ChangingRequest& one) { return path.ends_with(one.ring); };

@@ -37,7 +37,7 @@ struct NodeDevices {
 
 struct DeviceState {
   bool has_bad_paths;        // the first process has set a DiskPath
-  bool has_message_of_step;  // it has written as sbd does, since pacemaker last asked for fencing
+  bool has_message_of_step;  // it has written as sbd does, since the last request to fence
   std::array<NodeDevices, kMostNodes + 1> nodes;
 };
 

@@ -10,7 +10,7 @@
 #include "sim/kernel/shared/policy.h"
 #include "sim/kernel/shared/program_state.h"
 #include "sim/kernel/shared/wait_index.h"
-#include "sim/trace/cluster/terms.h"
+#include "sim/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace kernel {

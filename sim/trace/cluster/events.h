@@ -16,6 +16,7 @@
 
 #include "sim/core/time.h"
 #include "sim/trace/cluster/terms.h"
+#include "sim/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace trace {

@@ -1,7 +1,6 @@
-// What the events of a cluster have in common with its plan and with the kernel.
+// What the events of a cluster have in common with its plan.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string_view>
@@ -31,31 +30,6 @@ enum class Phase : uint8_t {
 inline constexpr std::array<std::string_view, 10> kPhaseNames = {
     "gather", "commit", "recovery", "membership", "sync",
     "cmap",   "cpg",    "quorum",   "votequorum", "ready"};
-
-// The list of the plan that an index is about. A node's own programs follow those of all nodes.
-enum class Source : uint8_t { kStep, kProgram, kOracle, kKey, kService };
-
-// What a command, a call or an initial key of the plan has done to a node.
-enum class CommandEffect : uint8_t {
-  kSetsKey,          // or deletes it; only one for which IsKeyOfDaemon holds
-  kEditsSetting,     // corosync reads a file in which a command has changed this key
-  kSetsVotes,        // or expected votes
-  kUsesSockets,      // as the transport to corosync, on which the kernel does not see its requests
-  kRegistersDevice,  // a quorum device
-  kReloads,
-  kWritesFile,  // in /etc/corosync
-  kSignalsDaemon,
-  kEndsDaemon,  // by corosync_cfg_try_shutdown
-  kStartsDaemon,
-  kWritesDisk,  // a shared one, and not as sbd does
-};
-
-// Whether corosync itself acts on this key of CMAP.
-[[nodiscard]] constexpr bool IsKeyOfDaemon(std::string_view key) {
-  constexpr std::string_view kPrefixes[] = {"totem.",  "quorum.", "nodelist.",           "logging.",
-                                            "uidgid.", "pload.",  "runtime.force_gather"};
-  return std::ranges::any_of(kPrefixes, [&](auto prefix) { return key.starts_with(prefix); });
-}
 
 }  // namespace trace
 }  // namespace cmapsim

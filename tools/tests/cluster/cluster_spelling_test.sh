@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests that harmless commands, and other names of resources, leave the ids of each shipped plan with
-# a finding as they are. The second part (tools/bazel/parts.bzl) has the plans that take long.
+# Tests that harmless commands, and other names of resources, leave the ids of each shipped plan
+# with a finding as they are. The first part (tools/bazel/parts.bzl) has only three plans.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh

@@ -32,8 +32,8 @@ void FollowController(int node, const ControllerState& state) {
   if (state.is_coordinator) SetCoordinator(node, *state.is_coordinator);
 }
 
-// Marks the nodes that a step `run` has asked pacemaker or sbd to fence. `terminated`: those that this
-// node's scheduler has last wanted to fence on request.
+// Marks the nodes that a step `run` has asked pacemaker or sbd to fence. `terminated`: those that
+// this node's scheduler has last wanted to fence on request.
 void FollowFencing(int node, const ClusterEvent& event, std::set<int>& terminated) {
   if (const auto* request = event.If<ev::FenceRequest>()) {
     TheDevices().has_message_of_step = false;
