@@ -194,7 +194,7 @@ class ResourceJudge : public EventJudge {
       one.is_enabled =
           one.is_enabled || states_.all().contains(one.id) || Answer().IsEnabled(one.id);
     for (const auto& [id, state] : states_.all()) {
-      if (plan_.FindResource(id) == nullptr && Answer().IsEnabled(id)) resources.push_back({id});
+      if (plan_.FindResource(id) == nullptr) resources.push_back({id});
     }
     return resources;
   }
