@@ -70,7 +70,9 @@ std::string WithUnlisted(std::string_view configuration, uint64_t unlisted) {
   std::string text;
   while (!configuration.empty()) {
     if (configuration.starts_with(kMark)) configuration.remove_prefix(kMark.size());
-    text += lines.emplace_back(TakeTo(configuration, "\n")).append("\n");
+    const size_t end = std::min(configuration.find('\n'), configuration.size() - 1) + 1;
+    text += lines.emplace_back(configuration.substr(0, end));
+    configuration.remove_prefix(end);
   }
   for (const auto& node : ConfigurationFile(std::exchange(text, {})).Nodes()) {
     if (node.position >= 64 || (unlisted >> node.position & 1) == 0) continue;
