@@ -145,7 +145,8 @@ void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t 
   auto* const mapped = reinterpret_cast<void*>(Counted(LibcCall::mmap, [&](size_t) {
     return reinterpret_cast<intptr_t>(Real().mmap(address, size, protection, flags, fd, offset));
   }));
-  if (InWorld() && mapped != MAP_FAILED) NoteMapping(mapped, size, true);
+  if (InWorld() && mapped != MAP_FAILED)
+    NoteMapping(mapped, size, true, (flags & MAP_ANONYMOUS) == 0);
   if (InWorld()) TraceMapping(WorldLine(LibcCall::mmap), fd, size, mapped == MAP_FAILED);
   return mapped;
 }

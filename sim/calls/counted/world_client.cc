@@ -269,7 +269,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
   line->Field("result", result).End();
 }
 
-void NoteMapping(const void* address, size_t size, bool is_there) {
+void NoteMapping(const void* address, size_t size, bool is_there, bool has_file) {
   if (!TheAdopted().expected) return;
   SetClient(Caller::kHarness);
   auto& mappings = g_world_client->mappings;
@@ -277,13 +277,19 @@ void NoteMapping(const void* address, size_t size, bool is_there) {
   constexpr size_t kPage = 4096;
   size = (size + kPage - 1) & ~(kPage - 1);
   const auto is_inside = [&](const auto& one) {
-    return one.first <= begin && begin + size <= one.first + one.second;
+    return one.first <= begin && begin + size <= one.first + one.second.size;
   };
   const auto is_covered = [&](const auto& one) {
-    return begin <= one.first && one.first + one.second <= begin + size;
+    return begin <= one.first && one.first + one.second.size <= begin + size;
   };
-  if (!is_there) std::erase_if(mappings, is_covered);
-  if (is_there && std::ranges::none_of(mappings, is_inside)) mappings[begin] = size;
+  if (!is_there) {
+    std::erase_if(mappings, is_covered);
+  } else if (const auto outer = std::ranges::find_if(mappings, is_inside);
+             outer != mappings.end()) {
+    outer->second.has_file |= has_file;
+  } else {
+    mappings[begin] = {size, has_file};
+  }
   SetClient(Caller::kClient);
 }
 

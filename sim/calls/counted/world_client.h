@@ -30,6 +30,11 @@ extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
 namespace cmapsim {
 inline namespace calls {
 
+struct GuestMapping {
+  size_t size;
+  bool has_file;  // in some part of it; otherwise it is only memory
+};
+
 struct WorldClient {
   SharedState& shared;
   TraceWriter trace;
@@ -41,7 +46,7 @@ struct WorldClient {
   Injector of_first{trace};                 // faults without `process`
   Injector of_program{trace};               // faults that name this program
   std::array<bool, 1 << 16> counted_fds{};  // by descriptor: on the virtual host it is virtual
-  std::map<uintptr_t, size_t> mappings = {};  // of a guest: their sizes
+  std::map<uintptr_t, GuestMapping> mappings = {};  // by address
   int32_t last_task = 0;
   int64_t calls = 0;                       // of the first process
   uint64_t outputs = 0;                    // cmapsim_outputs at the last call
@@ -116,7 +121,7 @@ void NoteRealCall(LibcCall call, const char* path, int64_t result);
 // The same for calls that store two descriptors in `fds`.
 void NotePair(const int* fds);
 // After mmap(2) and munmap(2).
-void NoteMapping(const void* address, size_t size, bool is_there);
+void NoteMapping(const void* address, size_t size, bool is_there, bool has_file = false);
 // After epoll_ctl(2).
 void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event);
 // What a fault makes of a wait in an epoll: all descriptors are ready for `revents`.

@@ -156,7 +156,8 @@ void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
   ClientTask task(api, *this, g_world_client->trace);
   const int64_t blocks = g_program_blocks;
   task.Run(plan_);
-  if (TheConfig().traces) NoteLeft(counts_blocks ? g_program_blocks - blocks : 0);
+  if (TheConfig().traces)
+    NoteLeft(counts_blocks ? std::optional(g_program_blocks - blocks) : std::nullopt);
   End("finished");
 }
 

@@ -35,15 +35,17 @@ int64_t OccurredInWorld(const Fault& fault) {
   return counter.Occurred(fault);
 }
 
-void NoteLeft(int64_t heap_blocks) {
+void NoteLeft(std::optional<int64_t> heap_blocks) {
   const ServiceLeft left = LeftInService();
   std::string fields = "fds=" + std::to_string(TheProgram().open_fds);
   const auto add = [&fields](const char* name, int64_t count) {
     fields.append(" ").append(name).append("=").append(std::to_string(count));
   };
-  add("maps", std::ssize(g_world_client->mappings));
+  add("maps", std::ranges::count_if(g_world_client->mappings, [&](const auto& one) {
+        return heap_blocks || one.second.has_file;
+      }));
   add("files", left.files);
-  add("heap_blocks", heap_blocks);
+  add("heap_blocks", heap_blocks.value_or(0));
   add("connections", left.connections);
   // Both are rare, so traces leave out a 0.
   if (left.empty_folders > 0) add("empty_folders", left.empty_folders);

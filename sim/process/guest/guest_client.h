@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
@@ -19,8 +20,9 @@ void SleepInWorld(Nanos duration_ns);
 // How often it has happened so far what the `nth` of this fault of the host counts.
 [[nodiscard]] int64_t OccurredInWorld(const Fault& fault);
 
-// Notes what the guest has left open, for the trace's line `left`.
-void NoteLeft(int64_t heap_blocks);
+// Notes what the guest has left open, for the trace's line `left`. Without `heap_blocks`, memory
+// does not count, nor do mappings without a file: a language's runtime has its heap in them.
+void NoteLeft(std::optional<int64_t> heap_blocks);
 
 }  // namespace process
 }  // namespace cmapsim
