@@ -40,33 +40,16 @@ const TypeRow* FindRow(ValueType type) {
 
 bool IsInteger(ValueType type) { return type >= ValueType::kInt8 && type <= ValueType::kUInt64; }
 
-// Converts a payload to a number. CMAP has the byte order of x86-64.
-template <typename T>
-T FromBytes(std::string_view bytes) {
-  T number;
-  std::memcpy(&number, bytes.data(), sizeof number);
-  return number;
-}
+// For integer types: signed and unsigned ones take turns.
+bool IsSigned(ValueType type) { return static_cast<int>(type) % 2 == 1; }
 
-uint64_t UnsignedFromBytes(std::string_view bytes) {
+// CMAP has the byte order of x86-64.
+void AppendInteger(ValueType type, std::string_view bytes, std::string& out) {
   uint64_t number = 0;
   std::memcpy(&number, bytes.data(), bytes.size());
-  return number;
-}
-
-void AppendInteger(ValueType type, std::string_view bytes, std::string& out) {
-  switch (type) {
-    case ValueType::kInt8:
-      return AppendNumber(FromBytes<int8_t>(bytes), out);
-    case ValueType::kInt16:
-      return AppendNumber(FromBytes<int16_t>(bytes), out);
-    case ValueType::kInt32:
-      return AppendNumber(FromBytes<int32_t>(bytes), out);
-    case ValueType::kInt64:
-      return AppendNumber(FromBytes<int64_t>(bytes), out);
-    default:
-      return AppendNumber(UnsignedFromBytes(bytes), out);
-  }
+  if (!IsSigned(type)) return AppendNumber(number, out);
+  const size_t unused_bits = 64 - 8 * bytes.size();
+  AppendNumber(static_cast<int64_t>(number << unused_bits) >> unused_bits, out);
 }
 
 // 0x3f800000: two digits for each byte of the payload, so that the text shows the width.
@@ -153,32 +136,13 @@ std::optional<std::string> ParsePayload(bool quoted, std::string_view text) {
   return std::string(*count, bytes->front());
 }
 
-template <typename T>
-std::optional<Value> ParseIntegerAs(ValueType type, std::string_view text) {
-  const auto number = ParseNumber<T>(text);
-  if (!number) return std::nullopt;
-  return Value::Integer(type, static_cast<uint64_t>(*number));
-}
-
+// `Wide` is int64_t or uint64_t, as the type has a sign or not.
+template <typename Wide>
 std::optional<Value> ParseInteger(ValueType type, std::string_view text) {
-  switch (type) {
-    case ValueType::kInt8:
-      return ParseIntegerAs<int8_t>(type, text);
-    case ValueType::kUInt8:
-      return ParseIntegerAs<uint8_t>(type, text);
-    case ValueType::kInt16:
-      return ParseIntegerAs<int16_t>(type, text);
-    case ValueType::kUInt16:
-      return ParseIntegerAs<uint16_t>(type, text);
-    case ValueType::kInt32:
-      return ParseIntegerAs<int32_t>(type, text);
-    case ValueType::kUInt32:
-      return ParseIntegerAs<uint32_t>(type, text);
-    case ValueType::kInt64:
-      return ParseIntegerAs<int64_t>(type, text);
-    default:
-      return ParseIntegerAs<uint64_t>(type, text);
-  }
+  const auto number = ParseNumber<Wide>(text);
+  const size_t unused_bits = 64 - 8 * FixedValueSize(type);
+  if (!number || (*number << unused_bits) >> unused_bits != *number) return std::nullopt;
+  return Value::Integer(type, static_cast<uint64_t>(*number));
 }
 
 std::optional<Value> ParseBitPattern(ValueType type, std::string_view text) {
@@ -241,7 +205,8 @@ std::optional<Value> ParseValue(std::string_view text) {
   const std::string_view rest = text.substr(separator + 1);
 
   if (text[separator] == ':') {
-    if (IsInteger(*type)) return ParseInteger(*type, rest);
+    if (IsInteger(*type) && IsSigned(*type)) return ParseInteger<int64_t>(*type, rest);
+    if (IsInteger(*type)) return ParseInteger<uint64_t>(*type, rest);
     if (FixedValueSize(*type) != 0) return ParseBitPattern(*type, rest);
     if (*type != ValueType::kString && *type != ValueType::kBinary) return std::nullopt;
   }
