@@ -1,7 +1,5 @@
 #include "sim/core/time.h"
 
-#include <array>
-
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -9,42 +7,22 @@ inline namespace core {
 namespace {
 
 struct Unit {
-  std::string_view name;
   Nanos ns;
+  std::string_view name;
+  std::string_view other_names;  // "1M" and "1S" are refused, because M may be a month
 };
 
 // Largest first: FormatDuration takes the first that divides.
-constexpr std::array<Unit, 7> kUnits = {{{"d", kDay},
-                                         {"h", kHour},
-                                         {"m", 60 * kSecond},
-                                         {"s", kSecond},
-                                         {"ms", kMillisecond},
-                                         {"us", kMicrosecond},
-                                         {"ns", 1}}};
+constexpr Unit kUnits[] = {{kDay, "d", "day days"},
+                           {kHour, "h", "hr hrs hour hours"},
+                           {60 * kSecond, "m", "min mins minute minutes"},
+                           {kSecond, "s", "sec secs second seconds"},
+                           {kMillisecond, "ms", "msec"},
+                           {kMicrosecond, "us", "usec \u00b5s \u03bcs"},
+                           {1, "ns", "nsec"}};
 
 // Sums of two durations or instants must not overflow.
 constexpr uint64_t kEndOfTime = uint64_t{1} << 62;
-
-// Other names of the units. "1M" and "1S" are refused, because M may be a month.
-constexpr std::array<Unit, 19> kOtherUnits = {{{"day", kDay},
-                                               {"days", kDay},
-                                               {"hr", kHour},
-                                               {"hrs", kHour},
-                                               {"hour", kHour},
-                                               {"hours", kHour},
-                                               {"min", 60 * kSecond},
-                                               {"mins", 60 * kSecond},
-                                               {"minute", 60 * kSecond},
-                                               {"minutes", 60 * kSecond},
-                                               {"sec", kSecond},
-                                               {"secs", kSecond},
-                                               {"second", kSecond},
-                                               {"seconds", kSecond},
-                                               {"msec", kMillisecond},
-                                               {"usec", kMicrosecond},
-                                               {"\u00b5s", kMicrosecond},
-                                               {"\u03bcs", kMicrosecond},
-                                               {"nsec", 1}}};
 
 constexpr std::string_view kDigits = "0123456789";
 
@@ -58,9 +36,9 @@ std::string_view TakeFirst(std::string_view& text, size_t size) {
 Nanos UnitOf(std::string_view name) {
   for (const Unit& unit : kUnits) {
     if (unit.name == name) return unit.ns;
-  }
-  for (const Unit& unit : kOtherUnits) {
-    if (unit.name == name) return unit.ns;
+    for (std::string_view others = unit.other_names; !others.empty();) {
+      if (TakeTo(others, " ") == name) return unit.ns;
+    }
   }
   return 0;
 }
