@@ -17,20 +17,6 @@ constexpr std::array<bool, 256> kStandsForItself = [] {
   return table;
 }();
 
-int HexDigit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
-// The byte that two digits spell, or -1.
-int HexByte(char high, char low) {
-  const int high_digit = HexDigit(high);
-  const int low_digit = HexDigit(low);
-  return high_digit < 0 || low_digit < 0 ? -1 : high_digit * 16 + low_digit;
-}
-
 void AppendHexByte(uint8_t byte, std::string& out) {
   out += kHexDigits[byte >> 4];
   out += kHexDigits[byte & 15];
@@ -47,9 +33,9 @@ std::optional<std::string> ParseHex(std::string_view text) {
   std::string bytes;
   bytes.reserve(text.size() / 2);
   for (size_t i = 0; i < text.size(); i += 2) {
-    const int byte = HexByte(text[i], text[i + 1]);
-    if (byte < 0) return std::nullopt;
-    bytes += static_cast<char>(byte);
+    const auto byte = ParseNumber<uint8_t>(text.substr(i, 2), 16);
+    if (!byte) return std::nullopt;
+    bytes += static_cast<char>(*byte);
   }
   return bytes;
 }
@@ -75,9 +61,9 @@ std::optional<std::string> Unescape(std::string_view text) {
       continue;
     }
     if (text.size() - i < 4 || text[i + 1] != 'x') return std::nullopt;
-    const int byte = HexByte(text[i + 2], text[i + 3]);
-    if (byte < 0) return std::nullopt;
-    bytes += static_cast<char>(byte);
+    const auto byte = ParseNumber<uint8_t>(text.substr(i + 2, 2), 16);
+    if (!byte) return std::nullopt;
+    bytes += static_cast<char>(*byte);
     i += 3;
   }
   return bytes;

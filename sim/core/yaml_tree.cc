@@ -34,11 +34,7 @@ bool HasHighByteEscape(std::string_view source, size_t at) {
     if (source[i] != '\\') continue;
     ++i;
     if (i + 1 >= source.size() || source[i] != 'x') continue;
-    const char digit = source[i + 1];
-    if (digit == '8' || digit == '9' || (digit >= 'a' && digit <= 'f') ||
-        (digit >= 'A' && digit <= 'F')) {
-      return true;
-    }
+    if (ParseNumber<uint8_t>(source.substr(i + 1, 1), 16) >= 8) return true;
   }
   return false;
 }
@@ -292,14 +288,8 @@ std::string AtCause(std::string_view text, std::string_view file_name, int line,
 }
 
 std::string AtPlace(std::string_view file_name, int line, int column, std::string_view message) {
-  std::string text(file_name);
-  for (const int number : {line, column}) {
-    text += ':';
-    AppendNumber(number, text);
-  }
-  text += ": ";
-  text += message;
-  return text;
+  const std::string place = ":" + std::to_string(line) + ":" + std::to_string(column) + ": ";
+  return std::string(file_name).append(place).append(message);
 }
 
 }  // namespace core
