@@ -48,7 +48,8 @@ void AppendEscaped(std::string_view bytes, std::string& out);
 [[nodiscard]] std::optional<std::string> Unescape(std::string_view text);
 
 // What stands before the first of `separators`, or all of it. Both are then gone from `text`.
-[[nodiscard]] inline std::string_view TakeTo(std::string_view& text, std::string_view separators) {
+[[nodiscard]] constexpr std::string_view TakeTo(std::string_view& text,
+                                                std::string_view separators) {
   const size_t end = std::min(text.find_first_of(separators), text.size());
   const std::string_view taken = text.substr(0, end);
   text.remove_prefix(std::min(end + 1, text.size()));
@@ -64,8 +65,8 @@ void AppendEscaped(std::string_view bytes, std::string& out);
   return parts;
 }
 
-[[nodiscard]] inline std::string_view Trimmed(std::string_view text,
-                                              std::string_view blanks = " \t\r") {
+[[nodiscard]] constexpr std::string_view Trimmed(std::string_view text,
+                                                 std::string_view blanks = " \t\r") {
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
   return text.substr(0, text.find_last_not_of(blanks) + 1);
 }

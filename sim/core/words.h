@@ -4,6 +4,7 @@
 //   Suggestion("?", {"shm", "socket"}) == "expected one of shm, socket"
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <span>
 #include <string>
@@ -11,6 +12,14 @@
 
 namespace cmapsim {
 inline namespace core {
+
+// The index of `word` in `words`.
+[[nodiscard]] inline std::optional<size_t> FindWord(std::string_view word,
+                                                    std::span<const std::string_view> words) {
+  const auto found = std::ranges::find(words, word);
+  if (found == words.end()) return std::nullopt;
+  return static_cast<size_t>(found - words.begin());
+}
 
 // The known word that the user most likely meant, or nothing if no word is similar.
 [[nodiscard]] std::optional<std::string_view> NearestWord(std::string_view word,

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/core/text.h"
+#include "sim/core/words.h"
 
 namespace cmapsim {
 inline namespace plan {
@@ -31,40 +32,29 @@ constexpr std::string_view kErrnos[] = {
 #undef CMAPSIM_CALL
 };
 
-struct Named {
-  int number;
-  std::string_view name;
-};
+// Defines the numbers, and their names as one text: "E2BIG, EACCES, ...".
+#define CMAPSIM_ERRNOS(...)                     \
+  constexpr int kNamedErrnos[] = {__VA_ARGS__}; \
+  constexpr std::string_view kErrnoText = #__VA_ARGS__
 
 // The errnos that the calls' manual pages name, or that libqb or corosync translate. Each number
 // has one name: EWOULDBLOCK is EAGAIN, and EOPNOTSUPP is ENOTSUP.
-constexpr Named kErrnoTable[] = {
-#define CMAPSIM_X(name) {name, #name},
-    CMAPSIM_X(E2BIG) CMAPSIM_X(EACCES) CMAPSIM_X(EADDRINUSE) CMAPSIM_X(EADDRNOTAVAIL) CMAPSIM_X(
-        EAFNOSUPPORT) CMAPSIM_X(EAGAIN) CMAPSIM_X(EALREADY) CMAPSIM_X(EBADE) CMAPSIM_X(EBADF)
-        CMAPSIM_X(EBADMSG) CMAPSIM_X(EBUSY) CMAPSIM_X(ECANCELED) CMAPSIM_X(ECHILD) CMAPSIM_X(
-            ECONNABORTED) CMAPSIM_X(ECONNREFUSED) CMAPSIM_X(ECONNRESET) CMAPSIM_X(EDEADLK)
-            CMAPSIM_X(EDESTADDRREQ) CMAPSIM_X(EDOM) CMAPSIM_X(EDQUOT) CMAPSIM_X(EEXIST) CMAPSIM_X(
-                EFAULT) CMAPSIM_X(EFBIG) CMAPSIM_X(EHOSTUNREACH) CMAPSIM_X(EINPROGRESS)
-                CMAPSIM_X(EINTR) CMAPSIM_X(EINVAL) CMAPSIM_X(EIO) CMAPSIM_X(EISCONN) CMAPSIM_X(
-                    EISDIR) CMAPSIM_X(ELOOP) CMAPSIM_X(EMFILE) CMAPSIM_X(EMLINK) CMAPSIM_X(EMSGSIZE)
-                    CMAPSIM_X(ENAMETOOLONG) CMAPSIM_X(ENETUNREACH) CMAPSIM_X(ENFILE)
-                        CMAPSIM_X(ENOBUFS) CMAPSIM_X(ENODATA) CMAPSIM_X(ENODEV) CMAPSIM_X(ENOENT)
-                            CMAPSIM_X(ENOLCK) CMAPSIM_X(ENOMEM) CMAPSIM_X(ENOMSG) CMAPSIM_X(ENOPKG)
-                                CMAPSIM_X(ENOPROTOOPT) CMAPSIM_X(ENOSPC) CMAPSIM_X(ENOSYS)
-                                    CMAPSIM_X(ENOTCONN) CMAPSIM_X(ENOTDIR) CMAPSIM_X(ENOTEMPTY)
-                                        CMAPSIM_X(ENOTSOCK) CMAPSIM_X(ENOTSUP) CMAPSIM_X(ENOTTY)
-                                            CMAPSIM_X(ENXIO) CMAPSIM_X(EOVERFLOW) CMAPSIM_X(EPERM)
-                                                CMAPSIM_X(EPIPE) CMAPSIM_X(EPROTO)
-                                                    CMAPSIM_X(EPROTONOSUPPORT) CMAPSIM_X(EPROTOTYPE)
-                                                        CMAPSIM_X(ERANGE) CMAPSIM_X(EROFS)
-                                                            CMAPSIM_X(ESHUTDOWN) CMAPSIM_X(ESPIPE)
-                                                                CMAPSIM_X(ESRCH) CMAPSIM_X(ETIME)
-                                                                    CMAPSIM_X(ETIMEDOUT)
-                                                                        CMAPSIM_X(ETXTBSY)
-                                                                            CMAPSIM_X(EXDEV)
-#undef CMAPSIM_X
-};
+CMAPSIM_ERRNOS(E2BIG, EACCES, EADDRINUSE, EADDRNOTAVAIL, EAFNOSUPPORT, EAGAIN, EALREADY, EBADE,
+               EBADF, EBADMSG, EBUSY, ECANCELED, ECHILD, ECONNABORTED, ECONNREFUSED, ECONNRESET,
+               EDEADLK, EDESTADDRREQ, EDOM, EDQUOT, EEXIST, EFAULT, EFBIG, EHOSTUNREACH,
+               EINPROGRESS, EINTR, EINVAL, EIO, EISCONN, EISDIR, ELOOP, EMFILE, EMLINK, EMSGSIZE,
+               ENAMETOOLONG, ENETUNREACH, ENFILE, ENOBUFS, ENODATA, ENODEV, ENOENT, ENOLCK, ENOMEM,
+               ENOMSG, ENOPKG, ENOPROTOOPT, ENOSPC, ENOSYS, ENOTCONN, ENOTDIR, ENOTEMPTY, ENOTSOCK,
+               ENOTSUP, ENOTTY, ENXIO, EOVERFLOW, EPERM, EPIPE, EPROTO, EPROTONOSUPPORT, EPROTOTYPE,
+               ERANGE, EROFS, ESHUTDOWN, ESPIPE, ESRCH, ETIME, ETIMEDOUT, ETXTBSY, EXDEV);
+#undef CMAPSIM_ERRNOS
+
+constexpr auto kErrnoNames = [] {
+  std::array<std::string_view, std::size(kNamedErrnos)> names;
+  std::string_view rest = kErrnoText;
+  for (std::string_view& name : names) name = Trimmed(TakeTo(rest, ","));
+  return names;
+}();
 
 // The errnos that corosync 3.1.7's qb_to_cs_error and libqb 2.0.6's client distinguish.
 constexpr int kTranslated[] = {E2BIG,  EACCES,       EAGAIN,     EBADE,    EBADF,    EBADMSG,
@@ -93,10 +83,7 @@ CallErrnos SplitErrnos(std::string_view text) {
   // A call without documented errnos cannot fail, so it gets no others either.
   if (errnos.documented.empty()) return errnos;
   for (const int error : kTranslated) {
-    if (std::find(errnos.documented.begin(), errnos.documented.end(), error) ==
-        errnos.documented.end()) {
-      errnos.robustness.push_back(error);
-    }
+    if (std::ranges::count(errnos.documented, error) == 0) errnos.robustness.push_back(error);
   }
   return errnos;
 }
@@ -115,9 +102,8 @@ const CallErrnos& ErrnosOf(LibcCall call) {
 std::string_view LibcCallName(LibcCall call) { return kNames[static_cast<size_t>(call)]; }
 
 std::optional<LibcCall> ParseLibcCall(std::string_view name) {
-  const auto* const at = std::find(std::begin(kNames), std::end(kNames), name);
-  if (at == std::end(kNames)) return std::nullopt;
-  return static_cast<LibcCall>(at - std::begin(kNames));
+  const auto at = FindWord(name, kNames);
+  return at ? std::optional(static_cast<LibcCall>(*at)) : std::nullopt;
 }
 
 std::span<const std::string_view> LibcCallNames() { return kNames; }
@@ -130,30 +116,19 @@ std::span<const int> DocumentedErrnos(LibcCall call) { return ErrnosOf(call).doc
 std::span<const int> RobustnessErrnos(LibcCall call) { return ErrnosOf(call).robustness; }
 
 std::string ErrnoName(int error) {
-  for (const Named& row : kErrnoTable) {
-    if (row.number == error) return std::string(row.name);
-  }
-  return std::to_string(error);
+  const auto* const at = std::ranges::find(kNamedErrnos, error);
+  if (at == std::end(kNamedErrnos)) return std::to_string(error);
+  return std::string(kErrnoNames[static_cast<size_t>(at - kNamedErrnos)]);
 }
 
 std::optional<int> ParseErrno(std::string_view name) {
   if (name == "EWOULDBLOCK") return EWOULDBLOCK;
   if (name == "EOPNOTSUPP") return EOPNOTSUPP;
-  for (const Named& row : kErrnoTable) {
-    if (row.name == name) return row.number;
-  }
-  return std::nullopt;
+  const auto at = FindWord(name, kErrnoNames);
+  return at ? std::optional(kNamedErrnos[*at]) : std::nullopt;
 }
 
-std::span<const std::string_view> ErrnoNames() {
-  static const auto kAll = [] {
-    std::array<std::string_view, std::size(kErrnoTable)> all;
-    std::transform(std::begin(kErrnoTable), std::end(kErrnoTable), all.begin(),
-                   [](const Named& row) { return row.name; });
-    return all;
-  }();
-  return kAll;
-}
+std::span<const std::string_view> ErrnoNames() { return kErrnoNames; }
 
 std::string SignalName(int signal) {
   if (signal < 1 || signal > static_cast<int>(std::size(kSignals))) return std::to_string(signal);
@@ -161,9 +136,8 @@ std::string SignalName(int signal) {
 }
 
 std::optional<int> ParseSignal(std::string_view name) {
-  const auto* const at = std::find(std::begin(kSignals), std::end(kSignals), name);
-  if (at == std::end(kSignals)) return std::nullopt;
-  return static_cast<int>(at - std::begin(kSignals)) + 1;
+  const auto at = FindWord(name, kSignals);
+  return at ? std::optional(static_cast<int>(*at) + 1) : std::nullopt;
 }
 
 std::span<const std::string_view> SignalNames() { return kSignals; }

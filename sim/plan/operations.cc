@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/core/words.h"
+
 namespace cmapsim {
 inline namespace plan {
 namespace {
@@ -21,9 +23,8 @@ std::optional<ValueType> TypeOn(Page page, Op op) {
 }  // namespace
 
 std::optional<Op> ParseOp(std::string_view name) {
-  const auto at = std::find(kOpNames.begin(), kOpNames.end(), name);
-  if (at == kOpNames.end()) return std::nullopt;
-  return static_cast<Op>(at - kOpNames.begin());
+  const auto at = FindWord(name, kOpNames);
+  return at ? std::optional(static_cast<Op>(*at)) : std::nullopt;
 }
 
 std::span<const std::string_view> OpNames() { return kOpNames; }

@@ -75,9 +75,9 @@ int32_t Word::Read(const YamlNode& node) const {
     FailExpected(node, JoinWords(words) + (or_number ? " or a number" : ""));
   }
   if (const auto number = ParseAnyNumber<int32_t>(node.text); number && or_number) return *number;
-  const auto found = std::find(words.begin(), words.end(), node.text);
-  if (found == words.end()) FailUnknown(node, what, node.text, words);
-  return first + static_cast<int32_t>(found - words.begin());
+  const auto found = FindWord(node.text, words);
+  if (!found) FailUnknown(node, what, node.text, words);
+  return first + static_cast<int32_t>(*found);
 }
 
 bool Null::Read(const YamlNode& node) {

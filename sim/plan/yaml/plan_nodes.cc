@@ -36,12 +36,6 @@ std::string Describe(const YamlNode& node) {
   return {};
 }
 
-std::optional<size_t> FindWord(std::string_view word, std::span<const std::string_view> words) {
-  const auto found = std::find(words.begin(), words.end(), word);
-  if (found == words.end()) return std::nullopt;
-  return static_cast<size_t>(found - words.begin());
-}
-
 }  // namespace
 
 void Fail(const YamlNode& node, std::string message) {
