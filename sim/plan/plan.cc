@@ -66,10 +66,9 @@ bool IsOnlySimulated(const Step& step) {
 bool IsOnlySimulated(const Plan& plan) {
   const auto is_statistic = [](const FirstKey& key) { return key.map == kStatsMap; };
   if (!plan.added_keys.empty()) return true;
-  if (plan.keys && std::any_of(plan.keys->begin(), plan.keys->end(), is_statistic)) return true;
-  const std::vector<const Step*> steps = StepsById(plan);
-  return std::any_of(steps.begin(), steps.end(),
-                     [](const Step* step) { return IsOnlySimulated(*step); });
+  if (plan.keys && std::ranges::any_of(*plan.keys, is_statistic)) return true;
+  return std::ranges::any_of(StepsById(plan),
+                             [](const Step* step) { return IsOnlySimulated(*step); });
 }
 
 bool FitsShortcut(ValueType type, const Value& value) {

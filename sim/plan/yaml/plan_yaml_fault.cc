@@ -99,22 +99,17 @@ void AppendFault(const Fault& fault, std::string& out) {
   const FaultRow& row = RowOf(fault.kind);
   out += "{fault: " + FaultName(fault);
   if (fault.from > 0) {
-    out += ", from: ";
-    AppendNumber(fault.from, out);
+    out += ", from: " + std::to_string(fault.from);
   } else if (fault.one_in > 0) {
-    out += ", one_in: ";
-    AppendNumber(fault.one_in, out);
+    out += ", one_in: " + std::to_string(fault.one_in);
   } else {
-    out += ", nth: ";
-    AppendNumber(fault.nth, out);
+    out += ", nth: " + std::to_string(fault.nth);
   }
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     const auto field = static_cast<FaultField>(i);
     if (!row.Takes(field)) continue;
     if (field == FaultField::kCall && fault.call == LibcCall::kCount) continue;
-    out += ", ";
-    out += FaultFieldNames()[i];
-    out += ": ";
+    out.append(", ").append(FaultFieldNames()[i]).append(": ");
     VisitField(field, fault, [&out](auto member, const auto& form) { out += form.Text(member); });
   }
   if (fault.process[0] != '\0') out.append(", process: \"").append(fault.process.data()) += '"';

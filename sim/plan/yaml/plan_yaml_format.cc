@@ -88,9 +88,7 @@ void AppendStep(const Step& step, std::string& out) {
   for (size_t i = 0; i < StepFieldNames().size(); ++i) {
     const auto field = static_cast<StepField>(i);
     if (!(takes & Bit(field)) || !IsWritten(field, step)) continue;
-    out += ", ";
-    out += StepFieldNames()[i];
-    out += ": ";
+    out.append(", ").append(StepFieldNames()[i]).append(": ");
     VisitField(field, step,
                [&out](const auto& member, const auto& form) { AppendMember(form, member, out); });
   }
@@ -98,9 +96,7 @@ void AppendStep(const Step& step, std::string& out) {
 }
 
 void AppendFirstKey(const FirstKey& first, std::string& out) {
-  out += "{key: ";
-  AppendKey(first.key, out);
-  out += ", value: " + FormatValue(first.value);
+  out += "{key: " + form::Key::Text(first.key) + ", value: " + FormatValue(first.value);
   if (first.read_only) out += ", read_only: true";
   if (first.map != MapOfKey(first.key)) out += ", map: " + form::kKnownMap.Text(first.map);
   out += '}';
@@ -144,11 +140,8 @@ void AppendList(std::string_view name, const std::vector<T>& list, Append append
 }  // namespace
 
 std::string FormatPlan(const Plan& plan) {
-  std::string out = "cmapsim: 1\nseed: ";
-  AppendNumber(plan.seed, out);
-  out += "\ntransport: ";
-  out += TransportName(plan.transport);
-  out += '\n';
+  std::string out = "cmapsim: 1\nseed: " + std::to_string(plan.seed);
+  out.append("\ntransport: ").append(TransportName(plan.transport)) += '\n';
   if (plan.corosync != kUsualRelease) {
     out.append("corosync: ").append(RowOf(plan.corosync).version) += '\n';
   }

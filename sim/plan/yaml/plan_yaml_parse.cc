@@ -29,8 +29,6 @@ class PlanReader {
   FirstKey ReadFirstKey(const YamlNode& node);
   std::vector<FirstKey> ReadFirstKeys(const YamlNode& node);
   Task ReadTask(const YamlNode& node);
-  Schedule ReadSchedule(const YamlNode& node);
-  std::optional<Nanos> ReadClock(const YamlNode& node);
   void CheckTasks(const Plan& plan) const;
   std::vector<Step> ReadSteps(const YamlNode& node);
   Step ReadStep(const YamlNode& node);
@@ -270,7 +268,7 @@ Task PlanReader::ReadTask(const YamlNode& node) {
   return task;
 }
 
-Schedule PlanReader::ReadSchedule(const YamlNode& node) {
+Schedule ReadSchedule(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"one_in", "switches"};
   static constexpr std::string_view kSwitchNames[] = {"at", "task"};
   const Fields fields(node, kNames, "a schedule");
@@ -289,7 +287,7 @@ Schedule PlanReader::ReadSchedule(const YamlNode& node) {
 }
 
 // {reading: 1ns}
-std::optional<Nanos> PlanReader::ReadClock(const YamlNode& node) {
+Nanos ReadClock(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"reading"};
   const Fields fields(node, kNames, "the clock");
   const YamlNode& reading = fields.Needed(0);
