@@ -139,10 +139,6 @@ void StatsMap::ClearNumbers(std::string_view prefix) {
   }
 }
 
-void StatsMap::Remove(std::string_view prefix) {
-  for (const std::string& key : KeysBelow(prefix)) Delete(key);
-}
-
 CsError StatsMap::SetByClient(ConnectionId by, std::string_view key, ValueType, std::string_view) {
   if (!IsClear(key)) return CsError::kAccess;
   const std::string_view what = key.substr(std::string_view("stats.clear.").size());
@@ -157,7 +153,9 @@ CsError StatsMap::SetByClient(ConnectionId by, std::string_view key, ValueType, 
     ClearNumbers("stats.srp.");
   }
   if (connections) ClearConnections(by);
-  if (pauses) Remove("stats.schedmiss.");
+  if (pauses) {
+    for (const std::string& pause : KeysBelow("stats.schedmiss.")) Delete(pause);
+  }
   return links || totem || connections || pauses ? CsError::kOk : CsError::kNotSupported;
 }
 

@@ -76,7 +76,6 @@ class StatsMap final : public Map {
   void ClearConnections(ConnectionId by);
   // Sets all numbers below the prefix to 0, except those that describe the state of a link.
   void ClearNumbers(std::string_view prefix);
-  void Remove(std::string_view prefix);
   [[nodiscard]] std::vector<std::string> KeysBelow(std::string_view prefix) const;
   // Reads the value of a key into `value_`. Returns false if the key has no value any more.
   bool Read(std::optional<ConnectionId> by, std::string_view key, ValueType& type);
