@@ -2,11 +2,9 @@
 
 #include <poll.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
-#include <algorithm>
-#include <cstring>
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace corosync {
@@ -52,11 +50,7 @@ HandshakeResult Ask(int fd, int timeout_ms, Transport* transport) {
 int ConnectTo(std::string_view service) {
   const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (fd < 0) return -1;
-  sockaddr_un address{};
-  address.sun_family = AF_UNIX;
-  // An abstract name, padded with zeros to the full length. The zeros are part of the name.
-  memcpy(address.sun_path + 1, service.data(),
-         std::min(service.size(), sizeof address.sun_path - 1));
+  const sockaddr_un address = AbstractAddress(service);
   if (connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) return fd;
   close(fd);
   return -1;

@@ -1,12 +1,11 @@
 #include "sim/server/other_services.h"
 
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstring>
 
+#include "sim/core/process/files.h"
 #include "sim/wire/setup.h"
 
 namespace cmapsim::server {
@@ -23,9 +22,7 @@ OtherServices::~OtherServices() {
 
 void OtherServices::Listen() {
   for (const std::string name : {"cfg", "cpg", "pload", "quorum", "votequorum"}) {
-    sockaddr_un address = {};
-    address.sun_family = AF_UNIX;
-    std::memcpy(address.sun_path + 1, name.data(), name.size());
+    const sockaddr_un address = AbstractAddress(name);
     const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     const auto* const at = reinterpret_cast<const sockaddr*>(&address);
     if (fd >= 0 && bind(fd, at, sizeof address) == 0 && listen(fd, SOMAXCONN) == 0) {
@@ -46,8 +43,7 @@ void OtherServices::Refuse(int listener) {
   Service& service = listeners_.at(listener);
   if (!std::exchange(service.said, true)) say_(service.name);
   std::string response(wire::kSetupResponseSize, '\0');
-  wire::WriteSetupResponse({.error = -ECONNREFUSED, .request = {}, .response = {}, .event = {}},
-                           response.data());
+  wire::WriteSetupResponse({.error = -ECONNREFUSED}, response.data());
   for (int fd = 0; (fd = accept4(listener, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK)) >= 0;) {
     static_cast<void>(send(fd, response.data(), response.size(), MSG_NOSIGNAL));
     refused_.push_back(fd);

@@ -18,6 +18,7 @@
 
 #include "sim/cmap/cluster/cluster.h"
 #include "sim/cmap/peer_step.h"
+#include "sim/core/process/files.h"
 #include "sim/core/real_machine.h"
 #include "sim/wire/answer.h"
 #include "sim/wire/messages.h"
@@ -93,13 +94,11 @@ tl::expected<void, std::string> Server::Bind() {
   epoll_ = epoll_create1(EPOLL_CLOEXEC);
   listener_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   if (epoll_ < 0 || listener_ < 0) return failed("socket");
-  sockaddr_un address = {};
-  address.sun_family = AF_UNIX;
+  const sockaddr_un address = AbstractAddress(options_.name);
   if (options_.name.empty() || options_.name.size() >= sizeof address.sun_path - 1) {
     errno = ENAMETOOLONG;
     return failed("its name");
   }
-  std::memcpy(address.sun_path + 1, options_.name.data(), options_.name.size());
   if (bind(listener_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     if (errno != EADDRINUSE) return failed("bind");
     return tl::unexpected("another service has the name " + options_.name +

@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "sim/cmap/peer_step.h"
+#include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/server/server.h"
 #include "sim/trace/trace.h"
@@ -15,10 +16,7 @@ namespace {
 
 // Strings end with a zero in the map, and without one in plans.
 FirstKey AsFirstKey(std::string_view key, const cmap::ValueView& view) {
-  FirstKey first;
-  first.key = key;
-  first.value.type = view.type;
-  first.value.bytes = view.bytes;
+  FirstKey first = {std::string(key), {view.type, std::string(view.bytes)}};
   if (view.type == ValueType::kString && first.value.bytes.ends_with('\0'))
     first.value.bytes.pop_back();
   return first;
@@ -52,14 +50,8 @@ void Server::ReadCommands() {
   }
   commands_.append(bytes.data(), static_cast<size_t>(size));
   while (const auto command = TakeFrame(commands_)) {
-    const std::string answer = Framed(Obey(*command));
     // The leader always reads, so this does not block for long.
-    for (size_t sent = 0; sent < answer.size();) {
-      const ssize_t n =
-          send(options_.control, answer.data() + sent, answer.size() - sent, MSG_NOSIGNAL);
-      if (n < 0 && errno != EINTR) return;
-      if (n > 0) sent += static_cast<size_t>(n);
-    }
+    if (!SendAll(options_.control, Framed(Obey(*command)))) return;
   }
 }
 

@@ -144,10 +144,7 @@ void Server::Admit(Client& client) {
   std::string response(wire::kSetupResponseSize, '\0');
   int error = WhyRefused(client);
   if (error == 0) error = Connect(client, response);
-  if (error != 0) {
-    wire::WriteSetupResponse({.error = -error, .request = {}, .response = {}, .event = {}},
-                             response.data());
-  }
+  if (error != 0) wire::WriteSetupResponse({.error = -error}, response.data());
   const ssize_t sent =
       send(client.stream, response.data(), response.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
   if (error != 0 || sent != static_cast<ssize_t>(response.size())) Disconnect(client);

@@ -14,6 +14,8 @@
 #include <new>
 #include <utility>
 
+#include "sim/core/process/files.h"
+
 namespace cmapsim::server {
 namespace {
 
@@ -28,15 +30,6 @@ void RemoveFilesOf(pid_t service) {
     if (entry.path().filename().string().starts_with(prefix)) left.push_back(entry.path());
   }
   for (const auto& path : left) std::filesystem::remove_all(path, error);
-}
-
-// Closes the leader's other descriptors. Otherwise a process at their other end would not notice
-// that the leader has closed them.
-int KeepOnly(int kept) {
-  constexpr int kFirst = 3;
-  if (kept != kFirst) dup2(kept, kFirst);
-  close_range(kFirst + 1, ~0U, 0);
-  return kFirst;
 }
 
 [[noreturn]] void Serve(ServerOptions options, pid_t leader) {
@@ -145,12 +138,7 @@ void ServiceProcess::Arm(const Fault& fault) {
 }
 
 void ServiceProcess::Ask(std::string_view command) {
-  const std::string message = Framed(command);
-  for (size_t sent = 0; alive() && sent < message.size();) {
-    const ssize_t n = send(link_, message.data() + sent, message.size() - sent, MSG_NOSIGNAL);
-    if (n < 0 && errno != EINTR) return;
-    if (n > 0) sent += static_cast<size_t>(n);
-  }
+  if (alive()) SendAll(link_, Framed(command));
 }
 
 std::optional<std::string> ServiceProcess::Answer() {

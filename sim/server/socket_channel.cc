@@ -1,19 +1,17 @@
 // Datagrams between sockets with abstract names, and a small file that counts them.
 #include <sys/socket.h>
 #include <sys/uio.h>
-#include <sys/un.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cerrno>
-#include <cstring>
 #include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "sim/core/process/files.h"
 #include "sim/server/channel.h"
 #include "sim/wire/inbox.h"
 
@@ -23,40 +21,26 @@ namespace {
 constexpr size_t kControlSize = 24;  // three times {sent, flow control}
 enum Direction { kRequests, kResponses, kEvents };
 
-sockaddr_un AbstractName(const std::string& name) {
-  sockaddr_un address = {};
-  address.sun_family = AF_UNIX;
-  std::memcpy(address.sun_path + 1, name.data(),
-              std::min(name.size(), sizeof address.sun_path - 1));
-  return address;
-}
-
 // A bound datagram socket. It connects to the client's socket at the first message, because the
 // client binds that one only after the set-up.
 class Datagrams {
  public:
-  Datagrams(int fd, std::string peer, uint32_t max_message)
-      : fd_(fd), peer_(std::move(peer)), max_message_(max_message) {}
-  Datagrams(Datagrams&& other) noexcept
-      : fd_(std::exchange(other.fd_, -1)),
-        peer_(std::move(other.peer_)),
-        max_message_(other.max_message_),
-        send_buffer_(other.send_buffer_) {}
-  Datagrams& operator=(Datagrams&&) = delete;
+  explicit Datagrams(uint32_t max_message) : max_message_(max_message) {}
+  Datagrams(const Datagrams&) = delete;
+  Datagrams& operator=(const Datagrams&) = delete;
   ~Datagrams() {
     if (fd_ >= 0) close(fd_);
   }
 
-  static tl::expected<Datagrams, int> Bind(const std::string& name, std::string peer,
-                                           uint32_t max_message) {
-    const int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (fd < 0) return tl::unexpected(errno);
-    Datagrams socket(fd, std::move(peer), max_message);
-    const sockaddr_un address = AbstractName(name);
-    if (bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-      return tl::unexpected(errno);
-    socket.SetBuffers();
-    return socket;
+  // 0 or an errno.
+  int Bind(const std::string& name, std::string peer) {
+    peer_ = std::move(peer);
+    fd_ = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    const sockaddr_un address = AbstractAddress(name);
+    if (fd_ < 0 || bind(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
+      return errno;
+    SetBuffers();
+    return 0;
   }
 
   [[nodiscard]] int fd() const { return fd_; }
@@ -65,7 +49,7 @@ class Datagrams {
   // 0 or an errno.
   int Send(Parts parts) {
     if (!peer_.empty()) {
-      const sockaddr_un address = AbstractName(peer_);
+      const sockaddr_un address = AbstractAddress(peer_);
       if (connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
         return errno;
       peer_.clear();
@@ -98,7 +82,7 @@ class Datagrams {
     send_buffer_ = static_cast<size_t>(size_of(SO_SNDBUF));
   }
 
-  int fd_;
+  int fd_ = -1;
   std::string peer_;  // empty: connected
   uint32_t max_message_;
   size_t send_buffer_ = 0;
@@ -106,13 +90,14 @@ class Datagrams {
 
 class SocketChannel final : public Channel {
  public:
-  SocketChannel(std::unique_ptr<SharedFile> control, Datagrams requests, Datagrams events,
-                uint32_t max_message)
-      : control_(std::move(control)),
-        requests_(std::move(requests)),
-        events_(std::move(events)),
-        max_message_(max_message),
-        inbox_(max_message) {}
+  SocketChannel(std::unique_ptr<SharedFile> control, uint32_t max_message)
+      : control_(std::move(control)), max_message_(max_message) {}
+
+  // 0 or an errno.
+  int Bind(const std::string& base) {
+    const int error = requests_.Bind(base + "-request", base + "-response");
+    return error != 0 ? error : events_.Bind(base + "-event-tx", base + "-event");
+  }
 
   Received Receive(std::string& message) override {
     // All connections share this buffer: most messages are small, but the largest ones are not.
@@ -154,10 +139,10 @@ class SocketChannel final : public Channel {
   }
 
   std::unique_ptr<SharedFile> control_;
-  Datagrams requests_;  // and their responses
-  Datagrams events_;
   uint32_t max_message_;
-  wire::Inbox inbox_;
+  Datagrams requests_{max_message_};  // and their responses
+  Datagrams events_{max_message_};
+  wire::Inbox inbox_{max_message_};
   bool nonsense_ = false;
 };
 
@@ -168,12 +153,9 @@ OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& nam
   names = {options.folder + "/qb-control-" + options.service, base, {}};
   auto control = SharedFile::Create(names.request, kControlSize, 1, options.owner);
   if (!control) return tl::unexpected(control.error());
-  auto requests = Datagrams::Bind(base + "-request", base + "-response", options.max_message);
-  if (!requests) return tl::unexpected(requests.error());
-  auto events = Datagrams::Bind(base + "-event-tx", base + "-event", options.max_message);
-  if (!events) return tl::unexpected(events.error());
-  return std::make_unique<SocketChannel>(std::move(*control), std::move(*requests),
-                                         std::move(*events), options.max_message);
+  auto channel = std::make_unique<SocketChannel>(std::move(*control), options.max_message);
+  if (const int error = channel->Bind(base)) return tl::unexpected(error);
+  return channel;
 }
 
 }  // namespace cmapsim::server

@@ -54,7 +54,7 @@ struct SetupResponse {
   uint32_t max_message = 0;
   uint64_t connection = 0;  // opaque to the client
   // Over shm, the names of the rings. Over sockets, the control file, the base name, and nothing.
-  std::string_view request, response, event;
+  std::string_view request = {}, response = {}, event = {};
 };
 // `bytes` has room for kSetupResponseSize bytes. It must be all zeros or contain an earlier
 // response: only the first kNameMax bytes of each name are cleared, which is the most that a name

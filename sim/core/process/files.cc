@@ -1,6 +1,7 @@
 #include "sim/core/process/files.h"
 
 #include <fcntl.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
@@ -41,6 +42,21 @@ bool WriteAll(int fd, std::string_view bytes) {
     bytes.remove_prefix(static_cast<size_t>(size));
   }
   return true;
+}
+
+bool SendAll(int fd, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t size = TEMP_FAILURE_RETRY(send(fd, bytes.data(), bytes.size(), MSG_NOSIGNAL));
+    if (size <= 0) return false;
+    bytes.remove_prefix(static_cast<size_t>(size));
+  }
+  return true;
+}
+
+sockaddr_un AbstractAddress(std::string_view name) {
+  sockaddr_un address = {AF_UNIX, {}};
+  name.copy(address.sun_path + 1, sizeof address.sun_path - 1);
+  return address;
 }
 
 bool IsFile(const std::string& path, int mode) {

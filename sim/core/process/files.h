@@ -4,6 +4,7 @@
 //   if (!WriteAll(pipe[1], answer)) ...             // errno says why
 #pragma once
 
+#include <sys/un.h>
 #include <unistd.h>
 
 #include <cstdint>
@@ -21,9 +22,14 @@ inline namespace core {
 // Without its line end. Empty if the file cannot be read.
 [[nodiscard]] std::string FirstLineOf(const std::string& path);
 [[nodiscard]] bool WriteAll(int fd, std::string_view bytes);
+// The same for a socket. It raises no SIGPIPE.
+bool SendAll(int fd, std::string_view bytes);
 
 // Whether this is a regular file, which may be used in this `mode` of access(2).
 [[nodiscard]] bool IsFile(const std::string& path, int mode = F_OK);
+
+// An abstract name, padded with zeros to the full length. The zeros are part of the name.
+[[nodiscard]] sockaddr_un AbstractAddress(std::string_view name);
 
 // For a forked process: closes all descriptors except the standard streams and `kept`, and returns
 // its new number. Otherwise the other end of a pipe or socket would not notice when the parent

@@ -163,8 +163,7 @@ void VirtualService::Name(VirtualConnection& c, int index) const {
 
 // Like libqb, sends an answer with the error and then closes the stream.
 void VirtualService::Refuse(VirtualConnection& c, int error) {
-  wire::WriteSetupResponse({.error = -error, .request = {}, .response = {}, .event = {}},
-                           refusal_.data());
+  wire::WriteSetupResponse({.error = -error}, refusal_.data());
   c.stream->Give(refusal_);
   c.stream->End(false);
   c.stage = VirtualConnection::Stage::kGone;
