@@ -116,24 +116,13 @@ void EncodeIterNextReply(cmap::CsError error, std::string_view key, const cmap::
 }
 
 void EncodeErrorReply(int32_t operation, cmap::CsError error, std::string& out) {
-  switch (static_cast<Operation>(operation)) {
-    case Operation::kGet:
-      return ReplyHead(operation, error, 40, out);
-    case Operation::kIterNext:
-      return ReplyHead(operation, error, 304, out);
-    case Operation::kIterInit:
-    case Operation::kTrackAdd:
-    case Operation::kTrackDelete:
-      return ReplyHead(operation, error, 32, out);
-    case Operation::kSetCurrentMap:
-      return ReplyHead(kSetCurrentMapReply, error, 24, out);
-    case Operation::kSet:
-    case Operation::kDelete:
-    case Operation::kAdjustInt:
-    case Operation::kIterFinalize:
-      break;
-  }
-  ReplyHead(operation, error, 24, out);
+  using enum Operation;
+  const auto op = static_cast<Operation>(operation);
+  if (op == kGet) return EncodeGetReply(error, {}, 0, out);
+  if (op == kIterNext) return EncodeIterNextReply(error, {}, {}, out);
+  if (op == kIterInit || op == kTrackAdd || op == kTrackDelete)
+    return EncodeHandleReply(operation, error, 0, out);
+  EncodeReply(op == kSetCurrentMap ? kSetCurrentMapReply : operation, error, out);
 }
 
 std::optional<size_t> ReplyLengthOffset(std::string_view reply) {
