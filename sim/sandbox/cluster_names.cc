@@ -14,14 +14,9 @@ namespace {
 constexpr std::array<std::string_view, 6> kServices = {"cmap",   "cfg",   "cpg",
                                                        "quorum", "pload", "votequorum"};
 
-std::string_view LastComponent(std::string_view path) {
-  const size_t slash = path.rfind('/');
-  return slash == path.npos ? path : path.substr(slash + 1);
-}
+std::string_view LastComponent(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 
-bool IsService(std::string_view word) {
-  return std::find(kServices.begin(), kServices.end(), word) != kServices.end();
-}
+bool IsService(std::string_view word) { return std::ranges::count(kServices, word) != 0; }
 
 // libqb puts the service and the direction into a name. Their order depends on its version.
 std::optional<std::string> ServiceOf(std::string_view name) {

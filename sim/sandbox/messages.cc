@@ -1,6 +1,7 @@
 #include "sim/sandbox/messages.h"
 
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <cerrno>
 
@@ -31,10 +32,7 @@ bool SendMessage(int socket, const void* header, size_t size, const std::string&
     rights->cmsg_len = CMSG_LEN(bytes);
     std::memcpy(CMSG_DATA(rights), descriptors.data(), bytes);
   }
-  ssize_t sent = 0;
-  while ((sent = sendmsg(socket, &message, MSG_NOSIGNAL)) < 0 && errno == EINTR) {
-  }
-  return sent >= 0;
+  return TEMP_FAILURE_RETRY(sendmsg(socket, &message, MSG_NOSIGNAL)) >= 0;
 }
 
 bool ReceiveMessage(int socket, Message& received) {
@@ -46,9 +44,7 @@ bool ReceiveMessage(int socket, Message& received) {
   message.msg_iovlen = 1;
   message.msg_control = control;
   message.msg_controllen = sizeof control;
-  ssize_t size = 0;
-  while ((size = recvmsg(socket, &message, MSG_CMSG_CLOEXEC)) < 0 && errno == EINTR) {
-  }
+  const ssize_t size = TEMP_FAILURE_RETRY(recvmsg(socket, &message, MSG_CMSG_CLOEXEC));
   if (size == 0) errno = 0;
   if (size <= 0) return false;
   bytes.resize(static_cast<size_t>(size));

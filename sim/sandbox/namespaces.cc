@@ -15,7 +15,6 @@
 #include <fstream>
 #include <functional>
 #include <memory>
-#include <sstream>
 #include <vector>
 
 #include "sim/core/process/files.h"
@@ -63,24 +62,10 @@ ErrorOr<void> MountTmpfs(const char* where, const char* options) {
 std::string Identity(const char* own_map) {
   std::ifstream file(own_map);
   std::string text;
-  for (std::string line; std::getline(file, line);) {
-    std::istringstream words(line);
-    std::string inside;
-    std::string outside;
-    std::string count;
-    words >> inside >> outside >> count;
+  for (std::string inside, outside, count; file >> inside >> outside >> count;) {
     text.append(inside).append(" ").append(inside).append(" ").append(count).append("\n");
   }
   return text;
-}
-
-// Keeps folders and programs, which a caller may name. Drops the shared memory of processes.
-bool IsKept(int folder, const dirent& entry) {
-  const std::string_view name = entry.d_name;
-  struct stat status = {};
-  if (name == "." || name == ".." || name.starts_with("qb-")) return false;
-  if (fstatat(folder, entry.d_name, &status, AT_SYMLINK_NOFOLLOW) != 0) return false;
-  return S_ISDIR(status.st_mode) || (S_ISREG(status.st_mode) && (status.st_mode & 0111) != 0);
 }
 
 struct Kept {
@@ -88,17 +73,19 @@ struct Kept {
   bool folder;
 };
 
+// Keeps folders and programs, which a caller may name. Drops the shared memory of processes.
 std::vector<Kept> KeptIn(int shm) {
   std::vector<Kept> kept;
   const int fd = openat(shm, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const std::unique_ptr<DIR, int (*)(DIR*)> stream(fdopendir(fd), &closedir);
   if (stream == nullptr) return kept;
   while (const dirent* const entry = readdir(stream.get())) {
+    const std::string name = entry->d_name;
+    if (kept.size() == kMaxKept || name == "." || name == ".." || name.starts_with("qb-")) continue;
     struct stat status = {};
-    if (kept.size() < kMaxKept && IsKept(shm, *entry) &&
-        fstatat(shm, entry->d_name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
-      kept.push_back({entry->d_name, S_ISDIR(status.st_mode)});
-    }
+    if (fstatat(shm, entry->d_name, &status, AT_SYMLINK_NOFOLLOW) != 0) continue;
+    const bool is_program = S_ISREG(status.st_mode) && (status.st_mode & 0111) != 0;
+    if (is_program || S_ISDIR(status.st_mode)) kept.push_back({name, !is_program});
   }
   return kept;
 }

@@ -76,6 +76,16 @@ std::string PathOf(int fd) {
   return path;
 }
 
+// The calling thread's children.
+std::vector<pid_t> OwnChildren() {
+  std::vector<pid_t> children;
+  for (const int64_t child : NumbersIn(FirstLineOf("/proc/thread-self/children"))) {
+    const pid_t own = OwnNumber(StatusNumbers(ProcOf(static_cast<pid_t>(child)), "NStgid"));
+    if (own > 0) children.push_back(own);
+  }
+  return children;
+}
+
 }  // namespace
 
 pid_t OwnProcId() {
@@ -87,9 +97,9 @@ pid_t ProcIdOf(pid_t process) {
   if (NamespacesFurtherIn() == 0) return process;
   const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, process, 0));
   if (pidfd < 0) return 0;
-  const pid_t number = NumberOfPidfd(pidfd, 0);
+  const auto number = NumbersIn(FieldOf("/proc/self/fdinfo/" + std::to_string(pidfd), "Pid:"));
   close(pidfd);
-  return number;
+  return number.empty() ? 0 : static_cast<pid_t>(number[0]);
 }
 
 MemoryRead ReadMemory(pid_t process, uint64_t address, void* to, size_t size) {
@@ -166,15 +176,6 @@ bool IsDescendant(pid_t process, pid_t ancestor) {
   return false;
 }
 
-std::vector<pid_t> OwnChildren() {
-  std::vector<pid_t> children;
-  for (const int64_t child : NumbersIn(FirstLineOf("/proc/thread-self/children"))) {
-    const pid_t own = OwnNumber(StatusNumbers(ProcOf(static_cast<pid_t>(child)), "NStgid"));
-    if (own > 0) children.push_back(own);
-  }
-  return children;
-}
-
 std::vector<pid_t> Descendants() {
   std::vector<pid_t> found;
   DIR* const folder = opendir("/proc");
@@ -196,11 +197,6 @@ void EndOwnChildren() {
     for (const pid_t child : children) kill(child, SIGKILL);
     for (const pid_t child : children) reaped = waitpid(child, nullptr, __WALL) > 0 || reaped;
   }
-}
-
-pid_t NumberOfPidfd(int pidfd, pid_t otherwise) {
-  const auto number = NumbersIn(FieldOf("/proc/self/fdinfo/" + std::to_string(pidfd), "Pid:"));
-  return number.empty() ? otherwise : static_cast<pid_t>(number[0]);
 }
 
 }  // namespace sandbox

@@ -51,16 +51,9 @@ enum class MemoryRead { kOk, kNotMapped, kNotAllowed };
 // All descendants of this process.
 [[nodiscard]] std::vector<pid_t> Descendants();
 
-// The calling thread's children.
-[[nodiscard]] std::vector<pid_t> OwnChildren();
-
 // Kills the calling thread's children and waits until none is left. This includes orphans that a
 // subreaper adopts meanwhile.
 void EndOwnChildren();
-
-// The number in /proc of the process behind a pidfd. It is not the caller's number for the process
-// if /proc belongs to an outer namespace. Returns `otherwise` if /proc does not tell.
-[[nodiscard]] pid_t NumberOfPidfd(int pidfd, pid_t otherwise);
 
 }  // namespace sandbox
 }  // namespace cmapsim

@@ -11,28 +11,19 @@ struct Phrases {
   const char* many;
 };
 
-Phrases PhrasesOf(Refused kind) {
-  switch (kind) {
-    case Refused::kConnection:
-      return {"connection to a corosync service", "connections to corosync services"};
-    case Refused::kFile:
-      return {"use of a libqb file of another process", "uses of libqb files of other processes"};
-    case Refused::kProgram32:
-      return {"start of a 32-bit program, whose calls cannot be seen",
-              "starts of 32-bit programs, whose calls cannot be seen"};
-    case Refused::kCall32:
-      return {"system call by the 32-bit entry, which cannot be seen",
-              "system calls by the 32-bit entry, which cannot be seen"};
-    case Refused::kIoUring:
-      return {"io_uring, whose calls cannot be seen", "io_urings, whose calls cannot be seen"};
-    case Refused::kSignal:
-      return {"signal to the process that cmapsim runs the program under",
-              "signals to the process that cmapsim runs the program under"};
-    case Refused::kUnreadable:
-      return {"call whose arguments may not be read", "calls whose arguments may not be read"};
-  }
-  return {"call", "calls"};
-}
+// In the order of Refused.
+constexpr Phrases kPhrases[] = {
+    {"connection to a corosync service", "connections to corosync services"},
+    {"use of a libqb file of another process", "uses of libqb files of other processes"},
+    {"start of a 32-bit program, whose calls cannot be seen",
+     "starts of 32-bit programs, whose calls cannot be seen"},
+    {"system call by the 32-bit entry, which cannot be seen",
+     "system calls by the 32-bit entry, which cannot be seen"},
+    {"io_uring, whose calls cannot be seen", "io_urings, whose calls cannot be seen"},
+    {"signal to the process that cmapsim runs the program under",
+     "signals to the process that cmapsim runs the program under"},
+    {"call whose arguments may not be read", "calls whose arguments may not be read"}};
+static_assert(std::size(kPhrases) == static_cast<size_t>(Refused::kUnreadable) + 1);
 
 // "a, b, c, d and 3 more"; `more`: there are others that the record did not keep.
 std::string List(const std::vector<std::string>& items, bool more) {
@@ -62,7 +53,7 @@ std::vector<std::string> IsolationRecord::Sentences() const {
     for (const auto& [what, by] : refusals.named) {
       items.push_back(what + (what.empty() ? "" : ", ") + "by " + by);
     }
-    const Phrases words = PhrasesOf(kind);
+    const Phrases& words = kPhrases[static_cast<size_t>(kind)];
     sentences.push_back("refused " + std::to_string(refusals.count) + " " +
                         (refusals.count == 1 ? words.one : words.many) + ": " +
                         List(items, refusals.more));

@@ -98,16 +98,12 @@ bool Supervisor::Serve() {
   return true;
 }
 
-Supervisor::Answer Supervisor::Answer::Refuse(int error, Refused why, std::string what) {
-  return {.error = error, .why = why, .what = std::move(what)};
-}
-
 Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
   const auto process = static_cast<pid_t>(call.pid);
   const auto& arguments = call.data.args;
   const auto folder = static_cast<int>(arguments[0]);
   if (call.data.arch != AUDIT_ARCH_X86_64 || (call.data.nr & kX32) != 0) {
-    return Answer::Refuse(ENOSYS, Refused::kCall32, "");
+    return {ENOSYS, Refused::kCall32};
   }
   switch (call.data.nr) {
     case SYS_connect:
@@ -140,7 +136,7 @@ Supervisor::Answer Supervisor::Decide(const seccomp_notif& call) {
       return DecideSignal(process, static_cast<pid_t>(arguments[0]),
                           static_cast<int>(arguments[1]));
     case SYS_io_uring_setup:
-      return Answer::Refuse(ENOSYS, Refused::kIoUring, "");
+      return {ENOSYS, Refused::kIoUring};
     default:
       return {};
   }
@@ -152,9 +148,7 @@ Supervisor::Answer Supervisor::DecideAddress(pid_t process, uint64_t address, ui
   sockaddr_un name = {};
   size = std::min<uint64_t>(size, sizeof name);
   const MemoryRead read = ReadMemory(process, address, &name, size);
-  if (read == MemoryRead::kNotAllowed) {
-    return Answer::Refuse(ECONNREFUSED, Refused::kUnreadable, "");
-  }
+  if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, Refused::kUnreadable};
   // The kernel cannot read an address that is not mapped either.
   if (read == MemoryRead::kNotMapped || name.sun_family != AF_UNIX) return {};
   const std::string path(name.sun_path, size - offsetof(sockaddr_un, sun_path));
@@ -164,12 +158,12 @@ Supervisor::Answer Supervisor::DecideAddress(pid_t process, uint64_t address, ui
     // A new client connects to the name itself. Other names belong to connections that exist.
     const bool begins = std::string_view(path).substr(1).starts_with(std::string_view("cmap\0", 5));
     if (*service == "cmap" && serves_(begins)) return {};
-    return Answer::Refuse(ECONNREFUSED, Refused::kConnection, *service);
+    return {ECONNREFUSED, Refused::kConnection, *service};
   }
   const std::string given = path.substr(0, path.find('\0'));
   const std::string resolved = ResolveFor(process, AT_FDCWD, given, true);
   if (!ServiceOfSocketPath(resolved) && !ServiceOfSocketPath(given)) return {};
-  return Answer::Refuse(ECONNREFUSED, Refused::kConnection, resolved.empty() ? given : resolved);
+  return {ECONNREFUSED, Refused::kConnection, resolved.empty() ? given : resolved};
 }
 
 // Refuses all messages if one of them is for a service.
@@ -180,9 +174,7 @@ Supervisor::Answer Supervisor::DecideMessages(pid_t process, uint64_t messages, 
     msghdr message = {};
     const MemoryRead read = ReadMemory(process, messages + i * stride, &message, sizeof message);
     if (read == MemoryRead::kNotMapped) return {};
-    if (read == MemoryRead::kNotAllowed) {
-      return Answer::Refuse(ECONNREFUSED, Refused::kUnreadable, "");
-    }
+    if (read == MemoryRead::kNotAllowed) return {ECONNREFUSED, Refused::kUnreadable};
     Answer answer =
         DecideAddress(process, reinterpret_cast<uint64_t>(message.msg_name), message.msg_namelen);
     if (answer.error != 0) return answer;
@@ -195,36 +187,32 @@ Supervisor::Answer Supervisor::DecideFile(pid_t process, int folder, uint64_t ad
   std::string path;
   const MemoryRead read = ReadString(process, address, path);
   if (read == MemoryRead::kNotMapped) return {};
-  if (read == MemoryRead::kNotAllowed) return Answer::Refuse(EACCES, Refused::kUnreadable, "");
+  if (read == MemoryRead::kNotAllowed) return {EACCES, Refused::kUnreadable};
   std::string resolved = ResolveFor(process, folder, path, follow);
   if (resolved.empty()) resolved = path;  // the name as given, if nothing better is known
   if (!IsLibqbFile(resolved, shm_)) return {};
   // Processes that the run itself started may serve each other.
   if (IsDescendant(ServerOfLibqbFile(resolved), getpid())) return {};
-  return Answer::Refuse(EACCES, Refused::kFile, std::move(resolved));
+  return {EACCES, Refused::kFile, std::move(resolved)};
 }
 
 Supervisor::Answer Supervisor::DecideExec(pid_t process, int folder, uint64_t address,
                                           bool empty_path) {
   std::string path;
-  Answer answer;
-  if (ReadString(process, address, path) != MemoryRead::kOk) return answer;
-  if (path.empty() && empty_path) {
-    path = "/proc/" + std::to_string(process) + "/fd/" + std::to_string(folder);
-    answer.what = ResolveFor(process, AT_FDCWD, path, true);
-  } else {
-    path = answer.what = ResolveFor(process, folder, path, true);
-  }
+  if (ReadString(process, address, path) != MemoryRead::kOk) return {};
+  const bool by_descriptor = path.empty() && empty_path;
+  if (by_descriptor) path = "/proc/" + std::to_string(process) + "/fd/" + std::to_string(folder);
+  const std::string resolved = ResolveFor(process, by_descriptor ? AT_FDCWD : folder, path, true);
+  if (!by_descriptor) path = resolved;
   // An exec that fails starts nothing. Shells try each folder of PATH.
-  if (!IsFile(path, X_OK)) return {};
-  if (Is32Bit(path)) return Answer::Refuse(ENOEXEC, Refused::kProgram32, answer.what);
+  if (IsFile(path, X_OK) && Is32Bit(path)) return {ENOEXEC, Refused::kProgram32, resolved};
   return {};
 }
 
 // A signal to all processes goes only to those of the run. As in kill(2), the sender gets none.
 Supervisor::Answer Supervisor::DecideSignal(pid_t process, pid_t target, int signal) {
   if (signal == 0) return {};
-  if (target != -1) return Answer::Refuse(EPERM, Refused::kSignal, SignalText(signal));
+  if (target != -1) return {EPERM, Refused::kSignal, SignalText(signal)};
   const pid_t asks = ProcessOf(process);
   for (const pid_t other : Descendants()) {
     if (other != asks) kill(other, signal);

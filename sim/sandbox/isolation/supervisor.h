@@ -52,8 +52,6 @@ class Supervisor {
     std::optional<Refused> why = {};
     std::string what = {};
     bool done = false;  // the supervisor has carried out the call, so the kernel does not
-
-    static Answer Refuse(int error, Refused why, std::string what);
   };
 
   [[nodiscard]] Answer Decide(const seccomp_notif& call);
