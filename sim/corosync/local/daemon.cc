@@ -165,7 +165,12 @@ ErrorOr<void> Daemon::StartService() {
 }
 
 ErrorOr<void> Daemon::StartOnce() {
-  if (auto written = WriteConfiguration(); !written) return written;
+  std::error_code error;
+  std::filesystem::create_directories(options_.folder, error);
+  if (crypto_ > 0) {
+    if (auto written = WriteFile("authkey", AuthKey()); !written) return written;
+  }
+  if (auto written = WriteFile("corosync.conf", Configuration()); !written) return written;
   if (auto launched = Launch(); !launched) return launched;
   return WaitUntilReady();
 }
@@ -195,16 +200,8 @@ std::string Daemon::Configuration() const {
          ContainmentSections(options_.folder, system) + options_.configuration_appendix;
 }
 
-ErrorOr<void> Daemon::WriteConfiguration() const {
-  std::error_code error;
-  std::filesystem::create_directories(options_.folder, error);
-  if (crypto_ > 0) {
-    if (auto written = WriteFile(options_.folder + "/authkey", AuthKey()); !written) return written;
-  }
-  return WriteFile(options_.folder + "/corosync.conf", Configuration());
-}
-
-ErrorOr<void> Daemon::WriteFile(const std::string& path, const std::string& text) const {
+ErrorOr<void> Daemon::WriteFile(const char* name, const std::string& text) const {
+  const std::string path = options_.folder + "/" + name;
   std::ofstream file(path, std::ios::binary);
   file << text;
   file.close();

@@ -88,8 +88,7 @@ class Daemon {
 
  private:
   [[nodiscard]] std::string Configuration() const;
-  [[nodiscard]] ErrorOr<void> WriteConfiguration() const;
-  [[nodiscard]] ErrorOr<void> WriteFile(const std::string& path, const std::string& text) const;
+  [[nodiscard]] ErrorOr<void> WriteFile(const char* name, const std::string& text) const;
   [[nodiscard]] ErrorOr<void> StartOnce();
   [[nodiscard]] bool RefusesCrypto() const;
   [[nodiscard]] bool IsCorosync() const { return options_.command.empty(); }
