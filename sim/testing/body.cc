@@ -164,12 +164,16 @@ std::string Body::Tell(Step step) {
   return RequestStep(step);
 }
 
-void Body::CarryOut(const char* asker, Step step) {
+void Body::Change(const char* asker, const std::string& key, const Value* value) {
+  Step step;
+  step.op = value != nullptr ? Op::kSet : Op::kDelete;
   step.by = Actor::kService;
+  step.key = key;
+  step.map = MapOfKey(key);
+  if (value != nullptr) step.value = *value;
   if (HasCorosync() && step.map != kIcmap) {
-    Misuse(asker, *step.key + ": only the simulated service can change statistics");
+    Misuse(asker, key + ": only the simulated service can change statistics");
   }
-  const std::string key = *step.key;
   const std::string answer = Tell(std::move(step));
   if (answer == "CS_OK") return;
   if (answer == "dead") {
@@ -187,21 +191,12 @@ void Body::CarryOut(const char* asker, Step step) {
 
 void Body::Set(const char* asker, const char* key, const Value& value) {
   const AsHarness harness;
-  Step step;
-  step.op = Op::kSet;
-  step.key = key;
-  step.map = MapOfKey(*step.key);
-  step.value = value;
-  CarryOut(asker, std::move(step));
+  Change(asker, key, &value);
 }
 
 void Body::Delete(const char* key) {
   const AsHarness harness;
-  Step step;
-  step.op = Op::kDelete;
-  step.key = key;
-  step.map = MapOfKey(*step.key);
-  CarryOut("cmapsim_delete", std::move(step));
+  Change("cmapsim_delete", key, nullptr);
 }
 
 const char* Body::Get(const char* key) {

@@ -66,7 +66,8 @@ class Body {
   [[nodiscard]] bool forked() const { return again_ == nullptr; }
   [[noreturn]] void Misuse(const char* asker, const std::string& problem);
   [[nodiscard]] std::string Tell(Step step);
-  void CarryOut(const char* asker, Step step);
+  // Without a value, it deletes the key.
+  void Change(const char* asker, const std::string& key, const Value* value);
   void CheckLeaks();
   [[noreturn]] void End(std::string_view ending);
   [[noreturn]] void EndProcess(int status) const;
