@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <cstdio>
 #include <string>
 
+#include "conformance/targets/interruption.h"
 #include "sim/core/machine/kill_cause.h"
 #include "sim/trace/trace.h"
 
@@ -22,7 +24,7 @@ bool EndsFromOutside(int signal) {
 }
 
 // Names the process that was killed. Empty: none.
-std::string Victim(const WorkerProcess& worker, const KilledCase::Trace& trace, bool live) {
+std::string Victim(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace, bool live) {
   const int signal = worker.died_of();
   if (signal != 0 && (live || EndsFromOutside(signal))) {
     return "its worker process (" + SignalName(signal) + ")";
@@ -39,7 +41,7 @@ std::string Victim(const WorkerProcess& worker, const KilledCase::Trace& trace, 
 }
 
 // Returns the place in the trace where the process died. Empty: client code was not running.
-std::string Place(const WorkerProcess& worker, const KilledCase::Trace& trace, bool live) {
+std::string Place(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace, bool live) {
   if (!trace || (live && worker.died())) return {};
   if (live) return ApiTraceWithoutTime(*trace);
   return worker.calls() == 0 ? "" : std::to_string(worker.calls()) + " " + std::string(*trace);
@@ -47,26 +49,37 @@ std::string Place(const WorkerProcess& worker, const KilledCase::Trace& trace, b
 
 }  // namespace
 
-KilledCase::KilledCase() { NoteOutOfMemoryKills(); }
-
-KilledCase::Next KilledCase::After(const WorkerProcess& worker, const Trace& trace, bool live) {
-  const std::string victim = Victim(worker, trace, live);
-  if (victim.empty()) {
-    if (trace) return Next::kDone;
-    error_ = trace.error();
-    return Next::kError;
+ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInfo& info,
+                                          const Plan& plan, TraceLevel level, uint32_t repeat) {
+  const bool live = info.live();
+  std::string first_place;
+  bool same_place = true;
+  for (int deaths = 0;;) {
+    auto trace = worker.Run(plan, level, repeat);
+    // The signal of a terminal also reaches the processes of the case.
+    if (WasInterrupted()) return Error(std::string(kInterrupted));
+    if (!trace && !worker.unprepared().empty()) return Error(kUnprepared + worker.unprepared());
+    const std::string victim = Victim(worker, trace, live);
+    if (victim.empty()) {
+      if (trace && deaths == 1) {
+        std::fprintf(stderr,
+                     "cmapsim: warning: %s: a process of a case was killed from outside; the case "
+                     "was run once more\n",
+                     info.name.c_str());
+      }
+      return trace;
+    }
+    const std::string place = Place(worker, trace, live);
+    if (++deaths == 1) first_place = place;
+    same_place = same_place && !place.empty() && place == first_place;
+    if (same_place && OutOfMemoryKills() == 0) {
+      if (deaths >= kDeathsOfTheTargets) return trace;
+    } else if (deaths >= kDeathsOfOthers) {
+      if (!trace && live && !worker.died()) return Error(victim);
+      return Error("killed twice in the middle of one case: " + victim + "; " + CauseOfKill());
+    }
+    worker.End();
   }
-  const std::string place = Place(worker, trace, live);
-  if (++deaths_ == 1) place_ = place;
-  same_place_ = same_place_ && !place.empty() && place == place_;
-  if (same_place_ && OutOfMemoryKills() == 0) {
-    return deaths_ < kDeathsOfTheTargets ? Next::kAgain : Next::kDone;
-  }
-  if (deaths_ < kDeathsOfOthers) return Next::kAgain;
-  error_ = trace || !live || worker.died()
-               ? "killed twice in the middle of one case: " + victim + "; " + CauseOfKill()
-               : victim;
-  return Next::kError;
 }
 
 }  // namespace targets

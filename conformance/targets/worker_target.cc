@@ -1,13 +1,11 @@
 #include "conformance/targets/worker_target.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "conformance/targets/interruption.h"
 #include "conformance/targets/killed_worker.h"
 #include "sim/core/text.h"
 
@@ -20,36 +18,11 @@ ErrorOr<std::string_view> WorkerTarget::Run(const Plan& plan, TraceLevel level) 
 
 ErrorOr<std::string_view> WorkerTarget::RunRepeated(const Plan& plan, TraceLevel level,
                                                     uint32_t repeat) {
-  if (plan.transport == info_.transport) return RunUnlessKilled(plan, level, repeat);
+  if (plan.transport == info_.transport)
+    return RunUnlessKilled(*worker_, info_, plan, level, repeat);
   plan_ = plan;
   plan_.transport = info_.transport;
-  return RunUnlessKilled(plan_, level, repeat);
-}
-
-ErrorOr<std::string_view> WorkerTarget::RunUnlessKilled(const Plan& plan, TraceLevel level,
-                                                        uint32_t repeat) {
-  const bool live = info_.live();
-  KilledCase killed;
-  for (;;) {
-    const auto trace = worker_->Run(plan, level, repeat);
-    // The signal of a terminal also reaches the processes of the case.
-    if (WasInterrupted()) return Error(std::string(kInterrupted));
-    if (!trace && !unprepared().empty()) return Error(kUnprepared + unprepared());
-    const KilledCase::Next next = killed.After(*worker_, trace, live);
-    if (next == KilledCase::Next::kAgain) {
-      worker_->End();
-      continue;
-    }
-    if (next == KilledCase::Next::kError) return Error(killed.error());
-    if (killed.deaths() == 1) {
-      std::fprintf(
-          stderr,
-          "cmapsim: warning: %s: a process of a case was killed from outside; the case was "
-          "run once more\n",
-          info_.name.c_str());
-    }
-    return trace;
-  }
+  return RunUnlessKilled(*worker_, info_, plan_, level, repeat);
 }
 
 // If a live worker has ended meanwhile, its daemon has ended too.

@@ -74,10 +74,6 @@ class WorkerTarget : public Target {
                                          std::string_view said);
 
  private:
-  // Runs the plan again if one of its processes was killed from outside (killed_worker.h).
-  [[nodiscard]] ErrorOr<std::string_view> RunUnlessKilled(const Plan& plan, TraceLevel level,
-                                                          uint32_t repeat);
-
   TargetInfo info_;
   std::unique_ptr<WorkerProcess> worker_;
   Plan plan_;
