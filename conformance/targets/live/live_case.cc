@@ -395,13 +395,12 @@ void LiveCase::Listen(Nanos timeout_ns) {
 }
 
 void LiveCase::Hear(const std::string& message) {
-  Other other;
   int32_t id = -1;
   if (message.size() >= 1 + sizeof id) memcpy(&id, message.data() + 1, sizeof id);
   if (id < 0 || static_cast<size_t>(id) >= steps_.size()) return;
-  other.step = steps_[static_cast<size_t>(id)];
-  other.due_ns = MonotonicNow();
-  other.awaited = message[0] == 'N';
+  Other other = {.step = steps_[static_cast<size_t>(id)],
+                 .due_ns = MonotonicNow(),
+                 .awaited = message[0] == 'N'};
   if (message[0] == 'L' && message.size() == 1 + sizeof id + sizeof(int64_t)) {
     memcpy(&other.due_ns, message.data() + 1 + sizeof id, sizeof(int64_t));
   }
@@ -450,12 +449,9 @@ ErrorOr<void> LiveCase::Advance() {
 
 ErrorOr<void> LiveCase::FinishPeerStep() {
   const auto done = peer_.Finish();
-  if (!done) {
-    case_.at_peer.reset();
-    return Error("the peer process ended while it carried out a step");
-  }
   const Other other = *case_.at_peer;
   case_.at_peer.reset();
+  if (!done) return Error("the peer process ended while it carried out a step");
   if (done->step == other.step->id) Publish(other, done->result);
   return {};
 }

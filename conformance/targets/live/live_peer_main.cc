@@ -2,7 +2,6 @@
 // service was gone.
 
 #include <dlfcn.h>
-#include <time.h>
 
 #include <algorithm>
 #include <array>
@@ -16,6 +15,7 @@
 
 #include "conformance/targets/live/live_peer.h"
 #include "sim/client/cmap_api.h"
+#include "sim/core/real_machine.h"
 #include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/operations.h"
 #include "sim/plan/plan_codec.h"
@@ -58,11 +58,6 @@ class Peer {
   std::map<std::string, std::optional<Value>> before_;  // the old value of each key of the plan
 };
 
-void SleepMillisecond() {
-  const timespec duration = {0, 1'000'000};
-  nanosleep(&duration, nullptr);
-}
-
 cs_error_t Peer::Connect() {
   if (connected_) return CS_OK;
   const cs_error_t result = api_.cmap_initialize(&handle_);
@@ -86,7 +81,7 @@ cs_error_t Peer::Request(Operation operation) {
     result = Connect();
     if (result == CS_OK) result = operation();
     if (result == CS_ERR_TRY_AGAIN) {
-      SleepMillisecond();
+      SleepReally(kMillisecond);
       continue;
     }
     if (result != CS_ERR_LIBRARY || !stale) return result;
@@ -232,25 +227,9 @@ int32_t Peer::CarryOut(int32_t id) {
         return api_.cmap_delete(handle_, key);
       case OpEffect::kCounts:
         return step.op == Op::kInc ? api_.cmap_inc(handle_, key) : api_.cmap_dec(handle_, key);
-      case OpEffect::kConnects:
-      case OpEffect::kFinalizes:
-      case OpEffect::kDescriptor:
-      case OpEffect::kDispatches:
-      case OpEffect::kContext:
-      case OpEffect::kReads:
-      case OpEffect::kIterates:
-      case OpEffect::kTracks:
-      case OpEffect::kUntracks:
-      case OpEffect::kPolls:
-      case OpEffect::kSleeps:
-      case OpEffect::kOfService:
-      case OpEffect::kTasks:
-      case OpEffect::kHandlers:
-      case OpEffect::kOfOthers:
-      case OpEffect::kOfCluster:
-        break;
+      default:
+        return CS_ERR_NOT_SUPPORTED;
     }
-    return CS_ERR_NOT_SUPPORTED;
   });
 }
 

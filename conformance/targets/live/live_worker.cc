@@ -22,7 +22,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstring>
 #include <filesystem>
 #include <iostream>
@@ -45,6 +44,7 @@
 #include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
 #include "sim/core/process/process.h"
+#include "sim/core/text.h"
 #include "sim/corosync/build.h"
 #include "sim/corosync/local/daemon.h"
 #include "sim/driver/remote_api.h"
@@ -73,13 +73,12 @@ struct Options {
   std::string clock = "virtual";
   int log_fd = -1;
   DaemonOptions daemon;
-  LiveCaseOptions run;
   Patience patience;  // in a world only its `cpu_limit` counts
 };
 
 bool ParseInt(const std::string& text, int& out) {
-  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), out);
-  return parsed.ec == std::errc() && parsed.ptr == text.data() + text.size() && out >= 0;
+  out = ParseNumber<int>(text).value_or(-1);
+  return out >= 0;
 }
 
 bool ParseMilliseconds(const std::string& text, std::chrono::milliseconds& out) {
@@ -160,8 +159,8 @@ class Worker {
         driver_(options.driver),
         daemon_(options.daemon),
         running_{daemon_, shared, state},
-        clock_(options.run.in_world ? MakeWorldClock(running_)
-                                    : MakeRealClock(running_, options.patience)),
+        clock_(options.daemon.in_world ? MakeWorldClock(running_)
+                                       : MakeRealClock(running_, options.patience)),
         peer_(options.daemon.library_dir, *clock_),
         case_(RunOptions(log_fd), api_, running_, *clock_, peer_) {}
 
@@ -217,7 +216,7 @@ class Worker {
                    Next::kRequest);
     }
     NumberSteps(*plan);
-    const bool in_world = options_.run.in_world;
+    const bool in_world = options_.daemon.in_world;
     // A daemon that has ended by itself is counted, and replaced, in this world.
     if (!std::exchange(is_new_, false) && in_world && ReadsStatistics(*plan) &&
         !case_.HasLostDaemon()) {
@@ -240,8 +239,7 @@ class Worker {
 
  private:
   LiveCaseOptions RunOptions(int log_fd) {
-    LiveCaseOptions options = options_.run;
-    options.log_fd = log_fd;
+    LiveCaseOptions options = {.in_world = options_.daemon.in_world, .log_fd = log_fd};
     if (!options_.driver.empty()) options.prepare = [this] { driver_.Begin(); };
     return options;
   }
@@ -257,6 +255,12 @@ class Worker {
   bool is_new_ = true;  // the daemon has had no client but the peer
 };
 
+// Tells the command why this worker ends. Returns the exit status.
+int Refuse(const MessageChannel& control, const std::string& why) {
+  static_cast<void>(control.Send("E" + why));
+  return 1;
+}
+
 // Runs inside the sandbox. Returns the exit status.
 int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   void* trace =
@@ -264,17 +268,13 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   void* state =
       mmap(nullptr, sizeof(LiveState), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (trace == MAP_FAILED || state == MAP_FAILED) {
-    static_cast<void>(control.Send("Ecannot map the trace file: " + std::string(strerror(errno))));
-    return 1;
+    return Refuse(control, "cannot map the trace file: " + std::string(strerror(errno)));
   }
   Worker worker(options, *static_cast<SharedState*>(trace), *new (state) LiveState, log_fd);
   const auto ready = worker.Start();
-  if (!ready) {
-    static_cast<void>(control.Send("E" + ready.error()));
-    return 1;
-  }
+  if (!ready) return Refuse(control, ready.error());
   const WorldSuccession worlds(options.succession_fd);
-  const std::optional<std::string> left = options.run.in_world ? worlds.Arrive() : std::nullopt;
+  const std::optional<std::string> left = options.daemon.in_world ? worlds.Arrive() : std::nullopt;
   if (!left && !control.Send("R" + *ready + worker.Lacks())) return 1;
   for (std::string request = left.value_or(""); !request.empty() || control.Receive(request);
        request.clear()) {
@@ -309,8 +309,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   words.front() = self;
   setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
   if (const auto entered = EnterSandbox(Tenant::kDaemonInWorld); !entered) {
-    static_cast<void>(control.Send("E" + entered.error()));
-    return 1;
+    return Refuse(control, entered.error());
   }
   WorldFiles files = WorldFiles().Below(self.parent_path().parent_path().parent_path());
   const bool is_watched = fcntl(options.watcher_fd, F_SETFD, FD_CLOEXEC) == 0;
@@ -328,10 +327,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   const auto status =
       RunLiveWorlds(ChildHost::InSandbox(files, options.control_fd, options.job), spec,
                     /*can_copy=*/WritableDirectories().empty() && !is_watched);
-  if (!status) {
-    static_cast<void>(control.Send("E" + status.error()));
-    return 1;
-  }
+  if (!status) return Refuse(control, status.error());
   if (WIFSIGNALED(*status)) raise(WTERMSIG(*status));
   return WEXITSTATUS(*status);
 }
@@ -361,7 +357,7 @@ int Main(int argc, char** argv) {
   if (options->peer_fd >= 0) return RunLivePeer(options->peer_fd);
   const bool in_world = IsInWorld();
   if (!in_world && options->clock == "virtual") return GuardWorld(*options, {argv, argv + argc});
-  options->run.in_world = options->daemon.in_world = in_world;
+  options->daemon.in_world = in_world;
   if (in_world) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     MoveLinkFromInput(*options);
@@ -378,8 +374,7 @@ int Main(int argc, char** argv) {
     fcntl(fd, F_SETFD, FD_CLOEXEC);
   }
   if (const auto entered = in_world ? ErrorOr<void>() : EnterSandbox(); !entered) {
-    static_cast<void>(control.Send("E" + entered.error()));
-    return 1;
+    return Refuse(control, entered.error());
   }
   return Serve(*options, control, log_fd);
 }
