@@ -4,11 +4,8 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
-#include <cerrno>
 #include <csignal>
 #include <cstdlib>
-#include <cstring>
-#include <filesystem>
 #include <functional>
 #include <thread>
 #include <vector>
@@ -19,12 +16,6 @@
 namespace cmapsim {
 inline namespace targets {
 namespace {
-
-std::string Errno(const char* what) {
-  std::string text = what;
-  text += ": ";
-  return text += std::strerror(errno);
-}
 
 int64_t PageFaults(pid_t pid) { return StatOf(ProcOf(pid)).page_faults; }
 
@@ -76,11 +67,8 @@ class SystemCallCount {
   }
 
   bool Attach() {
-    namespace fs = std::filesystem;
-    std::error_code error;
-    for (const auto& entry :
-         fs::directory_iterator("/proc/" + std::to_string(pid_) + "/task", error)) {
-      const pid_t thread = std::atoi(entry.path().filename().c_str());
+    for (const std::string& folder : ThreadsOf(pid_)) {
+      const pid_t thread = std::atoi(folder.substr(folder.rfind('/') + 1).c_str());
       if (ptrace(PTRACE_SEIZE, thread, nullptr, PTRACE_O_TRACESYSGOOD) != 0) return false;
       threads_.push_back(thread);
       if (!Stop(thread)) return false;
@@ -133,7 +121,9 @@ ErrorOr<CaseCost> MeasureCase(SimulatedTarget& target, const Plan& plan, TraceLe
   const auto calls_of = [&](uint32_t count) {
     SystemCallCount counter(pid);
     const int64_t calls = counter.During([&] { run(count); });
-    if (calls < 0 && problem.empty()) problem = Errno("system calls cannot be counted: ptrace");
+    if (calls < 0 && problem.empty()) {
+      problem = SystemError("system calls cannot be counted: ptrace").value();
+    }
     return calls;
   };
   const int64_t few_calls = calls_of(few);
