@@ -1,42 +1,18 @@
 #include "conformance/judge/observation_text.h"
 
+#include <fmt/format.h>
+
 #include <string_view>
 
 namespace cmapsim {
 inline namespace judge {
-namespace {
-
-std::string_view ConformityWord(Conformity conformity) {
-  switch (conformity) {
-    case Conformity::kConforms:
-      return "conforms";
-    case Conformity::kDeparts:
-      return "departs";
-    case Conformity::kUndocumented:
-      return "undocumented";
-    case Conformity::kUnknown:
-      return "unknown";
-  }
-  return "";
-}
-
-}  // namespace
 
 std::string ObservationText(const Observation& seen, const Judgement& judgement) {
-  std::string text(seen.clause);
-  text += '\t';
-  text += seen.situation.Id();
-  text += '\t';
-  text += seen.outcome;
-  text += '\t';
-  text += std::to_string(seen.step);
-  text += '\t';
-  text += ConformityWord(seen.conformity);
-  text += '\t';
-  text += VerdictName(judgement.documented);
-  text += '\t';
-  text += VerdictName(judgement.compatible);
-  return text;
+  // By Conformity.
+  constexpr std::string_view kWords[] = {"conforms", "departs", "undocumented", "unknown"};
+  return fmt::format("{}\t{}\t{}\t{}\t{}\t{}\t{}", seen.clause, seen.situation.Id(), seen.outcome,
+                     seen.step, kWords[static_cast<size_t>(seen.conformity)],
+                     VerdictName(judgement.documented), VerdictName(judgement.compatible));
 }
 
 }  // namespace judge

@@ -1,7 +1,6 @@
 #include "conformance/spec/clause.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "conformance/spec/embedded.h"
@@ -19,15 +18,8 @@ namespace {
 constexpr std::string_view kHeader = "cmap.h.";
 constexpr std::string_view kShortcuts = ".shortcuts.";
 constexpr std::string_view kSharedFile = "shared.yaml";
+constexpr std::string_view kLevels[] = {"must", "should", "undocumented"};  // by ClauseLevel
 constexpr size_t kDepthOfRows = 6;  // a list in a row of an entry
-
-std::optional<ClauseLevel> ParseLevel(std::string_view name) {
-  for (const ClauseLevel level :
-       {ClauseLevel::kMust, ClauseLevel::kShould, ClauseLevel::kUndocumented}) {
-    if (ClauseLevelName(level) == name) return level;
-  }
-  return std::nullopt;
-}
 
 // Returns "cmap_get" for "cmap_get(3)", and "cmap.h" for "corosync/cmap.h".
 std::string BareName(const std::string& page) {
@@ -91,9 +83,10 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
   clause.page = fields.TextOr("page", page);
   clause.place = fields.Text("place");
   clause.text = fields.Text("text");
-  const auto level = ParseLevel(fields.TextOr("level", usual_level));
-  if (!level) fields.Refuse("level", "expected one of must, should, undocumented");
-  if (level) clause.level = *level;
+  const auto* const level = std::ranges::find(kLevels, fields.TextOr("level", usual_level));
+  if (level == std::end(kLevels))
+    fields.Refuse("level", "expected one of must, should, undocumented");
+  clause.level = static_cast<ClauseLevel>(level - kLevels);
   clause.sentence = fields.TextOr("sentence", "");
   clause.sha256 = fields.TextOr("sha256", "");
   const bool of_page = !clause.page.empty();
@@ -128,16 +121,7 @@ ErrorOr<void> CheckBases(const ClauseRegister& clauses, const Clause& clause) {
 
 }  // namespace
 
-std::string_view ClauseLevelName(ClauseLevel level) {
-  switch (level) {
-    case ClauseLevel::kMust:
-      return "must";
-    case ClauseLevel::kShould:
-      return "should";
-    default:
-      return "undocumented";
-  }
-}
+std::string_view ClauseLevelName(ClauseLevel level) { return kLevels[static_cast<size_t>(level)]; }
 
 ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& files) {
   ClauseRegister all;
