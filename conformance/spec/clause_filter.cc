@@ -1,7 +1,5 @@
 #include "conformance/spec/clause_filter.h"
 
-#include <algorithm>
-
 #include "conformance/spec/clause.h"
 
 namespace cmapsim {
@@ -21,24 +19,22 @@ bool ClauseFilter::Needs(std::string_view clause) const {
   return Fits(clause) || bases_.contains(clause);
 }
 
-bool ClauseFilter::Selects(const std::vector<std::string>& clauses) const {
-  return std::any_of(clauses.begin(), clauses.end(),
-                     [this](const std::string& clause) { return Concerns(clause); });
-}
-
-// The clause is needed itself, or a clause below it is, such as
+// A clause counts if it is needed itself, or a clause below it is, such as
 // "cmap_dispatch.one_nonblocking.try_again" below "cmap_dispatch.one_nonblocking". Properties of
 // the upper clause also exercise the lower one. Or the clause shows a call of a function that the
 // user asked about.
-bool ClauseFilter::Concerns(const std::string& clause) const {
-  if (Needs(clause)) return true;
-  const std::string below = clause + ".";
-  const std::vector<Clause>& all = ClauseRegister::Get().clauses();
-  return std::any_of(
-             all.begin(), all.end(),
-             [&](const Clause& part) { return part.id.starts_with(below) && Needs(part.id); }) ||
-         std::any_of(functions_.begin(), functions_.end(),
-                     [&](const std::string& function) { return ShowsCallOf(function, clause); });
+bool ClauseFilter::Selects(const std::vector<std::string>& clauses) const {
+  for (const std::string& clause : clauses) {
+    if (Needs(clause)) return true;
+    const std::string below = clause + ".";
+    for (const Clause& part : ClauseRegister::Get().clauses()) {
+      if (part.id.starts_with(below) && Needs(part.id)) return true;
+    }
+    for (const std::string& function : functions_) {
+      if (ShowsCallOf(function, clause)) return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace spec

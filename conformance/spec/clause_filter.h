@@ -20,7 +20,6 @@ class ClauseFilter {
  public:
   explicit ClauseFilter(std::string_view glob);
 
-  [[nodiscard]] const std::string& glob() const { return glob_.text(); }
   [[nodiscard]] bool Fits(std::string_view clause) const;
   // The clause fits, or a clause that fits is judged as this one.
   [[nodiscard]] bool Needs(std::string_view clause) const;
@@ -28,8 +27,6 @@ class ClauseFilter {
   [[nodiscard]] bool Selects(const std::vector<std::string>& clauses) const;
 
  private:
-  [[nodiscard]] bool Concerns(const std::string& clause) const;
-
   Glob glob_;
   std::set<std::string, std::less<>> bases_;
   std::set<std::string, std::less<>> functions_;  // functions that a case must call

@@ -35,13 +35,9 @@ std::string UnknownClause(const std::string& id) {
 std::vector<std::string> SplitVersions(const std::vector<std::string>& texts) {
   std::vector<std::string> versions;
   for (const std::string& text : texts) {
-    std::string version;
-    for (const char c : text + ",") {
-      if (c != ',' && c != ' ') {
-        version += c;
-      } else if (!version.empty()) {
-        versions.push_back(std::exchange(version, {}));
-      }
+    for (std::string_view rest = text; !rest.empty();) {
+      const std::string_view version = TakeTo(rest, ", ");
+      if (!version.empty()) versions.emplace_back(version);
     }
   }
   return versions;
