@@ -25,18 +25,10 @@ std::string Words(const Expectation& e) {
 }
 
 // Departures with the same situation and reason, in the order of their first ones.
-std::vector<Alike> Groups(const Expectations& expectations) {
-  std::vector<Alike> groups;
+auto Groups(const Expectations& expectations) {
+  InOrder<std::pair<Situation, std::string>, Alike> groups;
   for (const Expectation& e : expectations.list()) {
-    if (!IsDeparture(e)) continue;
-    const auto at = std::find_if(groups.begin(), groups.end(), [&e](const Alike& group) {
-      return group[0]->situation == e.situation && group[0]->reason == e.reason;
-    });
-    if (at == groups.end()) {
-      groups.push_back({&e});
-    } else {
-      at->push_back(&e);
-    }
+    if (IsDeparture(e)) groups[{e.situation, e.reason}].push_back(&e);
   }
   return groups;
 }
@@ -134,9 +126,9 @@ std::string FormatUnderFaults(const KnownFindings& known) {
 }
 
 std::string FormatDepartures(const Expectations& expectations, const ReadPlanText& read) {
-  const std::vector<Alike> groups = Groups(expectations);
+  const auto groups = Groups(expectations);
   size_t count = 0;
-  for (const Alike& group : groups) count += group.size();
+  for (const auto& [cause, group] : groups) count += group.size();
   std::string out =
       "<!-- Made by `bazel run //docs:departures` from the expectations: edit those. -->\n"
       "# Departures\n\nWhere " +
@@ -149,7 +141,7 @@ std::string FormatDepartures(const Expectations& expectations, const ReadPlanTex
       "departs\n\n" +
       std::to_string(count) + " departures from clauses, in " + std::to_string(groups.size()) +
       " situations.\n\n";
-  for (const Alike& group : groups) out += Section(expectations, group, read);
+  for (const auto& [cause, group] : groups) out += Section(expectations, group, read);
   out += "## Where the pages are silent\n\n" + Silences(expectations);
   while (out.ends_with("\n\n")) out.pop_back();
   return out;

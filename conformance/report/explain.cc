@@ -42,14 +42,6 @@ std::string Head(const Clause& clause) {
   return out + Wrapped(clause.text);
 }
 
-// Returns the function and the code of an error clause. Null: it is another clause.
-const ErrorPair* PairOf(const Clause& clause, const std::vector<ErrorPair>& pairs) {
-  const auto at = std::find_if(pairs.begin(), pairs.end(), [&clause](const ErrorPair& pair) {
-    return pair.clause != nullptr && pair.clause->id == clause.id;
-  });
-  return at == pairs.end() ? nullptr : &*at;
-}
-
 std::string Exercised(const Clause& clause, const std::vector<Property>& properties) {
   std::string out;
   for (const Property& property : properties) {
@@ -102,7 +94,8 @@ std::string JudgedOtherwise(const Clause& clause, const ClauseKnowledge& knowled
 // Says what tests the clause.
 std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
   std::string out = JudgedOtherwise(clause, knowledge) + Exercised(clause, knowledge.properties);
-  if (const ErrorPair* pair = PairOf(clause, knowledge.pairs)) out += Witnessed(*pair);
+  const auto pair = std::ranges::find(knowledge.pairs, &clause, &ErrorPair::clause);
+  if (pair != knowledge.pairs.end()) out += Witnessed(*pair);
   if (clause.id.starts_with(kDispatchErrorClauses)) {
     out += ByDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));
   }

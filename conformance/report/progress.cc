@@ -60,14 +60,12 @@ void Progress::SayFinding(const std::string& line) {
 }
 
 void Progress::Say(const std::string& line) {
-  Clear();
+  End();
   Inform(line, out_);
   std::fflush(out_);
 }
 
-void Progress::End() { Clear(); }
-
-void Progress::Clear() {
+void Progress::End() {
   if (!drawn_) return;
   std::fputs("\r\x1b[K", out_);
   std::fflush(out_);

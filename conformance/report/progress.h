@@ -44,8 +44,6 @@ class Progress {
   void End();
 
  private:
-  void Clear();
-
   std::FILE* out_;
   bool terminal_;
   bool drawn_ = false;

@@ -23,11 +23,7 @@ constexpr int64_t kMetForSure = 50;
 // If fewer cases judged a clause, another draw may not judge it.
 constexpr int64_t kJudgedForSure = 20;
 
-struct KindWords {
-  Kind kind;
-  std::string_view title;
-};
-constexpr KindWords kKinds[] = {
+constexpr std::pair<Kind, std::string_view> kKinds[] = {
     {Kind::kNewlyFailing, "newly failing"},          {Kind::kFixed, "fixed"},
     {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "known departures new"},
     {Kind::kNotReached, "newly not reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
@@ -178,27 +174,24 @@ class Pair {
   }
 
   void CompareClauses() {
+    const auto words = [](const Result& one) {
+      return fmt::format("{}, compatible {}", VerdictName(one.verdict),
+                         VerdictName(one.compatible));
+    };
     const std::vector<ClauseResults> old = ClausesOf(before_);
     for (const auto& [now, all] : clauses_) {
       const Result* const before = Find(old, now.clause);
       if (before == nullptr) continue;
       const bool fails = IsBad(after_, now);
+      Kind kind = Kind::kNotReached;
       if (fails != IsBad(before_, *before)) {
         const bool counts = same_draw_ || !(fails ? old_fails_ : new_fails_);
-        AddClause(!counts ? Kind::kByDraw : (fails ? Kind::kNewlyFailing : Kind::kFixed), *before,
-                  now);
-      } else if (now.cases == 0 && before->cases >= kJudgedForSure) {
-        AddClause(Kind::kNotReached, *before, now);
+        kind = !counts ? Kind::kByDraw : (fails ? Kind::kNewlyFailing : Kind::kFixed);
+      } else if (now.cases != 0 || before->cases < kJudgedForSure) {
+        continue;
       }
+      Add(kind, now.clause, {}, words(*before), words(now));
     }
-  }
-
-  void AddClause(Kind kind, const Result& before, const Result& now) {
-    const auto words = [](const Result& one) {
-      return fmt::format("{}, compatible {}", VerdictName(one.verdict),
-                         VerdictName(one.compatible));
-    };
-    Add(kind, now.clause, {}, words(before), words(now));
   }
 
   const RecordedTarget& before_;
@@ -366,11 +359,11 @@ std::string FormatComparison(const Comparison& comparison) {
   for (const Change& change : comparison.changes) AddIfNew(change.target, targets);
   for (const std::string_view target : targets) {
     text += fmt::format("\n{}\n", target);
-    for (const KindWords& words : kKinds) {
+    for (const auto& [kind, title] : kKinds) {
       bool first = true;
       for (const Change& change : comparison.changes) {
-        if (change.target != target || change.kind != words.kind) continue;
-        if (std::exchange(first, false)) text += fmt::format("  {}\n", words.title);
+        if (change.target != target || change.kind != kind) continue;
+        if (std::exchange(first, false)) text += fmt::format("  {}\n", title);
         text += fmt::format("    {}{}\n      before: {}\n      now:    {}\n", change.clause,
                             change.situation.empty() ? "" : " [" + change.situation + "]",
                             change.before, change.after);
@@ -381,10 +374,10 @@ std::string FormatComparison(const Comparison& comparison) {
   }
   text += FormatTraceChanges(comparison.traces);
   std::string counts;
-  for (const KindWords& words : kKinds) {
-    const int64_t count = comparison.Count(words.kind);
-    if (words.kind == Kind::kByDraw && count == 0) continue;
-    AddListed(counts, fmt::format("{} {}", count, words.title));
+  for (const auto& [kind, title] : kKinds) {
+    const int64_t count = comparison.Count(kind);
+    if (kind == Kind::kByDraw && count == 0) continue;
+    AddListed(counts, fmt::format("{} {}", count, title));
   }
   if (!comparison.traces.empty()) {
     counts += fmt::format(", {} changed traces", comparison.traces.size());
