@@ -23,13 +23,17 @@ class Shower {
   Shower(const TargetReport& report, const ReadTextFn& read) : report_(report), read_(read) {}
 
   std::vector<ShownPlan> Run() {
+    std::vector<ShownPlan> shown;
     for (const ClauseResults& clause : ClausesOf(report_)) {
       const auto cause = std::ranges::find(report_.causes, clause.sum.clause, &Cause::clause);
       const bool has_example = cause != report_.causes.end() && !cause->plan.empty();
       const std::string plan = has_example ? cause->plan : Shortest(clause);
-      if (!plan.empty()) Enter(clause.sum.clause, plan);
+      if (plan.empty()) continue;
+      auto at = std::ranges::find(shown, plan, &ShownPlan::plan);
+      if (at == shown.end()) at = shown.insert(at, Show(plan));
+      at->clauses.push_back(clause.sum.clause);
     }
-    return std::move(shown_);
+    return shown;
   }
 
  private:
@@ -70,12 +74,6 @@ class Shower {
     return shortest;
   }
 
-  void Enter(const std::string& clause, const std::string& path) {
-    const auto [at, is_new] = places_.try_emplace(path, shown_.size());
-    if (is_new) shown_.push_back(Show(path));
-    shown_[at->second].clauses.push_back(clause);
-  }
-
   ShownPlan Show(const std::string& path) {
     ShownPlan plan;
     plan.plan = path;
@@ -112,8 +110,6 @@ class Shower {
   const TargetReport& report_;
   const ReadTextFn& read_;
   std::map<std::string, std::string> texts_;
-  std::map<std::string, size_t> places_;  // indices in shown_, by path
-  std::vector<ShownPlan> shown_;
 };
 
 }  // namespace
