@@ -235,12 +235,12 @@ class CheckRun {
   }
 
   [[nodiscard]] bool AnythingFails() const {
-    return std::any_of(jobs_.begin(), jobs_.end(), [](const SearchJob& job) {
-      const auto& clauses = job.tally.clauses();
-      return std::any_of(clauses.begin(), clauses.end(), [](const auto& one) {
-        return one.second.first_failing || one.second.to_repeat.cases.count > 0;
-      });
-    });
+    for (const SearchJob& job : jobs_) {
+      for (const auto& [clause, tally] : job.tally.clauses()) {
+        if (tally.first_failing || tally.to_repeat.cases.count > 0) return true;
+      }
+    }
+    return false;
   }
 
   ErrorOr<void> Repeat() {
@@ -271,10 +271,8 @@ class CheckRun {
 
   // Tells whether the finding had to be seen again, and was.
   static bool WasRepeated(const ClauseTally& tally) {
-    return std::any_of(tally.to_repeat.first.begin(), tally.to_repeat.first.end(),
-                       [&tally](const Failing& failing) {
-                         return failing.case_index == tally.first_failing->case_index;
-                       });
+    return std::ranges::count(tally.to_repeat.first, tally.first_failing->case_index,
+                              &Failing::case_index) > 0;
   }
 
   // Announces findings that had to be seen again first.

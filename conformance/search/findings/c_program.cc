@@ -7,6 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "conformance/judge/function_clauses.h"
+#include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 
@@ -158,25 +160,22 @@ std::string HandleOf(const std::optional<uint64_t>& raw, std::string_view array,
 }
 
 std::string ModeOf(int32_t mode) {
-  const std::string name = DispatchModeName(mode);
-  return name[0] < '0' || name[0] > '9'
-             ? (name[0] == '-' ? "(cs_dispatch_flags_t)" + name : "CS_DISPATCH_" + name)
-             : "(cs_dispatch_flags_t)" + name;
+  return (IsDispatchType(mode) ? "CS_DISPATCH_" : "(cs_dispatch_flags_t)") + DispatchModeName(mode);
 }
 
 std::string MaskOf(int32_t mask) {
   std::string text;
   const auto add = [&](int32_t bit, std::string_view name) {
     if ((mask & bit) == 0) return;
-    text += (text.empty() ? "" : " | ") + std::string(name);
+    AddListed(text, name, " | ");
     mask &= ~bit;
   };
   add(kTrackDelete, "CMAP_TRACK_DELETE");
   add(kTrackModify, "CMAP_TRACK_MODIFY");
   add(kTrackAdd, "CMAP_TRACK_ADD");
   add(kTrackPrefix, "CMAP_TRACK_PREFIX");
-  return mask != 0 || text.empty() ? (text.empty() ? "" : text + " | ") + std::to_string(mask)
-                                   : text;
+  if (mask != 0 || text.empty()) AddListed(text, std::to_string(mask), " | ");
+  return text;
 }
 
 // What a setter or a typed getter passes.
@@ -330,8 +329,7 @@ class Program {
  private:
   [[nodiscard]] bool NeedsPeer() const {
     return (plan_.keys && !plan_.keys->empty()) ||
-           std::any_of(steps_.begin(), steps_.end(),
-                       [](const Step* step) { return step->by == Actor::kPeer; });
+           std::ranges::count(steps_, Actor::kPeer, &Step::by) > 0;
   }
 
   [[nodiscard]] bool ReadsValues() const {
@@ -348,9 +346,7 @@ class Program {
   }
 
   bool Uses(std::initializer_list<Op> ops) const {
-    return std::any_of(steps_.begin(), steps_.end(), [&](const Step* step) {
-      return std::find(ops.begin(), ops.end(), step->op) != ops.end();
-    });
+    return std::ranges::any_of(steps_, [&](const Step* step) { return IsListed(step->op, ops); });
   }
 
   [[nodiscard]] std::string Variables() const {

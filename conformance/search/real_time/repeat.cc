@@ -76,10 +76,16 @@ class Repeating {
   // Runs the cases again until one fails. Any failure in a repeated case counts, also one of
   // another clause: it shows that the first failure was no accident.
   ErrorOr<void> TryAgain(std::string_view clause, const std::vector<Sighting>& sightings) {
+    if (costly_again_ >= kMostCostly) {
+      for (const Sighting& sighting : sightings) {
+        sighting.job->tally.Confirm(clause, sighting.failing,
+                                    "; not run again, since others failed again and took long");
+      }
+      return {};
+    }
     const Sighting* shown = nullptr;
     int again = 0;
     int of = 0;
-    if (costly_again_ >= kMostCostly) return Believe(clause, sightings);
     while (of < kMostTries && runs_ < kMostRuns && (shown == nullptr || of < kTold)) {
       // After a case has failed again, only that case is repeated, to count its failures.
       const Sighting& next =
@@ -96,14 +102,6 @@ class Repeating {
       if (shown != nullptr && EnoughToTell(*rerun)) break;
     }
     Settle(clause, sightings, shown, again, of);
-    return {};
-  }
-
-  static ErrorOr<void> Believe(std::string_view clause, const std::vector<Sighting>& sightings) {
-    for (const Sighting& sighting : sightings) {
-      sighting.job->tally.Confirm(clause, sighting.failing,
-                                  "; not run again, since others failed again and took long");
-    }
     return {};
   }
 
