@@ -262,20 +262,14 @@ class Comparison {
       const std::string value = ValueText(step->value->type, step->value->bytes);
       const int64_t expected = in_baseline_.TimesTold(key, value);
       if (expected != 1 || !OnlyOneSets(*step)) continue;
-      if (in_run_.TimesTold(key, value) == 1) continue;
-      CompareChange(tracker, key, value, i < end && WasThere(tracker, i));
-    }
-  }
-
-  void CompareChange(const Step& tracker, const std::string& key, const std::string& value,
-                     bool has_to_be_told) {
-    const int64_t told = in_run_.TimesTold(key, value);
-    const std::string of = " of the value " + value + " of " + key;
-    if (told > 1) {
-      wrong_.push_back({"event doubled", NameOf(tracker) + " was notified more than once" + of});
-    }
-    if (told == 0 && has_to_be_told) {
-      wrong_.push_back({"event lost", NameOf(tracker) + " was never notified" + of});
+      const int64_t told = in_run_.TimesTold(key, value);
+      if (told == 1) continue;
+      const std::string of = " of the value " + value + " of " + key;
+      if (told > 1) {
+        wrong_.push_back({"event doubled", NameOf(tracker) + " was notified more than once" + of});
+      } else if (i < end && WasThere(tracker, i)) {
+        wrong_.push_back({"event lost", NameOf(tracker) + " was never notified" + of});
+      }
     }
   }
 

@@ -260,12 +260,10 @@ class HistoryJudge {
     const auto returned_before = [&](Index<Operation> by) {
       return by && At(by).returned < moment.since;
     };
-    Index<Operation> deleted;
     for (const Operation& other : history_.operations) {
       if (other.step->op != Op::kTrackDelete || other.tracker != moment.tracker) continue;
-      if (other.Ok() && returned_before(other.index)) deleted = other.index;
+      if (other.Ok() && returned_before(other.index)) return "cmap_track_delete.removes";
     }
-    if (deleted) return "cmap_track_delete.removes";
     if (!worlds_.Any([&](const Linearization& world) {
           return !returned_before(world.FinalizedBy(At(moment.tracker).connection));
         })) {
@@ -390,17 +388,10 @@ class HistoryJudge {
 
   void OnEnding() {
     const EndingKind kind = *history_.ending;
-    switch (kind) {
-      case EndingKind::kFinished:
-        return;
-      case EndingKind::kDeadlock:
-      case EndingKind::kStall:
-        for (const Operation& operation : history_.operations) {
-          if (IsOpen(history_, operation)) OnBlocked(operation);
-        }
-        return;
-      default:
-        return OnBreakdown(kind);
+    if (kind == EndingKind::kFinished) return;
+    if (kind != EndingKind::kDeadlock && kind != EndingKind::kStall) return OnBreakdown(kind);
+    for (const Operation& operation : history_.operations) {
+      if (IsOpen(history_, operation)) OnBlocked(operation);
     }
   }
 
