@@ -67,15 +67,14 @@ bool IsDispatchErrno(const Clause* clause) { return clause->id == kDispatchErrno
 
 bool AsksForErrorCodes(std::string_view clause_glob) {
   const auto asked = ClauseRegister::Get().Match(clause_glob);
-  return !asked.empty() && std::all_of(asked.begin(), asked.end(), &IsErrorClause);
+  return !asked.empty() && std::ranges::all_of(asked, &IsErrorClause);
 }
 
 bool AsksForDispatchErrnos(std::string_view clause_glob) {
   const auto asked = ClauseRegister::Get().Match(clause_glob);
-  const bool in_particular = std::all_of(asked.begin(), asked.end(), [](const Clause* clause) {
-    return IsErrorClause(clause) || IsDispatchErrno(clause);
-  });
-  return in_particular && std::any_of(asked.begin(), asked.end(), [](const Clause* clause) {
+  const bool in_particular = std::ranges::all_of(
+      asked, [](const Clause* clause) { return IsErrorClause(clause) || IsDispatchErrno(clause); });
+  return in_particular && std::ranges::any_of(asked, [](const Clause* clause) {
            return clause->id == kDispatchErrors || IsDispatchErrno(clause);
          });
 }

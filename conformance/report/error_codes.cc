@@ -86,9 +86,8 @@ class ErrorCodes {
     std::string_view code = name.substr(std::min(function.size() + 1, name.size()));
     code = code.substr(0, code.find('/'));
     if (code.starts_with(kPrefix)) code.remove_prefix(kPrefix.size());
-    auto at = std::find_if(pairs_.begin(), pairs_.end(), [&](const Pair& pair) {
-      return pair.function == function && pair.code == code;
-    });
+    auto at = std::ranges::find_if(
+        pairs_, [&](const Pair& pair) { return pair.function == function && pair.code == code; });
     if (at == pairs_.end()) {
       at = pairs_.insert(at, {.function = function, .code = std::string(code), .results = {}});
     }
@@ -107,9 +106,8 @@ class ErrorCodes {
   }
 
   [[nodiscard]] std::string_view Cell(const std::string& function, const std::string& code) const {
-    const auto at = std::find_if(pairs_.begin(), pairs_.end(), [&](const Pair& pair) {
-      return pair.function == function && pair.code == code;
-    });
+    const auto at = std::ranges::find_if(
+        pairs_, [&](const Pair& pair) { return pair.function == function && pair.code == code; });
     return at == pairs_.end() ? "-" : CellOf(at->verdict);
   }
 

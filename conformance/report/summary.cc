@@ -149,9 +149,8 @@ class Summary {
         if (!Meet(report, group, row)) continue;
         of_group.emplace_back(ShortName(report), row);
       }
-      const bool alike = std::all_of(of_group.begin(), of_group.end(), [&](const auto& one) {
-        return one.second == of_group.front().second;
-      });
+      const bool alike = std::ranges::all_of(
+          of_group, [&](const auto& one) { return one.second == of_group.front().second; });
       for (auto& [target, row] : of_group) {
         std::string title(kGroups[group].title);
         if (!alike) title += " (" + target + ")";
@@ -270,8 +269,8 @@ class Summary {
   // Tells whether the check had as many cases as usual, and finished.
   [[nodiscard]] bool IsWhole() const {
     return check_.asking.few_cases == 0 &&
-           std::all_of(reports_.begin(), reports_.end(),
-                       [](const TargetReport& report) { return report.trouble.empty(); });
+           std::ranges::all_of(reports_,
+                               [](const TargetReport& report) { return report.trouble.empty(); });
   }
 
   void WriteMended() {

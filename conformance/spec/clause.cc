@@ -174,9 +174,8 @@ std::vector<const Clause*> ClauseRegister::Match(std::string_view text) const {
 
 std::string_view LackingFunction(const std::vector<std::string>& missing, std::string_view clause) {
   if (clause.starts_with(kHeader)) clause.remove_prefix(kHeader.size());
-  const auto at = std::find_if(missing.begin(), missing.end(), [clause](const std::string& name) {
-    return ShowsCallOf(name, clause);
-  });
+  const auto at = std::ranges::find_if(
+      missing, [clause](const std::string& name) { return ShowsCallOf(name, clause); });
   return at == missing.end() ? std::string_view() : *at;
 }
 

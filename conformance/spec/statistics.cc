@@ -95,10 +95,9 @@ std::span<const Statistic> Statistics() { return kStatistics; }
 
 const Statistic* FindStatistic(std::string_view key) {
   const std::string_view name = key.substr(key.rfind('.') + 1);
-  const auto* const found =
-      std::find_if(kStatistics.begin(), kStatistics.end(), [&](const Statistic& statistic) {
-        return statistic.name == name && key.starts_with(PrefixOf(statistic.group));
-      });
+  const auto* const found = std::ranges::find_if(kStatistics, [&](const Statistic& statistic) {
+    return statistic.name == name && key.starts_with(PrefixOf(statistic.group));
+  });
   return found == kStatistics.end() ? nullptr : found;
 }
 

@@ -17,8 +17,7 @@ ProcessLook LookAt(pid_t pid) {
   ProcessLook look;
   look.there = stat.state != '?' && stat.state != 'Z' && stat.state != 'X';
   look.stopped = stat.state == 'T';
-  look.asleep =
-      look.there && !threads.empty() && std::all_of(threads.begin(), threads.end(), sleeps);
+  look.asleep = look.there && !threads.empty() && std::ranges::all_of(threads, sleeps);
   look.user_ms = stat.user_ns / kMillisecond;
   look.system_ms = stat.system_ns / kMillisecond;
   return look;

@@ -38,12 +38,11 @@ void AddValue(std::string_view key, ValueType type, const std::string& bytes,
 }
 
 bool OnlyOfCorrectService(std::span<const Fault> faults) {
-  return std::none_of(faults.begin(), faults.end(),
-                      [](const Fault& fault) { return RowOf(fault.kind).Lies(); });
+  return std::ranges::none_of(faults, [](const Fault& fault) { return RowOf(fault.kind).Lies(); });
 }
 
 int64_t FailedCalls(std::span<const Fault> faults, std::initializer_list<LibcCall> calls) {
-  return std::count_if(faults.begin(), faults.end(), [&](const Fault& fault) {
+  return std::ranges::count_if(faults, [&](const Fault& fault) {
     return std::find(calls.begin(), calls.end(), fault.call) != calls.end();
   });
 }
@@ -274,7 +273,7 @@ class RunJudging {
   // The client must not change the files of a living service in /dev/shm. The only excuse is a
   // kill(2) that reported the service's process as gone.
   void CheckDamage() {
-    const bool told_dead = std::any_of(faults_.begin(), faults_.end(), [](const Fault& fault) {
+    const bool told_dead = std::ranges::any_of(faults_, [](const Fault& fault) {
       return fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::kill &&
              fault.number == ESRCH;
     });

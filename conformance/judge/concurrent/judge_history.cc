@@ -235,10 +235,9 @@ class HistoryJudge {
     if (history_.plan->transport != Transport::kSocket || dispatch.MayBeConfused()) return false;
     if (OtherDispatches(history_, dispatch, dispatch.called, line_) == 0) return false;
     return worlds_.Any([&](const Linearization& world) {
-      return std::any_of(world.pending().begin(), world.pending().end(),
-                         [&](const Linearization::Notification& n) {
-                           return n.tracker == moment.tracker && n.IsOfTheChange(*moment.event);
-                         });
+      return std::ranges::any_of(world.pending(), [&](const Linearization::Notification& n) {
+        return n.tracker == moment.tracker && n.IsOfTheChange(*moment.event);
+      });
     });
   }
 
@@ -278,11 +277,10 @@ class HistoryJudge {
   // it began.
   int64_t SurelyPending(const Linearization& world, const Operation& dispatch) const {
     if (!history_.timely) return 0;
-    return std::count_if(
-        world.pending().begin(), world.pending().end(), [&](const Linearization::Notification& n) {
-          return !n.perhaps && world.ConnectionOf(n.tracker) == dispatch.connection &&
-                 !world.IsDeleted(n.tracker) && At(n.cause).returned < dispatch.called;
-        });
+    return std::ranges::count_if(world.pending(), [&](const Linearization::Notification& n) {
+      return !n.perhaps && world.ConnectionOf(n.tracker) == dispatch.connection &&
+             !world.IsDeleted(n.tracker) && At(n.cause).returned < dispatch.called;
+    });
   }
 
   bool LeavesNothing(const Operation& dispatch) {
@@ -319,11 +317,9 @@ class HistoryJudge {
 
   bool MayMeetGhost(const Operation& dispatch) const {
     return worlds_.Any([&](const Linearization& world) {
-      return std::any_of(world.pending().begin(), world.pending().end(),
-                         [&](const Linearization::Notification& n) {
-                           return world.ConnectionOf(n.tracker) == dispatch.connection &&
-                                  world.IsDeleted(n.tracker);
-                         });
+      return std::ranges::any_of(world.pending(), [&](const Linearization::Notification& n) {
+        return world.ConnectionOf(n.tracker) == dispatch.connection && world.IsDeleted(n.tracker);
+      });
     });
   }
 
@@ -418,11 +414,10 @@ class HistoryJudge {
     const bool delays = std::ranges::any_of(plan.faults, [](const Fault& fault) {
       return fault.kind == FaultKind::kServiceReplyDelay;
     });
-    return std::any_of(history_.operations.begin(), history_.operations.end(),
-                       [&](const Operation& other) {
-                         return other.confused == SituationId::kAfterCutOffRequest &&
-                                (delays || other.connection != operation.connection);
-                       });
+    return std::ranges::any_of(history_.operations, [&](const Operation& other) {
+      return other.confused == SituationId::kAfterCutOffRequest &&
+             (delays || other.connection != operation.connection);
+    });
   }
 
   void OnBlocked(const Operation& operation) {
@@ -457,11 +452,10 @@ class HistoryJudge {
     }
     if (flooded_ && !history_.timely) return;  // a stopped daemon keeps what it holds back
     const bool right = worlds_.Keep([&](const Linearization& world) {
-      return std::none_of(world.pending().begin(), world.pending().end(),
-                          [&](const Linearization::Notification& n) {
-                            return !n.perhaps && !world.IsDeleted(n.tracker) &&
-                                   world.ConnectionOf(n.tracker) == dispatch.connection;
-                          });
+      return std::ranges::none_of(world.pending(), [&](const Linearization::Notification& n) {
+        return !n.perhaps && !world.IsDeleted(n.tracker) &&
+               world.ConnectionOf(n.tracker) == dispatch.connection;
+      });
     });
     if (!right) {
       return Missed(id, "blocked with a callback pending", dispatch, "a callback is pending");

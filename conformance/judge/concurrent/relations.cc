@@ -175,13 +175,12 @@ class Relating {
   // Tells whether its connection was finalized by another call, or the service was killed, stopped
   // or started, while it was open.
   bool OverlapsEnd(const Operation& operation) {
-    return std::any_of(
-        history_.operations.begin(), history_.operations.end(), [&](const Operation& other) {
-          if (other.called > operation.returned || other.returned < operation.called) return false;
-          if (other.step->op == Op::kService) return true;
-          return other.step->op == Op::kFinalize && operation.step->op != Op::kFinalize &&
-                 other.connection == operation.connection;
-        });
+    return std::ranges::any_of(history_.operations, [&](const Operation& other) {
+      if (other.called > operation.returned || other.returned < operation.called) return false;
+      if (other.step->op == Op::kService) return true;
+      return other.step->op == Op::kFinalize && operation.step->op != Op::kFinalize &&
+             other.connection == operation.connection;
+    });
   }
 
   History& history_;
@@ -233,21 +232,18 @@ bool KilledBefore(const History& history, const Operation& call, int32_t before)
 
 int64_t OtherDispatches(const History& history, const Operation& dispatch, int32_t from,
                         int32_t line) {
-  return std::count_if(history.operations.begin(), history.operations.end(),
-                       [&](const Operation& other) {
-                         return other.index != dispatch.index && other.step->op == Op::kDispatch &&
-                                other.connection == dispatch.connection && other.called < line &&
-                                other.returned > from;
-                       });
+  return std::ranges::count_if(history.operations, [&](const Operation& other) {
+    return other.index != dispatch.index && other.step->op == Op::kDispatch &&
+           other.connection == dispatch.connection && other.called < line && other.returned > from;
+  });
 }
 
 bool IsOpen(const History& history, const Operation& operation) {
   if (operation.returned != kNotReturned) return false;
-  return std::none_of(history.operations.begin(), history.operations.end(),
-                      [&](const Operation& later) {
-                        return operation.index < later.index && later.task == operation.task &&
-                               !later.ByOther() && later.returned == kNotReturned;
-                      });
+  return std::ranges::none_of(history.operations, [&](const Operation& later) {
+    return operation.index < later.index && later.task == operation.task && !later.ByOther() &&
+           later.returned == kNotReturned;
+  });
 }
 
 const Operation& Suspect(const History& history, Index<Operation> last) {
@@ -264,14 +260,13 @@ bool EndedBySignal(const History& history) {
   const std::string_view name = history.ending_detail;
   const auto steps = StepsById(*history.plan);
   const auto is = [&](int32_t number) { return SignalName(number) == name; };
-  const bool handled = std::any_of(steps.begin(), steps.end(), [&](const Step* step) {
-    return step->op == Op::kSigaction && is(step->signal);
-  });
+  const bool handled = std::ranges::any_of(
+      steps, [&](const Step* step) { return step->op == Op::kSigaction && is(step->signal); });
   const auto& faults = history.plan->faults;
   const bool sent =
-      std::any_of(steps.begin(), steps.end(),
-                  [&](const Step* step) { return step->op == Op::kSignal && is(step->signal); }) ||
-      std::any_of(faults.begin(), faults.end(), [&](const Fault& fault) {
+      std::ranges::any_of(
+          steps, [&](const Step* step) { return step->op == Op::kSignal && is(step->signal); }) ||
+      std::ranges::any_of(faults, [&](const Fault& fault) {
         return fault.kind == FaultKind::kHostSignal && is(fault.number);
       });
   return sent && !handled;

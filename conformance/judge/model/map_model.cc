@@ -87,9 +87,7 @@ bool IsAtLimitOfLength(std::string_view key) {
   return key.size() == kKeyLengthMin || key.size() == kLongestKey;
 }
 
-bool KeyCharactersFit(std::string_view key) {
-  return std::all_of(key.begin(), key.end(), IsKeyCharacter);
-}
+bool KeyCharactersFit(std::string_view key) { return std::ranges::all_of(key, IsKeyCharacter); }
 
 std::string ShownByGet(const Step& get, const HeldValue& held) {
   // A shortcut returns a string without its final NUL.
@@ -128,8 +126,8 @@ void MapModel::Reset() {
 
 bool MapModel::IsServiceKey(std::string_view key) const {
   if (plan_->keys && !live_) return false;
-  return std::any_of(kServicePrefixes.begin(), kServicePrefixes.end(),
-                     [key](std::string_view prefix) { return key.starts_with(prefix); });
+  return std::ranges::any_of(kServicePrefixes,
+                             [key](std::string_view prefix) { return key.starts_with(prefix); });
 }
 
 const MapModel::Entry& MapModel::Find(const std::string& key) const {
@@ -151,10 +149,9 @@ std::vector<std::string> MapModel::Present(std::string_view prefix) const {
 
 bool MapModel::MayHoldOthers(std::string_view prefix) const {
   if (plan_->keys && !live_) return false;
-  return std::any_of(kServicePrefixes.begin(), kServicePrefixes.end(),
-                     [prefix](std::string_view own) {
-                       return own.starts_with(prefix) || prefix.starts_with(own);
-                     });
+  return std::ranges::any_of(kServicePrefixes, [prefix](std::string_view own) {
+    return own.starts_with(prefix) || prefix.starts_with(own);
+  });
 }
 
 bool LacksArgument(const Step& step) {

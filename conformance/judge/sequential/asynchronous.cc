@@ -16,8 +16,7 @@ namespace {
 bool ChangesKey(const Step& step) { return step.key && cmapsim::ChangesKey(step.op); }
 
 auto FindUnderWay(RunState& state, const Step& step) {
-  return std::find_if(state.under_way.begin(), state.under_way.end(),
-                      [&](const UnderWay& u) { return u.step == &step; });
+  return std::ranges::find_if(state.under_way, [&](const UnderWay& u) { return u.step == &step; });
 }
 
 void Commit(RunState& state, UnderWay& under_way, Nanos now_ns, Nanos due_ns) {
@@ -64,7 +63,7 @@ bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns) {
 
 void NoteRace(RunState& state, const Step& step) {
   if (!ChangesKey(step)) return;
-  if (std::any_of(state.under_way.begin(), state.under_way.end(), [&](const UnderWay& u) {
+  if (std::ranges::any_of(state.under_way, [&](const UnderWay& u) {
         return u.step != &step && ChangesKey(*u.step) && u.step->key == step.key;
       })) {
     state.map.Doubt(*step.key);

@@ -106,7 +106,7 @@ Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callb
 // it.
 Match::Kind Explain(const Delivery& delivery, const Tracker& t, Index<Tracker> tracker,
                     Index<MapChange> change) {
-  if (std::any_of(delivery.events().begin(), delivery.events().end(), [&](const Event& e) {
+  if (std::ranges::any_of(delivery.events(), [&](const Event& e) {
         return e.tracker == tracker && e.change == change && e.state == Event::State::kDispatched;
       })) {
     return Match::Kind::kTold;
@@ -147,9 +147,8 @@ Match ExplainedByChange(const RunState& state, const Connection& connection, con
 // Tells whether a step of the plan uses the key, or the key exists at the beginning.
 bool IsPlanned(const RunState& state, const std::string& key) {
   const auto& first = state.plan.keys;
-  return (first && std::any_of(first->begin(), first->end(),
-                               [&](const FirstKey& k) { return k.key == key; })) ||
-         std::any_of(state.steps.begin(), state.steps.end(), [&](const Step* step) {
+  return (first && std::ranges::any_of(*first, [&](const FirstKey& k) { return k.key == key; })) ||
+         std::ranges::any_of(state.steps, [&](const Step* step) {
            return step->key == key && step->op != Op::kTrackAdd && step->op != Op::kIterInit;
          });
 }

@@ -141,9 +141,8 @@ void Delivery::DropGhostsBefore(Connection& c, Index<MapChange> change) {
 }
 
 void Delivery::DropOldestGhost(Connection& c) {
-  const auto ghost = std::find_if(c.queue_.begin(), c.queue_.end(), [&](Index<Event> index) {
-    return events_[index].state == Event::State::kGhost;
-  });
+  const auto ghost = std::ranges::find_if(
+      c.queue_, [&](Index<Event> index) { return events_[index].state == Event::State::kGhost; });
   if (ghost == c.queue_.end()) return;
   events_[*ghost].state = Event::State::kGone;
   c.queue_.erase(ghost);

@@ -208,9 +208,8 @@ class Pair {
 
 const RecordedTarget* FindTarget(const std::vector<RecordedTarget>& targets,
                                  const std::string& name) {
-  const auto at = std::find_if(targets.begin(), targets.end(), [&name](const RecordedTarget& one) {
-    return one.target.name == name;
-  });
+  const auto at = std::ranges::find_if(
+      targets, [&name](const RecordedTarget& one) { return one.target.name == name; });
   return at == targets.end() ? nullptr : &*at;
 }
 

@@ -56,10 +56,9 @@ void ShrinkFindings(const std::vector<ToShrink>& findings, const Shrinking& shri
   std::vector<ToShrink> first_of_kind;
   std::vector<ToShrink> others;
   for (const ToShrink& finding : findings) {
-    const bool known =
-        std::any_of(first_of_kind.begin(), first_of_kind.end(), [&](const ToShrink& earlier) {
-          return FailsInTheSameWay(earlier.failing->seen, finding.failing->seen);
-        });
+    const bool known = std::ranges::any_of(first_of_kind, [&](const ToShrink& earlier) {
+      return FailsInTheSameWay(earlier.failing->seen, finding.failing->seen);
+    });
     (known ? others : first_of_kind).push_back(finding);
   }
   const auto shrink_evenly = [&](const std::vector<ToShrink>& all, Clock::time_point end) {
