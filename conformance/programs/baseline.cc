@@ -139,11 +139,7 @@ std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
 
 // Adds this delay to every reply.
 Plan Late(Plan plan, Nanos delay_ns) {
-  Fault delay;
-  delay.kind = FaultKind::kServiceReplyDelay;
-  delay.from = 1;
-  delay.delay_ns = delay_ns;
-  plan.faults.push_back(delay);
+  plan.faults.push_back({.kind = FaultKind::kServiceReplyDelay, .from = 1, .delay_ns = delay_ns});
   return plan;
 }
 
@@ -188,11 +184,7 @@ bool SeesOtherValues(const Baseline& baseline, const ProgramOutcome& run) {
 Plan AtOtherTime(const Plan& plan) {
   Plan other = Late(plan, kHarmlessWait);
   other.seed ^= 1;
-  Fault jump;
-  jump.kind = FaultKind::kHostClockJump;
-  jump.nth = 1;
-  jump.delay_ns = kOtherTime;
-  other.faults.push_back(jump);
+  other.faults.push_back({.kind = FaultKind::kHostClockJump, .nth = 1, .delay_ns = kOtherTime});
   return other;
 }
 

@@ -84,13 +84,10 @@ std::optional<Plan> StartedLate(const Plan& plan, const ProgramOutcome& run, Nan
     if (line.mark != '|') continue;
     const auto call = ParseLibcCall(line.Word(0));
     if (!call) continue;
-    Fault fault;
-    fault.kind = FaultKind::kHostDelay;
-    fault.call = *call;
-    fault.delay_ns = last_ns + kAfterAll;
+    const Nanos delay_ns = last_ns + kAfterAll;
     Plan late = plan;
-    late.faults.push_back(fault);
-    AllowLate(late, fault.delay_ns);
+    late.faults.push_back({.kind = FaultKind::kHostDelay, .call = *call, .delay_ns = delay_ns});
+    AllowLate(late, delay_ns);
     return late;
   }
   return std::nullopt;

@@ -264,13 +264,7 @@ std::string FaultsText(std::span<const Fault> faults) {
   return text;
 }
 
-Fault NoFault() {
-  Fault fault;
-  fault.kind = FaultKind::kServiceReplyDelay;
-  fault.nth = INT64_MAX;
-  fault.delay_ns = 1;
-  return fault;
-}
+Fault NoFault() { return {.kind = FaultKind::kServiceReplyDelay, .nth = INT64_MAX, .delay_ns = 1}; }
 
 bool IsFair(const Fault& fault) {
   switch (fault.kind) {

@@ -54,11 +54,7 @@ void AddOtherMembers(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>
 }
 
 Fault DeathOf(std::string_view program, LibcCall call, int64_t nth) {
-  Fault death;
-  death.kind = FaultKind::kHostSignal;
-  death.number = SIGKILL;
-  death.call = call;
-  death.nth = nth;
+  Fault death = {.kind = FaultKind::kHostSignal, .call = call, .nth = nth, .number = SIGKILL};
   program.copy(death.process.data(), death.process.size() - 1);
   return death;
 }

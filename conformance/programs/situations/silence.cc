@@ -48,24 +48,16 @@ std::vector<Step> TakenBack(const Baseline& baseline) {
 }
 
 // The service stops when it gets the first request.
-Fault LongPause() {
-  Fault pause;
-  pause.kind = FaultKind::kServiceProcessPause;
-  pause.nth = 1;
-  pause.delay_ns = 24 * kHour;
-  return pause;
-}
+constexpr Fault kLongPause = {.kind = FaultKind::kServiceProcessPause, .nth = 1, .delay_ns = kDay};
 
-bool IsLongPause(const Trial& trial) {
-  return trial.size() == 1 && trial.faults.size() == 1 && trial.faults.front() == LongPause();
-}
+bool IsLongPause(const Trial& trial) { return trial == Trial{{kLongPause}, {}}; }
 
 }  // namespace
 
 void AddSilence(const Baseline& baseline, std::vector<Trial>& trials) {
   const std::vector<Call>& calls = baseline.run.history().calls;
   const bool asks = std::ranges::any_of(calls, [](const Call& call) { return call.request > 0; });
-  if (asks && EndsAlone(baseline)) trials.push_back({{LongPause()}, {}});
+  if (asks && EndsAlone(baseline)) trials.push_back({{kLongPause}, {}});
   if (auto steps = TakenBack(baseline); !steps.empty()) trials.push_back({{}, std::move(steps)});
 }
 

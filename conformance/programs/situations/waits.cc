@@ -75,11 +75,7 @@ Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal, Nanos q
     if (!call) continue;
     const int64_t nth = ++counts[static_cast<size_t>(*call)];
     if (!requests) continue;
-    told.emplace();
-    told->kind = FaultKind::kHostSignal;
-    told->call = *call;
-    told->nth = nth;
-    told->number = signal;
+    told = Fault{.kind = FaultKind::kHostSignal, .call = *call, .nth = nth, .number = signal};
   }
   if (!told) return {};
   const Value value = Value::Integer(ValueType::kUInt8, 1);

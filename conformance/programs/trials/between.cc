@@ -69,6 +69,10 @@ int64_t SendOf(std::string_view trace, size_t index) {
   return 0;
 }
 
+Fault LateReply(const Call& call) {
+  return {.kind = FaultKind::kServiceReplyDelay, .nth = call.request, .delay_ns = kLate};
+}
+
 class Finder {
  public:
   Finder(const ProgramOutcome& run, const Others& others)
@@ -147,10 +151,7 @@ class Finder {
       });
       if (read == calls_.end() || !met.insert(read->key).second) continue;
       const Value value = Planned(*read).value_or(Other(read->value));
-      Fault late;
-      late.delay_ns = kLate;
-      late.kind = FaultKind::kServiceReplyDelay;
-      late.nth = read->request;
+      Fault late = LateReply(*read);
       AddRace(BetweenCalls::kRaces, late, ChangeAt(read->key, value, read->at_ns + kLate / 2));
       late.kind = FaultKind::kHostDelay;
       late.call = LibcCall::send;
@@ -314,12 +315,8 @@ class Finder {
     for (const Step& step : plan_.steps) {
       if (step.key == call.key && TimeOf(step) <= call.at_ns + kLate) return;
     }
-    Fault late;
-    late.kind = FaultKind::kServiceReplyDelay;
-    late.nth = call.request;
-    late.delay_ns = kLate;
     Step change = ChangeAt(call.key, std::move(now), call.at_ns + kLate / 2);
-    found_.push_back({calls, {late}, {std::move(change)}, TextOf(before), {}});
+    found_.push_back({calls, {LateReply(call)}, {std::move(change)}, TextOf(before), {}});
   }
 
   const ProgramOutcome& run_;
@@ -344,10 +341,8 @@ std::optional<Fault> BeforeWaiting(std::string_view trace) {
     last_ns = now_ns;
     const auto call = line.mark == '|' ? ParseLibcCall(line.Word(0)) : std::nullopt;
     if (!call) continue;
-    before.emplace();
-    before->kind = FaultKind::kHostSignal;
-    before->call = *call;
-    before->nth = ++counts[static_cast<size_t>(*call)];
+    const int64_t nth = ++counts[static_cast<size_t>(*call)];
+    before = Fault{.kind = FaultKind::kHostSignal, .call = *call, .nth = nth};
   }
   return std::nullopt;
 }
