@@ -43,87 +43,66 @@ class Lister {
   explicit Lister(const FaultChoice& choice) : choice_(choice) {}
 
   void Call(LibcCall call, int64_t nth) {
-    fault_ = {};
-    fault_.call = call;
-    fault_.nth = nth;
-    if (LeavesOut(FaultKind::kHostErrno)) return;
-    for (const int error : DocumentedErrnos(call)) Number(FaultKind::kHostErrno, error);
+    if (!Begin({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
+    for (const int error : DocumentedErrnos(call)) Add(FaultKind::kHostErrno).number = error;
     if (choice_.robustness && !Allocates(call)) {
-      for (const int error : RobustnessErrnos(call)) Number(FaultKind::kHostErrno, error);
+      for (const int error : RobustnessErrnos(call)) Add(FaultKind::kHostErrno).number = error;
     }
     const CallEffects effects = EffectsOf(call);
     if ((effects & kCanBeShort) != 0) {
-      for (const int64_t size : kShortSizes) Size(FaultKind::kHostShort, size);
+      for (const int64_t size : kShortSizes) Add(FaultKind::kHostShort).size = size;
     }
-    if ((effects & kCanEnd) != 0) Number(FaultKind::kHostEnd, 0);
+    if ((effects & kCanEnd) != 0) Add(FaultKind::kHostEnd);
     if ((effects & kReportsReadiness) != 0) {
-      for (const int revents : kRevents) Number(FaultKind::kHostReady, revents);
+      for (const int revents : kRevents) Add(FaultKind::kHostReady).number = revents;
     }
-    if (choice_.timing && !Allocates(call)) Time(FaultKind::kHostDelay, kDelay);
+    if (choice_.timing && !Allocates(call)) Add(FaultKind::kHostDelay).delay_ns = kDelay;
   }
 
   void Clock(int64_t nth) {
-    fault_ = {};
-    fault_.nth = nth;
-    if (LeavesOut(FaultKind::kHostClockJump)) return;
-    for (const Nanos jump : {kJump, -kJump}) Time(FaultKind::kHostClockJump, jump);
+    if (!Begin({.kind = FaultKind::kHostClockJump, .nth = nth})) return;
+    for (const Nanos jump : {kJump, -kJump}) Add(FaultKind::kHostClockJump).delay_ns = jump;
   }
 
   void Signal(LibcCall call, int64_t nth) {
-    fault_ = {};
-    fault_.call = call;
-    fault_.nth = nth;
-    if (!LeavesOut(FaultKind::kHostErrno)) Number(FaultKind::kHostSignal, kSweepSignal);
+    if (!Begin({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
+    Add(FaultKind::kHostSignal).number = kSweepSignal;
   }
 
   void Service(const FaultRow& row, int64_t nth) {
-    fault_ = {};
-    fault_.nth = nth;
-    if (LeavesOut(row.kind)) return;
-    if (row.Takes(FaultField::kDelay)) fault_.delay_ns = kDelay;
+    if (!Begin({.kind = row.kind, .nth = nth})) return;
+    if (row.Takes(FaultField::kDelay)) point_.delay_ns = kDelay;
     if (row.Takes(FaultField::kError)) {
       for (int error = 2; error <= kCsErrorMax; ++error) {
-        if (CsErrorName(error).starts_with("CS_")) Number(row.kind, error);
+        if (CsErrorName(error).starts_with("CS_")) Add(row.kind).number = error;
       }
     } else if (row.Takes(FaultField::kErrno)) {
-      for (const int error : kRefusals) Number(row.kind, error);
+      for (const int error : kRefusals) Add(row.kind).number = error;
     } else if (row.Takes(FaultField::kSize)) {
-      for (const int64_t size : {0, 1, 40, 1 << 20}) Size(row.kind, size);
+      for (const int64_t size : {0, 1, 40, 1 << 20}) Add(row.kind).size = size;
     } else if (row.Takes(FaultField::kNumber)) {
-      for (const int64_t size : {-1, 0, 77}) Size(row.kind, size);
+      for (const int64_t size : {-1, 0, 77}) Add(row.kind).size = size;
     } else {
-      Number(row.kind, 0);
+      Add(row.kind);
     }
   }
 
   std::vector<Fault> faults;
 
  private:
-  bool LeavesOut(FaultKind kind) {
-    fault_.kind = kind;
-    return choice_.leaves_out && choice_.leaves_out(fault_);
+  // Goes to this point, and tells whether it gets faults.
+  bool Begin(const Fault& point) {
+    point_ = point;
+    return !choice_.leaves_out || !choice_.leaves_out(point);
   }
-  void Number(FaultKind kind, int number) {
-    Fault fault = fault_;
-    fault.kind = kind;
-    fault.number = number;
-    faults.push_back(fault);
-  }
-  void Time(FaultKind kind, Nanos time_ns) {
-    Fault fault = fault_;
-    fault.kind = kind;
-    fault.delay_ns = time_ns;
-    faults.push_back(fault);
-  }
-  void Size(FaultKind kind, int64_t size) {
-    Fault fault = fault_;
-    fault.kind = kind;
-    fault.size = size;
-    faults.push_back(fault);
+
+  Fault& Add(FaultKind kind) {
+    faults.emplace_back(point_).kind = kind;
+    return faults.back();
   }
 
   const FaultChoice& choice_;
-  Fault fault_;
+  Fault point_;
 };
 
 bool Wanted(const FaultRow& row, const FaultChoice& choice) {
