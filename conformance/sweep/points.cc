@@ -105,11 +105,6 @@ class Lister {
   Fault point_;
 };
 
-bool Wanted(const FaultRow& row, const FaultChoice& choice) {
-  if (row.OfHost() || !choice.service) return false;
-  return !row.Lies() || choice.wrong_service;
-}
-
 std::string ReventsText(int revents) {
   std::string text;
   for (const auto& [bit, name] :
@@ -174,7 +169,7 @@ std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& unti
     lister.Clock(nth);
   }
   for (const FaultRow& row : FaultTable()) {
-    if (!Wanted(row, choice)) continue;
+    if (row.OfHost() || (row.Lies() && !choice.wrong_service)) continue;
     const auto kind = static_cast<size_t>(row.kind);
     for (int64_t nth = after.kinds[kind] + 1; nth <= until.kinds[kind]; ++nth) {
       lister.Service(row, nth);

@@ -24,10 +24,8 @@ inline namespace sweep {
 
 struct FaultChoice {
   bool robustness = true;      // also errnos that a call's page does not name
-  bool service = true;         // faults of the service
   bool wrong_service = false;  // also faults that a correct service never causes
   bool timing = true;          // calls that begin late, and clocks that jump
-  bool signals = true;         // signals, with SA_RESTART and without
   // Tells whether to leave out the point at which a fault would strike. Empty: none is left out.
   std::function<bool(const Fault& fault)> leaves_out = {};
 };

@@ -224,7 +224,7 @@ ErrorOr<UnitReport> SweepUnit(const Scenario& scenario, Target& target,
   PlanSubject plain(scenario, Handler::kNone, target, options, report);
   plain.SweepSingles();
   for (const Handler handler : {Handler::kPlain, Handler::kRestarts}) {
-    if (!options.choice.signals || report.ended()) break;
+    if (report.ended()) break;
     PlanSubject(scenario, handler, target, options, report).SweepSingles();
   }
   if (options.pairs && !report.ended()) plain.SweepPairs();
