@@ -231,16 +231,6 @@ bool DidAs(const Baseline& twin, const ProgramOutcome& run) {
 
 }  // namespace
 
-MaybeFinding RunJudge::FindFurther(const Trial& trial, const ProgramOutcome& run,
-                                   ProgramRunner& runner) {
-  const FurtherPlans plans = FurtherPlansOf(baseline_, trial);
-  const auto unchanged = TwinOf(plans.unchanged, runner);
-  const auto usual = TwinOf(plans.usual, runner);
-  const auto usual_unchanged = TwinOf(plans.usual_unchanged, runner);
-  if (!unchanged || !usual || !usual_unchanged) return {};
-  return JudgeFurther(baseline_, trial, run, unchanged->run, usual->run, usual_unchanged->run);
-}
-
 MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
   if (baseline_.daemon) {
     auto finding = JudgeProgram(baseline_, trial, run);
@@ -248,38 +238,22 @@ MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, Progr
   }
   if (LostSignal(trial) != 0) return JudgeLostSignal(baseline_, trial, run, runner);
   if (IsSilence(baseline_, trial)) return JudgeSilence(baseline_, trial, run);
-  if (IsFurther(baseline_, trial)) return FindFurther(trial, run, runner);
-  auto finding = FindUsual(trial, run, runner);
-  if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
-  if (!finding) finding = JudgeCallback(baseline_, trial, run);
-  if (!finding) finding = FindState(trial, run, runner);
-  if (finding) return finding;
-
   const TwinRunner twins = [&](Plan plan) {
     NumberSteps(plan);
     const auto twin = TwinOf(plan, runner);  // `twins_` keeps it
     return twin ? &twin->run : nullptr;
   };
-  for (const auto judge : {JudgeFailedRead, JudgeCountedTwice, JudgeLostValue, JudgeServiceGone}) {
+  if (IsFurther(baseline_, trial)) return JudgeFurther(baseline_, trial, run, twins);
+  auto finding = FindUsual(trial, run, runner);
+  if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
+  if (!finding) finding = JudgeCallback(baseline_, trial, run);
+  if (finding) return finding;
+
+  for (const auto judge :
+       {JudgeFinalState, JudgeFailedRead, JudgeCountedTwice, JudgeLostValue, JudgeServiceGone}) {
     if (auto found = judge(baseline_, trial, run, twins)) return found;
   }
   return JudgeBurst(baseline_, trial, twins);
-}
-
-// Judges what the program shows after changes by others.
-MaybeFinding RunJudge::FindState(const Trial& trial, const ProgramOutcome& run,
-                                 ProgramRunner& runner) {
-  const auto begun = FromStart(baseline_.plan, trial);
-  const auto usual = FromStart(baseline_.plan, {});
-  if (trial.steps.empty() || !begun || !usual || baseline_.signal_ns < 0) return {};
-  const auto first = TwinOf(*usual, runner);
-  const auto fresh = TwinOf(*begun, runner);
-  const auto deleted = WithoutText(baseline_, trial);
-  const auto without = deleted ? FromStart(baseline_.plan, *deleted) : std::nullopt;
-  const auto none = without ? TwinOf(*without, runner) : nullptr;
-  if (!first || !fresh || baseline_.SaysMore(run) || baseline_.SaysMore(fresh->run)) return {};
-  return JudgeFinalState(baseline_, trial, run,
-                         {first->run, fresh->run, none ? &none->run : nullptr});
 }
 
 MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,

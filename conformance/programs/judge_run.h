@@ -33,12 +33,7 @@ class RunJudge {
                                   ProgramRunner& runner);
 
  private:
-  // Judges a trial of FurtherTrials.
-  [[nodiscard]] MaybeFinding FindFurther(const Trial& trial, const ProgramOutcome& run,
-                                         ProgramRunner& runner);
   [[nodiscard]] MaybeFinding FindUsual(const Trial& trial, const ProgramOutcome& run,
-                                       ProgramRunner& runner);
-  [[nodiscard]] MaybeFinding FindState(const Trial& trial, const ProgramOutcome& run,
                                        ProgramRunner& runner);
   // Returns the baseline of a twin run. Null: the program could not be run.
   [[nodiscard]] std::shared_ptr<const Baseline> TwinOf(const Plan& order, ProgramRunner& runner);

@@ -142,30 +142,27 @@ bool IsFurther(const Baseline& baseline, const Trial& trial) {
          });
 }
 
-FurtherPlans FurtherPlansOf(const Baseline& baseline, const Trial& trial) {
-  Trial change = trial;
-  change.faults.clear();
-  change.switches.clear();
+MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
+                          const TwinRunner& twins) {
+  Trial change = {{}, trial.steps};
   std::erase_if(change.steps,
                 [&](const Step& step) { return TimeOf(step) < RestoredAt(baseline); });
-  FurtherPlans plans;
-  plans.unchanged = WithoutChangesFrom(PlanOf(baseline.plan, trial), RestoredAt(baseline) + 1);
-  plans.usual = PlanOf(baseline.plan, change);
-  plans.usual_unchanged = WithoutChangesFrom(plans.usual, RestoredAt(baseline) + 1);
-  return plans;
-}
-
-MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                          const ProgramOutcome& unchanged, const ProgramOutcome& usual,
-                          const ProgramOutcome& usual_unchanged) {
-  for (const ProgramOutcome* const one : {&run, &unchanged, &usual, &usual_unchanged}) {
-    if (one->ending != baseline.run.ending) return {};
+  const auto without_change = [&](const Plan& plan) {
+    return twins(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
+  };
+  // The usual runs have no trouble.
+  const Plan usual_plan = PlanOf(baseline.plan, change);
+  const ProgramOutcome* const unchanged = without_change(PlanOf(baseline.plan, trial));
+  const ProgramOutcome* const usual = twins(usual_plan);
+  const ProgramOutcome* const usual_unchanged = without_change(usual_plan);
+  for (const ProgramOutcome* const one : {&run, unchanged, usual, usual_unchanged}) {
+    if (one == nullptr || one->ending != baseline.run.ending) return {};
   }
   const Trial trouble = TroubleOf(baseline, trial);
   if (auto forgotten = JudgeForgotten(baseline, trouble, run)) return forgotten;
   const std::vector<std::string> owed =
-      Lacking(baseline.Done(usual), baseline.Done(usual_unchanged));
-  if (owed.empty() || baseline.Done(run) != baseline.Done(unchanged)) return {};
+      Lacking(baseline.Done(*usual), baseline.Done(*usual_unchanged));
+  if (owed.empty() || baseline.Done(run) != baseline.Done(*unchanged)) return {};
   ProgramFinding finding = {
       FindingKind::kStopped,
       "it goes on, but long after the fault it " + NotDone(baseline, owed) + " when " +

@@ -42,18 +42,8 @@ class FurtherTrials {
 
 [[nodiscard]] bool IsFurther(const Baseline& baseline, const Trial& trial);
 
-struct FurtherPlans {
-  Plan unchanged;        // with the trouble, without the change
-  Plan usual;            // without the trouble, with the change
-  Plan usual_unchanged;  // with neither
-};
-[[nodiscard]] FurtherPlans FurtherPlansOf(const Baseline& baseline, const Trial& trial);
-
-// The runs are those of the plans.
 [[nodiscard]] MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial,
-                                        const ProgramOutcome& run, const ProgramOutcome& unchanged,
-                                        const ProgramOutcome& usual,
-                                        const ProgramOutcome& usual_unchanged);
+                                        const ProgramOutcome& run, const TwinRunner& twins);
 
 }  // namespace programs
 }  // namespace cmapsim

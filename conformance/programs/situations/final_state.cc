@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -97,6 +98,43 @@ bool MakeFirst(const Step& step, Plan& plan) {
   return std::ranges::none_of(fresh, is_it);
 }
 
+// Returns the plan in which all changes come before the program starts. Nothing: the trial has
+// other trouble than changes by others.
+std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
+  if (!trial.faults.empty() || !trial.switches.empty() || Repetitions(trial) > 0) {
+    return std::nullopt;
+  }
+  if (!std::ranges::all_of(trial.steps, IsChange)) return std::nullopt;
+  Plan before = PlanOf(plan, trial);
+  std::stable_sort(before.steps.begin(), before.steps.end(),
+                   [](const Step& a, const Step& b) { return TimeOf(a) < TimeOf(b); });
+  for (auto step = before.steps.begin(); step != before.steps.end();) {
+    if (!IsChange(*step)) {
+      ++step;
+    } else if (MakeFirst(*step, before)) {
+      step = before.steps.erase(step);
+    } else {
+      return std::nullopt;
+    }
+  }
+  NumberSteps(before);
+  return before;
+}
+
+// Returns the trial that deletes the key, if the trial gives it a longer text. A name or an address
+// may be too long to be right, but not a text with several words. Nothing: it is none.
+std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
+  const Step& change = trial.steps.back();
+  if (!change.value || *change.value != LongText()) return std::nullopt;
+  const auto& steps = baseline.plan.steps;
+  const bool words = std::ranges::any_of(steps, [&change](const Step& step) {
+    return step.key == change.key && step.value && step.value->type == ValueType::kString &&
+           step.value->bytes.find(' ') != std::string::npos;
+  });
+  if (!words) return std::nullopt;
+  return Trial{{}, {After(change, Op::kDelete, std::nullopt, *change.after_ns)}};
+}
+
 }  // namespace
 
 void AddChanges(const Baseline& baseline, std::vector<Trial>& trials) {
@@ -125,44 +163,21 @@ void AddChanges(const Baseline& baseline, std::vector<Trial>& trials) {
   if (all.steps.size() > 1) trials.push_back(std::move(all));
 }
 
-std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
-  if (!trial.faults.empty() || !trial.switches.empty() || Repetitions(trial) > 0) {
-    return std::nullopt;
-  }
-  if (!std::ranges::all_of(trial.steps, IsChange)) return std::nullopt;
-  Plan before = PlanOf(plan, trial);
-  std::stable_sort(before.steps.begin(), before.steps.end(),
-                   [](const Step& a, const Step& b) { return TimeOf(a) < TimeOf(b); });
-  for (auto step = before.steps.begin(); step != before.steps.end();) {
-    if (!IsChange(*step)) {
-      ++step;
-    } else if (MakeFirst(*step, before)) {
-      step = before.steps.erase(step);
-    } else {
-      return std::nullopt;
-    }
-  }
-  NumberSteps(before);
-  return before;
-}
-
-std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
-  const Step& change = trial.steps.back();
-  if (!change.value || *change.value != LongText()) return std::nullopt;
-  const auto& steps = baseline.plan.steps;
-  const bool words = std::ranges::any_of(steps, [&change](const Step& step) {
-    return step.key == change.key && step.value && step.value->type == ValueType::kString &&
-           step.value->bytes.find(' ') != std::string::npos;
-  });
-  if (!words) return std::nullopt;
-  return Trial{{}, {After(change, Op::kDelete, std::nullopt, *change.after_ns)}};
-}
-
 MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
-                             const ProgramOutcome& run, const FreshRuns& fresh) {
-  for (const ProgramOutcome* const one : {&run, &fresh.usual, &fresh.last}) {
-    if (one->ending != baseline.run.ending) return {};
+                             const ProgramOutcome& run, const TwinRunner& twins) {
+  const auto last_plan = FromStart(baseline.plan, trial);
+  const auto usual_plan = FromStart(baseline.plan, {});
+  if (trial.steps.empty() || !last_plan || !usual_plan || baseline.signal_ns < 0) return {};
+  const auto deleted = WithoutText(baseline, trial);
+  const auto none_plan = deleted ? FromStart(baseline.plan, *deleted) : std::nullopt;
+  // These runs start after the baseline's changes, after the trial's too, and without its key.
+  const ProgramOutcome* const fresh_usual = twins(*usual_plan);
+  const ProgramOutcome* const fresh_last = twins(*last_plan);
+  const ProgramOutcome* const fresh_none = none_plan ? twins(*none_plan) : nullptr;
+  for (const ProgramOutcome* const one : {&run, fresh_usual, fresh_last}) {
+    if (one == nullptr || one->ending != baseline.run.ending) return {};
   }
+  if (baseline.SaysMore(run) || baseline.SaysMore(*fresh_last)) return {};
   const Step& change = trial.steps.back();
   if (TimeOf(change) < baseline.change_ns || !Follows(run, change)) return {};
   const std::string key = *change.key;
@@ -170,9 +185,9 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
     return Masked(text, baseline.ignored);
   };
   const auto shown = lines_of(run.output);
-  const auto right = lines_of(fresh.last.output);
+  const auto right = lines_of(fresh_last->output);
   // It shows a state if its last lines depend on the map alone, and not on earlier changes.
-  const auto usual = lines_of(fresh.usual.output);
+  const auto usual = lines_of(fresh_usual->output);
   const size_t state = SameEnd(usual, lines_of(baseline.run.output));
   const size_t head = usual.size() - state;
   const auto begin = usual.begin() + static_cast<std::ptrdiff_t>(head);
@@ -186,7 +201,7 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                              Text(right, same) + " if it starts after them",
                          kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
     }
-    const auto none = lines_of(fresh.none == nullptr ? "" : fresh.none->output);
+    const auto none = lines_of(fresh_none == nullptr ? "" : fresh_none->output);
     const size_t differs = SameEnd(none, usual);
     if (differs + head < none.size() && SameEnd(none, shown) + head >= none.size()) {
       return WrongAnswer("it shows " + Text(none, differs) + " if the text of " + key +
@@ -206,12 +221,12 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   const auto files_of = [&](const ProgramOutcome& one) {
     return lines_of(one.files + one.removed);
   };
-  if (auto found = compare(files_of(run), files_of(fresh.last), files_of(baseline.run),
-                           files_of(fresh.usual))) {
+  if (auto found = compare(files_of(run), files_of(*fresh_last), files_of(baseline.run),
+                           files_of(*fresh_usual))) {
     return found;
   }
-  return compare(OwnKeys(baseline, run), OwnKeys(baseline, fresh.last),
-                 OwnKeys(baseline, baseline.run), OwnKeys(baseline, fresh.usual));
+  return compare(OwnKeys(baseline, run), OwnKeys(baseline, *fresh_last),
+                 OwnKeys(baseline, baseline.run), OwnKeys(baseline, *fresh_usual));
 }
 
 }  // namespace programs

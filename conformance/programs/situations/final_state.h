@@ -2,7 +2,6 @@
 // and wrongly when it changes.
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "conformance/programs/baseline.h"
@@ -17,23 +16,9 @@ inline namespace programs {
 // than its buffer, or is no number; a key is deleted and made again; all keys change at once.
 void AddChanges(const Baseline& baseline, std::vector<Trial>& trials);
 
-// Returns the plan in which all changes come before the program starts. Nothing: the trial has
-// other trouble than changes by others.
-[[nodiscard]] std::optional<Plan> FromStart(const Plan& plan, const Trial& trial);
-
-// Runs in which all changes come before the program starts.
-struct FreshRuns {
-  const ProgramOutcome& usual;  // those of the baseline
-  const ProgramOutcome& last;   // also those of the trial
-  const ProgramOutcome* none;   // without the key that the trial changes; null: see WithoutText
-};
-
-// Returns the trial that deletes the key, if the trial gives it a longer text. A name or an address
-// may be too long to be right, but not a text with several words. Nothing: it is none.
-[[nodiscard]] std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial);
-
+// Compares what the program shows after changes by others with runs that start after them.
 [[nodiscard]] MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
-                                           const ProgramOutcome& run, const FreshRuns& fresh);
+                                           const ProgramOutcome& run, const TwinRunner& twins);
 
 }  // namespace programs
 }  // namespace cmapsim
