@@ -51,7 +51,11 @@ void ReadLogged(std::string_view line, ProgramOutcome& outcome) {
 std::string LinesOfRunFile(const std::string& name, std::string_view content) {
   const bool of_process = name.ends_with("pid") || name.ends_with("lock") ||
                           name.starts_with("/run/lock/") || name.starts_with("/run/corosync");
-  if (of_process || content.find('\0') != content.npos) return {};
+  return of_process ? "" : LinesOfFile(name, content);
+}
+
+std::string LinesOfFile(const std::string& name, std::string_view content) {
+  if (content.find('\0') != content.npos) return {};
   std::string lines = content.empty() ? name + " is empty\n" : "";
   while (!content.empty()) lines.append(name).append(": ").append(TakeTo(content, "\n")) += '\n';
   return lines;

@@ -96,8 +96,9 @@ struct ProgramOutcome {
 // tells the program to end; -1: it does not.
 void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
 
-// Returns the lines of ProgramOutcome::files for a file below /run. A file with a process id or a
-// lock has none.
+// Returns the lines of ProgramOutcome::files for a file. A binary file has none.
+[[nodiscard]] std::string LinesOfFile(const std::string& name, std::string_view content);
+// The same for a file below /run. A file with a process id or a lock has none.
 [[nodiscard]] std::string LinesOfRunFile(const std::string& name, std::string_view content);
 
 // Where a process was at some moment of a run.

@@ -13,7 +13,6 @@
 #include "conformance/programs/daemons/daemon_trials.h"
 #include "conformance/programs/runner/inherited.h"
 #include "conformance/programs/runner/locator.h"
-#include "conformance/programs/runner/run_files.h"
 #include "conformance/programs/runner/written_files.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"

@@ -1,13 +1,12 @@
 #include "conformance/programs/runner/written_files.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <optional>
 #include <system_error>
 
+#include "conformance/programs/outcome.h"
+#include "sim/core/process/files.h"
 #include "sim/world/files/layer_files.h"
 
 namespace cmapsim {
@@ -21,8 +20,7 @@ std::optional<std::string> ContentOf(const std::string& path) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
   if (std::filesystem::file_size(path, error) > kLargest || error) return std::nullopt;
-  std::ifstream file(path, std::ios::binary);
-  return std::string(std::istreambuf_iterator<char>(file), {});
+  return ReadWhole(path).value_or("");
 }
 
 std::string NameOf(const std::string& path) {
@@ -36,15 +34,29 @@ std::string NameOf(const std::string& path) {
 std::string LinesOfFiles(const std::string& directory, const std::set<std::string>& paths) {
   std::string lines;
   for (const std::string& path : paths) {
-    const auto content = ContentOf(PathAfterRun(directory, path));
-    if (!content || content->find('\0') != content->npos) continue;
-    const std::string name = NameOf(path);
-    if (content->empty()) lines += name + " is empty\n";
-    for (size_t begin = 0; begin < content->size();) {
-      const size_t end = std::min(content->find('\n', begin), content->size());
-      lines += name + ": " + content->substr(begin, end - begin) + "\n";
-      begin = end + 1;
+    if (const auto content = ContentOf(PathAfterRun(directory, path)))
+      lines += LinesOfFile(NameOf(path), *content);
+  }
+  return lines;
+}
+
+std::string LinesBelowRun(const std::string& folder) {
+  namespace fs = std::filesystem;
+  const std::string root = folder + "/0";  // of the program's node
+  std::set<std::string> paths;
+  std::error_code error;
+  for (fs::recursive_directory_iterator
+           at(root + "/run", fs::directory_options::skip_permission_denied, error),
+       end;
+       at != end; at.increment(error)) {
+    if (is_regular_file(at->symlink_status(error)) && at->file_size(error) <= kLargest) {
+      paths.insert(at->path());
     }
+  }
+  std::string lines;
+  for (const std::string& path : paths) {
+    if (const auto content = ReadWhole(path))
+      lines += LinesOfRunFile(path.substr(root.size()), *content);
   }
   return lines;
 }
