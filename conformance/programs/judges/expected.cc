@@ -84,7 +84,7 @@ std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutc
   if (!run.keys.empty()) {
     for (const ExpectedKey& key : expected.keys) Append(text, WrongKey(key, run));
   }
-  if (expected.check) Append(text, expected.check(run));
+  Append(text, run.checked);
   return text;
 }
 

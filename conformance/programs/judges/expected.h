@@ -8,7 +8,6 @@
 // The baseline run must meet the same expectations.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
@@ -32,12 +31,10 @@ struct ProgramExpectations {
   std::vector<ExpectedLine> output;  // each matches a line of standard output or error
   std::vector<ExpectedKey> keys;     // keys of the service's map at the end
   std::vector<int> exits;            // allowed exit statuses; empty: all
-  // Returns what is wrong with a run. Empty: nothing.
-  std::function<std::string(const ProgramOutcome& run)> check;
 };
 
-// Checks everything except `exits`, and returns what the run lacks. Empty: nothing. If the service
-// is gone at the end, there is no map, and keys are not checked.
+// Checks everything except `exits`, and returns what the run lacks, and what --check has found.
+// Empty: nothing. If the service is gone at the end, there is no map, and keys are not checked.
 [[nodiscard]] std::string NotAsExpected(const ProgramExpectations& expected,
                                         const ProgramOutcome& run);
 

@@ -124,10 +124,7 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
   for (const std::string& text : options.exits) {
     given.every_run.exits.push_back(ParseNumber<int>(text).value_or(0));
   }
-  if (!options.check.empty()) {
-    given.check = options.check;
-    given.every_run.check = [](const ProgramOutcome& run) { return run.checked; };
-  }
+  given.check = options.check;
   return given;
 }
 
