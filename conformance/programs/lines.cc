@@ -13,8 +13,7 @@ namespace {
 constexpr size_t kTableMax = size_t{4} << 20;  // cells of the table of a diff
 
 bool IsIgnored(const std::string& line, const IgnoredLines& ignored) {
-  return std::any_of(ignored.patterns.begin(), ignored.patterns.end(),
-                     [&line](const Pattern& one) { return one.IsIn(line); });
+  return std::ranges::any_of(ignored.patterns, [&](const Pattern& one) { return one.IsIn(line); });
 }
 
 std::vector<std::string> Counted(std::string_view text, const IgnoredLines& ignored) {

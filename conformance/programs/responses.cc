@@ -1,5 +1,7 @@
 #include "conformance/programs/responses.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -59,8 +61,7 @@ std::vector<Response> ChangesOf(const Plan& plan, Nanos end_ns) {
         changes, [&](const Response& one) { return one.at_ns == TimeOf(step) && one.key == key; });
     if (!there) changes.push_back({key, TimeOf(step), INT64_MAX, 0, {}, {}, {}, {}});
   }
-  std::stable_sort(changes.begin(), changes.end(),
-                   [](const Response& a, const Response& b) { return a.at_ns < b.at_ns; });
+  std::ranges::stable_sort(changes, {}, &Response::at_ns);
   std::map<std::string, Nanos> next;
   for (size_t i = changes.size(); i-- > 0;) {
     const auto [at, last] = next.try_emplace(changes[i].key, changes[i].at_ns);
@@ -72,8 +73,7 @@ std::vector<Response> ChangesOf(const Plan& plan, Nanos end_ns) {
 // Keeps the last changes of keys first, because the program must know them at the end.
 void KeepFew(std::vector<Response>& changes) {
   if (changes.size() <= kResponsesMax) return;
-  std::stable_sort(changes.begin(), changes.end(),
-                   [](const Response& a, const Response& b) { return a.last() && !b.last(); });
+  std::ranges::stable_partition(changes, &Response::last);
   changes.resize(kResponsesMax);
 }
 
@@ -148,12 +148,7 @@ LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored) {
   for (const auto& [line, count] : CountLines(run.errors, ignored)) done[line] += count;
   for (const Call& call : run.history().calls) {
     if (!call.Changes() || !call.IsOk()) continue;
-    std::string change = "cmap_";
-    ++done[change.append(OpName(call.op))
-               .append(" ")
-               .append(call.name)
-               .append(" ")
-               .append(call.given)];
+    ++done[fmt::format("cmap_{} {} {}", OpName(call.op), call.name, call.given)];
   }
   return done;
 }

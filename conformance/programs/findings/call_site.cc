@@ -11,10 +11,8 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-template <typename Names>
-bool IsOneOf(std::string_view frame, const Names& names) {
-  return std::any_of(names.begin(), names.end(),
-                     [frame](std::string_view name) { return frame.starts_with(name); });
+bool IsOneOf(std::string_view frame, const auto& names) {
+  return std::ranges::any_of(names, [frame](auto name) { return frame.starts_with(name); });
 }
 
 // Tells whether a function of the C or C++ library only gets memory for the program: for a copy of
@@ -22,8 +20,7 @@ bool IsOneOf(std::string_view frame, const Names& names) {
 bool OnlyAllocates(std::string_view frame) {
   constexpr std::array<std::string_view, 6> kNames = {
       "strdup", "strndup", "asprintf", ":_Znwm", ":_Znam", ":_ZNSt7__cxx1112basic_stringI"};
-  return std::any_of(kNames.begin(), kNames.end(),
-                     [frame](std::string_view name) { return frame.find(name) != frame.npos; });
+  return std::ranges::any_of(kNames, [frame](auto name) { return frame.find(name) != frame.npos; });
 }
 
 }  // namespace

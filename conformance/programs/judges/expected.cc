@@ -22,23 +22,22 @@ bool IsPrinted(const ExpectedLine& expected, const ProgramOutcome& run) {
          std::ranges::any_of(SplitLines(run.errors), matches);
 }
 
+template <typename T>
+bool Holds(const Value& value, T number) {
+  if (value.bytes.size() != sizeof(T)) return false;
+  T held = 0;
+  std::memcpy(&held, value.bytes.data(), sizeof held);
+  return held == number;
+}
+
 // Compares a float or a double with a number such as "1.5". The texts of such values have bit
 // patterns.
 bool IsNumber(const Value& value, const std::string& wanted) {
   char* end = nullptr;
   const double number = std::strtod(wanted.c_str(), &end);
   if (wanted.empty() || *end != '\0') return false;
-  if (value.type == ValueType::kFloat && value.bytes.size() == sizeof(float)) {
-    float bits = 0;
-    std::memcpy(&bits, value.bytes.data(), sizeof bits);
-    return bits == static_cast<float>(number);
-  }
-  if (value.type == ValueType::kDouble && value.bytes.size() == sizeof(double)) {
-    double bits = 0;
-    std::memcpy(&bits, value.bytes.data(), sizeof bits);
-    return bits == number;
-  }
-  return false;
+  if (value.type == ValueType::kFloat) return Holds(value, static_cast<float>(number));
+  return value.type == ValueType::kDouble && Holds(value, number);
 }
 
 bool HasValue(std::string_view shown, const std::string& wanted) {

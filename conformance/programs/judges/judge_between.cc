@@ -12,6 +12,7 @@
 #include "conformance/programs/subject.h"
 #include "conformance/programs/trials/between.h"
 #include "conformance/programs/trials/trials.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
@@ -32,8 +33,7 @@ LineCounts Common(const LineCounts& a, const LineCounts& b) {
 }
 
 bool HasAny(const LineCounts& output, const std::vector<std::string>& lines) {
-  return std::ranges::any_of(
-      lines, [&output](const std::string& line) { return output.count(line) != 0; });
+  return std::ranges::any_of(lines, [&](const auto& line) { return output.contains(line); });
 }
 
 // Tells whether the program was told this value of the key: by a callback, or because it asked.
@@ -157,10 +157,7 @@ bool Same(const Step& a, const Step& b) {
 
 const Between* MomentOf(const Baseline& baseline, const Trial& trial) {
   for (const Between& one : baseline.between) {
-    if (one.faults == trial.faults && std::equal(one.steps.begin(), one.steps.end(),
-                                                 trial.steps.begin(), trial.steps.end(), &Same)) {
-      return &one;
-    }
+    if (one.faults == trial.faults && std::ranges::equal(one.steps, trial.steps, Same)) return &one;
   }
   return nullptr;
 }
@@ -182,7 +179,7 @@ MaybeFinding JudgeNeighbour(const Baseline& baseline, const Between& moment,
   std::string value = FormatValue(*moment.change().value);
   value.erase(0, value.find(':') + 1);
   for (const std::string& line : Lacking(moment.from_start, quiet)) {
-    if (std::find(added.begin(), added.end(), line) == added.end()) continue;
+    if (!IsListed(line, added)) continue;
     if (line.find(value) == line.npos) continue;
     return WrongAnswer("it takes " + *moment.change().key + " for " + moment.old_text +
                            ", and prints " + QuotedLine(line) +
@@ -271,11 +268,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run) {
   if (trial.size() != 1 || trial.faults.empty()) return {};
   const Fault& fault = trial.faults.front();
-  const auto& survived = baseline.survived;
-  if (fault.kind != FaultKind::kHostSignal ||
-      std::find(survived.begin(), survived.end(), fault.number) == survived.end()) {
-    return {};
-  }
+  if (fault.kind != FaultKind::kHostSignal || !IsListed(fault.number, baseline.survived)) return {};
   const CallSite struck = StrikeSite(run);
   if (struck.in_library && struck.function != "cmap_dispatch") return {};
   if (run.ending.kind != EndingKind::kExit || run.end_ns + kSecond > baseline.run.end_ns) {

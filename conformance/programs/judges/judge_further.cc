@@ -122,8 +122,7 @@ std::vector<Trial> FurtherTrials::Take() {
   std::vector<std::pair<size_t, Trial>> sorted;
   for (auto& [way, one] : survived_) sorted.push_back(std::move(one));
   survived_.clear();
-  std::sort(sorted.begin(), sorted.end(),
-            [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::ranges::sort(sorted, {}, &std::pair<size_t, Trial>::first);
   std::vector<Trial> trials;
   for (const auto& [index, trial] : sorted) {
     for (const std::string& key : keys_) {

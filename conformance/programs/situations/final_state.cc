@@ -106,8 +106,7 @@ std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
   }
   if (!std::ranges::all_of(trial.steps, IsChange)) return std::nullopt;
   Plan before = PlanOf(plan, trial);
-  std::stable_sort(before.steps.begin(), before.steps.end(),
-                   [](const Step& a, const Step& b) { return TimeOf(a) < TimeOf(b); });
+  std::ranges::stable_sort(before.steps, {}, TimeOf);
   for (auto step = before.steps.begin(); step != before.steps.end();) {
     if (!IsChange(*step)) {
       ++step;

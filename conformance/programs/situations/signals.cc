@@ -1,5 +1,7 @@
 #include "conformance/programs/situations/signals.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
@@ -23,8 +25,6 @@ namespace {
 
 // Longer than a program takes to look at its flags again.
 constexpr Nanos kSoon = 600 * kSecond;
-
-std::string CallOf(const Wait& wait) { return std::string(LibcCallName(wait.call)); }
 
 // Returns the wait that the last signal of the plan ends.
 const Wait* LastWait(const Baseline& baseline, const std::vector<Wait>& waits) {
@@ -71,9 +71,8 @@ std::map<std::string, Nanos> OwnChanges(const ProgramOutcome& run) {
   std::map<std::string, Nanos> changes;
   for (const Call& call : run.history().calls) {
     if (!call.Changes()) continue;
-    std::string change(OpName(call.op));
-    change.append(" ").append(call.key).append(" ").append(call.given);
-    changes.try_emplace(std::move(change), call.begin_ns);
+    changes.try_emplace(fmt::format("{} {} {}", OpName(call.op), call.key, call.given),
+                        call.begin_ns);
   }
   return changes;
 }
@@ -167,8 +166,9 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   const auto whole = runner.Run(PlanOf(baseline.plan, before));
   if (!whole || whole->ending != run.ending) return {};
   const std::string signal = SignalName(fault.number);
-  const std::string why = " when " + signal + " ends " + CallOf(*cut) + " early, as if " +
-                          FormatDuration(cut->timeout_ns) + " had passed: wait for the rest";
+  const std::string why =
+      fmt::format(" when {} ends {} early, as if {} had passed: wait for the rest", signal,
+                  LibcCallName(cut->call), FormatDuration(cut->timeout_ns));
   if (early && !IsEarly(baseline, *cut, *whole)) {
     return WrongAnswer("it goes on" + why, "cut wait");
   }

@@ -44,8 +44,7 @@ void TrialDrawer::AddPiece(Trial& trial, Random& random) const {
     };
     trial.switches.push_back(
         {1 + below(quiet_.calls + 1), static_cast<int32_t>(below(quiet_.threads))});
-    std::stable_sort(trial.switches.begin(), trial.switches.end(),
-                     [](const Switch& a, const Switch& b) { return a.at < b.at; });
+    std::ranges::stable_sort(trial.switches, {}, &Switch::at);
     return;
   }
   const Trial& piece = pieces_[random.Below(pieces_.size())];

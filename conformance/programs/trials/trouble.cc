@@ -7,6 +7,7 @@
 #include <cstdint>
 
 #include "conformance/programs/steps.h"
+#include "conformance/search/lists.h"
 #include "sim/plan/fault.h"
 
 namespace cmapsim {
@@ -16,13 +17,12 @@ namespace {
 // Tells whether a signal only informs, and does not ask the program to end.
 bool OnlyTells(int signal) {
   constexpr std::array kTelling = {SIGCHLD, SIGCONT, SIGURG, SIGWINCH};
-  return std::find(kTelling.begin(), kTelling.end(), signal) != kTelling.end();
+  return IsListed(signal, kTelling);
 }
 
 bool Exhausts(const Fault& fault) {
   constexpr std::array kExhausted = {ENOMEM, EMFILE, ENFILE, ENOSPC, EAGAIN};
-  return fault.kind == FaultKind::kHostErrno &&
-         std::find(kExhausted.begin(), kExhausted.end(), fault.number) != kExhausted.end();
+  return fault.kind == FaultKind::kHostErrno && IsListed(fault.number, kExhausted);
 }
 
 void AddFault(const Fault& fault, TroubleMeaning& meaning) {
