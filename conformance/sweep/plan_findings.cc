@@ -51,11 +51,6 @@ PlanJudge::PlanJudge(Target& target, const Expectations& expectations)
       weighing_(expectations, {target.info().version, target.info().libqb}),
       live_(target.info().live()) {}
 
-void PlanJudge::JudgeEnding(std::vector<PlanFinding>& findings) const {
-  const std::string ending = BadEnding(trace_);
-  if (!ending.empty()) findings.push_back({{"ends as " + ending}});
-}
-
 void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                              std::vector<PlanFinding>& known) const {
   const bool too_long = IsTooLong(trace_);
@@ -95,7 +90,8 @@ ErrorOr<std::vector<PlanFinding>> PlanJudge::Judge(const Plan& plan) {
   trace_ = std::string(*trace);
   std::vector<PlanFinding> findings;
   std::vector<PlanFinding> known;
-  JudgeEnding(findings);
+  if (const std::string ending = BadEnding(trace_); !ending.empty())
+    findings.push_back({{"ends as " + ending}});
   JudgeClauses(plan, findings, known);
   if (auto judged = JudgeFaults(plan, findings, known); !judged) {
     return Error(judged.error());

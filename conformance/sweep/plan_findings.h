@@ -36,7 +36,6 @@ class PlanJudge {
   [[nodiscard]] const std::string& trace() const { return trace_; }
 
  private:
-  void JudgeEnding(std::vector<PlanFinding>& findings) const;
   void JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                     std::vector<PlanFinding>& known) const;
   [[nodiscard]] ErrorOr<void> JudgeFaults(const Plan& plan, std::vector<PlanFinding>& unknown,

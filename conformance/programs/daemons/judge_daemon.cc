@@ -211,7 +211,7 @@ class DaemonJudge {
       if (polls || (forgets && use.service == "cmap")) continue;
       return {use.program + " is without its " + use.request, use.program + " " + use.service};
     }
-    const Life before_changes = LifeIn(baseline_.run.trace, LastChanges(baseline_.signal_ns));
+    const Life before_changes = LifeIn(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
     for (const Use& use : before_changes.set) {
       if (life_.deaths.empty() || forgets || life_.set.contains(use) || !IsOwed(use)) continue;
       return {use.program + " does not " + use.request + " again", use.program + " " + use.request};
@@ -223,17 +223,15 @@ class DaemonJudge {
               use.program + " " + use.service};
     }
     const bool hears =
-        usual_.events.lower_bound(LastChanges(baseline_.signal_ns)) != usual_.events.end();
+        usual_.events.lower_bound(baseline_.signal_ns - kLastChanges) != usual_.events.end();
     if (hears && !forgets &&
-        life_.events.lower_bound(LastChanges(signal_ns_)) == life_.events.end() &&
+        life_.events.lower_bound(signal_ns_ - kLastChanges) == life_.events.end() &&
         std::ranges::all_of(usual_.held,
                             [&](auto& one) { return life_.held.contains(one.first); })) {
       return {"it does not notice a change of a key that it tracks", "events"};
     }
     return {};
   }
-
-  static Nanos LastChanges(Nanos signal_ns) { return signal_ns - kLastChanges; }
 
   // One late request may be the end of a slow start, or the answer to a step of the plan.
   [[nodiscard]] bool AsksAgainAndAgain(const Use& use, Nanos last_ns) const {

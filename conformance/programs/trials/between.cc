@@ -179,10 +179,10 @@ class Finder {
   // Finds keys that the program tracks. It must hear of changes. If it reads the keys as well, it
   // must learn their last value.
   void FindFollowed() {
-    std::map<std::string, bool> met;
+    std::set<std::string> met;
     for (auto at = calls_.begin(); at != calls_.end() && met.size() < kKeysMost; ++at) {
       if (at->op != Op::kTrackAdd || !at->IsOk() || at->key.empty()) continue;
-      if (Ends(at) || !met.try_emplace(at->key).second) continue;
+      if (Ends(at) || !met.insert(at->key).second) continue;
       const auto read = std::find_if(calls_.begin(), calls_.end(), [&](const Call& call) {
         return call.Reads() && at->Covers(call.key) && !Owns(call.key) && Follows(*at, call.key);
       });
@@ -190,9 +190,8 @@ class Finder {
       const std::string key = reads ? read->key : at->IsPrefix() ? at->key + "cmapsim" : at->key;
       if ((at->mask & (ValueAtEnd(key) ? kTrackModify : kTrackAdd)) == 0) continue;
       const Nanos from_ns = std::max({others_.change_ns, at->begin_ns, reads ? read->begin_ns : 0});
-      const Nanos until_ns = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
-      if (until_ns - from_ns < 4 * kSecond) continue;
-      const Nanos at_ns = from_ns + std::min(kAfterLast, (until_ns - from_ns) / 4);
+      if (until_ns_ - from_ns < 4 * kSecond) continue;
+      const Nanos at_ns = from_ns + std::min(kAfterLast, (until_ns_ - from_ns) / 4);
       AddFollowed(key, at_ns, reads);
       if (!at->IsPrefix()) AddRemade(*at, at_ns);
       // The prefix is the whole name of a key, so that the program may take another one for it.
@@ -206,8 +205,7 @@ class Finder {
   // Finds keys that others change in the plan, and that the program reads but does not track. It
   // must read them again when it has connected again.
   void FindChanging() {
-    std::map<std::string, bool> met;
-    const Nanos until_ns = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
+    std::set<std::string> met;
     for (const Step& step : plan_.steps) {
       if (step.op != Op::kSet || !step.key || met.size() == kKeysMost) continue;
       const std::string& key = *step.key;
@@ -216,10 +214,10 @@ class Finder {
         return call.op == Op::kTrackAdd && call.Covers(key);
       };
       if (std::ranges::none_of(calls_, reads) || Owns(key) || std::ranges::any_of(calls_, tracks) ||
-          !met.try_emplace(key).second) {
+          !met.insert(key).second) {
         continue;
       }
-      const Nanos time_ns = until_ns - others_.change_ns;
+      const Nanos time_ns = until_ns_ - others_.change_ns;
       if (others_.change_ns < 0 || time_ns < 4 * kSecond) continue;
       Step set = step;
       set.by = Actor::kService;
@@ -231,9 +229,8 @@ class Finder {
 
   // Tells whether the program finalizes this connection, or stops this tracker, before its end.
   [[nodiscard]] bool Ends(Position tracked) const {
-    const Nanos end_ns = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
-    return std::any_of(tracked, calls_.end(), [end_ns](const Call& call) {
-      return (call.op == Op::kFinalize || call.op == Op::kTrackDelete) && call.begin_ns < end_ns;
+    return std::any_of(tracked, calls_.end(), [this](const Call& call) {
+      return (call.op == Op::kFinalize || call.op == Op::kTrackDelete) && call.begin_ns < until_ns_;
     });
   }
 
@@ -323,6 +320,7 @@ class Finder {
   const Others& others_;
   const Plan& plan_;
   const std::vector<Call>& calls_;
+  const Nanos until_ns_ = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
   std::set<std::string> owned_;   // keys that the program itself changes
   std::set<std::string> listed_;  // by cmap_iter_next
   std::map<std::tuple<BetweenCalls, Op, size_t>, int> met_;
