@@ -154,8 +154,7 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
       "check", "Check a client library against the promises of the manual pages");
   AddCheckOptions(check, options->check);
   check.AddOption("--format", options->format, "Format of the results (default: table)")
-      .OneOf({"table", "json", "junit"})
-      .TypeName("table|json|junit");
+      .OneOf({"table", "json", "junit"});
   check
       .AddOption("--output", options->output,
                  "Write the results to PATH (default: standard output)")

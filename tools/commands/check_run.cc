@@ -295,11 +295,9 @@ class Check {
 void AddCheckOptions(CommandLine& command, CheckOptions& options) {
   AddTargetOptions(command, options.target);
   command.AddOption("--service", options.service, "Service to run against (default: both)")
-      .OneOf({"sim", "corosync", "served", "both"})
-      .TypeName("sim|corosync|served|both");
+      .OneOf({"sim", "corosync", "served", "both"});
   command.AddOption("--transport", options.transport, "Transport of libqb (default: both)")
-      .OneOf({"shm", "socket", "both"})
-      .TypeName("shm|socket|both");
+      .OneOf({"shm", "socket", "both"});
   command
       .AddOption("--expectations", options.expectations,
                  "Known departures of the target (default: those of corosync 3.1)")

@@ -1,5 +1,6 @@
 #include "tools/commands/command_line.h"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -111,6 +112,7 @@ CommandOption& CommandOption::EachTakesOne() {
 // the range.
 
 CommandOption& CommandOption::OneOf(std::vector<std::string> words) {
+  TypeName(fmt::to_string(fmt::join(words, "|")));
   option_->check(CLI::Validator(
       [words = std::move(words)](const std::string& text) {
         const std::vector<std::string_view> known(words.begin(), words.end());

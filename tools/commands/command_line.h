@@ -40,7 +40,7 @@ class CommandOption {
   CommandOption& TypeName(const std::string& name);
   // For a list: each value needs its own option, as in `--env A=1 --env B=2`.
   CommandOption& EachTakesOne();
-  // Its value is one of these words.
+  // Its value is one of these words, which the help lists.
   CommandOption& OneOf(std::vector<std::string> words);
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);

@@ -45,8 +45,7 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
   command
       .AddOption("--service", options.service,
                  "Service to run against (default: sim; with --corosync[=BUILD] corosync)")
-      .OneOf({"sim", "corosync", "served"})
-      .TypeName("sim|corosync|served");
+      .OneOf({"sim", "corosync", "served"});
 }
 
 ErrorOr<Plan> ReadPlan(const std::string& path) {

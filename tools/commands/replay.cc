@@ -193,8 +193,7 @@ Command AddReplay(CommandLine& line) {
       .AddOption("--level", options->level,
                  "Level of the trace: api, or host, which adds interposed calls and the schedule "
                  "(default: host)")
-      .OneOf({"host", "api"})
-      .TypeName("host|api");
+      .OneOf({"host", "api"});
   replay
       .AddOption("--expect", options->expect,
                  "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "

@@ -75,8 +75,7 @@ Command AddReport(CommandLine& line) {
       .Required()
       .TypeName("RESULT.json...");
   report.AddOption("--format", options->format, "Format of the report (default: html)")
-      .OneOf({"html", "markdown", "perfetto"})
-      .TypeName("html|markdown|perfetto");
+      .OneOf({"html", "markdown", "perfetto"});
   report
       .AddOption("--output", options->output, "Write the report to PATH (default: standard output)")
       .TypeName("PATH");

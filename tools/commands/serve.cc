@@ -196,8 +196,7 @@ Command AddServe(CommandLine& line) {
                  "standard input")
       .TypeName("FILE");
   serve.AddOption("--transport", options->transport, "Transport of libqb (default: the plan's)")
-      .OneOf({"shm", "socket"})
-      .TypeName("shm|socket");
+      .OneOf({"shm", "socket"});
   serve.AddOption("--name", options->name, "Name of the service (default: cmap)").TypeName("NAME");
   serve
       .AddOption("--control", options->control,

@@ -256,8 +256,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   sweep
       .AddOption("--transport", options->transport,
                  "Transport of libqb (default: both; for programs: the plan's, or shm)")
-      .OneOf({"shm", "socket", "both"})
-      .TypeName("shm|socket|both");
+      .OneOf({"shm", "socket", "both"});
   sweep.AddFlag("--documented-only", options->documented_only,
                 "Inject only the errnos that the manual pages of the calls list");
   sweep.AddFlag("--wrong-service", options->wrong_service,

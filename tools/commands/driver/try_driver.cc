@@ -93,8 +93,7 @@ Command AddDriverTest(CommandLine& line) {
       "driver-test", "Report what a driver for another language does not do yet");
   test.TakeProgram(options->program);
   test.AddOption("--transport", options->transport, "Transport of the service (default: shm)")
-      .OneOf({"shm", "socket"})
-      .TypeName("shm|socket");
+      .OneOf({"shm", "socket"});
   test.AddFlag("-v", options->verbose, "Show the lines of both sides for all functions");
   test.SetFooter(
       "Examples:\n"

@@ -157,8 +157,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
       .TypeName("SIZE");
   line.AddOption("--format", options.format,
                  "For programs: form of the report on standard output (default: text)")
-      .OneOf({"text", "json", "junit"})
-      .TypeName("text|json|junit");
+      .OneOf({"text", "json", "junit"});
   line.AddOption("--json", options.json, "For programs: also write the report there, as JSON")
       .TypeName("FILE");
   line.AddOption("--junit", options.junit,
