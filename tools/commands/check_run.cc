@@ -1,7 +1,6 @@
 #include "tools/commands/check_run.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <future>
 #include <iterator>
 #include <string_view>
@@ -25,6 +24,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/identity.h"
+#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -136,32 +136,24 @@ class Check {
   // The command that repeats this check from any folder.
   [[nodiscard]] std::string Command() const {
     std::string command = OwnCommand() + " check";
-    const auto add = [&command](std::string_view name, const std::string& value) {
-      command += " " + std::string(name) + "=" + ShellWord(value);
-    };
-    const auto add_path = [&add](std::string_view name, const std::string& path) {
-      if (!path.empty()) add(name, std::filesystem::absolute(path).lexically_normal());
-    };
     if (bench_.driver.empty()) {
-      add_path("--library", bench_.library.path);
+      command += PathOptionWord("--library", bench_.library.path);
     } else {
-      add("--driver", bench_.driver);
+      command += OptionWord("--driver", bench_.driver);
     }
     if (IsOther()) {
-      add("--service-command", bench_.service_command);
+      command += OptionWord("--service-command", bench_.service_command);
     } else if (options_.service != "sim" && !bench_.served) {
-      add_path("--corosync", bench_.corosync);
-      if (!bench_.corosync_library_dir.empty()) {
-        add("--corosync-library-dir", bench_.corosync_library_dir);
-      }
+      command += PathOptionWord("--corosync", bench_.corosync);
+      command += OptionWord("--corosync-library-dir", bench_.corosync_library_dir);
     }
-    if (options_.service != "both") add("--service", options_.service);
-    if (options_.transport != "both") add("--transport", options_.transport);
+    if (options_.service != "both") command += OptionWord("--service", options_.service);
+    if (options_.transport != "both") command += OptionWord("--transport", options_.transport);
     if (options_.target.real_time) command += " --real-time";
-    add_path("--expectations", options_.expectations);
-    if (options_.clause != "*") add("--clause", options_.clause);
-    add("--seed", std::to_string(options_.seed));
-    if (options_.cases > 0) add("--cases", std::to_string(options_.cases));
+    command += PathOptionWord("--expectations", options_.expectations);
+    if (options_.clause != "*") command += " --clause=" + ShellWord(options_.clause);
+    command += OptionWord("--seed", std::to_string(options_.seed));
+    if (options_.cases > 0) command += OptionWord("--cases", std::to_string(options_.cases));
     return command;
   }
 

@@ -17,7 +17,6 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
 #include "sim/core/sha256.h"
-#include "sim/core/shell.h"
 #include "sim/core/time.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -26,6 +25,7 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/program_search.h"
 #include "tools/commands/search/status_screen.h"
+#include "tools/commands/target/own_command.h"
 #include "tools/commands/writable_option.h"
 
 namespace cmapsim {
@@ -165,11 +165,7 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
   fuzz.corpus = std::move(*cases);
   search->words = " --seed=" + std::to_string(fuzz.seed);
   if (fuzz.runs > 0) search->words += " --runs=" + std::to_string(fuzz.runs);
-  if (!options.corpus.empty()) {
-    search->words +=
-        " --corpus=" +
-        ShellWord(std::filesystem::absolute(options.corpus).lexically_normal().string());
-  }
+  search->words += PathOptionWord("--corpus", options.corpus);
   TakeInterrupt();
   const bool endless = fuzz.runs == 0 && search->for_ns == 0;
   Watch watch(corpus, screen, fuzz.runs, endless ? kDefault : search->for_ns);

@@ -1,23 +1,19 @@
 #include "tools/commands/program/corosync_options.h"
 
 #include <cstdio>
-#include <filesystem>
 
 #include "conformance/fixed/read_file.h"
-#include "sim/core/shell.h"
 #include "sim/corosync/configuration.h"
 #include "sim/world/bounds.h"
+#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
 
 std::string RealCorosyncOptions::Words() const {
-  const auto word = [](const std::string& path) {
-    return ShellWord(std::filesystem::absolute(path).lexically_normal().string());
-  };
   if (build.empty()) return {};
-  return " --corosync" + (build == kMachinesCorosync ? "" : "=" + word(build)) +
-         (configuration.empty() ? "" : " --config=" + word(configuration));
+  return (build == kMachinesCorosync ? " --corosync" : PathOptionWord("--corosync", build)) +
+         PathOptionWord("--config", configuration);
 }
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {

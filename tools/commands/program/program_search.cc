@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <limits>
 #include <utility>
 
@@ -20,6 +19,7 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/target/identity.h"
+#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -63,31 +63,27 @@ void TellOfProgram(const ProgramSearch& search, const Baseline& baseline) {
 std::string CommandOf(const ProgramSearch& search) {
   const ProgramLine& options = search.options;
   std::string command = search.command.cmapsim + " " + search.name + search.words;
-  const auto add = [&command](const std::string& name, const std::string& value) {
-    if (!value.empty()) command += " " + name + "=" + ShellWord(value);
+  const auto add_all = [&command](const std::string& name, const std::vector<std::string>& values) {
+    for (const std::string& value : values) command += OptionWord(name, value);
   };
-  const auto add_path = [&add](const std::string& name, const std::string& path) {
-    if (!path.empty()) add(name, std::filesystem::absolute(path).lexically_normal());
-  };
-  const auto add_all = [&add](const std::string& name, const std::vector<std::string>& values) {
-    for (const std::string& value : values) add(name, value);
-  };
-  add_path("--plan", options.plan);
-  add_path("--baseline", options.known);
-  add_path("--expectations", options.expectations.file);
+  command += PathOptionWord("--plan", options.plan);
+  command += PathOptionWord("--baseline", options.known);
+  command += PathOptionWord("--expectations", options.expectations.file);
   add_all("--expect-output", options.expectations.output);
   add_all("--expect-key", options.expectations.keys);
   add_all("--expect-exit", options.expectations.exits);
   add_all("--ignore", options.expectations.ignored);
-  add("--check", options.expectations.check);
+  command += OptionWord("--check", options.expectations.check);
   if (options.unfair) command += " --unfair";
   command += WritableWords() + search.command.run_words;
   const ProgramLine usual;
-  add("--for", options.duration);
-  if (options.snapshot != usual.snapshot) add("--snapshot", options.snapshot);
-  if (options.cpu_limit != usual.cpu_limit) add("--cpu-limit", options.cpu_limit);
-  if (options.memory_limit != usual.memory_limit) add("--memory-limit", options.memory_limit);
-  if (options.output_limit != usual.output_limit) add("--output-limit", options.output_limit);
+  command += OptionWord("--for", options.duration);
+  if (options.snapshot != usual.snapshot) command += OptionWord("--snapshot", options.snapshot);
+  if (options.cpu_limit != usual.cpu_limit) command += OptionWord("--cpu-limit", options.cpu_limit);
+  if (options.memory_limit != usual.memory_limit)
+    command += OptionWord("--memory-limit", options.memory_limit);
+  if (options.output_limit != usual.output_limit)
+    command += OptionWord("--output-limit", options.output_limit);
   return command + " -- " + search.command.TextAnywhere();
 }
 

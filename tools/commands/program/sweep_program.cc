@@ -19,6 +19,7 @@
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/status_screen.h"
+#include "tools/commands/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -83,11 +84,7 @@ std::string WordsOf(const ProgramSweepLine& options) {
   if (!options.transport.empty()) words += " --transport=" + options.transport;
   if (options.faults != "*") words += " --faults=" + ShellWord(options.faults);
   if (!options.shard.empty()) words += " --shard=" + options.shard;
-  if (!options.again.empty()) {
-    words += " --again=" +
-             ShellWord(std::filesystem::absolute(options.again).lexically_normal().string());
-  }
-  return words;
+  return words + PathOptionWord("--again", options.again);
 }
 
 ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {

@@ -35,6 +35,14 @@ std::string WordFor(const std::string& argv0, std::string_view path) {
   return ShellWord(std::filesystem::absolute(argv0, error).lexically_normal().string());
 }
 
+std::string OptionWord(const std::string& name, const std::string& value) {
+  return value.empty() ? "" : " " + name + "=" + ShellWord(value);
+}
+
+std::string PathOptionWord(const std::string& name, const std::string& path) {
+  return path.empty() ? "" : OptionWord(name, std::filesystem::absolute(path).lexically_normal());
+}
+
 // BASE/execroot/NAME/bazel-out/CONFIGURATION/bin/tools/cmapsim; BASE/DO_NOT_BUILD_HERE names the
 // sources.
 std::string SourcesOf(const std::string& built) {

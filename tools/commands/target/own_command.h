@@ -14,6 +14,11 @@ inline namespace tools {
 // command in `path`, a list as in PATH. Otherwise it is the command's absolute path.
 [[nodiscard]] std::string WordFor(const std::string& argv0, std::string_view path);
 
+// An option of a printed command, after a blank: " --plan=a.yaml". Empty if `value` is empty.
+[[nodiscard]] std::string OptionWord(const std::string& name, const std::string& value);
+// The same with an absolute path, so that the command works in any folder.
+[[nodiscard]] std::string PathOptionWord(const std::string& name, const std::string& path);
+
 // The commit of cmapsim's sources; empty if it is unknown. It is only shown. tools/check gives it
 // in CMAPSIM_COMMIT, and tools/install in a file beside the command. For a command in Bazel's
 // output folder, git knows at which commit the sources were when the command was linked.

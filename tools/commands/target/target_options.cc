@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <mutex>
 #include <utility>
 
@@ -22,6 +21,7 @@
 #include "sim/corosync/local/daemon.h"
 #include "sim/sandbox/sandbox.h"
 #include "tools/commands/program/machine_limits.h"
+#include "tools/commands/target/own_command.h"
 #include "tools/commands/writable_option.h"
 
 namespace cmapsim {
@@ -161,18 +161,6 @@ ErrorOr<ProbedService> ProbeCommand(const TargetOptions& options) {
   return probed;
 }
 
-// Options for printed commands, with absolute paths, so that they work in any folder.
-std::string DaemonWords(const TestSetup& bench) {
-  const auto option = [](const std::string& name, const std::string& path) {
-    return " " + name + "=" +
-           ShellWord(std::filesystem::absolute(path).lexically_normal().string());
-  };
-  std::string words = option("--corosync", bench.corosync);
-  const std::string& folder = bench.corosync_library_dir;
-  if (!folder.empty()) words += option("--corosync-library-dir", folder);
-  return words;
-}
-
 TargetSpec SpecOf(const TestSetup& bench, std::string worker, Transport transport) {
   return {.worker = std::move(worker),
           .library = bench.library.path,
@@ -222,7 +210,10 @@ ErrorOr<TestSetup> PrepareBench(const TargetOptions& given) {
       return Error("--corosync=" + is_program.error());
     }
     bench.corosync = options.corosync;
-    if (!options.served) OptionsOfDaemon() = DaemonWords(bench);
+    if (!options.served) {
+      OptionsOfDaemon() = PathOptionWord("--corosync", bench.corosync) +
+                          PathOptionWord("--corosync-library-dir", bench.corosync_library_dir);
+    }
     // A library without a package is assumed to be from the daemon's build.
     if (options.versioned && bench.library.version.empty()) {
       bench.library.version =
