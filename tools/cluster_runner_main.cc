@@ -123,8 +123,7 @@ int Main(int argc, char** argv) {
   if (argc < 4) return FailWith("expected CMAPSIM cluster|sweep|fuzz [OPTION]... PLAN");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
-  const auto status = ClusterTest(*bazel, argv, argv + argc).Run();
-  return status ? *status : FailWith(status.error());
+  return StatusOrFail(ClusterTest(*bazel, argv, argv + argc).Run());
 }
 
 }  // namespace

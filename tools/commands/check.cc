@@ -141,8 +141,7 @@ int Run(const CheckCommandOptions& options) {
     }
   }
   if (options.baseline.empty()) return outcome->status();
-  const auto status = CompareWith(baseline, *outcome, EndsWithResult(options));
-  return status ? *status : FailWith(status.error());
+  return StatusOrFail(CompareWith(baseline, *outcome, EndsWithResult(options)));
 }
 
 }  // namespace

@@ -51,5 +51,9 @@ inline constinit const char* g_speaker = "cmapsim";
 // Prints the message on standard error and returns the exit status.
 int FailWith(const std::string& message);
 
+inline int StatusOrFail(const ErrorOr<int>& status) {
+  return status ? *status : FailWith(status.error());
+}
+
 }  // namespace tools
 }  // namespace cmapsim

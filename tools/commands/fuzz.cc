@@ -195,11 +195,6 @@ ErrorOr<int> Fuzz(const FuzzCommandOptions& options) {
                       options.output.empty() ? options.findings_folder : options.output);
 }
 
-int Run(const FuzzCommandOptions& options) {
-  const auto status = Fuzz(options);
-  return status ? *status : FailWith(status.error());
-}
-
 }  // namespace
 
 Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
@@ -232,7 +227,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
       "Examples:\n"
       "  cmapsim fuzz --runs=2000 -- corosync-cmapctl -g totem.version\n"
       "  cmapsim fuzz --for=10m --corpus=corpus -- PROGRAM ARG...");
-  return {&fuzz, [options] { return Run(*options); }};
+  return {&fuzz, [options] { return StatusOrFail(Fuzz(*options)); }};
 }
 
 }  // namespace tools

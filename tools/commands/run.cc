@@ -185,8 +185,7 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   if (const auto become = BecomeForDebugger(tests); !become) return FailWith(become.error());
   const auto isolation = Isolation::Enter({.companion = LedService({})});
   if (!isolation) return FailWith(isolation.error());
-  const auto status = RunTests(tests, **isolation);
-  return status ? *status : FailWith(status.error());
+  return StatusOrFail(RunTests(tests, **isolation));
 }
 
 bool HasTests(const std::string& program, const std::vector<std::string>& variables) {

@@ -187,11 +187,6 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
   return ShrinkRun(options, **target, *expectations).Run(*plan, begin);
 }
 
-int Run(const ShrinkCommandOptions& options) {
-  const auto status = Shrink(options);
-  return status ? *status : FailWith(status.error());
-}
-
 }  // namespace
 
 Command AddShrink(CommandLine& line) {
@@ -221,7 +216,7 @@ Command AddShrink(CommandLine& line) {
       "Examples:\n"
       "  cmapsim shrink --library=BUILD/lib/libcmap.so.4 found.yaml >small.yaml\n"
       "  cmapsim shrink --clause='cmap_dispatch.*' --c-program=small.c found.yaml");
-  return {&shrink, [options] { return Run(*options); }};
+  return {&shrink, [options] { return StatusOrFail(Shrink(*options)); }};
 }
 
 }  // namespace tools

@@ -228,10 +228,9 @@ int Run(const SweepCommandOptions& options) {
     of_program.pairs = options.pairs;
     of_program.every_point = options.every_point;
     if (options.transport != "both") of_program.transport = options.transport;
-    return SweepProgramCommand(of_program, options.jobs, folder);
+    return StatusOrFail(SweepProgramCommand(of_program, options.jobs, folder));
   }
-  const auto status = Sweep(options);
-  return status ? *status : FailWith(status.error());
+  return StatusOrFail(Sweep(options));
 }
 
 }  // namespace

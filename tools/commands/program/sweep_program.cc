@@ -15,7 +15,6 @@
 #include "sim/core/match/glob.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
-#include "tools/commands/commands.h"
 #include "tools/commands/interrupt.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/status_screen.h"
@@ -98,7 +97,10 @@ ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
   return {};
 }
 
-ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string& folder) {
+}  // namespace
+
+ErrorOr<int> SweepProgramCommand(const ProgramSweepLine& options, int jobs,
+                                 const std::string& folder) {
   const auto shard = ParseShard(options.shard);
   if (!shard) {
     return Error("--shard=" + options.shard + ": expected INDEX/COUNT, such as 2/4");
@@ -179,8 +181,6 @@ ErrorOr<int> Sweep(const ProgramSweepLine& options, int jobs, const std::string&
       folder);
 }
 
-}  // namespace
-
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   AddProgramOptions(line, options.program);
   line.AddOption("--again", options.again,
@@ -194,11 +194,6 @@ void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   line.AddOption("--shard", options.shard,
                  "For programs: inject only this shard of the faults, such as 2/4")
       .TypeName("N/M");
-}
-
-int SweepProgramCommand(const ProgramSweepLine& options, int jobs, const std::string& folder) {
-  const auto status = Sweep(options, jobs, folder);
-  return status ? *status : FailWith(status.error());
 }
 
 }  // namespace tools

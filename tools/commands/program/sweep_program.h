@@ -25,8 +25,8 @@ struct ProgramSweepLine {
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options);
 
 // Returns the exit status. Findings go into `folder`, in a folder with the program's name.
-[[nodiscard]] int SweepProgramCommand(const ProgramSweepLine& options, int jobs,
-                                      const std::string& folder);
+[[nodiscard]] ErrorOr<int> SweepProgramCommand(const ProgramSweepLine& options, int jobs,
+                                               const std::string& folder);
 
 }  // namespace tools
 }  // namespace cmapsim
