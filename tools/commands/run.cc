@@ -175,8 +175,7 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   if (!preload) return FailWith(preload.error());
   TestProgram tests = {.preload = *preload,
                        .program = program,
-                       .name = options.program.front(),
-                       .arguments = {options.program.begin() + 1, options.program.end()},
+                       .arguments = options.program,
                        .variables = std::move(variables)};
   const auto corosync = SetupOf(options.corosync);
   if (!corosync) return FailWith(corosync.error());

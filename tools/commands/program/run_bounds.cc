@@ -19,8 +19,8 @@ constexpr Nanos kDefaultUntil = 30 * kDay;
 
 constexpr std::pair<std::string_view, int> kUnits[] = {{"GiB", 30}, {"MiB", 20}, {"KiB", 10}};
 
-ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text) {
-  const auto duration = ParseDuration(text);
+ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text, Nanos usual_ns) {
+  const auto duration = text.empty() ? usual_ns : ParseDuration(text);
   if (duration) return *duration;
   return Error(option + ": \"" + text + "\" " + DurationProblem(text));
 }
@@ -119,29 +119,21 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options) {
 ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool real_time) {
   RunBounds bounds;
   bounds.until_by = plan.horizon_ns > 0 ? UntilBy::kPlan : UntilBy::kDefault;
-  bounds.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultUntil;
-  if (!options.until.empty()) {
-    const auto until_ns = DurationOf("--until", options.until);
-    if (!until_ns) return Error(until_ns.error());
-    if (*until_ns == 0) {
-      return Error("--until: 0 is no bound; expected a longer duration, such as 2h");
-    }
-    bounds.until_ns = *until_ns;
-    bounds.until_by = UntilBy::kUser;
-  }
+  if (!options.until.empty()) bounds.until_by = UntilBy::kUser;
+  const auto until_ns =
+      DurationOf("--until", options.until, plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultUntil);
+  if (!until_ns) return Error(until_ns.error());
+  if (*until_ns == 0)
+    return Error("--until: 0 is no bound; expected a longer duration, such as 2h");
+  bounds.until_ns = *until_ns;
   bounds.call_limit = options.call_limit.value_or(kDefaultCallLimit);
-  bounds.cpu_limit_ns = kDefaultCpuLimit;
-  if (!options.cpu_limit.empty()) {
-    const auto limit_ns = DurationOf("--cpu-limit", options.cpu_limit);
-    if (!limit_ns) return Error(limit_ns.error());
-    bounds.cpu_limit_ns = *limit_ns;
-  }
-  bounds.real_limit_ns = real_time ? 0 : kDefaultRealLimit;
-  if (!options.real_limit.empty()) {
-    const auto limit_ns = DurationOf("--real-limit", options.real_limit);
-    if (!limit_ns) return Error(limit_ns.error());
-    bounds.real_limit_ns = *limit_ns;
-  }
+  const auto cpu_ns = DurationOf("--cpu-limit", options.cpu_limit, kDefaultCpuLimit);
+  if (!cpu_ns) return Error(cpu_ns.error());
+  bounds.cpu_limit_ns = *cpu_ns;
+  const auto real_ns =
+      DurationOf("--real-limit", options.real_limit, real_time ? 0 : kDefaultRealLimit);
+  if (!real_ns) return Error(real_ns.error());
+  bounds.real_limit_ns = *real_ns;
   bounds.output_limit = kDefaultOutputLimit;
   if (!options.output_limit.empty()) {
     const auto size = ParseSize(options.output_limit);

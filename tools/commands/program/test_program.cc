@@ -35,17 +35,11 @@ std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   return all;
 }
 
-std::vector<std::string> WithName(const TestProgram& tests) {
-  std::vector<std::string> arguments = {tests.name};
-  arguments.insert(arguments.end(), tests.arguments.begin(), tests.arguments.end());
-  return arguments;
-}
-
 }  // namespace
 
 ErrorOr<void> BecomeForDebugger(const TestProgram& tests) {
   if (std::getenv("CMAPSIM_NO_FORK") == nullptr) return {};
-  execve(tests.program.c_str(), Pointers(WithName(tests)).data(),
+  execve(tests.program.c_str(), Pointers(tests.arguments).data(),
          Pointers(EnvironmentOf(tests)).data());
   return SystemError("cannot start " + tests.program);
 }
@@ -62,7 +56,7 @@ ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests) {
 ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
   IsolatedStart start;
   start.program = tests.program;
-  start.arguments = WithName(tests);
+  start.arguments = tests.arguments;
   start.variables = EnvironmentOf(tests);
   if (const auto begun = isolation.Start(start); !begun) return Error(begun.error());
   IsolatedEnd end;

@@ -22,8 +22,7 @@ inline namespace tools {
 struct TestProgram {
   std::string preload;
   std::string program;                 // a path
-  std::string name;                    // argv[0]
-  std::vector<std::string> arguments;  // without the program
+  std::vector<std::string> arguments;  // from argv[0]
   std::vector<std::string> variables;  // "NAME=value", added to its environment
 };
 

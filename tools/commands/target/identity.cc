@@ -61,31 +61,36 @@ std::string KernelName() {
   return std::string(name.sysname) + " " + name.release + " " + name.machine;
 }
 
+Identity WithoutFiles(std::string command) {
+  return {.kernel = KernelName(),
+          .version = std::string(kVersion),
+          .commit = CommitOfBuild(),
+          .command = std::move(command)};
+}
+
+void AddVersionsAndHashes(std::span<FileIdentity> files) {
+  std::vector<std::string> paths;
+  for (const FileIdentity& file : files) paths.push_back(file.path);
+  const std::vector<std::string> versions = PackageVersions(paths);
+  for (size_t i = 0; i < files.size(); ++i) {
+    files[i].version = versions[i];
+    files[i].sha256 = FileSha256(paths[i]);
+  }
+}
+
 }  // namespace
 
 Identity IdentityOfProgram(const std::string& program, std::string command) {
-  Identity identity = {.kernel = KernelName(),
-                       .version = std::string(kVersion),
-                       .commit = CommitOfBuild(),
-                       .command = std::move(command)};
+  Identity identity = WithoutFiles(std::move(command));
   const char* const folders = std::getenv("LD_LIBRARY_PATH");
   identity.files = LibrariesOf(program, folders == nullptr ? "" : folders, kShownOfPrograms);
   identity.files.insert(identity.files.begin(), {.role = "program", .path = program});
-  std::vector<std::string> paths;
-  for (const FileIdentity& file : identity.files) paths.push_back(file.path);
-  const std::vector<std::string> versions = PackageVersions(paths);
-  for (size_t i = 0; i < paths.size(); ++i) {
-    identity.files[i].version = versions[i];
-    identity.files[i].sha256 = FileSha256(paths[i]);
-  }
+  AddVersionsAndHashes(identity.files);
   return identity;
 }
 
 Identity IdentityOf(const TestSetup& setup, bool live, std::string command) {
-  Identity identity = {.kernel = KernelName(),
-                       .version = std::string(kVersion),
-                       .commit = CommitOfBuild(),
-                       .command = std::move(command)};
+  Identity identity = WithoutFiles(std::move(command));
   std::vector<FileIdentity>& files = identity.files;
   if (!setup.driver.empty()) {
     files.push_back({.role = "driver", .path = setup.driver, .sha256 = setup.library.sha256});
@@ -112,13 +117,7 @@ Identity IdentityOf(const TestSetup& setup, bool live, std::string command) {
   // The set-up already has the version and the hash of the library.
   files[0].version = setup.library.version;
   files[0].sha256 = setup.library.sha256;
-  std::vector<std::string> paths;
-  for (size_t i = 1; i < files.size(); ++i) paths.push_back(files[i].path);
-  const std::vector<std::string> versions = PackageVersions(paths);
-  for (size_t i = 1; i < files.size(); ++i) {
-    files[i].version = versions[i - 1];
-    files[i].sha256 = FileSha256(files[i].path);
-  }
+  AddVersionsAndHashes(std::span(files).subspan(1));
   for (FileIdentity& file : files) {
     if (file.role == kService && !setup.service.version.empty()) {
       file.version = setup.service.version;
