@@ -18,6 +18,7 @@
 #include "conformance/report/page/page.h"
 #include "conformance/report/results/report_data.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/command_line.h"
 #include "tools/commands/command_start.h"
@@ -112,12 +113,11 @@ int Main(int argc, char** argv) {
   if (!bazel) return FailWith(bazel.error());
   auto words = WordsOf(*bazel, argc, argv);
   if (!words) return FailWith(words.error());
-  std::vector<char*> pointers;
-  for (std::string& word : *words) pointers.push_back(word.data());
+  std::vector<char*> pointers = Pointers(*words);
   CommandLine line("the program behind cmap_client_test", "client_test");
   const std::string folder = bazel->FindingsFolder();
   const Command commands[] = {AddSweep(line, folder), AddFuzz(line, folder)};
-  const auto status = line.Parse(static_cast<int>(pointers.size()), pointers.data(), FailWith);
+  const auto status = line.Parse(static_cast<int>(words->size()), pointers.data(), FailWith);
   if (status) return *status;
   const int result = (commands[0].line->parsed() ? commands[0] : commands[1]).run();
   WritePage(bazel->outputs_dir);

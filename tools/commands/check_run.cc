@@ -124,11 +124,8 @@ class Check {
     if (options_.service != "both") {
       return Error(option + "is the service; expected no --service beside it");
     }
-    const std::vector<Transport> wanted = TransportsOf(options_.transport);
-    if (std::any_of(wanted.begin(), wanted.end(),
-                    [this](Transport one) { return bench_.Speaks(one); })) {
-      return {};
-    }
+    const auto speaks = [this](Transport one) { return bench_.Speaks(one); };
+    if (std::ranges::any_of(TransportsOf(options_.transport), speaks)) return {};
     return Error(option + "speaks no " + options_.transport +
                  "; expected no --transport beside it");
   }

@@ -9,23 +9,15 @@
 
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/atomic_file.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace tools {
 namespace {
 
 ErrorOr<void> WriteToStandardOutput(std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t n = write(STDOUT_FILENO, text.data(), text.size());
-    if (n >= 0) {
-      text.remove_prefix(static_cast<size_t>(n));
-    } else if (errno == EPIPE) {
-      return {};
-    } else if (errno != EINTR) {
-      return SystemError("standard output");
-    }
-  }
-  return {};
+  if (WriteAll(STDOUT_FILENO, text) || errno == EPIPE) return {};
+  return SystemError("standard output");
 }
 
 }  // namespace

@@ -42,12 +42,10 @@ struct SweepCommandOptions {
   std::string expectations;
   std::string output;
   std::string findings_folder;  // if --output is not given
-  bool pairs = false;
   bool documented_only = false;
   bool wrong_service = false;
-  bool every_point = false;
   int jobs = 2;
-  ProgramSweepLine of_program;
+  ProgramSweepLine of_program;  // its `pairs` and `every_point` are for plans, too
 };
 
 ErrorOr<KnownFindings> ReadKnown(const std::string& path) {
@@ -170,10 +168,10 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   const auto bench = PrepareBench(options.target);
   if (!bench) return Error(bench.error());
   SweepOptions sweep;
-  sweep.pairs = options.pairs;
+  sweep.pairs = options.of_program.pairs;
   sweep.choice.robustness = !options.documented_only;
   sweep.choice.wrong_service = options.wrong_service;
-  sweep.every_point = options.every_point;
+  sweep.every_point = options.of_program.every_point;
   const std::vector<Transport> transports = TransportsOf(options.transport);
   TakeInterrupt();
   SweepWatch watch(scenarios->size() * transports.size(), options.jobs, *for_ns);
@@ -225,8 +223,6 @@ int Run(const SweepCommandOptions& options) {
     const std::string& folder = options.output.empty() ? options.findings_folder : options.output;
     ProgramSweepLine of_program = options.of_program;
     of_program.program.expectations.file = options.expectations;
-    of_program.pairs = options.pairs;
-    of_program.every_point = options.every_point;
     if (options.transport != "both") of_program.transport = options.transport;
     return StatusOrFail(SweepProgramCommand(of_program, options.jobs, folder));
   }
@@ -246,7 +242,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
       .AddOption("--library", options->target.library,
                  "Client library to test (default: the machine's libcmap.so.4)")
       .TypeName("PATH");
-  sweep.AddFlag("--pairs", options->pairs,
+  sweep.AddFlag("--pairs", options->of_program.pairs,
                 "Also inject two faults in one run, in every ordered pair");
   sweep
       .AddOption("--scenario", options->scenario,
@@ -260,7 +256,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
                 "Inject only the errnos that the manual pages of the calls list");
   sweep.AddFlag("--wrong-service", options->wrong_service,
                 "Also inject faults that a correct service never causes");
-  sweep.AddFlag("--every-point", options->every_point,
+  sweep.AddFlag("--every-point", options->of_program.every_point,
                 "For programs, and plans with more than 100 steps: include the points that repeat "
                 "others; for daemons: inject all faults, not a sample");
   sweep

@@ -9,6 +9,7 @@
 #include "conformance/programs/runner/executable.h"
 #include "conformance/report/results/program_results.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
 #include "sim/core/time.h"
@@ -54,11 +55,6 @@ void Say(const ProgramSearch& search, const std::string& sentence) {
   Inform("cmapsim: " + search.command.Name() + ": " + sentence);
 }
 
-void TellOfProgram(const ProgramSearch& search, const Baseline& baseline) {
-  for (const std::string& sentence : baseline.told) Say(search, sentence);
-  if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
-}
-
 // The command that repeats this search from any folder.
 std::string CommandOf(const ProgramSearch& search) {
   const ProgramLine& options = search.options;
@@ -87,10 +83,7 @@ std::string CommandOf(const ProgramSearch& search) {
   return command + " -- " + search.command.TextAnywhere();
 }
 
-std::string Findings(size_t count) {
-  if (count == 0) return "no finding";
-  return std::to_string(count) + (count == 1 ? " finding" : " findings");
-}
+std::string Findings(size_t count) { return count == 0 ? "no finding" : Count(count, "finding"); }
 
 std::string FormatText(const ProgramResults& results, const ProgramFindings& found) {
   size_t known = 0;
@@ -240,7 +233,8 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const std::string& name, const Progr
 
 ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& found,
                           const std::string& folder) {
-  TellOfProgram(search, found.baseline);
+  for (const std::string& sentence : found.baseline.told) Say(search, sentence);
+  if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
   ProgramResults results;
   results.search = search.name;
   results.program = search.options.program;
@@ -260,9 +254,7 @@ ErrorOr<int> TellFindings(const ProgramSearch& search, const ProgramFindings& fo
       search.command, folder + "/" + search.command.Name(found.baseline.run.trace),
       results.findings, found.whole && found.trouble.empty());
   results.trouble = found.trouble.empty() && !written ? written.error() : found.trouble;
-  const auto fresh =
-      static_cast<size_t>(std::count_if(results.findings.begin(), results.findings.end(),
-                                        [](const Finding& told) { return told.known.empty(); }));
+  const auto fresh = static_cast<size_t>(std::ranges::count(results.findings, "", &Finding::known));
   results.outcome = Findings(fresh) + (found.sample.empty() ? "" : " in " + found.sample);
   results.status = found.interrupted          ? kInterruptedStatus
                    : !results.trouble.empty() ? kTrouble

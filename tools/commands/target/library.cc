@@ -215,11 +215,8 @@ std::vector<LinkedLibrary> LinkedLibraries(const std::string& file, const std::s
 }
 
 std::string UpstreamVersion(const std::string& debian_version) {
-  const size_t epoch = debian_version.find(':');
-  const std::string version =
-      epoch == std::string::npos ? debian_version : debian_version.substr(epoch + 1);
-  const size_t revision = version.rfind('-');
-  return revision == std::string::npos ? version : version.substr(0, revision);
+  const std::string version = debian_version.substr(debian_version.find(':') + 1);  // no epoch
+  return version.substr(0, version.rfind('-'));
 }
 
 std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) {
