@@ -22,6 +22,11 @@ constexpr char kTimes[] = "times";
 constexpr char kLeast[] = "least";
 constexpr char kMost[] = "most";
 
+double Median(std::vector<double> values) {
+  std::sort(values.begin(), values.end());
+  return values[values.size() / 2];
+}
+
 void Measure(benchmark::State& state, const Comparison& comparison) {
   const auto sides = comparison.open();
   if (!sides) return state.SkipWithError(sides.error().c_str());
@@ -64,13 +69,8 @@ void Compare(Comparison comparison) {
 }
 
 Rate PerSecond(double count, double seconds) {
-  if (seconds <= 0) return tl::unexpected(std::string("it took no time"));
+  if (seconds <= 0) return Error("it took no time");
   return count / seconds;
-}
-
-double Median(std::vector<double> values) {
-  std::sort(values.begin(), values.end());
-  return values[values.size() / 2];
 }
 
 ComparisonReporter::ComparisonReporter()

@@ -17,8 +17,9 @@
 
 #include <functional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
+
+#include "sim/core/error_or.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -29,7 +30,7 @@ inline bool brief_benchmark = false;
 
 // The result of one measurement, which takes at least some tenths of a second: a number per second.
 // The error says what is missing.
-using Rate = tl::expected<double, std::string>;
+using Rate = ErrorOr<double>;
 
 struct Sides {
   std::function<Rate()> ours;
@@ -40,7 +41,7 @@ struct Comparison {
   std::string figure;
   std::string instead;
   // Called once, directly before the first pair. The two functions own what they need.
-  std::function<tl::expected<Sides, std::string>()> open;
+  std::function<ErrorOr<Sides>()> open;
 };
 
 // Registers the comparison with the benchmark library, under the name of its figure.
@@ -48,8 +49,6 @@ void Compare(Comparison comparison);
 
 // `count` things in this many seconds, as a rate.
 [[nodiscard]] Rate PerSecond(double count, double seconds);
-
-[[nodiscard]] double Median(std::vector<double> values);
 
 // Prints a line for each comparison, and other benchmarks as the library does.
 class ComparisonReporter : public benchmark::ConsoleReporter {

@@ -31,30 +31,26 @@ Plan GetOneKey(const char* fault_name, int error_number) {
 }
 
 // Measures how often per second a worker runs the plan. Every ending counts.
-tl::expected<std::function<Rate()>, std::string> Simulated(const Plan& plan, uint32_t repeat) {
+ErrorOr<Sides> Against(const Plan& plan, std::function<Rate()> instead) {
+  constexpr uint32_t kRepeat = 20'000;
   auto opened = OpenSimulated(Transport::kShm);
-  if (!opened) return tl::unexpected(opened.error());
-  return [target = std::shared_ptr<SimulatedTarget>(std::move(*opened)), plan, repeat]() -> Rate {
+  if (!opened) return Error(opened.error());
+  const auto ours = [target = std::shared_ptr<SimulatedTarget>(std::move(*opened)),
+                     plan]() -> Rate {
     bool ended = false;
     const double seconds = SecondsOf([&] {
-      const auto trace = target->RunRepeated(plan, TraceLevel::kHost, repeat);
+      const auto trace = target->RunRepeated(plan, TraceLevel::kHost, kRepeat);
       ended = trace && EndingOf(*trace).has_value();
     });
-    if (!ended) return tl::unexpected(std::string("a run has no ending"));
-    return PerSecond(repeat, seconds);
+    if (!ended) return Error("a run has no ending");
+    return PerSecond(kRepeat, seconds);
   };
+  return Sides{.ours = ours, .instead = std::move(instead)};
 }
 
-tl::expected<Sides, std::string> Against(const Plan& plan, uint32_t repeat,
-                                         std::function<Rate()> instead) {
-  auto simulated = Simulated(plan, repeat);
-  if (!simulated) return tl::unexpected(simulated.error());
-  return Sides{.ours = std::move(*simulated), .instead = std::move(instead)};
-}
-
-tl::expected<Sides, std::string> AnErrno() {
-  if (auto there = Needs("strace", "strace"); !there) return tl::unexpected(there.error());
-  return Against(GetOneKey("host.send.errno", EPIPE), 20'000, [] {
+ErrorOr<Sides> AnErrno() {
+  if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
+  return Against(GetOneKey("host.send.errno", EPIPE), [] {
     return CommandsBesideCorosync(std::string("strace -qq --seccomp-bpf -f -e trace=sendto "
                                               "-e inject=sendto:error=EPIPE:when=1 ") +
                                       kGet,
@@ -62,22 +58,22 @@ tl::expected<Sides, std::string> AnErrno() {
   });
 }
 
-tl::expected<Sides, std::string> AFailingAllocation() {
-  if (auto there = Needs("fiu-run", "fiu-utils"); !there) return tl::unexpected(there.error());
-  return Against(GetOneKey("host.malloc.errno", ENOMEM), 20'000, [] {
+ErrorOr<Sides> AFailingAllocation() {
+  if (auto there = Needs("fiu-run", "fiu-utils"); !there) return Error(there.error());
+  return Against(GetOneKey("host.malloc.errno", ENOMEM), [] {
     return CommandsBesideCorosync(
         std::string("fiu-run -x -c 'enable name=libc/mm/malloc,onetime' ") + kGet, 20, true);
   });
 }
 
-tl::expected<Sides, std::string> AnHour() {
-  if (auto there = Needs("faketime", "faketime"); !there) return tl::unexpected(there.error());
+ErrorOr<Sides> AnHour() {
+  if (auto there = Needs("faketime", "faketime"); !there) return Error(there.error());
   Plan plan = ReadPlan("event-after-a-day.yaml");
   for (Step& step : plan.steps) {
     if (step.after_ns > 0) step.after_ns = 3600 * kSecond;
   }
   // An hour takes a second. If time were much faster, the program's own start would take minutes.
-  return Against(plan, 20'000, [] { return Commands("faketime -f '+0 x3600' sleep 3600", 1); });
+  return Against(plan, [] { return Commands("faketime -f '+0 x3600' sleep 3600", 1); });
 }
 
 }  // namespace

@@ -17,8 +17,8 @@ Sides ARun() {
 }
 
 // The kernel does next to nothing for this call.
-tl::expected<Sides, std::string> CaughtCalls() {
-  if (auto there = Needs("strace", "strace"); !there) return tl::unexpected(there.error());
+ErrorOr<Sides> CaughtCalls() {
+  if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
   const auto under = [](const std::string& tool, int calls) {
     const Rate runs =
         Commands(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'", /*times=*/1);
@@ -43,8 +43,8 @@ Rate Traced() {
   return rounds ? Rate(*rounds * kErrnos.size()) : rounds;
 }
 
-tl::expected<Sides, std::string> ASweep() {
-  if (auto there = Needs("strace", "strace"); !there) return tl::unexpected(there.error());
+ErrorOr<Sides> ASweep() {
+  if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
   return Sides{.ours = [] { return RunsOfSweep(std::string("--jobs=1 -- ") + kGet); },
                .instead = Traced};
 }

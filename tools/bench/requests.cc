@@ -50,7 +50,7 @@ Plan Requests(Transport transport) {
 // count.
 Rate RateOf(std::string_view trace) {
   const auto events = ParseTrace(trace);
-  if (!events) return tl::unexpected(std::string("the trace does not parse"));
+  if (!events) return Error("the trace does not parse");
   Nanos first_ns = -1;
   Nanos last_ns = 0;
   int answers = 0;
@@ -61,7 +61,7 @@ Rate RateOf(std::string_view trace) {
     last_ns = event.at_ns;
     ++answers;
   }
-  if (answers != kRequests) return tl::unexpected(std::string("a request failed"));
+  if (answers != kRequests) return Error("a request failed");
   return PerSecond(kRequests,
                    static_cast<double>(last_ns - first_ns) / static_cast<double>(kSecond));
 }
@@ -79,13 +79,13 @@ void CompareRequests() {
              }});
     Compare({.figure = "requests as steps of a live plan, " + name,
              .instead = "in a bare loop",
-             .open = [transport]() -> tl::expected<Sides, std::string> {
+             .open = [transport]() -> ErrorOr<Sides> {
                auto opened = OpenLive(transport);
-               if (!opened) return tl::unexpected(opened.error());
+               if (!opened) return Error(opened.error());
                const std::shared_ptr<LiveTarget> live = std::move(*opened);
                const auto as_steps = [live, plan = Requests(transport)]() -> Rate {
                  const auto trace = live->Run(plan, TraceLevel::kApi);
-                 if (!trace) return tl::unexpected(trace.error());
+                 if (!trace) return Error(trace.error());
                  return RateOf(*trace);
                };
                return Sides{.ours = as_steps,

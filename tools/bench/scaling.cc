@@ -1,13 +1,13 @@
 // How cost grows with the size of a case. The benchmark library fits the growth: linear is O(N).
 #include <cstdint>
 #include <cstdio>
-#include <fstream>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "conformance/generate/steps.h"
 #include "conformance/judge/judge.h"
+#include "sim/core/process/proc.h"
 #include "sim/core/value.h"
 #include "sim/trace/ending.h"
 #include "tools/bench/figures.h"
@@ -135,12 +135,8 @@ void JudgeOnly(benchmark::State& state, MakePlan make) {
 // The resident memory in KiB, or 0 if the kernel does not report it. A page that client and service
 // both map counts once.
 int64_t ResidentKib(pid_t process) {
-  std::ifstream memory("/proc/" + std::to_string(process) + "/smaps_rollup");
-  int64_t kib = 0;
-  for (std::string word; memory >> word;) {
-    if (word == "Pss:" && memory >> kib) break;
-  }
-  return kib;
+  const auto numbers = NumbersIn(FieldOf(ProcOf(process) + "/smaps_rollup", "Pss:"));
+  return numbers.empty() ? 0 : numbers.front();
 }
 
 }  // namespace

@@ -2,8 +2,10 @@
 #include <corosync/cmap.h>
 
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "conformance/generate/steps.h"
@@ -16,8 +18,6 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr char kBesideCorosync[] = "with corosync";
-
 // Connects, tracks, sets, dispatches, deletes and finalizes. Without the deletion a real daemon
 // would keep the key. Then the next run would set the same value again, and wait for ever for the
 // event.
@@ -29,25 +29,25 @@ Plan WholeScenario() {
 }
 
 // Seconds for `repeat` runs of the plan.
-tl::expected<double, std::string> Repeat(WorkerTarget& target, const Plan& plan, uint32_t repeat) {
-  tl::expected<std::string_view, std::string> trace;
+ErrorOr<double> Repeat(WorkerTarget& target, const Plan& plan, uint32_t repeat) {
+  ErrorOr<std::string_view> trace;
   const double seconds =
       SecondsOf([&] { trace = target.RunRepeated(plan, TraceLevel::kHost, repeat); });
-  if (!trace) return tl::unexpected(trace.error());
+  if (!trace) return Error(trace.error());
   const auto ending = EndingOf(*trace);
   if (!ending || ending->kind != EndingKind::kFinished) {
-    return tl::unexpected("a run ended as " + std::string(ending ? ending->words : "?"));
+    return Error("a run ended as " + std::string(ending ? ending->words : "?"));
   }
   return seconds;
 }
 
 using Targets = std::vector<std::shared_ptr<SimulatedTarget>>;
 
-tl::expected<Targets, std::string> OnEachCore(Transport transport) {
+ErrorOr<Targets> OnEachCore(Transport transport) {
   Targets targets;
   for (unsigned i = 0; i < std::max(1U, std::thread::hardware_concurrency()); ++i) {
     auto target = OpenSimulated(transport);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return Error(target.error());
     targets.push_back(std::move(*target));
   }
   return targets;
@@ -55,16 +55,16 @@ tl::expected<Targets, std::string> OnEachCore(Transport transport) {
 
 // Runs whole scenarios with one worker on each core, as `check` does. Beside corosync there is one
 // client, and the daemon has the other core.
-tl::expected<Sides, std::string> Scenarios(Transport transport) {
+ErrorOr<Sides> Scenarios(Transport transport) {
   constexpr uint32_t kSimulated = 10'000;
   constexpr uint32_t kLive = 200;
   auto targets = OnEachCore(transport);
-  if (!targets) return tl::unexpected(targets.error());
+  if (!targets) return Error(targets.error());
   auto opened = OpenLive(transport);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return Error(opened.error());
   const std::shared_ptr<LiveTarget> live = std::move(*opened);
   const auto simulate = [targets = *targets, plan = WholeScenario()]() -> Rate {
-    std::vector<tl::expected<double, std::string>> taken(targets.size());
+    std::vector<ErrorOr<double>> taken(targets.size());
     const double seconds = SecondsOf([&] {
       std::vector<std::thread> threads;
       for (size_t i = 0; i < targets.size(); ++i) {
@@ -73,13 +73,13 @@ tl::expected<Sides, std::string> Scenarios(Transport transport) {
       for (std::thread& thread : threads) thread.join();
     });
     for (const auto& one : taken) {
-      if (!one) return tl::unexpected(one.error());
+      if (!one) return Error(one.error());
     }
     return PerSecond(static_cast<double>(kSimulated * targets.size()), seconds);
   };
   const auto run_live = [live, plan = WholeScenario()]() -> Rate {
     const auto seconds = Repeat(*live, plan, kLive);
-    if (!seconds) return tl::unexpected(seconds.error());
+    if (!seconds) return Error(seconds.error());
     return PerSecond(kLive, *seconds);
   };
   return Sides{.ours = simulate, .instead = run_live};
@@ -141,69 +141,59 @@ class Client {
 constexpr uint32_t kSimulatedBatches = 200;
 constexpr int kLiveBatches = 20;
 
-tl::expected<Sides, std::string> Sets(Transport transport) {
+enum class Timed { kSets, kEvents };
+
+Rate LiveRate(Transport transport, Timed timed) {
+  return BesideDaemon(kCorosync, transport, [timed] {
+    Client client;
+    double seconds = 0;
+    for (int i = 0; i < kLiveBatches; ++i) {
+      const double of_sets = SecondsOf([&] { client.Set(); });
+      const double of_events = SecondsOf([&] { client.Dispatch(); });
+      seconds += timed == Timed::kSets ? of_sets : of_events;
+    }
+    return client.works() ? kBatch * kLiveBatches / seconds : -1;
+  });
+}
+
+ErrorOr<Sides> Sets(Transport transport) {
   auto opened = OpenSimulated(transport);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
   const auto simulate = [target]() -> Rate {
     const auto seconds = Repeat(*target, Changes(false), kSimulatedBatches);
-    if (!seconds) return tl::unexpected(seconds.error());
+    if (!seconds) return Error(seconds.error());
     return PerSecond(kBatch * kSimulatedBatches, *seconds);
   };
-  const auto set_live = [transport] {
-    return BesideDaemon(kCorosync, transport, [] {
-      Client client;
-      double seconds = 0;
-      for (int i = 0; i < kLiveBatches; ++i) {
-        seconds += SecondsOf([&] { client.Set(); });
-        client.Dispatch();
-      }
-      return client.works() ? kBatch * kLiveBatches / seconds : -1;
-    });
-  };
-  return Sides{.ours = simulate, .instead = set_live};
+  return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, Timed::kSets); }};
 }
 
 // Measures what a dispatch of pending events adds to a run.
-tl::expected<Sides, std::string> Dispatches(Transport transport) {
+ErrorOr<Sides> Dispatches(Transport transport) {
   auto opened = OpenSimulated(transport);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
   const auto simulate = [target]() -> Rate {
     const auto with = Repeat(*target, Changes(true), kSimulatedBatches);
-    if (!with) return tl::unexpected(with.error());
+    if (!with) return Error(with.error());
     const auto without = Repeat(*target, Changes(false), kSimulatedBatches);
-    if (!without) return tl::unexpected(without.error());
+    if (!without) return Error(without.error());
     return PerSecond(kBatch * kSimulatedBatches, *with - *without);
   };
-  const auto dispatch_live = [transport] {
-    return BesideDaemon(kCorosync, transport, [] {
-      Client client;
-      double seconds = 0;
-      for (int i = 0; i < kLiveBatches; ++i) {
-        client.Set();
-        seconds += SecondsOf([&] { client.Dispatch(); });
-      }
-      return client.works() ? kBatch * kLiveBatches / seconds : -1;
-    });
-  };
-  return Sides{.ours = simulate, .instead = dispatch_live};
+  return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, Timed::kEvents); }};
 }
 
 }  // namespace
 
 void CompareScenarios() {
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
-    const std::string name(TransportName(transport));
-    Compare({.figure = "whole scenarios, " + name, .instead = kBesideCorosync, .open = [transport] {
-               return Scenarios(transport);
-             }});
-    Compare({.figure = "sets, " + name, .instead = kBesideCorosync, .open = [transport] {
-               return Sets(transport);
-             }});
-    Compare({.figure = "pending events dispatched, " + name,
-             .instead = kBesideCorosync,
-             .open = [transport] { return Dispatches(transport); }});
+    for (const auto& [figure, open] : {std::pair("whole scenarios, ", &Scenarios),
+                                       {"sets, ", &Sets},
+                                       {"pending events dispatched, ", &Dispatches}}) {
+      Compare({.figure = figure + std::string(TransportName(transport)),
+               .instead = "with corosync",
+               .open = std::bind_front(open, transport)});
+    }
   }
 }
 

@@ -4,10 +4,9 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <optional>
-#include <sstream>
 
+#include "sim/core/process/files.h"
 #include "sim/corosync/local/daemon.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/sandbox/sandbox.h"
@@ -34,7 +33,7 @@ double CommandRate(const std::string& command, int times, bool any_status) {
 
 }  // namespace
 
-tl::expected<std::unique_ptr<SimulatedTarget>, std::string> OpenSimulated(Transport transport) {
+ErrorOr<std::unique_ptr<SimulatedTarget>> OpenSimulated(Transport transport) {
   return SimulatedTarget::Open({.worker = kSimWorker,
                                 .library = kLibrary,
                                 .library_sha256 = {},
@@ -42,7 +41,7 @@ tl::expected<std::unique_ptr<SimulatedTarget>, std::string> OpenSimulated(Transp
                                 .transport = transport});
 }
 
-tl::expected<std::unique_ptr<LiveTarget>, std::string> OpenLive(Transport transport) {
+ErrorOr<std::unique_ptr<LiveTarget>> OpenLive(Transport transport) {
   return LiveTarget::Open({.worker = kLiveWorker,
                            .library = kLibrary,
                            .library_sha256 = {},
@@ -55,10 +54,7 @@ tl::expected<std::unique_ptr<LiveTarget>, std::string> OpenLive(Transport transp
 
 Plan ReadPlan(const std::string& name) {
   const std::string path = "fixtures/plans/scenarios/" + name;
-  std::ifstream file(path);
-  std::stringstream text;
-  text << file.rdbuf();
-  auto plan = ParsePlan(text.str(), path);
+  auto plan = ParsePlan(ReadWhole(path).value_or(""), path);
   if (!plan) {
     std::fprintf(stderr, "bench: %s\n", plan.error().c_str());
     std::exit(2);
@@ -82,11 +78,11 @@ Rate BesideDaemon(const std::string& binary, Transport transport,
     if (const auto started = daemon.Start(); !started) return started.error();
     return std::to_string(body());
   });
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return Error(text.error());
   char* end = nullptr;
   const double rate = std::strtod(text->c_str(), &end);
-  if (end == text->c_str() || *end != '\0') return tl::unexpected(*text);
-  if (rate <= 0) return tl::unexpected("a request or a program failed beside " + binary);
+  if (end == text->c_str() || *end != '\0') return Error(*text);
+  if (rate <= 0) return Error("a request or a program failed beside " + binary);
   return rate;
 }
 
@@ -97,16 +93,15 @@ Rate CommandsBesideCorosync(const std::string& command, int times, bool any_stat
       "quorum {\n  provider: corosync_votequorum\n}\n");
 }
 
-Rate Commands(const std::string& command, int times, bool any_status) {
-  const double rate = CommandRate(command, times, any_status);
-  if (rate <= 0) return tl::unexpected("this failed: " + command);
+Rate Commands(const std::string& command, int times) {
+  const double rate = CommandRate(command, times, /*any_status=*/false);
+  if (rate <= 0) return Error("this failed: " + command);
   return rate;
 }
 
-tl::expected<void, std::string> Needs(const std::string& program, const std::string& package) {
+ErrorOr<void> Needs(const std::string& program, const std::string& package) {
   if (std::system(("command -v " + program + " >/dev/null").c_str()) == 0) return {};
-  return tl::unexpected("not measured: " + program + " is missing (Debian package " + package +
-                        ")");
+  return Error("not measured: " + program + " is missing (Debian package " + package + ")");
 }
 
 }  // namespace tools

@@ -5,7 +5,6 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "conformance/targets/live/live_target.h"
 #include "conformance/targets/simulated/simulated_target.h"
@@ -21,9 +20,8 @@ inline constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 inline constexpr char kCorosync[] = "/usr/sbin/corosync";
 inline constexpr char kServedService[] = "sim/server/corosync";
 
-[[nodiscard]] tl::expected<std::unique_ptr<SimulatedTarget>, std::string> OpenSimulated(
-    Transport transport);
-[[nodiscard]] tl::expected<std::unique_ptr<LiveTarget>, std::string> OpenLive(Transport transport);
+[[nodiscard]] ErrorOr<std::unique_ptr<SimulatedTarget>> OpenSimulated(Transport transport);
+[[nodiscard]] ErrorOr<std::unique_ptr<LiveTarget>> OpenLive(Transport transport);
 
 // Reads fixtures/plans/scenarios/NAME. Ends the process if this fails.
 [[nodiscard]] Plan ReadPlan(const std::string& name);
@@ -41,15 +39,14 @@ inline constexpr char kServedService[] = "sim/server/corosync";
 // run must end with status 0, unless `any_status`.
 [[nodiscard]] Rate CommandsBesideCorosync(const std::string& command, int times,
                                           bool any_status = false);
-// The same without a sandbox.
-[[nodiscard]] Rate Commands(const std::string& command, int times, bool any_status = false);
+// The same without a sandbox. Each run must end with status 0.
+[[nodiscard]] Rate Commands(const std::string& command, int times);
 
 // Runs a second of `cmapsim sweep WORDS`, from its start to its last line.
 [[nodiscard]] Rate RunsOfSweep(const std::string& words);
 
 // Returns an error if a program that a comparison needs is not installed.
-[[nodiscard]] tl::expected<void, std::string> Needs(const std::string& program,
-                                                    const std::string& package);
+[[nodiscard]] ErrorOr<void> Needs(const std::string& program, const std::string& package);
 
 }  // namespace tools
 }  // namespace cmapsim
