@@ -260,10 +260,8 @@ void BeginWorld(int pid) {
 // What /proc/self/exe names.
 void RememberProgram(const char* file) {
   const long fd = Syscall(SYS_open, file, O_PATH | O_CLOEXEC);
-  Text<64> link("/proc/self/fd/");
-  link << static_cast<uint64_t>(fd);
   std::array<char, 4096> name;
-  const long size = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
+  const long size = Syscall(SYS_readlink, LinkOfDescriptor(fd).c_str(), name.data(), name.size());
   Syscall(SYS_close, fd);
   if (size > 0) {
     OwnProgram() = Path({name.data(), static_cast<size_t>(ProgramsFileName(name.data(), size))});

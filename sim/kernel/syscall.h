@@ -3,6 +3,8 @@
 //   const long fd = Syscall(SYS_openat, AT_FDCWD, path, O_RDONLY);    // or -errno
 #pragma once
 
+#include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 
 #include <cstddef>
@@ -81,6 +83,26 @@ using Path = Text<4096>;
 [[nodiscard]] inline Text<64> FileOfProcess(int pid, std::string_view name) {
   Text<64> path("/proc/");
   return path << static_cast<uint64_t>(pid) << "/" << name;
+}
+
+// "/proc/self/fd/3"
+[[nodiscard]] inline Text<64> LinkOfDescriptor(long fd) {
+  return Text<64>("/proc/self/fd/") << static_cast<uint64_t>(fd);
+}
+
+// All zeros if it is not open.
+[[nodiscard]] inline struct stat StatusOfDescriptor(long fd) {
+  struct stat status = {};
+  Syscall(SYS_fstat, fd, &status);
+  return status;
+}
+
+// What Linux has for an option of SOL_SOCKET. 0 if the descriptor is no socket.
+[[nodiscard]] inline int LinuxOptionOf(int fd, int option) {
+  int value = 0;
+  socklen_t size = sizeof value;
+  Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &value, &size);
+  return value;
 }
 
 // A file without a name, with these bytes. Returns its descriptor, or -errno.

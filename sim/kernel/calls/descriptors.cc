@@ -53,31 +53,17 @@ uint64_t IdentityOf(const struct stat& status) {
   return kernel::IdentityOf(status.st_dev, status.st_ino);
 }
 
-struct stat StatusOf(int fd) {
-  struct stat status = {};
-  Syscall(SYS_fstat, fd, &status);
-  return status;
-}
-
 // Of a socket or a pipe it has only the type, which is all that reads and writes need.
 struct stat StatusForTransfer(int fd) {
   const KnownDescriptor* const known = Known(fd);
   const mode_t type = known == nullptr ? 0 : known->facts.type;
-  if (!S_ISSOCK(type) && !S_ISFIFO(type)) return StatusOf(fd);
+  if (!S_ISSOCK(type) && !S_ISFIFO(type)) return StatusOfDescriptor(fd);
   struct stat status = {};
   status.st_mode = type;
   return status;
 }
 
 int FirstOwnDescriptor() { return TheConfig().exact_wakeups ? kSenderFd : kFirstOwnFd; }
-
-Nanos SocketDeadline(int fd, int option) {
-  timeval timeout = {};
-  socklen_t size = sizeof timeout;
-  const long known = Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &timeout, &size);
-  if (known != 0 || (timeout.tv_sec == 0 && timeout.tv_usec == 0)) return kNever;
-  return TheClock().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
-}
 
 // Makes a description not block, for one call. Nobody else runs meanwhile.
 class Nonblocking {
@@ -208,23 +194,30 @@ bool IsNonblocking(int fd) {
   return flags >= 0 && (flags & O_NONBLOCK) != 0;
 }
 
+Nanos SocketDeadline(int fd, int option) {
+  timeval timeout = {};
+  socklen_t size = sizeof timeout;
+  const long known = Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &timeout, &size);
+  if (known != 0 || (timeout.tv_sec == 0 && timeout.tv_usec == 0)) return kNever;
+  return TheClock().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
+}
+
 bool IsSignalDescriptor(int fd) {
-  Text<64> link("/proc/self/fd/");
-  link << static_cast<uint64_t>(fd);
   std::array<char, 64> name;
-  const long length = Syscall(SYS_readlink, link.c_str(), name.data(), name.size());
+  const long length = Syscall(SYS_readlink, LinkOfDescriptor(fd).c_str(), name.data(), name.size());
   return length > 0 &&
          std::string_view(name.data(), static_cast<size_t>(length)) == "anon_inode:[signalfd]";
 }
 
 bool IsOutside(int fd) {
   const auto& outside = TheFiles().outside;
-  return std::find(outside.begin(), outside.end(), IdentityOf(StatusOf(fd))) != outside.end();
+  return std::find(outside.begin(), outside.end(), IdentityOf(StatusOfDescriptor(fd))) !=
+         outside.end();
 }
 
 void RememberOutside() {
   for (int fd = 0; fd < 3; ++fd) {
-    TheFiles().outside[static_cast<size_t>(fd)] = IdentityOf(StatusOf(fd));
+    TheFiles().outside[static_cast<size_t>(fd)] = IdentityOf(StatusOfDescriptor(fd));
   }
 }
 
@@ -322,7 +315,7 @@ long Transfer(Call& call) {
     result = attempt();
   }
   if (result == -EPIPE) ++TheScheduler().signals;
-  if (result > 0) NoteChange(StatusOf(to));
+  if (result > 0) NoteChange(StatusOfDescriptor(to));
   Wake(kData | kRoom);
   return result;
 }
@@ -339,7 +332,7 @@ long Allocate(Call& call) {
   const bool has_room =
       end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
   if (!in_memory || (!has_room && !TheConfig().ignores_full_shm)) return call.Pass();
-  if (static_cast<off_t>(end) <= StatusOf(call.Int(0)).st_size) return 0;
+  if (static_cast<off_t>(end) <= StatusOfDescriptor(call.Int(0)).st_size) return 0;
   return Syscall(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
 }
 

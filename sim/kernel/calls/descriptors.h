@@ -3,11 +3,15 @@
 
 #include <cstdint>
 
+#include "sim/core/time.h"
+
 namespace cmapsim {
 inline namespace kernel {
 
 [[nodiscard]] bool IsReady(int fd, short events);
 [[nodiscard]] bool IsNonblocking(int fd);
+// When a wait that begins now ends by SO_RCVTIMEO or SO_SNDTIMEO, or kNever.
+[[nodiscard]] Nanos SocketDeadline(int fd, int option);
 // Of signalfd(2).
 [[nodiscard]] bool IsSignalDescriptor(int fd);
 // A pipe, a socket or a terminal that was open before the world began.

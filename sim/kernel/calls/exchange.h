@@ -32,11 +32,7 @@ long Exchange(const Call& call, int flags, bool sends, Try attempt) {
       continue;
     }
     if (first) {
-      timeval timeout = {};
-      socklen_t size = sizeof timeout;
-      Syscall(SYS_getsockopt, fd, SOL_SOCKET, sends ? SO_SNDTIMEO : SO_RCVTIMEO, &timeout, &size);
-      const Nanos duration = timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
-      deadline = duration == 0 ? kNever : TheClock().now + duration;
+      deadline = SocketDeadline(fd, sends ? SO_SNDTIMEO : SO_RCVTIMEO);
     } else if (TheClock().now >= deadline) {
       return result;
     }

@@ -84,9 +84,7 @@ bool HasAddressOrControl(const Call& call) {
 long SendLarge(const Call& call) {
   iovec single = {};
   const std::span<const iovec> parts = PartsOfMessage(call, single);
-  int buffer = 0;
-  socklen_t room = sizeof buffer;
-  Syscall(SYS_getsockopt, call.Int(0), SOL_SOCKET, SO_SNDBUF, &buffer, &room);
+  const int buffer = LinuxOptionOf(call.Int(0), SO_SNDBUF);
   std::array<iovec, 32> stand_in = {};
   if (buffer != 2 * kStockLimit || parts.size() >= stand_in.size() || HasAddressOrControl(call)) {
     return -EMSGSIZE;

@@ -27,13 +27,6 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-int OptionOf(int fd, int option) {
-  int value = 0;
-  socklen_t size = sizeof value;
-  Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &value, &size);
-  return value;
-}
-
 void ForLinux(ucred& credentials) {
   credentials.pid = PidOf(credentials.pid);
   RestoreCredentials(credentials);
@@ -60,7 +53,8 @@ void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
 // Whether a call that has exchanged only some of its bytes waits for the rest.
 bool GoesOn(int fd, int flags, bool sends) {
   return (sends || (flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL) &&
-         (flags & MSG_DONTWAIT) == 0 && OptionOf(fd, SO_TYPE) == SOCK_STREAM && !IsNonblocking(fd);
+         (flags & MSG_DONTWAIT) == 0 && LinuxOptionOf(fd, SO_TYPE) == SOCK_STREAM &&
+         !IsNonblocking(fd);
 }
 
 // The parts of a stream, until all is sent, or received with MSG_WAITALL.
@@ -182,7 +176,7 @@ long Accept(Call& call) {
   const int flags = call.number == SYS_accept4 ? call.Int(3) : 0;
   if ((flags & ~(SOCK_CLOEXEC | SOCK_NONBLOCK)) != 0) return -EINVAL;
   const long waited = Exchange(call, 0, false, [&] {
-    return IsReady(fd, POLLIN) || OptionOf(fd, SO_ACCEPTCONN) == 0 ? 0 : -EAGAIN;
+    return IsReady(fd, POLLIN) || LinuxOptionOf(fd, SO_ACCEPTCONN) == 0 ? 0 : -EAGAIN;
   });
   if (waited != 0) return waited;
   auto* const size = call.Pointer<socklen_t>(2);

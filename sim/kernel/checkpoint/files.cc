@@ -55,11 +55,6 @@ SavedFile& AddNamelessFile(uint64_t identity, std::string_view name, uint64_t ad
   return file;
 }
 
-Text<64> NameOfDescriptor(int fd) {
-  Text<64> name("/proc/self/fd/");
-  return name << static_cast<uint64_t>(fd);
-}
-
 uint64_t MapWhole(int fd, int64_t size, int rights) {
   if (size == 0) return 0;
   if (static_cast<uint64_t>(size) > kLargestCheckpoint) Refuse("the world is too large");
@@ -106,8 +101,7 @@ SavedFile* FindGivenFile(uint64_t identity) {
 }
 
 SavedFile& SaveOpenFile(int fd, std::string_view name) {
-  struct stat status = {};
-  Syscall(SYS_fstat, fd, &status);
+  const struct stat status = StatusOfDescriptor(fd);
   const uint64_t identity = IdentityOf(status.st_dev, status.st_ino);
   if (SavedFile* const known = FindFile(identity)) return *known;
   // Another terminal may have the name of this one by the time of a restore. Only null, zero, full
@@ -117,7 +111,7 @@ SavedFile& SaveOpenFile(int fd, std::string_view name) {
   if (!name.ends_with(kDeleted)) return AddNamedFile(identity, name);
   if (!name.starts_with("/memfd:")) Refuse("an open file has been removed");
   const auto readable =
-      static_cast<int>(Must(Syscall(SYS_open, NameOfDescriptor(fd).c_str(), O_RDONLY), "open"));
+      static_cast<int>(Must(Syscall(SYS_open, LinkOfDescriptor(fd).c_str(), O_RDONLY), "open"));
   const uint64_t address = MapWhole(readable, status.st_size, PROT_READ);
   SavedFile& file = AddNamelessFile(identity, name, address, static_cast<uint64_t>(status.st_size));
   if (address != 0) Syscall(SYS_munmap, address, status.st_size);
@@ -159,7 +153,7 @@ int OpenSavedFile(const SavedFile& file, int flags) {
   }
   const long fd = file.kind == SavedFile::kNamed
                       ? Syscall(SYS_open, file.name, flags)
-                      : Syscall(SYS_open, NameOfDescriptor(file.fd).c_str(), flags & ~O_NOFOLLOW);
+                      : Syscall(SYS_open, LinkOfDescriptor(file.fd).c_str(), flags & ~O_NOFOLLOW);
   return static_cast<int>(Must(fd, "open"));
 }
 

@@ -23,8 +23,7 @@ void NoteInheritedDescriptors() {
   ForEachEntry("/proc/self/fd", [&state](const dirent64& entry) {
     const int fd = NumberIn(entry.d_name);
     if (fd <= STDERR_FILENO || IsOwnDescriptor(fd) || Syscall(SYS_fcntl, fd, F_GETFD) != 0) return;
-    struct stat status = {};
-    Syscall(SYS_fstat, fd, &status);
+    const struct stat status = StatusOfDescriptor(fd);
     // Those without a type, such as epoll instances, all have one inode.
     if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
       return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");

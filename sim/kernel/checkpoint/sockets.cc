@@ -39,12 +39,6 @@ bool AskName(long call, int fd, SocketName& name) {
 
 char* PathOf(SocketName& name) { return reinterpret_cast<sockaddr_un&>(name.address).sun_path; }
 
-struct stat StatusOfSocket(int fd) {
-  struct stat status = {};
-  Syscall(SYS_fstat, fd, &status);
-  return status;
-}
-
 bool IsPaired(const SavedDescriptor& descriptor) {
   const SavedSocket* const socket = descriptor.open->socket;
   return socket != nullptr && socket->is_connected && socket->peer_name.size == 0;
@@ -211,7 +205,7 @@ void RestoreSockets() {
   });
   ForEachSocket([](OpenFile& open, SavedSocket& socket) {
     SetOptions(open);
-    open.value = StatusOfSocket(open.fd).st_ino;
+    open.value = StatusOfDescriptor(open.fd).st_ino;
     RenumberSocket(open.identity, open.value);
     if (HoldsName(socket)) BindAgain(open.fd, socket.name);
     if (!socket.listens) return;
@@ -248,7 +242,7 @@ void RestorePeers(int (*new_pid)(int pid)) {
 void CorrectPeer(int fd, ucred& peer) {
   const auto peers = std::span(TheCheckpoint().peers).first(TheCheckpoint().peer_count);
   if (peers.empty()) return;
-  const auto found = std::ranges::find(peers, StatusOfSocket(fd).st_ino, &RestoredPeer::file);
+  const auto found = std::ranges::find(peers, StatusOfDescriptor(fd).st_ino, &RestoredPeer::file);
   if (found != peers.end()) peer = found->peer;
 }
 

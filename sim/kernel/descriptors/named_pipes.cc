@@ -20,9 +20,8 @@ namespace {
 
 // 0: it is none.
 uint64_t PipeOf(int fd) {
-  struct stat status = {};
-  const bool is_pipe = Syscall(SYS_fstat, fd, &status) == 0 && S_ISFIFO(status.st_mode);
-  return is_pipe ? IdentityOf(status.st_dev, status.st_ino) : 0;
+  const struct stat status = StatusOfDescriptor(fd);
+  return S_ISFIFO(status.st_mode) ? IdentityOf(status.st_dev, status.st_ino) : 0;
 }
 
 // As /dev/stdin, or a shell's <(...).

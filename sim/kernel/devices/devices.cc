@@ -60,11 +60,7 @@ Device DeviceOf(int fd, mode_t mode) {
   return DeviceNamed(name.view());
 }
 
-Device DeviceOf(int fd) {
-  struct stat status = {};
-  Syscall(SYS_fstat, fd, &status);
-  return DeviceOf(fd, status.st_mode);
-}
+Device DeviceOf(int fd) { return DeviceOf(fd, StatusOfDescriptor(fd).st_mode); }
 
 long OpenDevice(const FileEntry& entry, int flags) {
   if ((flags & (O_CREAT | O_EXCL)) == (O_CREAT | O_EXCL)) return -EEXIST;

@@ -90,9 +90,8 @@ void MergeIdentity(const FileEntry& entry, struct stat& status) {
 long OpenOtherSide(int fd, const FileEntry& entry) {
   const bool is_copy = entry.place == FileEntry::kWorld;
   const Path name = is_copy ? entry.path : NameInLayer(entry);
-  struct stat own = {};
+  const struct stat own = StatusOfDescriptor(fd);
   struct stat other = {};
-  Syscall(SYS_fstat, fd, &own);
   const bool is_there = Syscall(SYS_lstat, name.c_str(), &other) == 0 &&
                         (is_copy ? IsCopyOf(own, other) : IsCopyOf(other, own));
   return is_there ? Syscall(SYS_open, name.c_str(), O_RDONLY | O_CLOEXEC) : -ENOENT;

@@ -77,8 +77,7 @@ bool IsRemoved(const Path& upper, const char* name) {
 
 long ListBoth(const Call& call, const FileEntry& directory, const Path& upper) {
   const int fd = call.Int(0);
-  struct stat status = {};
-  Syscall(SYS_fstat, fd, &status);
+  const struct stat status = StatusOfDescriptor(fd);
   Batch& batch = TheBatch();
   size_t size = 0;
   long position = Syscall(SYS_lseek, fd, 0, SEEK_CUR);

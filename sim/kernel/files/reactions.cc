@@ -65,12 +65,7 @@ bool NamesLog(const void* address, uint64_t size) {
   return name.substr(0, name.find('\0')) == kLog;
 }
 
-bool IsForLog(int fd) {
-  int mark = 0;
-  socklen_t size = sizeof mark;
-  Syscall(SYS_getsockopt, fd, SOL_SOCKET, SO_RCVLOWAT, &mark, &size);
-  return mark == kMarkOfLog;
-}
+bool IsForLog(int fd) { return LinuxOptionOf(fd, SO_RCVLOWAT) == kMarkOfLog; }
 
 // Returns the size of the message.
 long NoteMessage(std::span<const iovec> parts) {

@@ -338,11 +338,10 @@ long ProgramsFileName(char* name, long size) {
 }
 
 void NameOfDescriptor(long fd, Path& name) {
-  Text<64> link("/proc/self/fd/");
-  link << static_cast<uint64_t>(fd);
   constexpr size_t kRoom = 4095;
-  const long size = fd == AT_FDCWD ? Syscall(SYS_getcwd, name.data(), kRoom) - 1
-                                   : Syscall(SYS_readlink, link.c_str(), name.data(), kRoom);
+  const long size = fd == AT_FDCWD
+                        ? Syscall(SYS_getcwd, name.data(), kRoom) - 1
+                        : Syscall(SYS_readlink, LinkOfDescriptor(fd).c_str(), name.data(), kRoom);
   name.Cut(static_cast<size_t>(std::max(size, 0L)));
 }
 

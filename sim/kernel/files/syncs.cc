@@ -59,9 +59,7 @@ void ForEachFileOfNode(Visit visit) {
 
 void NoteSynced(long fd) {
   const uint64_t inode = InodeOf(fd);
-  if (inode != 0)
-    CopyFile((Text<64>("/proc/self/fd/") << static_cast<uint64_t>(fd)).c_str(),
-             CopyOf(inode).c_str());
+  if (inode != 0) CopyFile(LinkOfDescriptor(fd).c_str(), CopyOf(inode).c_str());
 }
 
 // A link that leads nowhere stands in the place of the copy.

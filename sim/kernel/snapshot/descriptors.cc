@@ -47,15 +47,12 @@ bool MayChangeFlags(long number) {
 
 Obstacle SavedDescriptors::Add(int number) {
   if (count_ == all_.size()) return Obstacle::kFiles;
-  struct stat status = {};
-  Syscall(SYS_fstat, number, &status);
+  const struct stat status = StatusOfDescriptor(number);
   std::array<char, 256> text;
   const long size =
       Syscall(SYS_readlink, LinkOf(OwnPid(), number).c_str(), text.data(), text.size());
   const std::string_view name(text.data(), static_cast<size_t>(std::max(size, 0L)));
-  int listens = 0;
-  socklen_t room = sizeof listens;
-  Syscall(SYS_getsockopt, number, SOL_SOCKET, SO_ACCEPTCONN, &listens, &room);
+  const int listens = LinuxOptionOf(number, SO_ACCEPTCONN);
   const Kind kind = S_ISFIFO(status.st_mode)           ? Kind::kPipe
                     : name.starts_with('/')            ? Kind::kFile
                     : listens != 0                     ? Kind::kListener
