@@ -20,6 +20,7 @@
 #include "sim/kernel/calls/descriptors.h"
 #include "sim/kernel/calls/memory.h"
 #include "sim/kernel/clock.h"
+#include "sim/kernel/files/resolve.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/signals.h"
@@ -175,8 +176,7 @@ void KeepWorld() {
     if (ended == 0 && Syscall(SYS_rt_sigtimedwait, &child, nullptr, &slice, kMaskSize) < 0)
       ++slices;
   }
-  Text<64> folder("/dev/shm");
-  RemoveTree(AT_FDCWD, (folder << TheConfig().directory.c_str()).c_str());
+  RemoveTree(AT_FDCWD, DirectoryOfWorld().c_str());
   for (;;) Syscall(SYS_exit_group, 0);
 }
 

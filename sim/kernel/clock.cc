@@ -65,10 +65,8 @@ Nanos GoOn(Timer& timer) {
 
 // Whether a process has not yet taken a signal.
 bool IsPending(int pid, int signal) {
-  Text<64> path("/proc/");
-  path << static_cast<uint64_t>(pid) << "/status";
   std::array<char, 4096> bytes;
-  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
+  const long fd = Syscall(SYS_open, FileOfProcess(pid, "status").c_str(), O_RDONLY | O_CLOEXEC);
   const long size = Syscall(SYS_read, fd, bytes.data(), bytes.size());
   Syscall(SYS_close, fd);
   constexpr std::string_view kName = "ShdPnd:\t";

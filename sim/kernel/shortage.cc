@@ -6,6 +6,7 @@
 
 #include <cerrno>
 
+#include "sim/kernel/files/resolve.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/syscall.h"
@@ -52,9 +53,8 @@ bool IsUsualMapping(const Call& call) {
 }
 
 void GiveUpIfShmLacks(uint64_t bytes) {
-  Text<64> folder("/dev/shm");
   struct statfs system = {};
-  if (Syscall(SYS_statfs, (folder << TheConfig().directory.c_str()).c_str(), &system) != 0) return;
+  if (Syscall(SYS_statfs, DirectoryOfWorld().c_str(), &system) != 0) return;
   const auto block = static_cast<uint64_t>(system.f_bsize);
   const bool has_inodes = system.f_files == 0 || system.f_ffree > 0;
   if (system.f_blocks == 0 || (system.f_bavail * block >= bytes && has_inodes)) return;

@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+
 namespace {
 
 // Keeps the compiler from making a loop of memmove into a call of memmove.
@@ -99,6 +101,19 @@ long FileOf(std::string_view bytes) {
   Syscall(SYS_write, fd, bytes.data(), bytes.size());
   Syscall(SYS_lseek, fd, 0, SEEK_SET);
   return fd;
+}
+
+uint64_t TakeNumber(std::string_view& text, uint64_t base) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+  uint64_t number = 0;
+  while (!text.empty()) {
+    const size_t digit = kDigits.find(text.front());
+    text.remove_prefix(1);
+    if (digit >= base) break;
+    number = number * base + digit;
+  }
+  return number;
 }
 
 }  // namespace kernel

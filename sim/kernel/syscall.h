@@ -108,5 +108,8 @@ using Path = Text<4096>;
 // A file without a name, with these bytes. Returns its descriptor, or -errno.
 [[nodiscard]] long FileOf(std::string_view bytes);
 
+// Removes blanks, the number behind them, and the character that ends it.
+uint64_t TakeNumber(std::string_view& text, uint64_t base);
+
 }  // namespace kernel
 }  // namespace cmapsim

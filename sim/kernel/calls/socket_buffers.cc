@@ -14,6 +14,7 @@
 #include "sim/kernel/calls/exchange.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/descriptors/known.h"
+#include "sim/kernel/files/resolve.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/shortage.h"
 #include "sim/kernel/syscall.h"
@@ -64,10 +65,7 @@ constexpr uint64_t kLargestDatagram = (uint64_t{2} << 20) - 32;
 constexpr long kStandInSize = 300'007;
 constexpr uint64_t kBeginningSize = kStandInSize - sizeof(uint64_t);
 
-Text<64> FileOfDatagram(uint64_t number) {
-  Text<64> path("/dev/shm");
-  return path << TheConfig().directory.c_str() << "/datagram-" << number;
-}
+Text<64> FileOfDatagram(uint64_t number) { return DirectoryOfWorld() << "/datagram-" << number; }
 
 int MessageFlags(const Call& call) {
   if (call.number == SYS_sendto || call.number == SYS_recvfrom) return call.Int(3);

@@ -194,8 +194,6 @@ void ReadExtent(const Extent& extent, uint64_t address);
 
 // The whole text of a file of /proc, in Image::room.
 [[nodiscard]] std::string_view ReadIntoRoom(const char* path);
-// Removes blanks, the number behind them, and the character that ends it.
-uint64_t TakeNumber(std::string_view& text, uint64_t base);
 
 }  // namespace kernel
 }  // namespace cmapsim

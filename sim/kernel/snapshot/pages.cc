@@ -25,16 +25,6 @@ constexpr uint64_t kMostWritable = uint64_t{4} << 30;
 // To read the page map for so many pages between two regions is cheaper than another call.
 constexpr uint64_t kWidestGap = 32;
 
-uint64_t TakeHex(std::string_view& text) {
-  uint64_t number = 0;
-  for (; text.front() != '-' && text.front() != ' '; text.remove_prefix(1)) {
-    const char digit = text.front();
-    number = number << 4 | static_cast<uint64_t>(digit <= '9' ? digit - '0' : digit - 'a' + 10);
-  }
-  text.remove_prefix(1);
-  return number;
-}
-
 constexpr size_t kWordsAtOnce = 32;
 
 bool Differ(const uint64_t* one, const uint64_t* other, size_t words) {
@@ -102,8 +92,8 @@ bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
 // A line of /proc/self/maps. `last_source`: the line before, without its addresses.
 Obstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
   Region region = {};
-  region.begin = TakeHex(line);
-  region.end = TakeHex(line);
+  region.begin = TakeNumber(line, 16);
+  region.end = TakeNumber(line, 16);
   region.rights = (line[0] == 'r' ? PROT_READ : 0) | (line[1] == 'w' ? PROT_WRITE : 0) |
                   (line[2] == 'x' ? PROT_EXEC : 0);
   region.shared = line[3] == 's';
