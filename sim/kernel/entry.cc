@@ -281,7 +281,7 @@ void CatchAll() {
   Own().shortcut_stack = reinterpret_cast<uint64_t>(UseHandlerStack().ss_sp);
   const LinuxAction on_call = {reinterpret_cast<void*>(&OnCall),
                                SA_SIGINFO | SA_ONSTACK | 0x04000000,
-                               reinterpret_cast<void*>(&CmapsimReturnFromSignal), ~SignalMask{0}};
+                               reinterpret_cast<void*>(&CmapsimReturnFromSignal), kAllSignals};
   Syscall(SYS_rt_sigaction, kCallSignal, &on_call, nullptr, kMaskSize);
   CatchFaults();
   Syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &kOwnSignals, nullptr, kMaskSize);

@@ -114,8 +114,7 @@ SignalMask Pending(const Call& call) {
   // Most calls have no signal to look for.
   if (HasSeenAllSignals()) return 0;
   BlockSignalsNow();
-  SignalMask pending = 0;
-  Syscall(SYS_rt_sigpending, &pending, kMaskSize);
+  const SignalMask pending = PendingSignals();
   if (pending == 0) Own().signals_seen = TheScheduler().signals + 1;
   return pending & ~(call.blocks_late ? Own().blocked : call.blocked);
 }
@@ -160,8 +159,7 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   if (information->si_code > 0 && StopAtFault(signal, context)) return;
   if (IsDefault(action) || IsIgnored(action)) {
     // Sent again, because this one is no longer pending.
-    const SignalMask all = ~SignalMask{0};
-    Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, kMaskSize);
+    Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
     action = {};
     if (IsCrash(signal) && FlushAtExit(signal, context)) return;
     Syscall(SYS_tgkill, Me().pid, Me().tid, signal);
@@ -251,6 +249,12 @@ extern "C" [[gnu::used]] void* CmapsimHandlerOf(int signal, siginfo_t* informati
 
 }  // namespace
 
+SignalMask PendingSignals() {
+  SignalMask pending = 0;
+  Syscall(SYS_rt_sigpending, &pending, kMaskSize);
+  return pending;
+}
+
 bool HasHandler(int signal) {
   const LinuxAction action = ActionOf(signal);
   return !IsDefault(action) && !IsIgnored(action);
@@ -307,8 +311,7 @@ bool NeedsNoMask(const Call& call) {
 
 void BlockSignalsNow() {
   if (!std::exchange(Own().lets_signals_in, false)) return;
-  const SignalMask all = ~SignalMask{0};
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, &Own().blocked, kMaskSize);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, &Own().blocked, kMaskSize);
 }
 
 SignalsRun TakeSignals(const Call& call) {

@@ -26,6 +26,7 @@ inline constexpr long kMaskSize = sizeof(SignalMask);
 
 [[nodiscard]] constexpr SignalMask MaskOf(int signal) { return SignalMask{1} << (signal - 1); }
 inline constexpr SignalMask kOwnSignals = MaskOf(kCallSignal);
+inline constexpr SignalMask kAllSignals = ~SignalMask{0};
 
 // What rt_sigaction(2) takes.
 struct LinuxAction {
@@ -39,6 +40,9 @@ struct LinuxAction {
 [[nodiscard]] bool NeedsNoMask(const Call& call);
 // Blocks all signals, if this thread's call has put that off.
 void BlockSignalsNow();
+
+// Those of this thread, blocked or not.
+[[nodiscard]] SignalMask PendingSignals();
 
 struct SignalsRun {
   bool ran = false;      // a handler

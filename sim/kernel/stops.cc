@@ -36,9 +36,8 @@ void WakeWord(std::atomic<uint32_t>& word) { Syscall(SYS_futex, &word, FUTEX_WAK
 
 void StopWith(const ucontext_t& context, StopReason reason) {
   const greg_t* const before = std::exchange(Own().registers, context.uc_mcontext.gregs);
-  const SignalMask all = ~SignalMask{0};
   SignalMask mask = 0;
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, &mask, kMaskSize);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, &mask, kMaskSize);
   StopFor(reason, Own().index);
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &mask, nullptr, kMaskSize);
   Own().registers = before;

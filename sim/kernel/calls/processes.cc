@@ -355,10 +355,9 @@ long ExecuteProgram(Call& call) {
   const char* const kernel = TheConfig().kernel.c_str();
   const int tid = me.tid;
   me.tid = me.pid;
-  const SignalMask all = ~SignalMask{0};
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &call.blocked, nullptr, sizeof all);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &call.blocked, nullptr, kMaskSize);
   const long error = Syscall(SYS_execve, kernel, words, call.arguments[2]);
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, sizeof all);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
   me.tid = tid;
   for (size_t i = 0; i < UsedThreads().size(); ++i) TheScheduler().threads[i].state = states[i];
   return error;

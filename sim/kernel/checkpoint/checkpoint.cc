@@ -167,8 +167,7 @@ void JoinCheckpoint() {
 }
 
 void RestoreCheckpoint() {
-  const SignalMask all = ~SignalMask{0};
-  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &all, nullptr, kMaskSize);
+  Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
   // The outside, and other threads of this process, watch the one that has the turn.
   ThreadAt(0).pid = ThreadAt(0).tid = static_cast<int>(Syscall(SYS_getpid));
   // This process has the descriptors of all for a moment.

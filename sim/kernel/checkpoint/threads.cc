@@ -131,9 +131,7 @@ void TellLinux(const ThreadFacts& facts) {
 }  // namespace
 
 void SaveThread(SavedThread& saved, void (*save)()) {
-  SignalMask pending = 0;
-  Syscall(SYS_rt_sigpending, &pending, kMaskSize);
-  if (pending != 0) Refuse("a signal is pending");
+  if (PendingSignals() != 0) Refuse("a signal is pending");
   ThreadFacts facts = {};
   AskLinux(facts);
   saved.pid = Me().pid;

@@ -54,12 +54,6 @@ void Tell(SnapshotNews news) {
   Syscall(SYS_futex, &Snapshot().news, FUTEX_WAKE, 1);
 }
 
-SignalMask PendingSignals() {
-  SignalMask pending = 0;
-  Syscall(SYS_rt_sigpending, &pending, kMaskSize);
-  return pending;
-}
-
 Obstacle SaveProcess() {
   if (forks_in_part) return Obstacle::kMemory;
   if (Syscall(SYS_mmap, kSavedAddress, sizeof(Saved), PROT_READ | PROT_WRITE,
