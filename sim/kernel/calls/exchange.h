@@ -41,5 +41,20 @@ long Exchange(const Call& call, int flags, bool sends, Try attempt) {
   }
 }
 
+// sendmmsg and recvmmsg: calls `exchange(message, flags)` for each message, until one fails.
+template <typename One>
+long ExchangeEachMessage(const Call& call, One exchange) {
+  auto* const messages = call.Pointer<mmsghdr>(1);
+  const auto count = static_cast<long>(call.arguments[2] & 0xffffffff);
+  int flags = call.Int(3);
+  for (long i = 0; i < count; ++i) {
+    const long result = exchange(messages[i].msg_hdr, flags);
+    if (result < 0) return i > 0 ? i : result;
+    messages[i].msg_len = static_cast<unsigned>(result);
+    if (call.number == SYS_recvmmsg && (flags & MSG_WAITFORONE) != 0) flags |= MSG_DONTWAIT;
+  }
+  return count;
+}
+
 }  // namespace kernel
 }  // namespace cmapsim

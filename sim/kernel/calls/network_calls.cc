@@ -12,6 +12,7 @@
 #include <cstring>
 #include <span>
 
+#include "sim/kernel/calls/exchange.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/network/links.h"
 #include "sim/kernel/network/options.h"
@@ -146,20 +147,6 @@ long ExchangeWithoutHeader(const Call& call, NetworkSocket& socket) {
   return result;
 }
 
-long ExchangeMessages(const Call& call, NetworkSocket& socket) {
-  auto* const messages = call.Pointer<mmsghdr>(1);
-  const auto count = static_cast<long>(call.arguments[2] & 0xffffffff);
-  const bool sends = call.number == SYS_sendmmsg;
-  int flags = call.Int(3);
-  for (long i = 0; i < count; ++i) {
-    const long result = ExchangeMessage(call, socket, sends, messages[i].msg_hdr, flags);
-    if (result < 0) return i > 0 ? i : result;
-    messages[i].msg_len = static_cast<unsigned>(result);
-    if (!sends && (flags & MSG_WAITFORONE) != 0) flags |= MSG_DONTWAIT;
-  }
-  return count;
-}
-
 long SendFile(const Call& call, NetworkSocket& socket) {
   auto* const given = call.Pointer<off_t>(2);
   const int file = call.Int(1);
@@ -216,7 +203,9 @@ long Choose(Call& call, NetworkSocket& socket, CallFunction plain) {
                              call.Int(2));
     case SYS_sendmmsg:
     case SYS_recvmmsg:
-      return ExchangeMessages(call, socket);
+      return ExchangeEachMessage(call, [&](msghdr& message, int flags) {
+        return ExchangeMessage(call, socket, call.number == SYS_sendmmsg, message, flags);
+      });
     case SYS_preadv2:
     case SYS_pwritev2: {
       if (static_cast<off_t>(call.arguments[3]) != -1) return -ESPIPE;

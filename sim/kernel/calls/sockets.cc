@@ -102,7 +102,7 @@ long ExchangeRest(const Call& call, bool sends, const msghdr& message, int flags
   return done;
 }
 
-long SendHeader(const Call& call, const msghdr& given) {
+long SendHeader(const Call& call, const msghdr& given, int flags) {
   msghdr message = given;
   SocketName name = {};
   if (const long error = LinuxSocketName(given.msg_name, given.msg_namelen, name); error != 0) {
@@ -113,7 +113,6 @@ long SendHeader(const Call& call, const msghdr& given) {
     message.msg_namelen = name.size;
   }
   TranslateCredentials(message, &ForLinux);
-  const int flags = call.Int(call.number == SYS_sendmmsg ? 3 : 2);
   const long result = Exchange(call, flags, true, [&] {
     return Syscall(SYS_sendmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
@@ -231,34 +230,19 @@ long ReceiveFrom(Call& call) {
   return result;
 }
 
-long SendMessage(Call& call) { return SendHeader(call, *call.Pointer<msghdr>(1)); }
+long SendMessage(Call& call) { return SendHeader(call, *call.Pointer<msghdr>(1), call.Int(2)); }
 long ReceiveMessage(Call& call) {
   return ReceiveHeader(call, *call.Pointer<msghdr>(1), call.Int(2));
 }
 
 long SendMessages(Call& call) {
-  auto* const messages = call.Pointer<mmsghdr>(1);
-  const auto count = static_cast<long>(call.arguments[2] & 0xffffffff);
-  for (long i = 0; i < count; ++i) {
-    const long result = SendHeader(call, messages[i].msg_hdr);
-    if (result < 0) return i > 0 ? i : result;
-    messages[i].msg_len = static_cast<unsigned>(result);
-  }
-  return count;
+  return ExchangeEachMessage(
+      call, [&](msghdr& message, int flags) { return SendHeader(call, message, flags); });
 }
 
 long ReceiveMessages(Call& call) {
-  auto* const messages = call.Pointer<mmsghdr>(1);
-  const auto count = static_cast<long>(call.arguments[2] & 0xffffffff);
-  const int flags = call.Int(3);
-  for (long i = 0; i < count; ++i) {
-    const bool at_once = i > 0 && (flags & MSG_WAITFORONE) != 0;
-    const long result =
-        ReceiveHeader(call, messages[i].msg_hdr, flags | (at_once ? MSG_DONTWAIT : 0));
-    if (result < 0) return i > 0 ? i : result;
-    messages[i].msg_len = static_cast<unsigned>(result);
-  }
-  return count;
+  return ExchangeEachMessage(
+      call, [&](msghdr& message, int flags) { return ReceiveHeader(call, message, flags); });
 }
 
 }  // namespace kernel
