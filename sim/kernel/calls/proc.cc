@@ -34,36 +34,6 @@ bool IsFolderOfDescriptors(int fd) {
          std::string_view(name.data(), static_cast<size_t>(size)).starts_with("/memfd:cmapsim");
 }
 
-// In an entry of getdents the type comes after the name, and in one of getdents64 before it.
-size_t PlaceOfName(const Call& call) {
-  return offsetof(dirent64, d_name) - (call.number == SYS_getdents ? 1 : 0);
-}
-
-// Removes entries from the `size` bytes that the call has given. Returns the size of the others.
-size_t WithoutEntries(const Call& call, long size, bool (*removes)(std::string_view)) {
-  auto* const begin = call.Pointer<char>(1);
-  size_t kept = 0;
-  for (const char* entry = begin; entry < begin + size;) {
-    const size_t length = reinterpret_cast<const dirent64*>(entry)->d_reclen;
-    if (!removes(entry + PlaceOfName(call))) {
-      std::memmove(begin + kept, entry, length);
-      kept += length;
-    }
-    entry += length;
-  }
-  return kept;
-}
-
-long ListDescriptors(const Call& call) {
-  for (;;) {
-    const long size = call.Pass();
-    if (size <= 0) return size;
-    const size_t kept = WithoutEntries(
-        call, size, [](std::string_view name) { return IsOwnDescriptor(NumberIn(name)); });
-    if (kept > 0) return static_cast<long>(kept);
-  }
-}
-
 // As NextListed, for the threads of a process.
 int NextThread(int pid, int number) {
   if (IsProcessOne(pid)) return number < 1 ? 1 : 0;
@@ -125,7 +95,8 @@ long ListFolder(Call& call) {
   if (const auto [pid, file] = ProcessFileOf(name.view()); file == "task") {
     return ListNumbers(call, pid);
   }
-  return IsFolderOfDescriptors(fd) ? ListDescriptors(call) : call.Pass();
+  if (!IsFolderOfDescriptors(fd)) return call.Pass();
+  return ListWithout(call, [](const char* number) { return IsOwnDescriptor(NumberIn(number)); });
 }
 
 }  // namespace kernel

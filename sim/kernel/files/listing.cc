@@ -112,24 +112,6 @@ long ListBoth(const Call& call, const FileEntry& directory, const Path& upper) {
   return static_cast<long>(size);
 }
 
-// A listing that began before the layer had the directory goes on, without what is removed.
-long ListMachines(const Call& call, const Path& upper) {
-  for (;;) {
-    const long size = call.Pass();
-    if (size <= 0) return size;
-    char* const begin = call.Pointer<char>(1);
-    size_t kept = 0;
-    for (size_t at = 0, length = 0; at < static_cast<size_t>(size); at += length) {
-      const auto& entry = *reinterpret_cast<const dirent64*>(begin + at);
-      length = entry.d_reclen;
-      if (IsRemoved(upper, entry.d_name)) continue;
-      std::memmove(begin + kept, begin + at, length);
-      kept += length;
-    }
-    if (kept > 0) return static_cast<long>(kept);
-  }
-}
-
 }  // namespace
 
 long ListWithLayer(const Call& call) {
@@ -148,7 +130,9 @@ long ListWithLayer(const Call& call) {
     Syscall(SYS_dup3, other, fd, Syscall(SYS_fcntl, fd, F_GETFD) == FD_CLOEXEC ? O_CLOEXEC : 0);
   }
   Syscall(SYS_close, other);
-  return begins ? ListBoth(call, directory, upper) : ListMachines(call, upper);
+  if (begins) return ListBoth(call, directory, upper);
+  // A listing that began before the layer had the directory goes on, without what is removed.
+  return ListWithout(call, [&](const char* name) { return IsRemoved(upper, name); });
 }
 
 }  // namespace kernel
