@@ -3,7 +3,6 @@ load("//tools/bazel:room.bzl", "cc_binary", "cc_room")
 PRELOADED = [
     "driver_case.cc",
     "driver_process.cc",
-    "two_stacks.cc",
 ]
 
 # Makes the calls of libcmap through a driver: a line to it, and a line back.

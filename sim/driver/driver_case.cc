@@ -1,21 +1,41 @@
 #include "sim/driver/driver_case.h"
 
+#include <sys/mman.h>
+
+#include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 
 #include "sim/calls/caller.h"
+#include "sim/calls/counted/real_calls.h"
 #include "sim/driver/remote_api.h"
 
 namespace cmapsim {
 inline namespace driver {
 
 DriverCase::DriverCase(const Plan& plan, const std::vector<std::string>& lacks, bool talks)
-    : api_(RemoteApi(*this, lacks)),
-      case_(plan),
-      stacks_([this] { case_.Run(api_, /*counts_blocks=*/false); }),
-      talks_(talks) {}
+    : api_(RemoteApi(*this, lacks)), case_(plan), talks_(talks) {
+  // Enough for callbacks within callbacks. Unused pages cost nothing.
+  constexpr size_t kStackSize = size_t{8} << 20;
+  void* const stack = Real().mmap(nullptr, kStackSize, PROT_READ | PROT_WRITE,
+                                  MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_STACK, -1, 0);
+  if (stack == MAP_FAILED) std::abort();
+  getcontext(&of_plan_);
+  of_plan_.uc_stack.ss_sp = stack;
+  of_plan_.uc_stack.ss_size = kStackSize;
+  const auto self = reinterpret_cast<uintptr_t>(this);
+  makecontext(&of_plan_, reinterpret_cast<void (*)()>(&RunPlan), 2,
+              static_cast<unsigned>(self >> 32), static_cast<unsigned>(self));
+}
+
+void DriverCase::RunPlan(unsigned high, unsigned low) {
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): see the constructor
+  auto* const self = reinterpret_cast<DriverCase*>((static_cast<uintptr_t>(high) << 32) | low);
+  self->case_.Run(self->api_, /*counts_blocks=*/false);
+}
 
 std::string_view DriverCase::NextLine() {
-  stacks_.ToPlan();
+  swapcontext(&of_driver_, &of_plan_);
   return line_;
 }
 
@@ -23,7 +43,7 @@ std::string_view DriverCase::Ask(std::string_view line) {
   line_.assign(line).append("\n");
   if (talks_) std::fprintf(stderr, "> %s", line_.c_str());
   answer_.clear();
-  stacks_.ToDriver();
+  swapcontext(&of_plan_, &of_driver_);
   if (answer_.empty()) Refuse("the driver reads on and has not answered " + line_);
   return answer_;
 }

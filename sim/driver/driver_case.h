@@ -7,7 +7,10 @@
 // The plan's client task has a stack of its own beside the driver's. Its calls of libcmap become
 // lines to the driver (remote_api.h). Between the driver's "enter" and "leave" the process is
 // client code. Everything else that the driver does is not counted, and no fault strikes it.
+// Both stacks are of one thread, so thread-local data is the same for both.
 #pragma once
+
+#include <ucontext.h>
 
 #include <string>
 #include <string_view>
@@ -15,7 +18,6 @@
 
 #include "sim/client/cmap_api.h"
 #include "sim/driver/exchange.h"
-#include "sim/driver/two_stacks.h"
 #include "sim/plan/plan.h"
 #include "sim/process/guest/guest_case.h"
 
@@ -26,6 +28,8 @@ class DriverCase : public Exchange {
  public:
   // `talks`: write the lines of both sides to standard error.
   DriverCase(const Plan& plan, const std::vector<std::string>& lacks, bool talks);
+  DriverCase(const DriverCase&) = delete;
+  DriverCase& operator=(const DriverCase&) = delete;
 
   // The next line for the driver, valid until the next call. Does not return if the plan has ended.
   [[nodiscard]] std::string_view NextLine();
@@ -37,9 +41,13 @@ class DriverCase : public Exchange {
   [[noreturn]] void Refuse(const std::string& why) override;
 
  private:
+  // Gets the two halves of the address of a DriverCase, because makecontext passes ints.
+  [[noreturn]] static void RunPlan(unsigned high, unsigned low);
+
   CmapApi api_;
   GuestCase case_;
-  TwoStacks stacks_;
+  ucontext_t of_driver_ = {};
+  ucontext_t of_plan_ = {};
   std::string line_;    // for the driver
   std::string answer_;  // from the driver; empty if there is none yet
   const bool talks_;
