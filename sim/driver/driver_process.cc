@@ -10,6 +10,7 @@
 //
 // For a driver that cannot be forked, the command sets CMAPSIM_DRIVER_EACH. Then the shell that
 // would start the driver serves, and each of its copies goes on to start the driver, in its world.
+#include <dirent.h>
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -36,7 +37,6 @@
 #include "sim/driver/hello.h"
 #include "sim/kernel/shared/adopted_process.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/process/count_threads.h"
 #include "sim/process/guest/guest_case.h"
 #include "sim/process/world_program.h"
 
@@ -77,6 +77,16 @@ Plan HandedOn() {
   auto plan = is_there ? DecodePlan(bytes) : std::nullopt;
   if (!plan) RefuseDriver("the driver has closed the descriptor of its plan");
   return std::move(*plan);
+}
+
+// Returns 1 if /proc cannot be read.
+int CountThreads() {
+  DIR* const folder = opendir("/proc/self/task");
+  if (folder == nullptr) return 1;
+  int count = 0;
+  while (const dirent* const entry = readdir(folder)) count += entry->d_name[0] != '.' ? 1 : 0;
+  closedir(folder);
+  return count;
 }
 
 class DriverProcess {
