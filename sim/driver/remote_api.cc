@@ -19,6 +19,38 @@ Exchange* g_exchange = nullptr;
 // The notify function of the client task. All its trackers share it.
 cmap_notify_fn_t g_notify = nullptr;
 
+// Bytes as JSON text: one character for each byte, U+0000 to U+00FF.
+std::string TextOfBytes(std::string_view bytes) {
+  std::string text;
+  text.reserve(bytes.size());
+  for (const char c : bytes) {
+    const auto byte = static_cast<uint8_t>(c);
+    if (byte < 0x80) {
+      text += c;
+    } else {
+      text += static_cast<char>(0xC0 | (byte >> 6));
+      text += static_cast<char>(0x80 | (byte & 0x3F));
+    }
+  }
+  return text;
+}
+
+// Returns false if the text has other characters.
+bool BytesOfText(std::string_view text, std::string& bytes) {
+  bytes.clear();
+  for (size_t i = 0; i < text.size(); ++i) {
+    const auto first = static_cast<uint8_t>(text[i]);
+    if (first < 0x80) {
+      bytes += text[i];
+    } else if ((first & 0xFC) == 0xC0 && i + 1 < text.size()) {
+      bytes += static_cast<char>((first << 6) | (static_cast<uint8_t>(text[++i]) & 0x3F));
+    } else {
+      return false;
+    }
+  }
+  return true;
+}
+
 Json BytesOrNull(const char* text) { return text == nullptr ? Json() : Json(TextOfBytes(text)); }
 Json PointerValue(const void* pointer) { return reinterpret_cast<uintptr_t>(pointer); }
 
@@ -29,6 +61,9 @@ class RemoteCall {
   explicit RemoteCall(const char* function) : function_(function) {
     SetClient(Caller::kHarness);
     request_["call"] = function;
+  }
+  RemoteCall(const char* function, cmap_handle_t handle) : RemoteCall(function) {
+    With("handle", handle);
   }
   ~RemoteCall() {
     // The JSON library allocates when it destroys an object.
@@ -42,6 +77,7 @@ class RemoteCall {
     request_[name] = std::move(value);
     return *this;
   }
+  RemoteCall& Key(const char* key) { return With("key_name", BytesOrNull(key)); }
   // A place for an output: true, or null if the client passes NULL.
   RemoteCall& Out(const char* name, const void* place) {
     return With(name, place == nullptr ? Json() : Json(true));
@@ -50,17 +86,14 @@ class RemoteCall {
   cs_error_t Make() {
     if (g_exchange->Busy()) return static_cast<cs_error_t>(kCallNotOffered);
     Converse();
-    int64_t result = kCallNotOffered;
-    if (!answer_.contains("not_offered")) TakeNumber("return", result);
-    return static_cast<cs_error_t>(result);
+    if (answer_.contains("not_offered")) return static_cast<cs_error_t>(kCallNotOffered);
+    return static_cast<cs_error_t>(Number(answer_, "return"));
   }
 
   template <typename T>
   void Take(const char* name, T* place) {
     if (place == nullptr || !answer_.contains(name)) return;
-    int64_t number = 0;
-    TakeNumber(name, number);
-    *place = static_cast<T>(number);
+    *place = static_cast<T>(Number(answer_, name));
   }
   // Cuts bytes that do not fit. The driver has a buffer of its own, and the client's may be
   // smaller.
@@ -133,9 +166,6 @@ class RemoteCall {
     return said[name].is_number_unsigned() ? said[name].get<uint64_t>()
                                            : static_cast<uint64_t>(said[name].get<int64_t>());
   }
-  void TakeNumber(const char* name, int64_t& number) const {
-    number = static_cast<int64_t>(Number(answer_, name));
-  }
   [[nodiscard]] std::string Bytes(const Json& said, const char* name) const {
     std::string bytes;
     if (!said[name].is_string() || !BytesOfText(said[name].get_ref<const std::string&>(), bytes)) {
@@ -167,28 +197,23 @@ cs_error_t InitializeMap(cmap_handle_t* handle, cmap_map_t map) {
   return result;
 }
 
-cs_error_t Finalize(cmap_handle_t handle) {
-  return RemoteCall("cmap_finalize").With("handle", handle).Make();
-}
+cs_error_t Finalize(cmap_handle_t handle) { return RemoteCall("cmap_finalize", handle).Make(); }
 
 cs_error_t FdGet(cmap_handle_t handle, int* fd) {
-  RemoteCall call("cmap_fd_get");
-  const cs_error_t result = call.With("handle", handle).Out("fd", fd).Make();
+  RemoteCall call("cmap_fd_get", handle);
+  const cs_error_t result = call.Out("fd", fd).Make();
   call.Take("fd", fd);
   if (fd != nullptr && result == CS_OK) *fd = g_exchange->Import(*fd);
   return result;
 }
 
 cs_error_t Dispatch(cmap_handle_t handle, cs_dispatch_flags_t mode) {
-  return RemoteCall("cmap_dispatch")
-      .With("handle", handle)
-      .With("dispatch_types", static_cast<int>(mode))
-      .Make();
+  return RemoteCall("cmap_dispatch", handle).With("dispatch_types", static_cast<int>(mode)).Make();
 }
 
 cs_error_t ContextGet(cmap_handle_t handle, const void** context) {
-  RemoteCall call("cmap_context_get");
-  const cs_error_t result = call.With("handle", handle).Out("context", context).Make();
+  RemoteCall call("cmap_context_get", handle);
+  const cs_error_t result = call.Out("context", context).Make();
   uintptr_t pointer = 0;
   if (context != nullptr) {
     std::memcpy(&pointer, context, sizeof pointer);  // unchanged if the driver does not name it
@@ -199,17 +224,13 @@ cs_error_t ContextGet(cmap_handle_t handle, const void** context) {
 }
 
 cs_error_t ContextSet(cmap_handle_t handle, const void* context) {
-  return RemoteCall("cmap_context_set")
-      .With("handle", handle)
-      .With("context", PointerValue(context))
-      .Make();
+  return RemoteCall("cmap_context_set", handle).With("context", PointerValue(context)).Make();
 }
 
 cs_error_t Set(cmap_handle_t handle, const char* key, const void* value, size_t size,
                cmap_value_types_t type) {
-  return RemoteCall("cmap_set")
-      .With("handle", handle)
-      .With("key_name", BytesOrNull(key))
+  return RemoteCall("cmap_set", handle)
+      .Key(key)
       .With("value",
             value == nullptr ? Json() : Json(TextOfBytes({static_cast<const char*>(value), size})))
       .With("value_len", size)
@@ -219,10 +240,9 @@ cs_error_t Set(cmap_handle_t handle, const char* key, const void* value, size_t 
 
 cs_error_t Get(cmap_handle_t handle, const char* key, void* value, size_t* size,
                cmap_value_types_t* type) {
-  RemoteCall call("cmap_get");
+  RemoteCall call("cmap_get", handle);
   const size_t room = size == nullptr ? 0 : *size;
-  const cs_error_t result = call.With("handle", handle)
-                                .With("key_name", BytesOrNull(key))
+  const cs_error_t result = call.Key(key)
                                 .Out("value", value)
                                 .With("value_len", size == nullptr ? Json() : Json(room))
                                 .Out("type", type)
@@ -233,20 +253,21 @@ cs_error_t Get(cmap_handle_t handle, const char* key, void* value, size_t* size,
   return result;
 }
 
-cs_error_t OfKey(const char* function, cmap_handle_t handle, const char* key) {
-  return RemoteCall(function).With("handle", handle).With("key_name", BytesOrNull(key)).Make();
-}
 cs_error_t Delete(cmap_handle_t handle, const char* key) {
-  return OfKey("cmap_delete", handle, key);
+  return RemoteCall("cmap_delete", handle).Key(key).Make();
 }
-cs_error_t Inc(cmap_handle_t handle, const char* key) { return OfKey("cmap_inc", handle, key); }
-cs_error_t Dec(cmap_handle_t handle, const char* key) { return OfKey("cmap_dec", handle, key); }
+cs_error_t Inc(cmap_handle_t handle, const char* key) {
+  return RemoteCall("cmap_inc", handle).Key(key).Make();
+}
+cs_error_t Dec(cmap_handle_t handle, const char* key) {
+  return RemoteCall("cmap_dec", handle).Key(key).Make();
+}
 
 // Integers are JSON numbers. Other numbers are sent as their bytes, because JSON has no NaN.
 template <typename T>
 cs_error_t SetNumber(const char* function, cmap_handle_t handle, const char* key, T value) {
-  RemoteCall call(function);
-  call.With("handle", handle).With("key_name", BytesOrNull(key));
+  RemoteCall call(function, handle);
+  call.Key(key);
   if constexpr (std::is_integral_v<T>) {
     call.With("value", value);
   } else {
@@ -257,9 +278,8 @@ cs_error_t SetNumber(const char* function, cmap_handle_t handle, const char* key
 
 template <typename T>
 cs_error_t GetNumber(const char* function, cmap_handle_t handle, const char* key, T* value) {
-  RemoteCall call(function);
-  const cs_error_t result =
-      call.With("handle", handle).With("key_name", BytesOrNull(key)).Out("value", value).Make();
+  RemoteCall call(function, handle);
+  const cs_error_t result = call.Key(key).Out("value", value).Make();
   if constexpr (std::is_integral_v<T>) {
     call.Take("value", value);
   } else {
@@ -290,36 +310,28 @@ CMAPSIM_NUMBERS(CMAPSIM_X)
 #undef CMAPSIM_X
 
 cs_error_t SetString(cmap_handle_t handle, const char* key, const char* value) {
-  return RemoteCall("cmap_set_string")
-      .With("handle", handle)
-      .With("key_name", BytesOrNull(key))
-      .With("value", BytesOrNull(value))
-      .Make();
+  return RemoteCall("cmap_set_string", handle).Key(key).With("value", BytesOrNull(value)).Make();
 }
 
 cs_error_t GetString(cmap_handle_t handle, const char* key, char** value) {
-  RemoteCall call("cmap_get_string");
-  const cs_error_t result =
-      call.With("handle", handle).With("key_name", BytesOrNull(key)).Out("value", value).Make();
+  RemoteCall call("cmap_get_string", handle);
+  const cs_error_t result = call.Key(key).Out("value", value).Make();
   call.TakeString("value", value);
   return result;
 }
 
 cs_error_t IterInit(cmap_handle_t handle, const char* prefix, cmap_iter_handle_t* iterator) {
-  RemoteCall call("cmap_iter_init");
-  const cs_error_t result = call.With("handle", handle)
-                                .With("prefix", BytesOrNull(prefix))
-                                .Out("cmap_iter_handle", iterator)
-                                .Make();
+  RemoteCall call("cmap_iter_init", handle);
+  const cs_error_t result =
+      call.With("prefix", BytesOrNull(prefix)).Out("cmap_iter_handle", iterator).Make();
   call.Take("cmap_iter_handle", iterator);
   return result;
 }
 
 cs_error_t IterNext(cmap_handle_t handle, cmap_iter_handle_t iterator, char* key, size_t* size,
                     cmap_value_types_t* type) {
-  RemoteCall call("cmap_iter_next");
-  const cs_error_t result = call.With("handle", handle)
-                                .With("iter_handle", iterator)
+  RemoteCall call("cmap_iter_next", handle);
+  const cs_error_t result = call.With("iter_handle", iterator)
                                 .Out("key_name", key)
                                 .Out("value_len", size)
                                 .Out("type", type)
@@ -331,18 +343,14 @@ cs_error_t IterNext(cmap_handle_t handle, cmap_iter_handle_t iterator, char* key
 }
 
 cs_error_t IterFinalize(cmap_handle_t handle, cmap_iter_handle_t iterator) {
-  return RemoteCall("cmap_iter_finalize")
-      .With("handle", handle)
-      .With("iter_handle", iterator)
-      .Make();
+  return RemoteCall("cmap_iter_finalize", handle).With("iter_handle", iterator).Make();
 }
 
 cs_error_t TrackAdd(cmap_handle_t handle, const char* key, int32_t track_type,
                     cmap_notify_fn_t notify, void* user_data, cmap_track_handle_t* track) {
   if (notify != nullptr) g_notify = notify;
-  RemoteCall call("cmap_track_add");
-  const cs_error_t result = call.With("handle", handle)
-                                .With("key_name", BytesOrNull(key))
+  RemoteCall call("cmap_track_add", handle);
+  const cs_error_t result = call.Key(key)
                                 .With("track_type", track_type)
                                 .With("notify_fn", notify == nullptr ? Json() : Json(true))
                                 .With("user_data", PointerValue(user_data))
@@ -353,7 +361,7 @@ cs_error_t TrackAdd(cmap_handle_t handle, const char* key, int32_t track_type,
 }
 
 cs_error_t TrackDelete(cmap_handle_t handle, cmap_track_handle_t track) {
-  return RemoteCall("cmap_track_delete").With("handle", handle).With("track_handle", track).Make();
+  return RemoteCall("cmap_track_delete", handle).With("track_handle", track).Make();
 }
 
 CmapApi AllFunctions() {
@@ -395,36 +403,6 @@ CmapApi RemoteApi(Exchange& exchange, const std::vector<std::string>& lacks) {
   CMAPSIM_CMAP_FUNCTIONS(CMAPSIM_X)
 #undef CMAPSIM_X
   return api;
-}
-
-std::string TextOfBytes(std::string_view bytes) {
-  std::string text;
-  text.reserve(bytes.size());
-  for (const char c : bytes) {
-    const auto byte = static_cast<uint8_t>(c);
-    if (byte < 0x80) {
-      text += c;
-    } else {
-      text += static_cast<char>(0xC0 | (byte >> 6));
-      text += static_cast<char>(0x80 | (byte & 0x3F));
-    }
-  }
-  return text;
-}
-
-bool BytesOfText(std::string_view text, std::string& bytes) {
-  bytes.clear();
-  for (size_t i = 0; i < text.size(); ++i) {
-    const auto first = static_cast<uint8_t>(text[i]);
-    if (first < 0x80) {
-      bytes += text[i];
-    } else if ((first & 0xFC) == 0xC0 && i + 1 < text.size()) {
-      bytes += static_cast<char>((first << 6) | (static_cast<uint8_t>(text[++i]) & 0x3F));
-    } else {
-      return false;
-    }
-  }
-  return true;
 }
 
 }  // namespace driver

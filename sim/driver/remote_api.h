@@ -8,7 +8,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/client/cmap_api.h"
@@ -19,11 +18,6 @@ inline namespace driver {
 
 // `lacks` names functions that the driver does not offer. They are null in the result.
 [[nodiscard]] CmapApi RemoteApi(Exchange& exchange, const std::vector<std::string>& lacks);
-
-// Bytes as JSON text: one character for each byte, U+0000 to U+00FF. BytesOfText returns false if
-// the text has other characters.
-[[nodiscard]] std::string TextOfBytes(std::string_view bytes);
-[[nodiscard]] bool BytesOfText(std::string_view text, std::string& bytes);
 
 }  // namespace driver
 }  // namespace cmapsim
