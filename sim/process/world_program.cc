@@ -90,14 +90,12 @@ void ReachFunction() {
   const uint64_t plans = TheScenario().plans;
   CallKernel(kReachPlace, static_cast<long>(SnapshotPlace::kFunction));
   if (plans == TheScenario().plans) return;
-  const Caller caller = t_client;
+  const AsHarness harness;
   const int error = errno;
-  SetClient(Caller::kHarness);
   g_world_client->plan.faults = FaultsOf(TheMemory()).faults;
   g_world_client->faults_size = TheScenario().faults_size;
   g_world_client->of_first.ReplaceFaults();
   g_world_client->of_program.ReplaceFaults();
-  SetClient(caller);
   errno = error;
 }
 

@@ -31,9 +31,8 @@ struct sigaction g_action_before = {};
 
 void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
   const Unnoticed unnoticed;
-  const Caller caller = t_client;
+  const AsHarness harness;
   const int error = errno;
-  SetClient(Caller::kHarness);
   auto& next = static_cast<ucontext_t*>(context)->uc_mcontext.gregs[REG_RIP];
   const auto is_here = [&](const Place& place) {
     return reinterpret_cast<intptr_t>(place.at) + 1 == next;
@@ -45,7 +44,6 @@ void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
   --next;  // runs the instruction again: the original one, or the program's own breakpoint
   if (ours) g_hook();
   errno = error;
-  SetClient(caller);
 }
 
 }  // namespace
