@@ -138,15 +138,16 @@ std::string CorosyncClient::Get(const std::string& key) {
   return "CS_OK " + FormatValue(value);
 }
 
-std::string CorosyncClient::CarryOut(const Step& step) {
-  if (step.op == Op::kFinalize) {
+std::string CorosyncClient::CarryOut(Op op, const std::optional<std::string>& name,
+                                     const std::optional<Value>& value) {
+  if (op == Op::kFinalize) {
     Disconnect();
     return CsErrorName(CS_OK);
   }
-  const char* const key = step.key ? step.key->c_str() : nullptr;
+  const char* const key = name ? name->c_str() : nullptr;
   return CsErrorName(Request([&] {
     size_t size = 0;
-    switch (step.op) {
+    switch (op) {
       case Op::kInitialize:
         return CS_OK;
       case Op::kGet:
@@ -158,9 +159,9 @@ std::string CorosyncClient::CarryOut(const Step& step) {
       case Op::kDec:
         return dec_(handle_, key);
       default:
-        return step.value ? set_(handle_, key, step.value->bytes.data(), step.value->bytes.size(),
-                                 static_cast<cmap_value_types_t>(step.value->type))
-                          : CS_ERR_INVALID_PARAM;
+        return value ? set_(handle_, key, value->bytes.data(), value->bytes.size(),
+                            static_cast<cmap_value_types_t>(value->type))
+                     : CS_ERR_INVALID_PARAM;
     }
   }));
 }

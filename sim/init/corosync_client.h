@@ -29,7 +29,11 @@ class CorosyncClient {
   // The ids of the nodes that `runtime.members` calls joined.
   [[nodiscard]] std::vector<uint32_t> Members();
   // get, set, delete, inc, dec, initialize or finalize. Connects again if the daemon was gone.
-  [[nodiscard]] std::string CarryOut(const Step& step);
+  [[nodiscard]] std::string CarryOut(const Step& step) {
+    return CarryOut(step.op, step.key, step.value);
+  }
+  [[nodiscard]] std::string CarryOut(Op op, const std::optional<std::string>& name,
+                                     const std::optional<Value>& value = {});
   // The result, and after CS_OK the value as a plan has it.
   [[nodiscard]] std::string Get(const std::string& key);
   // Asks the daemons of all nodes to read corosync.conf again.

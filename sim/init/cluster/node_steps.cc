@@ -255,12 +255,8 @@ void NodeSteps::SetKeys() {
   if (!client.Load()) _exit(1);
   for (int number = 0; number < std::ssize(scenario_.plan.keys); ++number) {
     const PlannedKey& key = scenario_.plan.keys[static_cast<size_t>(number)];
-    Step step;
-    step.op = Op::kSet;
-    step.key = key.key;
-    step.value = ParseValue(key.value);
     if (IsKeyOfDaemon(key.key)) Note(index_, ev::Effect{CommandEffect::kSetsKey, 0, key.key});
-    const std::string result = client.CarryOut(step);
+    const std::string result = client.CarryOut(Op::kSet, key.key, ParseValue(key.value));
     if (result == "CS_OK") continue;
     Note(index_, ev::Refused{Source::kKey, number, result});
   }

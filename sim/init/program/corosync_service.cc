@@ -60,10 +60,7 @@ bool OneHasEnded(std::deque<Node>& nodes) {
 
 // Its vote may come from the program.
 bool HasDevice(CorosyncClient& client) {
-  Step get;
-  get.op = Op::kGet;
-  get.key = "quorum.device.model";
-  return client.CarryOut(get) == "CS_OK";
+  return client.CarryOut(Op::kGet, "quorum.device.model") == "CS_OK";
 }
 
 DaemonStatus StatusOf(const Node& node, CorosyncClient& client) {

@@ -178,10 +178,7 @@ void ProgramSteps::StoreKeysOfDaemon() {
   alarm(kPatienceSeconds);  // ends this process
   state_.wants_keys = true;
   first_.corosync().Apply(ServiceAction::kContinue);
-  Step any;
-  any.op = Op::kGet;
-  any.key = "totem.version";
-  static_cast<void>(CorosyncClient(unconnected_).CarryOut(any));
+  static_cast<void>(CorosyncClient(unconnected_).CarryOut(Op::kGet, "totem.version"));
 }
 
 void ProgramSteps::AskPeers(int64_t step) {
@@ -225,11 +222,7 @@ void ProgramSteps::TakeAsPeer(int64_t index) {
   CorosyncClient client = unconnected_;
   for (const FirstKey& first : FirstKeys(plan_)) {
     if (state_.prepares) client.AwaitDaemon();
-    Step step;
-    step.op = Op::kSet;
-    step.key = first.key;
-    step.value = first.value;
-    const std::string result = client.CarryOut(step);
+    const std::string result = client.CarryOut(Op::kSet, first.key, first.value);
     if (result == "CS_OK" || state_.prepares) continue;
     TheProgram().Note("told corosync refuses the initial key " + first.key + ": " + result + "\n");
   }

@@ -22,11 +22,8 @@ std::string CallCmap(const ClientCall& call) {
   static CorosyncClient client;
   if (!client.Load()) return AnswerOf(CS_ERR_LIBRARY);
   if (call.function == "cmap_get") return client.Get(call.arguments.at(0));
-  Step step;
-  step.op = call.function == "cmap_set" ? Op::kSet : Op::kDelete;
-  step.key = call.arguments.at(0);
-  step.value = ParseValue(call.arguments.back());
-  return client.CarryOut(step);
+  const Op op = call.function == "cmap_set" ? Op::kSet : Op::kDelete;
+  return client.CarryOut(op, call.arguments.at(0), ParseValue(call.arguments.back()));
 }
 
 std::string Carry(const ClientCall& call) {
