@@ -15,20 +15,6 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-enum class Episode : uint8_t {
-  kPartition,
-  kMovingPartition,
-  kOddLinks,
-  kBadLinks,
-  kRecovery,
-  kStandstill,
-  kRestart,
-  kOldConfiguration,
-  kInterfaceDown,
-  kReload,
-  kSmallThings,
-};
-
 // Defects hide where one trouble meets the change of membership that another has caused, and where
 // messages are under way. So most episodes have a second blow, at a phase of that change.
 //
@@ -71,6 +57,8 @@ class Drawer {
   }
 
  private:
+  using Episode = void (Drawer::*)();
+
   // Few real links reorder, and on those a cluster need not come back.
   void DrawOrder(bool has_own_jitter) {
     if (!has_own_jitter && Chance(85)) plan_.ordered = true;
@@ -175,13 +163,14 @@ class Drawer {
   }
 
   Episode DrawEpisode() {
-    using enum Episode;
-    if (has_options_ && Chance(50)) return kMovingPartition;
-    return Pick({kPartition,  kPartition,        kPartition,        kMovingPartition, kOddLinks,
-                 kOddLinks,   kBadLinks,         kBadLinks,         kRecovery,        kRecovery,
-                 kStandstill, kStandstill,       kStandstill,       kRestart,         kRestart,
-                 kRestart,    kOldConfiguration, kOldConfiguration, kInterfaceDown,   kReload,
-                 kSmallThings});
+    if (has_options_ && Chance(50)) return &Drawer::MovePartition;
+    return Pick({&Drawer::Partition,         &Drawer::Partition,     &Drawer::Partition,
+                 &Drawer::MovePartition,     &Drawer::CutOddly,      &Drawer::CutOddly,
+                 &Drawer::SpoilLinks,        &Drawer::SpoilLinks,    &Drawer::LoseAndEnd,
+                 &Drawer::LoseAndEnd,        &Drawer::StandStill,    &Drawer::StandStill,
+                 &Drawer::StandStill,        &Drawer::Restart,       &Drawer::Restart,
+                 &Drawer::Restart,           &Drawer::StartOutdated, &Drawer::StartOutdated,
+                 &Drawer::TakeInterfaceDown, &Drawer::Reload,        &Drawer::DoSmallThings});
   }
 
   void Add(ClusterStep step) {
@@ -318,7 +307,7 @@ class Drawer {
     Add(std::move(step));
     MaybeSay();
     Wait(Between(0, timing_.token));
-    if (Chance(60)) Play(Pick({Episode::kRestart, Episode::kStandstill}));
+    if (Chance(60)) Play(Pick({&Drawer::Restart, &Drawer::StandStill}));
     Wait(Lasting());
     Heal(all_);
   }
@@ -398,7 +387,7 @@ class Drawer {
          .sections = fmt::format("totem {{\n{}\n}}\n",
                                  Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
                                        "token_retransmits_before_loss_const: 10"}))});
-    if (Chance(50)) return Play(Pick({Episode::kPartition, Episode::kRestart}));
+    if (Chance(50)) return Play(Pick({&Drawer::Partition, &Drawer::Restart}));
     Wait(Lasting());
   }
 
@@ -415,39 +404,21 @@ class Drawer {
     if (Chance(50)) Partition();
   }
 
+  void TakeInterfaceDown() {
+    Add({.verb = Verb::kDown, .nodes = One()});
+    Wait(Lasting());
+    if (Chance(50)) Heal(all_);
+  }
+
+  void DoSmallThings() {
+    Add({.verb = Verb::kClock, .nodes = Part(), .jump = Pick({-3600, -10, 10, 86400}) * kSecond});
+    Add({.verb = Verb::kRejoin, .nodes = Part()});
+    WaitBriefly();
+  }
+
   void Play(Episode episode) {
     MaybeSay();
-    switch (episode) {
-      case Episode::kPartition:
-        return Partition();
-      case Episode::kMovingPartition:
-        return MovePartition();
-      case Episode::kOddLinks:
-        return CutOddly();
-      case Episode::kBadLinks:
-        return SpoilLinks();
-      case Episode::kRecovery:
-        return LoseAndEnd();
-      case Episode::kStandstill:
-        return StandStill();
-      case Episode::kRestart:
-        return Restart();
-      case Episode::kOldConfiguration:
-        return StartOutdated();
-      case Episode::kInterfaceDown:
-        Add({.verb = Verb::kDown, .nodes = One()});
-        Wait(Lasting());
-        if (Chance(50)) Heal(all_);
-        return;
-      case Episode::kReload:
-        return Reload();
-      case Episode::kSmallThings:
-        Add({.verb = Verb::kClock,
-             .nodes = Part(),
-             .jump = Pick({-3600, -10, 10, 86400}) * kSecond});
-        Add({.verb = Verb::kRejoin, .nodes = Part()});
-        return WaitBriefly();
-    }
+    (this->*episode)();
   }
 
   Random random_;
