@@ -110,7 +110,7 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
     const ClusterStep& step = plan.steps[i];
     const auto note = [&](NodeSet nodes, std::string_view text) {
       if (nodes == 0) return;
-      const std::string& name = plan.nodes[static_cast<size_t>(std::countr_zero(nodes))].name;
+      const std::string& name = plan.NameOf(std::countr_zero(nodes));
       notes.push_back(source.Place(source.steps.at(i)).append(name).append(text));
     };
     if (step.has(StepRow::kListsNodes)) {
@@ -126,7 +126,7 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
       const std::map<std::string, std::string> keys(node.settings.begin(), node.settings.end());
       const bool is_new =
           keys.contains("name")
-              ? keys.at("name") != plan.nodes[static_cast<size_t>(node.position)].name
+              ? keys.at("name") != plan.NameOf(node.position)
               : keys.contains("ring0_addr") && std::ssize(listed) < std::popcount(plan.members());
       if (is_new)
         note(Only(node.position),

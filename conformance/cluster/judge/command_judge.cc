@@ -249,8 +249,7 @@ class CommandJudge : public EventJudge {
   }
 
   void GiveUp(const Key& key, const MissingProgram& missing) {
-    std::string text =
-        WhatIsWrong(missing) + " on " + plan_.nodes.at(static_cast<size_t>(key.node)).name;
+    std::string text = WhatIsWrong(missing) + " on " + plan_.NameOf(key.node);
     if (!missing.script.empty()) {
       text += fmt::format(", in line {} of {}", missing.line, missing.script);
     }

@@ -106,9 +106,7 @@ class DaemonJudge : public EventJudge {
 
  private:
   DaemonHome& HomeOf(int node) { return homes_.at(static_cast<size_t>(node)); }
-  [[nodiscard]] std::string DaemonOn(int node) const {
-    return "corosync on " + plan_.nodes.at(static_cast<size_t>(node)).name;
-  }
+  [[nodiscard]] std::string DaemonOn(int node) const { return "corosync on " + plan_.NameOf(node); }
   [[nodiscard]] std::string LastWords(int node) {
     std::string text = DaemonOn(node) + " said:\n";
     for (const std::string& line : HomeOf(node).daemon.last_lines) text += "  " + line + "\n";

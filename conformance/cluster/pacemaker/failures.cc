@@ -17,16 +17,15 @@ namespace {
 constexpr Nanos kLongHang = 180 * kSecond;
 
 void AddLinks(const ClusterPlan& plan, int rings, std::vector<ClusterFailure>& failures) {
-  const auto name = [&](int node) { return plan.nodes[static_cast<size_t>(node)].name; };
   const int members = std::popcount(plan.members());
   for (int node = 0; node < members && members > 1; ++node) {
     for (int ring = 0; ring < rings && rings > 1; ++ring) {
-      failures.push_back({fmt::format("link {} of {} fails", ring, name(node)),
+      failures.push_back({fmt::format("link {} of {} fails", ring, plan.NameOf(node)),
                           {.verb = Verb::kCut, .nodes = Only(node), .ring = ring}});
     }
     // Between two machines, that is the same as to cut one off.
     for (int other = node + 1; other < plan.size() && plan.size() > 2; ++other) {
-      failures.push_back({fmt::format("{} loses {}", name(node), name(other)),
+      failures.push_back({fmt::format("{} loses {}", plan.NameOf(node), plan.NameOf(other)),
                           {.verb = Verb::kCut, .nodes = Only(node), .others = Only(other)}});
     }
   }
@@ -45,7 +44,7 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
                                            const ResourceStates& placed) {
   std::vector<ClusterFailure> failures;
   for (int node = 0; node < plan.size(); ++node) {
-    const std::string& name = plan.nodes[static_cast<size_t>(node)].name;
+    const std::string& name = plan.NameOf(node);
     failures.push_back({name + " dies", {.verb = Verb::kKill, .nodes = Only(node)}});
     if (!Has(plan.members(), node)) continue;
     failures.push_back(
@@ -58,7 +57,7 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, int rings,
     const std::string name = plan.disks.size() == 1 ? "the disk" : fmt::format("disk {}", i + 1);
     failures.push_back({name + " fails", {.verb = Verb::kFail, .part = plan.disks[i]}});
     for (int node = 0; node < std::popcount(plan.members()); ++node) {
-      failures.push_back({plan.nodes[static_cast<size_t>(node)].name + " loses " + name,
+      failures.push_back({plan.NameOf(node) + " loses " + name,
                           {.verb = Verb::kFail, .nodes = Only(node), .part = plan.disks[i]}});
     }
   }

@@ -72,9 +72,7 @@ std::string ResourcesText(const ClusterPlan& plan) {
   for (const PlannedResource& resource : plan.resources) {
     std::vector<std::string> fields;
     if (resource.is_real) fields.emplace_back("agent: real");
-    if (resource.host >= 0)
-      fields.push_back("host: " +
-                       FormatScalar(plan.nodes.at(static_cast<size_t>(resource.host)).name));
+    if (resource.host >= 0) fields.push_back("host: " + FormatScalar(plan.NameOf(resource.host)));
     if (resource.runs_on) fields.push_back("runs_on: " + FormatNodeList(plan, *resource.runs_on));
     if (resource.promoted_on)
       fields.push_back("promoted_on: " + FormatNodeList(plan, *resource.promoted_on));

@@ -125,7 +125,7 @@ std::string FormatScalars(std::vector<std::string> texts) {
 std::string FormatNodeList(const ClusterPlan& plan, NodeSet nodes) {
   std::vector<std::string> names;
   for (int i = 0; i < plan.size(); ++i) {
-    if (Has(nodes, i)) names.push_back(plan.nodes[static_cast<size_t>(i)].name);
+    if (Has(nodes, i)) names.push_back(plan.NameOf(i));
   }
   return FormatScalars(names);
 }
@@ -208,7 +208,7 @@ Unit<NodeSet> Nodes(Among among) {
   };
   const auto format = [](NodeSet nodes, const ClusterPlan& plan) {
     if (!std::has_single_bit(nodes)) return nodes == 0 ? "all" : FormatNodeList(plan, nodes);
-    return FormatScalar(plan.nodes.at(static_cast<size_t>(std::countr_zero(nodes))).name);
+    return FormatScalar(plan.NameOf(std::countr_zero(nodes)));
   };
   return {"NODES", R"({"$ref": "#/definitions/nodes"})", read, format};
 }

@@ -114,6 +114,9 @@ struct ClusterPlan {
   int qnetd = -1;               // the machine that runs it; -1: no quorum device starts by itself
 
   [[nodiscard]] int size() const { return static_cast<int>(nodes.size()); }
+  [[nodiscard]] const std::string& NameOf(int node) const {
+    return nodes.at(static_cast<size_t>(node)).name;
+  }
   [[nodiscard]] uint64_t forming_seed() const { return seed % kFormingSeeds; }
   [[nodiscard]] NodeSet all() const { return nodes.empty() ? 0 : (Only(size() - 1) << 1) - 1; }
   // For how long at least the formed cluster is left alone.
