@@ -12,17 +12,24 @@ inline namespace cluster {
 namespace {
 
 // How the settings of a row say true and false.
-enum class Truth : uint8_t { kNone, kOneZero, kYesNo, kOnOff };
+struct TruthWords {
+  std::string_view yes = {};
+  std::string_view no = {};
+};
+constexpr TruthWords kNoTruth;
+constexpr TruthWords kOneZero = {"1", "0"};
+constexpr TruthWords kYesNo = {"yes", "no"};
+constexpr TruthWords kOnOff = {"on", "off"};
 
 struct KnownNames {
   std::string_view section;
-  Truth truth;
+  TruthWords truth;
   std::string_view names;
 };
 
 // From corosync.conf(5), votequorum(5) and corosync-qdevice(8).
 constexpr KnownNames kKnownNames[] = {
-    {"totem", Truth::kNone,
+    {"totem", kNoTruth,
      "version nodeid cluster_name cluster_uuid config_version transport ip_version link_mode "
      "rrp_mode netmtu "
      "crypto_model crypto_hash crypto_cipher keyfile key threads token token_warning "
@@ -30,42 +37,41 @@ constexpr KnownNames kKnownNames[] = {
      "consensus merge downcheck fail_recv_const seqno_unchanged_const heartbeat_failures_allowed "
      "max_network_delay window_size max_messages miss_count_const knet_pmtud_interval knet_mtu "
      "knet_compression_model knet_compression_threshold knet_compression_level"},
-    {"totem", Truth::kYesNo,
-     "clear_node_high_bit block_unlisted_ips cancel_token_hold_on_retransmit"},
-    {"totem", Truth::kOnOff, "secauth"},
-    {"totem.interface", Truth::kNone,
+    {"totem", kYesNo, "clear_node_high_bit block_unlisted_ips cancel_token_hold_on_retransmit"},
+    {"totem", kOnOff, "secauth"},
+    {"totem.interface", kNoTruth,
      "linknumber ringnumber bindnetaddr mcastaddr mcastport ttl knet_link_priority "
      "knet_ping_interval knet_ping_timeout knet_ping_precision knet_pong_count knet_transport"},
-    {"totem.interface", Truth::kYesNo, "broadcast"},
-    {"totem.interface.member", Truth::kNone, "memberaddr"},
-    {"quorum", Truth::kNone,
+    {"totem.interface", kYesNo, "broadcast"},
+    {"totem.interface.member", kNoTruth, "memberaddr"},
+    {"quorum", kNoTruth,
      "provider expected_votes votes last_man_standing_window auto_tie_breaker_node"},
-    {"quorum", Truth::kOneZero,
+    {"quorum", kOneZero,
      "two_node wait_for_all last_man_standing auto_tie_breaker allow_downscale "
      "expected_votes_tracking"},
-    {"quorum.device", Truth::kNone, "model timeout sync_timeout votes"},
-    {"quorum.device", Truth::kOneZero, "master_wins"},
-    {"quorum.device.net", Truth::kNone,
+    {"quorum.device", kNoTruth, "model timeout sync_timeout votes"},
+    {"quorum.device", kOneZero, "master_wins"},
+    {"quorum.device.net", kNoTruth,
      "host port algorithm tie_breaker connect_timeout force_ip_version"},
-    {"quorum.device.net", Truth::kOnOff, "tls keep_active_partition_tie_breaker"},
-    {"quorum.device.heuristics", Truth::kNone, "timeout sync_timeout interval"},
-    {"quorum.device.heuristics", Truth::kOnOff, "mode"},
-    {"nodelist.node", Truth::kNone,
+    {"quorum.device.net", kOnOff, "tls keep_active_partition_tie_breaker"},
+    {"quorum.device.heuristics", kNoTruth, "timeout sync_timeout interval"},
+    {"quorum.device.heuristics", kOnOff, "mode"},
+    {"nodelist.node", kNoTruth,
      "name nodeid quorum_votes ring0_addr ring1_addr ring2_addr ring3_addr ring4_addr ring5_addr "
      "ring6_addr ring7_addr"},
-    {"logging", Truth::kNone, "logfile logfile_priority syslog_facility syslog_priority"},
-    {"logging", Truth::kYesNo, "to_stderr to_logfile to_syslog"},
-    {"logging", Truth::kOnOff, "timestamp fileline function_name blackbox debug"},
-    {"logging.logger_subsys", Truth::kNone,
+    {"logging", kNoTruth, "logfile logfile_priority syslog_facility syslog_priority"},
+    {"logging", kYesNo, "to_stderr to_logfile to_syslog"},
+    {"logging", kOnOff, "timestamp fileline function_name blackbox debug"},
+    {"logging.logger_subsys", kNoTruth,
      "subsys logfile logfile_priority syslog_facility syslog_priority"},
-    {"logging.logger_subsys", Truth::kYesNo, "to_stderr to_logfile to_syslog"},
-    {"logging.logger_subsys", Truth::kOnOff, "debug"},
-    {"system", Truth::kNone, "qb_ipc_type priority state_dir"},
-    {"system", Truth::kYesNo, "sched_rr move_to_root_cgroup allow_knet_handle_fallback"},
-    {"resources", Truth::kNone, "watchdog_timeout"},
-    {"resources", Truth::kOnOff, "watchdog_device"},
-    {"nozzle", Truth::kNone, "name ipaddr ipprefix macaddr"},
-    {"uidgid", Truth::kNone, "uid gid"}};
+    {"logging.logger_subsys", kYesNo, "to_stderr to_logfile to_syslog"},
+    {"logging.logger_subsys", kOnOff, "debug"},
+    {"system", kNoTruth, "qb_ipc_type priority state_dir"},
+    {"system", kYesNo, "sched_rr move_to_root_cgroup allow_knet_handle_fallback"},
+    {"resources", kNoTruth, "watchdog_timeout"},
+    {"resources", kOnOff, "watchdog_device"},
+    {"nozzle", kNoTruth, "name ipaddr ipprefix macaddr"},
+    {"uidgid", kNoTruth, "uid gid"}};
 
 // Users choose the names that follow these.
 constexpr std::string_view kOpenPrefixes[] = {"quorum.device.heuristics.exec_", "resources.system.",
@@ -73,7 +79,7 @@ constexpr std::string_view kOpenPrefixes[] = {"quorum.device.heuristics.exec_", 
 
 struct KnownSetting {
   std::string key;
-  Truth truth;
+  TruthWords truth;
 };
 
 const std::vector<KnownSetting>& KnownSettings() {
@@ -112,16 +118,8 @@ std::string SettingMeantBy(std::string_view key) {
 
 std::string_view TruthOfSetting(std::string_view key, bool truth) {
   const auto known = std::ranges::find(KnownSettings(), key, &KnownSetting::key);
-  switch (known == KnownSettings().end() ? Truth::kNone : known->truth) {
-    case Truth::kOneZero:
-      return truth ? "1" : "0";
-    case Truth::kYesNo:
-      return truth ? "yes" : "no";
-    case Truth::kOnOff:
-      return truth ? "on" : "off";
-    default:
-      return {};
-  }
+  if (known == KnownSettings().end()) return {};
+  return truth ? known->truth.yes : known->truth.no;
 }
 
 }  // namespace cluster

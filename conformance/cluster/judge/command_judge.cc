@@ -10,6 +10,7 @@
 
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/cluster/services.h"
@@ -40,31 +41,20 @@ std::string PartOf(std::string_view command) {
 // Debian's package of a program that clusters often run. Empty: it is none of these.
 std::string_view PackageOf(std::string_view program) {
   constexpr std::pair<std::string_view, std::string_view> kPackages[] = {
-      {"pacemakerd", "pacemaker"},
-      {"cibadmin", "pacemaker-cli-utils"},
-      {"stonith_admin", "pacemaker-cli-utils"},
-      {"attrd_updater", "pacemaker-cli-utils"},
-      {"crmadmin", "pacemaker-cli-utils"},
-      {"crm_attribute", "pacemaker-cli-utils"},
-      {"crm_mon", "pacemaker-cli-utils"},
-      {"crm_node", "pacemaker-cli-utils"},
-      {"crm_simulate", "pacemaker-cli-utils"},
-      {"certutil", "libnss3-tools"},
-      {"crm_resource", "pacemaker-cli-utils"},
-      {"crm", "crmsh"},
+      {"pacemaker", "pacemakerd"},
+      {"pacemaker-cli-utils",
+       "cibadmin stonith_admin attrd_updater crmadmin crm_attribute crm_mon crm_node crm_simulate "
+       "crm_resource"},
+      {"libnss3-tools", "certutil"},
+      {"crmsh", "crm"},
       {"pcs", "pcs"},
       {"sbd", "sbd"},
-      {"corosync-qdevice", "corosync-qdevice"},
-      {"corosync-qdevice-tool", "corosync-qdevice"},
-      {"corosync-qnetd", "corosync-qnetd"},
-      {"corosync-qnetd-tool", "corosync-qnetd"},
+      {"corosync-qdevice", "corosync-qdevice corosync-qdevice-tool"},
+      {"corosync-qnetd", "corosync-qnetd corosync-qnetd-tool"},
       {"corosync-notifyd", "corosync-notifyd"},
-      {"corosync-cfgtool", "corosync"},
-      {"corosync-cmapctl", "corosync"},
-      {"corosync-cpgtool", "corosync"},
-      {"corosync-quorumtool", "corosync"}};
-  for (const auto& [name, package] : kPackages) {
-    if (name == program) return package;
+      {"corosync", "corosync-cfgtool corosync-cmapctl corosync-cpgtool corosync-quorumtool"}};
+  for (const auto& [package, programs] : kPackages) {
+    if (IsListed(program, SplitAt(programs, ' '))) return package;
   }
   return {};
 }
