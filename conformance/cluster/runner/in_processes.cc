@@ -15,6 +15,7 @@
 
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/memory_file.h"
+#include "sim/core/real_machine.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -24,10 +25,9 @@ namespace {
 void TakeProcessor(int job, int jobs) {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0 || jobs < CPU_COUNT(&allowed)) return;
-  int skip = job % CPU_COUNT(&allowed);
-  for (int processor = 0; processor < CPU_SETSIZE; ++processor) {
-    if (CPU_ISSET(processor, &allowed) && skip-- != 0) CPU_CLR(processor, &allowed);
-  }
+  const int processor = ProcessorOf(job);
+  CPU_ZERO(&allowed);
+  CPU_SET(processor, &allowed);
   sched_setaffinity(0, sizeof allowed, &allowed);
 }
 

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <span>
 #include <utility>
@@ -24,11 +23,9 @@ constexpr size_t kMostSteps = 2000;
 // "640" or "0640", as chmod(1) takes it.
 uint32_t ReadMode(const YamlNode& node) {
   constexpr std::string_view kForm = "an octal mode, such as 644";
-  const std::string_view text = ReadScalar(node, kForm);
-  uint32_t mode = 0;
-  const auto [end, error] = std::from_chars(text.begin(), text.end(), mode, 8);
-  if (error != std::errc() || end != text.end() || mode > 07777) FailExpected(node, kForm);
-  return mode;
+  const auto mode = ParseNumber<uint32_t>(ReadScalar(node, kForm), 8);
+  if (!mode || *mode > 07777) FailExpected(node, kForm);
+  return *mode;
 }
 
 class ClusterReader {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/cluster/known_settings.h"
+#include "conformance/cluster/text/plan_fields.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
@@ -16,8 +17,6 @@ namespace {
 
 constexpr std::string_view kSectionsForm =
     "sections of corosync.conf, such as {totem: {token: 5000}}";
-// Longer texts do not fit into a command line.
-constexpr size_t kLongestSections = 65536;
 
 // Names of sections. As in CMAP, a number or a subsystem may follow one that a file has many of.
 using SectionPath = std::vector<std::string>;
@@ -53,7 +52,7 @@ class SectionsReader {
 
   std::string Read(const YamlNode& node, std::vector<Setting>& settings) {
     Add(node, {});
-    if (text_.empty() || text_.size() > kLongestSections || text_.find('\0') != text_.npos) {
+    if (text_.empty() || text_.size() > kLongestText || text_.find('\0') != text_.npos) {
       FailExpected(node, std::string(kSectionsForm) + ", of 1 to 65536 bytes, none of them zero");
     }
     if (auto fits = ConfigurationFile::CheckLimits(text_); !fits) Fail(node, fits.error());
