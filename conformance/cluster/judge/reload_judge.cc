@@ -49,7 +49,10 @@ class ReloadJudge : public EventJudge {
   using EventJudge::EventJudge;
 
   void Take(const ClusterEvent& event) override {
-    if (event.kind == EventKind::kStep) OnStep(StepOf(event));
+    if (event.kind == EventKind::kStep && StepOf(event).reloads()) {
+      sets_keys_ = false;
+      is_owed_ = true;
+    }
     if (event.node == kNoNode || event.node >= plan_.size()) return;
     Reloader& node = nodes_[static_cast<size_t>(event.node)];
     if (event.kind == EventKind::kStart) node.has_objected = false;
@@ -80,13 +83,6 @@ class ReloadJudge : public EventJudge {
     bool has_objected = false;  // the daemon has said that it does not take a file as it is
     std::map<int64_t, ClusterEvent> reloaded = {};
   };
-
-  void OnStep(const ClusterStep& step) {
-    if (step.reloads()) {
-      sets_keys_ = false;
-      is_owed_ = true;
-    }
-  }
 
   void Compare(const ClusterEvent& reloaded, const KeyValues& restarted) {
     is_owed_ = false;

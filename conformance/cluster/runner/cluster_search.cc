@@ -72,9 +72,11 @@ class Searcher {
                                                : FormatClusterTrace(run->trace);
   }
 
-  [[nodiscard]] ClusterPlan PlanOf(int64_t index) const {
-    return search_.plan_of(index * settings_.shards + settings_.shard);
+  // Among the runs of all shards.
+  [[nodiscard]] int64_t NumberOf(int64_t index) const {
+    return index * settings_.shards + settings_.shard;
   }
+  [[nodiscard]] ClusterPlan PlanOf(int64_t index) const { return search_.plan_of(NumberOf(index)); }
 
   ErrorOr<void> RunAll() {
     const int64_t count =
@@ -90,7 +92,7 @@ class Searcher {
     };
     auto done = InProcesses(count, settings_.jobs, run, [&](int64_t i, const std::string& result) {
       const bool goes_on = Take(i, result);
-      last_ = i * settings_.shards + settings_.shard;
+      last_ = NumberOf(i);
       progress_.Update(i + 1, endless ? i + 1 : count);
       if (RealNow() < deadline_) return goes_on;
       if (!endless && i + 1 < count) results_.trouble = "the time of --for is over";
@@ -112,11 +114,13 @@ class Searcher {
       constexpr int64_t kEnough = 3;
       return results_.runs > 0 || unjudged_ < kEnough;
     }
-    search_.NoteRun(index * settings_.shards + settings_.shard, results_);
+    const int64_t number = NumberOf(index);
+    if (number < std::ssize(search_.fixed_plans))
+      results_.fixed_plans.push_back(search_.fixed_plans[static_cast<size_t>(number)]);
     last_missed_ = FormatOmissions(*trace, results_.AddRun(*trace));
     for (const ev::Finding& finding : trace->findings(settings_.clause)) {
       Found& found = found_[finding.id];
-      found.numbers.push_back(index * settings_.shards + settings_.shard);
+      found.numbers.push_back(number);
       const ClusterPlan plan = PlanOf(index);
       if (!found.AddRuns(1, RankOf(plan))) continue;
       found.id = finding.id;

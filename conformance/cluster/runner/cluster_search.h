@@ -24,12 +24,6 @@ struct ClusterSearch {
   std::function<ClusterPlan(int64_t)> plan_of;
   std::vector<std::string> fixed_plans = {};  // the names of the first plans, which are not drawn
   bool expects_known = false;                 // known defects do not count
-
-  // The run with this number has been judged.
-  void NoteRun(int64_t number, ClusterResults& results) const {
-    if (number >= std::ssize(fixed_plans)) return;
-    results.fixed_plans.push_back(fixed_plans[static_cast<size_t>(number)]);
-  }
 };
 
 struct ClusterSearchSettings {
