@@ -3,14 +3,15 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <cctype>
 #include <deque>
 #include <optional>
 #include <set>
 #include <utility>
 
-#include "conformance/cluster/judge/configuration_errors.h"
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/host_calls.h"
 #include "sim/trace/cluster/corosync_log.h"
@@ -23,6 +24,54 @@ namespace {
 // Exit statuses of corosync (exec/util.h), and of the process that cannot become it.
 constexpr int kAlreadyRunning = 18;
 constexpr int kRefusalsToStart[] = {7, 8, 16, 20, kCannotStart, kNotFound};
+
+std::set<std::string> LowerWordsIn(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) {
+    const auto byte = static_cast<unsigned char>(c);
+    c = std::isalnum(byte) != 0 ? static_cast<char>(std::tolower(byte)) : ' ';
+  }
+  std::set<std::string> words;
+  for (std::string_view rest = lower; !rest.empty();) words.emplace(TakeTo(rest, " "));
+  words.erase("");
+  return words;
+}
+
+// How well "The token timeout parameter (10 ms) may not be ..." fits `token: 10`. 0: not at all.
+size_t Likeness(const Setting& setting, const std::set<std::string>& said) {
+  const auto is_said = [&](const std::string& word) { return said.contains(word); };
+  const auto name = LowerWordsIn(NameOfSetting(setting.key));
+  const auto count = static_cast<size_t>(std::ranges::count_if(name, is_said));
+  if (count == 0) return 0;
+  return count + (count == name.size() ? 1 : 0) +
+         (std::ranges::all_of(LowerWordsIn(setting.value), is_said) ? 2 : 0);
+}
+
+// Finds the line that a complaint of corosync about its configuration is about: "a.yaml:7: ", or
+// empty if no line is known. `file`: the corosync.conf that the daemon has read.
+std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
+                             std::string_view complaint) {
+  const int line = LineInParserError(complaint);
+  const std::vector<Setting> read = ConfigurationFile(file).settings();
+  const std::set<std::string> said = LowerWordsIn(complaint);
+  std::string place;
+  size_t best = 1;
+  for (const Setting& planned : judged.source.settings) {
+    const auto is_read = [&](const Setting& one) {
+      return one.key == planned.key && one.value == planned.value &&
+             (line == 0 || one.line == line);
+    };
+    const size_t likeness = line != 0 ? 1 : Likeness(planned, said);
+    if (likeness < best || std::ranges::none_of(read, is_read)) continue;
+    best = likeness;
+    place = judged.source.Place(planned.line);
+  }
+  // The user's own file comes first in the daemon's.
+  if (place.empty() && line != 0 && line <= judged.own_lines) {
+    return judged.plan.configuration + ":" + std::to_string(line) + ": ";
+  }
+  return place;
+}
 
 // One corosync, from its start to its end.
 struct DaemonLife {
