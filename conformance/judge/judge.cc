@@ -22,7 +22,8 @@ std::vector<Observation> NotATrace(int32_t step, std::string detail) {
            "does not fit the plan",
            Conformity::kDeparts,
            step,
-           std::move(detail)}};
+           std::move(detail),
+           /*adds_to_outcome=*/true}};
 }
 
 // Tells whether the search for an order can judge the run. A trace in real time does not show when
@@ -123,7 +124,8 @@ Observation JudgeLostService(const Plan& plan, std::string_view how) {
           Conformity::kDeparts,
           found ? last->id : -1,
           "the service broke down directly before or after the plan's steps, while another client "
-          "set or restored the keys"};
+          "set or restored the keys",
+          /*adds_to_outcome=*/true};
 }
 
 }  // namespace judge

@@ -41,7 +41,8 @@ struct Observation {
   std::string outcome;
   Conformity conformity = Conformity::kConforms;
   int32_t step = -1;
-  std::string detail;  // one sentence for people: expected ..., got ...
+  std::string detail;            // one sentence for people: expected ..., got ...
+  bool adds_to_outcome = false;  // the detail makes sense only behind the outcome
   // The part of the clause that this observation is about, if the step alone does not show it
   // (parts.h).
   std::string part = {};

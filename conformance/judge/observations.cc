@@ -33,6 +33,12 @@ void StepObserver::Departs(std::string_view clause, std::string_view outcome, st
   Add(clause, outcome, Conformity::kDeparts, std::move(detail), situation);
 }
 
+void StepObserver::DepartsWith(std::string_view clause, std::string_view outcome, std::string more,
+                               const Situation& situation) const {
+  Departs(clause, outcome, std::move(more), situation);
+  all_->seen_.back().adds_to_outcome = true;
+}
+
 void StepObserver::Records(std::string_view clause, std::string_view outcome,
                            const Situation& situation) const {
   Add(clause, outcome, Conformity::kUndocumented, {}, situation);

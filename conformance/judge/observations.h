@@ -50,8 +50,12 @@ class StepObserver {
   // Like Conforms, but reports the clause only once in a run. For clauses that nearly every call
   // shows.
   void ConformsOnce(std::string_view clause, std::string_view outcome) const;
+  // `detail` tells the whole departure: "expected CS_OK, got CS_ERR_LIBRARY".
   void Departs(std::string_view clause, std::string_view outcome, std::string detail,
                const Situation& situation = {}) const;
+  // The outcome tells the departure, and `more` only adds to it: "1 bytes".
+  void DepartsWith(std::string_view clause, std::string_view outcome, std::string more,
+                   const Situation& situation = {}) const;
   // Records an outcome about which the pages say nothing.
   void Records(std::string_view clause, std::string_view outcome,
                const Situation& situation = {}) const;

@@ -81,8 +81,11 @@ class HistoryJudge {
   void Say(Conformity conformity, std::string_view clause_id, std::string outcome,
            const Operation& operation, std::string detail, const Situation& situation = {}) {
     if (line_ < from_ || clause_id.empty() || operation.ByOther()) return;
+    // The sentences on a missing order and on a breakdown have the outcome in them.
+    const bool adds =
+        conformity == Conformity::kDeparts && outcome != kNoOrder && !has_broken_down_;
     observations_.Add({clause_id, situation, std::move(outcome), conformity, operation.step->id,
-                       std::move(detail)});
+                       std::move(detail), adds});
   }
   void Conforms(std::string_view clause_id, std::string_view outcome, const Operation& operation) {
     if (!lost_) Say(Conformity::kConforms, clause_id, std::string(outcome), operation, {});
@@ -400,6 +403,7 @@ class HistoryJudge {
     }
     if (kind == EndingKind::kCrash && EndedBySignal(history_)) return;
     lost_ = false;
+    has_broken_down_ = true;
     Departs(ClauseOf(*operation.step), outcome, operation,
             "the run ended in it: " + std::string(EndingName(kind)) + " " +
                 std::string(history_.ending_detail));
@@ -469,11 +473,12 @@ class HistoryJudge {
   bool live_;
   Linearizer<CmapModel> worlds_;
   int32_t line_ = 0;
-  Index<Operation> last_;  // the call that was made last
-  int32_t faults_ = 0;     // that struck so far and do more than delay
-  bool flooded_ = false;   // a real daemon may hold events back, from some line on
-  bool lost_ = false;      // no world is left, or nothing more can be judged
-  bool told_ = false;      // since then, one struck call was reported as unknown
+  Index<Operation> last_;         // the call that was made last
+  int32_t faults_ = 0;            // that struck so far and do more than delay
+  bool flooded_ = false;          // a real daemon may hold events back, from some line on
+  bool lost_ = false;             // no world is left, or nothing more can be judged
+  bool has_broken_down_ = false;  // the run has ended in a crash or the like
+  bool told_ = false;             // since then, one struck call was reported as unknown
 };
 
 }  // namespace

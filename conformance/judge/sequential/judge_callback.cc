@@ -45,8 +45,8 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
                 std::string_view expected, std::string_view got) {
   if (expected == "unset" && IsEmpty(got)) {
     call.Conforms(clause_id, kAsDocumented);
-    return call.Departs("cmap_track_add.callback.unset_fields", "type is not 0",
-                        fmt::format("the value is unset, but was {}", got), situation);
+    return call.DepartsWith("cmap_track_add.callback.unset_fields", "type is not 0",
+                            fmt::format("the value is unset, but was {}", got), situation);
   }
   const About about(call, TypeOf(expected));
   const std::string_view difference = Difference(expected, WithoutData(got));
@@ -56,8 +56,8 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
   call.Conforms(clause_id, kAsDocumented);
   if (got == "unset") call.Conforms("cmap_track_add.callback.unset_fields", "all 0", situation);
   if (got == "unset!data") {
-    call.Departs("cmap_track_add.callback.unset_fields", "data is not 0",
-                 "the value is unset, but its data is not NULL", situation);
+    call.DepartsWith("cmap_track_add.callback.unset_fields", "data is not 0",
+                     "the value is unset, but its data is not NULL", situation);
   }
 }
 
@@ -211,13 +211,13 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
 // Judges a callback in a call that must not run callbacks. Returns false if the call may run them.
 bool JudgedOutside(RunState& state, const Call& call, const Callback& cb) {
   if (call.finalized || call.handle_of_finalized) {
-    call.Departs("cmap_finalize.no_more_callbacks", "callback after cmap_finalize", Shown(cb));
+    call.DepartsWith("cmap_finalize.no_more_callbacks", "callback after cmap_finalize", Shown(cb));
     return true;
   }
   if (call.connection != nullptr) return false;
   if (!call.handle_unknown) {
-    call.Departs(FunctionClauses(Op::kDispatch).returns, "a callback", Shown(cb),
-                 InvalidHandleSituation(call));
+    call.DepartsWith(FunctionClauses(Op::kDispatch).returns, "a callback", Shown(cb),
+                     InvalidHandleSituation(call));
   }
   state.derailed = true;
   return true;
@@ -232,15 +232,15 @@ SituationId NullKeySituation(const Tracker& t) {
 void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Callback cb = ReadCallback(state, event);
   if (call.step->op != Op::kDispatch) {
-    call.Departs("cmap_dispatch.dispatches", "callback outside of cmap_dispatch",
-                 fmt::format("during {}: {}", OpName(call.step->op), Shown(cb)));
+    call.DepartsWith("cmap_dispatch.dispatches", "callback outside of cmap_dispatch",
+                     fmt::format("during {}: {}", OpName(call.step->op), Shown(cb)));
     state.derailed = true;
     return;
   }
   if (call.connection != nullptr && RepeatsLast(state, *call.connection, cb)) {
     // The repeated callback is not counted. Otherwise the call would also be blamed for the number
     // of its callbacks.
-    return call.Departs("cmap_track_add.notify_fn", "called twice for one change", Shown(cb));
+    return call.DepartsWith("cmap_track_add.notify_fn", "called twice for one change", Shown(cb));
   }
   call.callbacks += 1;
   if (JudgedOutside(state, call, cb)) return;
@@ -254,7 +254,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
   if (match.kind == Match::Kind::kUnknowable) return;
   const Unfounded wrong = WhatIsWrong(state, match);
-  call.Departs(wrong.clause, wrong.outcome, Shown(cb));
+  call.DepartsWith(wrong.clause, wrong.outcome, Shown(cb));
   if (match.kind == Match::Kind::kDeletedTracker && match.change) {
     state.delivery.DropGhostsBefore(c, match.change.Next());
   }

@@ -20,7 +20,7 @@ void NoteConnection(const Call& call) {
     call.Departs(row.handle, call.result,
                  fmt::format("expected CS_OK of {}, because the handle is valid", row.function));
   } else if (call.result == "CS_ERR_LIBRARY" && asks && !c.answered) {
-    call.Departs(connects, call.result, "the first request found no connection");
+    call.DepartsWith(connects, call.result, "the first request found no connection");
   }
 }
 

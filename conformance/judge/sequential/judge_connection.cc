@@ -44,8 +44,8 @@ void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
                                   ? "cmap_initialize_map.handle_identifies"
                                   : "cmap_initialize.handle_identifies";
   if (!state.open_by_name.contains(name)) return call.Conforms(id, "a new handle");
-  call.Departs(id, "the handle of another connection",
-               fmt::format("{} belongs to a connection that is not finalized", name));
+  call.DepartsWith(id, "the handle of another connection",
+                   fmt::format("{} belongs to a connection that is not finalized", name));
   state.derailed = true;
 }
 
@@ -70,8 +70,8 @@ SituationId GoneSituation(const RunState& state) {
 }
 
 void NotReadyThoughGone(const RunState& state, const Call& call) {
-  call.Departs("cmap_fd_get.poll", "not ready though the service is gone",
-               "cmap_dispatch would return at once", GoneSituation(state));
+  call.DepartsWith("cmap_fd_get.poll", "not ready though the service is gone",
+                   "cmap_dispatch would return at once", GoneSituation(state));
 }
 
 }  // namespace
@@ -151,7 +151,8 @@ void JudgeFdGet(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeOk(call);
   if (call.Ok() && !call.Output("fd").starts_with("fd")) {
-    call.Departs("cmap_fd_get.poll", "no descriptor", fmt::format("got fd={}", call.Output("fd")));
+    call.DepartsWith("cmap_fd_get.poll", "no descriptor",
+                     fmt::format("got fd={}", call.Output("fd")));
   }
 }
 
@@ -160,7 +161,7 @@ void JudgePoll(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.Output("ready").find("nval") != std::string_view::npos) {
-    return call.Departs("cmap_fd_get.poll", "no descriptor", "poll says POLLNVAL");
+    return call.DepartsWith("cmap_fd_get.poll", "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
   if (call.surely_dead && !ready) return NotReadyThoughGone(state, call);
@@ -183,8 +184,8 @@ void JudgePoll(RunState& state, const Call& call) {
   if (!ready) return call.Conforms("cmap_fd_get.poll", "not ready");
   if (pending.waiting > 0 || !state.under_way.empty()) return;
   if (pending.ghosts > 0) return call.Records("undocumented.fd_get.deleted_tracker", "ready");
-  call.Departs("cmap_fd_get.poll", "ready without a callback pending",
-               "no callback is pending, so cmap_dispatch would block");
+  call.DepartsWith("cmap_fd_get.poll", "ready without a callback pending",
+                   "no callback is pending, so cmap_dispatch would block");
 }
 
 void JudgeBlockedPoll(RunState& state, const Call& call) {

@@ -161,7 +161,7 @@ void JudgeInvalidMode(const Call& call) {
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
   if (call.waited_ns > 0 && !MayWait(mode, /*callbacks=*/0)) {
-    return call.Departs(
+    return call.DepartsWith(
         ClauseOf(*call.step), "waited",
         fmt::format("the call took {} beside its callbacks", FormatDuration(call.waited_ns)));
   }
@@ -241,12 +241,12 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.finalized) {
-    return call.Departs("cmap_finalize.no_more_callbacks", "blocked",
-                        "the connection was finalized in a callback of this call");
+    return call.DepartsWith("cmap_finalize.no_more_callbacks", "blocked",
+                            "the connection was finalized in a callback of this call");
   }
   if (state.service.SurelyDead(c.epoch)) {
-    return call.Departs(FunctionClauses(Op::kDispatch).dead, "blocked",
-                        "the service is gone and the call never returns");
+    return call.DepartsWith(FunctionClauses(Op::kDispatch).dead, "blocked",
+                            "the service is gone and the call never returns");
   }
   if (!IsDispatchType(mode)) {
     return call.Departs(id, "treated as CS_DISPATCH_BLOCKING",
@@ -254,7 +254,7 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
                         SituationId::kInvalidDispatchType);
   }
   if (!MayWait(mode, call.callbacks)) {
-    return call.Departs(id, "blocked", "this dispatch type may not block");
+    return call.DepartsWith(id, "blocked", "this dispatch type may not block");
   }
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
     return state.lost.PassBy(call, id, "blocked with a callback pending", end_ns);

@@ -21,8 +21,8 @@ bool JudgeBreakdown(const StepObserver& said, const Step& step, std::string_view
     return true;
   }
   if (step.op == Op::kContextSet) {
-    said.Departs("cmap_context_set.untouched", outcome,
-                 "the context points nowhere, and the library must not use it");
+    said.DepartsWith("cmap_context_set.untouched", outcome,
+                     "the context points nowhere, and the library must not use it");
   }
   said.Departs(id, outcome,
                fmt::format("the run ended in {}: {}{}", OpName(step.op), outcome,
@@ -37,14 +37,14 @@ void JudgeBlockedRequest(const ServiceModel& service, const Call& call) {
   const FunctionRow& row = FunctionClauses(call.step->op);
   const bool asks = AsksService(call.step->op);
   if (asks && (call.surely_dead || call.died || service.SurelyDead())) {
-    return call.Departs(row.dead, "blocked", "the service is gone");
+    return call.DepartsWith(row.dead, "blocked", "the service is gone");
   }
   if (asks && (call.perhaps_stopped || service.PerhapsStopped())) {
     return call.Records("undocumented.stopped_service", "waits");
   }
   const bool large = call.step->op == Op::kGet && call.step->buffer_size.value_or(0) >= kMebibyte;
-  call.Departs(row.returns, "blocked", "the call never returns",
-               large ? SituationId::kHugeBuffer : SituationId::kUsual);
+  call.DepartsWith(row.returns, "blocked", "the call never returns",
+                   large ? SituationId::kHugeBuffer : SituationId::kUsual);
 }
 
 // Blames the last call if a real service ended by itself. No request may end it.
@@ -53,8 +53,9 @@ void JudgeServiceEnd(RunState& state, std::string_view detail, const Step* last_
   const std::string_view id = ClauseOf(*last_call);
   if (id.empty()) return;
   StepObserver(state.observations, last_call->id)
-      .Departs(id, detail,
-               fmt::format("the service ended by itself, in {} or before", OpName(last_call->op)));
+      .DepartsWith(
+          id, detail,
+          fmt::format("the service ended by itself, in {} or before", OpName(last_call->op)));
 }
 
 bool JudgeBlocked(RunState& state) {

@@ -79,7 +79,7 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   const SituationId excuse = Excuse(state, iterator);
   const About about(call, "the configuration");
   if (!key.starts_with(iterator.prefix)) {
-    call.Departs("cmap_iter_init.prefix", "a key without the prefix", text, excuse);
+    call.DepartsWith("cmap_iter_init.prefix", "a key without the prefix", text, excuse);
   } else {
     call.Conforms("cmap_iter_init.prefix", kAsDocumented);
   }
@@ -88,9 +88,9 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
     call.Conforms("cmap_iter_next.next", kAsDocumented);
     call.ConformsOnce("cmap_iter_next.key_name", kAsDocumented);
   } else {
-    call.Departs("cmap_iter_next.next", wrong, text, excuse);
+    call.DepartsWith("cmap_iter_next.next", wrong, text, excuse);
     if (wrong == kNoKey && excuse == SituationId::kUsual) {
-      call.Departs("cmap_iter_next.key_name", "a name of no key", text);
+      call.DepartsWith("cmap_iter_next.key_name", "a name of no key", text);
     }
   }
   JudgeKeyType(state, call, key);
@@ -108,12 +108,12 @@ void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
   const bool ended = call.result == "CS_ERR_NO_SECTIONS";
   if (ended && !owed.empty()) {
     const SituationId excuse = Excuse(state, iterator);
-    call.Departs(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_next.next",
-                 "a key left out", owed.front(), excuse);
+    call.DepartsWith(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_next.next",
+                     "a key left out", owed.front(), excuse);
     // The trace does not show whether cmap_iter_init or cmap_iter_next was wrong, so both are
     // blamed.
     if (!iterator.all_keys && excuse == SituationId::kUsual) {
-      call.Departs("cmap_iter_init.iterates", "a key left out", owed.front());
+      call.DepartsWith("cmap_iter_init.iterates", "a key left out", owed.front());
     }
     return;
   }
@@ -155,8 +155,8 @@ void JudgeIterInit(RunState& state, const Call& call) {
   if (!call.Ok()) return;
   const std::string_view name = call.Output("iter");
   if (state.iterators.IsTaken(call.connection, name)) {
-    call.Departs("cmap_iter_init.cmap_iter_handle", "the handle of another iterator",
-                 fmt::format("{} belongs to an iterator that is not finalized", name));
+    call.DepartsWith("cmap_iter_init.cmap_iter_handle", "the handle of another iterator",
+                     fmt::format("{} belongs to an iterator that is not finalized", name));
   } else {
     call.Conforms("cmap_iter_init.cmap_iter_handle", "a new handle");
   }

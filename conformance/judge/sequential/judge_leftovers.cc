@@ -97,7 +97,8 @@ void JudgeLeftovers(RunState& state, std::string_view trace) {
   if (left.empty()) {
     last.Conforms("cmap_finalize.closes", "nothing is left");
   } else {
-    last.Departs("cmap_finalize.closes", "left: " + left, std::string(line), LeftSituation(state));
+    last.DepartsWith("cmap_finalize.closes", "left: " + left, std::string(line),
+                     LeftSituation(state));
   }
   const bool failed_before = state.long_name_given || state.map_failed;
   JudgeSharedFiles(state, last, line, failed_before);

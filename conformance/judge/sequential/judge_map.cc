@@ -164,9 +164,9 @@ void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
 void JudgeWritten(const Call& call) {
   const std::string_view beyond = call.Output("beyond");
   if (!beyond.empty()) {
-    call.Departs("cmap_get.length_checked", "writes behind the value",
-                 fmt::format("{} bytes", beyond),
-                 call.step->buffer_size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual);
+    call.DepartsWith("cmap_get.length_checked", "writes behind the value",
+                     fmt::format("{} bytes", beyond),
+                     call.step->buffer_size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual);
   } else if (call.step->buffer_size) {
     call.Conforms("cmap_get.length_checked", "nothing behind the value");
   }

@@ -67,7 +67,7 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
   const About about(call, "the statistics");
   const bool again = !iterator->given.insert(key).second;
   if (again && !key.starts_with(kConnectionStatistics)) {
-    call.Departs("cmap_iter_next.next", "a key twice", key);
+    call.DepartsWith("cmap_iter_next.next", "a key twice", key);
   }
   if (key.starts_with(iterator->prefix)) {
     return call.Conforms("cmap_iter_init.prefix", kAsDocumented);
@@ -97,7 +97,7 @@ void JudgeStatisticRead(ClearedStatistics& cleared_statistics, const Call& call)
   const std::string& key = *call.step->key;
   if (key.starts_with(kClearPrefix)) {
     if (!call.Ok()) return call.Conforms("cmap_keys.stats.clear", "cannot be read");
-    return call.Departs("cmap_keys.stats.clear", "can be read", key);
+    return call.DepartsWith("cmap_keys.stats.clear", "can be read", key);
   }
   const Statistic* const known = FindStatistic(key);
   if (known == nullptr) return;
@@ -111,9 +111,9 @@ void JudgeStatisticRead(ClearedStatistics& cleared_statistics, const Call& call)
   if (!cleared) return;
   const About about(call, cleared->what);
   if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
-  call.Departs("cmap_keys.stats.clear", "not cleared",
-               fmt::format("{} was {} before {}{} was set, and is now {}", key, cleared->before,
-                           kClearPrefix, cleared->what, *number));
+  call.DepartsWith("cmap_keys.stats.clear", "not cleared",
+                   fmt::format("{} was {} before {}{} was set, and is now {}", key, cleared->before,
+                               kClearPrefix, cleared->what, *number));
 }
 
 void JudgeClearing(RunState& state, const Call& call) {
@@ -149,7 +149,7 @@ void JudgeLongName(const Call& call) {
 // The map of statistics must have only its own keys.
 void JudgeMap(const Call& call, bool right, std::string_view outcome, std::string_view key) {
   if (right) return call.Conforms("cmap_initialize_map.stats", outcome);
-  call.Departs("cmap_initialize_map.stats", "a key of another map", std::string(key));
+  call.DepartsWith("cmap_initialize_map.stats", "a key of another map", std::string(key));
 }
 
 }  // namespace
@@ -191,20 +191,21 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
   const std::string_view key = event.Field("key");
   const std::string_view word = event.Field("event");
   if (!key.starts_with(kStatsPrefix)) {
-    return call.Departs("cmap_initialize_map.stats", "told of another map's key", std::string(key));
+    return call.DepartsWith("cmap_initialize_map.stats", "told of another map's key",
+                            std::string(key));
   }
   if (word != "ADD" && word != "DELETE" && word != "MODIFY") {
-    call.Departs("cmap_track_add.callback.event", "another event", std::string(word));
+    call.DepartsWith("cmap_track_add.callback.event", "another event", std::string(word));
   }
   if (key == kClosedConnections) {
     if (!watches.ToldCount(call.connection, event.Field("track"), event.Field("new"))) {
-      return call.Departs("cmap_keys.stats.tracked_key", "called without a change",
-                          fmt::format("{} is still {}", key, event.Field("new")));
+      return call.DepartsWith("cmap_keys.stats.tracked_key", "called without a change",
+                              fmt::format("{} is still {}", key, event.Field("new")));
     }
     if (!watches.Told(call.connection, News::kChanged)) return;
     if (word == "MODIFY") return call.Conforms("cmap_keys.stats.tracked_key", "called");
-    return call.Departs("cmap_keys.stats.tracked_key", fmt::format("{} for MODIFY", word),
-                        std::string(key));
+    return call.DepartsWith("cmap_keys.stats.tracked_key", fmt::format("{} for MODIFY", word),
+                            std::string(key));
   }
   if (!key.starts_with(kConnectionStatistics) || (word != "ADD" && word != "DELETE")) return;
   const News news = word == "ADD" ? News::kCame : News::kWent;
@@ -221,16 +222,16 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
   for (const News news : watches.TakeOwed(call.connection, call.begun_ns)) {
     const bool key = news == News::kChanged;
     const About about(call, news == News::kCame ? "ADD" : "DELETE");
-    call.Departs(key ? "cmap_keys.stats.tracked_key" : "cmap_keys.stats.tracked_prefix",
-                 "not called",
-                 key ? "a connection was closed, and the tracker of the count was not notified"
-                     : "a connection came or went, and the tracker of the prefix was not notified");
+    call.DepartsWith(
+        key ? "cmap_keys.stats.tracked_key" : "cmap_keys.stats.tracked_prefix", "not called",
+        key ? "a connection was closed, and the tracker of the count was not notified"
+            : "a connection came or went, and the tracker of the prefix was not notified");
   }
   const std::string left = watches.TakeKeyLeft(call.connection, call.begun_ns);
   if (left.empty()) return;
   const About about(call, "DELETE");
-  call.Departs("cmap_keys.stats.tracked_prefix", "not called",
-               "a connection went, and the tracker of the prefix was not notified of " + left);
+  call.DepartsWith("cmap_keys.stats.tracked_prefix", "not called",
+                   "a connection went, and the tracker of the prefix was not notified of " + left);
 }
 
 }  // namespace judge

@@ -36,8 +36,8 @@ void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
     return trackers[named.second].state != Tracker::State::kDeleted;
   });
   if (!taken) return call.Conforms("cmap_track_add.cmap_track_handle", "a new handle");
-  call.Departs("cmap_track_add.cmap_track_handle", "the handle of another tracker",
-               fmt::format("{} belongs to a tracker that was not deleted", name));
+  call.DepartsWith("cmap_track_add.cmap_track_handle", "the handle of another tracker",
+                   fmt::format("{} belongs to a tracker that was not deleted", name));
 }
 
 // Judges a call that must return CS_OK. If it fails beside another tracker, the clause about

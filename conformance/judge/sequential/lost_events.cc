@@ -145,14 +145,14 @@ void LostEvents::Judge() {
       continue;
     }
     const MapChange& change = delivery_.ChangeOf(e);
-    first.call.Departs(
+    first.call.DepartsWith(
         ClauseOfLost(e, survey), "not called",
         fmt::format("no callback for {} of {} in step {}, tracked by step {}",
                     EventWord(change.event), change.key, change.step, delivery_.TrackerOf(e).step));
   }
   for (const Passing& passing : passings_) {
     if (!passing.convicted) continue;
-    passing.call.Departs(passing.clause, passing.outcome, passing.seen, passing.situation);
+    passing.call.DepartsWith(passing.clause, passing.outcome, passing.seen, passing.situation);
   }
 }
 

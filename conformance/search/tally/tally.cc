@@ -62,11 +62,7 @@ std::string Describe(const Observation& seen) {
   std::string text;
   if (!seen.situation.IsUsual()) text = seen.situation.Sentence() + ": ";
   if (seen.detail.empty()) return text + seen.outcome;
-  // Some details, such as "1 bytes", only add to the outcome.
-  const bool whole = seen.conformity != Conformity::kDeparts ||
-                     seen.detail.find("expected") != std::string::npos ||
-                     seen.detail.find(seen.outcome) != std::string::npos;
-  return text + (whole ? "" : seen.outcome + ": ") + seen.detail;
+  return text + (seen.adds_to_outcome ? seen.outcome + ": " : "") + seen.detail;
 }
 
 bool Weighing::Fails(const Judgement& judgement) const {
