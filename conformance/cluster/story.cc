@@ -85,10 +85,9 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
     }
     if (event.kind == EventKind::kStart) quorum_.erase(event.node);
     if (const std::string sentence = stack_.Take(trace, event); !sentence.empty()) {
-      // Most of them begin with the node.
-      const std::string subject = trace.NameOf(event.node) + " ";
-      text += fit_(sentence.starts_with(subject)
-                       ? whole(event.at, event.node, sentence.substr(subject.size()))
+      const size_t subject = trace.NameOf(event.node).size() + 1;
+      text += fit_(StackStory::BeginsWithNode(event)
+                       ? whole(event.at, event.node, sentence.substr(subject))
                        : whole(event.at, kNoNode, sentence));
     }
     const std::string line = StoryOf(trace, event, verbose_);

@@ -8,6 +8,7 @@
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/lines.h"
 #include "conformance/programs/vocabulary.h"
+#include "conformance/search/findings/finding.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/trace/line.h"
@@ -43,8 +44,8 @@ bool EndsItself(const ProgramOutcome& run) {
 
 std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   if (!run.corosync_failed.empty()) {
-    return "corosync itself fails without any fault:\n" +
-           run.errors.substr(std::min(run.errors.find("cmapsim: corosync on "), run.errors.size()));
+    constexpr size_t kMostShown = 8000;
+    return "corosync itself fails without any fault:\n" + WithoutMiddle(run.errors, kMostShown);
   }
   if (const std::string function = HangIn(run); !function.empty()) {
     return "it hangs without any fault: " + function +

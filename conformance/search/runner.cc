@@ -442,10 +442,8 @@ class CheckRun {
     result.plan = at != examples_.end() ? at->second.path : tally.evidence;
     if (at == examples_.end() || !tally.first_failing) return result;
     const CaseFinding& small = at->second;
-    // Notes on repetitions and on expectations stand behind the words of the first case.
-    const std::string first = Describe(tally.first_failing->seen);
-    if (!result.detail.starts_with(first)) return result;
-    result.detail = small.detail + result.detail.substr(first.size());
+    if (result.detail != Describe(tally.first_failing->seen) + result.note) return result;
+    result.detail = small.detail + result.note;
     result.outcome = small.failing.seen.outcome;
     result.steps = small.rank;
     return result;

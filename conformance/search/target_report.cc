@@ -13,6 +13,7 @@ void AddResult(const Result& result, Result& sum) {
   if (IsGraver(WorstOf(result), WorstOf(sum))) {
     sum.situation = result.situation;
     sum.detail = result.detail;
+    sum.note = result.note;
     sum.reason = result.reason;
     sum.plan = result.plan;
   }

@@ -46,7 +46,8 @@ struct Result {
   std::vector<int64_t> parts = {};
   // What came out in `plan`, if `detail` is of this very plan. Otherwise empty.
   std::string outcome = {};
-  size_t steps = 0;  // of `plan`, if it was made smaller
+  size_t steps = 0;       // of `plan`, if it was made smaller
+  std::string note = {};  // on repetitions and expectations; `detail` ends with it
 };
 
 // What all properties saw of one situation of one clause. Situations are the coverage of a check: a

@@ -14,6 +14,11 @@ class StackStory {
  public:
   // Takes each event. The sentence begins with its subject. Empty: there is nothing new to say.
   [[nodiscard]] std::string Take(const ClusterTrace& trace, const ClusterEvent& event);
+  // Whether that subject is the event's node.
+  [[nodiscard]] static bool BeginsWithNode(const ClusterEvent& event) {
+    return event.node != kNoNode && event.kind != EventKind::kResource &&
+           event.kind != EventKind::kOperationFails;
+  }
 
  private:
   // Why each open wish of these nodes has not led to fencing.

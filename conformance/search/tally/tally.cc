@@ -45,6 +45,7 @@ bool Worsen(Result& result, const Judgement& by) {
 void TellOf(const Observation& seen, const std::string& note, Result& result) {
   result.situation = seen.situation.Id();
   result.detail = Describe(seen) + note;
+  result.note = note;
   result.reason.clear();
 }
 
@@ -245,6 +246,7 @@ void Tally::CallFlaky(std::string_view clause, const Failing& shown, const std::
 
 void Tally::AddNote(std::string_view clause, const std::string& note) {
   clauses_.at(clause).result.detail += note;
+  clauses_.at(clause).result.note += note;
 }
 
 }  // namespace search

@@ -96,8 +96,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths) {
   };
   PlanSource source;
   const auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
-  // Nobody has written the plan for the files, so a place in it says nothing.
-  if (!plan) return Error(plan.error().substr(is_of_files ? plan.error().find(": ") + 2 : 0));
+  if (!plan) return Error(plan.error());
   auto notes = CheckStack(*plan);
   if (!notes) return Error(notes.error());
   const std::string own =
