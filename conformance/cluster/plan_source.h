@@ -3,6 +3,7 @@
 //   source.Place(source.steps[2]) == "a.yaml:7: "
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ struct PlanSource {
   std::vector<int> keys = {};          // lines
   std::vector<int> steps = {};
   std::string sbd_file = {};  // that it names
+  // Who starts the daemons of a quorum device. The parser takes kCommands if a command seems to,
+  // unless it is given kCmapsim.
+  enum : uint8_t { kUnknown, kCommands, kCmapsim } device_starter = kUnknown;
 
   [[nodiscard]] std::string Place(int line) const {
     return file + ":" + std::to_string(line) + ": ";

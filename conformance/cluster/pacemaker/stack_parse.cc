@@ -29,7 +29,7 @@ std::map<std::string, std::string> UsualSbd() {
           {"SBD_TIMEOUT_ACTION", "flush,reboot"}};
 }
 
-// Whether a text below the node starts this daemon, and not only its tool or its `pkill`.
+// A guess: whether a text below the node starts this daemon, and not only its tool or its `pkill`.
 bool StartsDaemon(const YamlNode& node, std::string_view daemon) {
   std::string_view before;
   for (std::string_view words = node.text; !words.empty();) {
@@ -231,7 +231,11 @@ class StackReader {
     if (models.empty() || models.back() != "net" || hosts.empty()) return;
     for (const char* const field : {"nodes", "hosts", "programs", "steps"}) {
       for (const char* const daemon : {"corosync-qnetd", "corosync-qdevice"}) {
-        if (map_[field] != nullptr && StartsDaemon(*map_[field], daemon)) return;
+        if (map_[field] == nullptr || !StartsDaemon(*map_[field], daemon) ||
+            source_.device_starter == PlanSource::kCmapsim)
+          continue;
+        source_.device_starter = PlanSource::kCommands;
+        return;
       }
     }
     const std::string& host = hosts.back();

@@ -287,7 +287,8 @@ ErrorOr<int> RunSeveral(const ClusterOptions& options, const ClusterPlanFile& fi
 ErrorOr<int> Cluster(const ClusterOptions& options) {
   if (auto right = CheckVerdictOptions(options.verdict, options.files); !right)
     return Error(right.error());
-  auto file = ReadClusterPlan(options.files);
+  const auto builds = FindBuilds(options.builds);
+  auto file = ReadClusterPlan(options.files, builds);
   if (!file) return Error(file.error());
   ClusterPlan& plan = file->plan;
   for (const auto& [option, path] :
@@ -309,7 +310,6 @@ ErrorOr<int> Cluster(const ClusterOptions& options) {
     return Error(
         "--gdb and --core are for one run; expected a plan, and --seed in place of --runs");
   }
-  const auto builds = FindBuilds(options.builds);
   if (!builds) return Error(builds.error());
   SayNotes(*file, *builds);
   plan.seed = options.seed.value_or(plan.seed);

@@ -75,9 +75,21 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths) {
   return plan;
 }
 
+// False only if a whole run shows that no command does.
+bool MayRegisterDevice(const ClusterPlan& plan, const Builds& builds) {
+  const auto run = RunCluster(plan, builds);
+  return !run || run->trouble ||
+         std::ranges::any_of(run->trace.events, [](const ClusterEvent& event) {
+           const auto* const done = event.If<ev::Effect>();
+           return done != nullptr && (done->effect == CommandEffect::kRegistersDevice ||
+                                      done->effect == CommandEffect::kUsesSockets);
+         });
+}
+
 }  // namespace
 
-ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths) {
+ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
+                                         const ErrorOr<Builds>& builds) {
   // What an example names stands beside it.
   for (std::string& path : paths) {
     if (std::error_code error; !std::filesystem::exists(path, error))
@@ -95,7 +107,13 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths) {
     });
   };
   PlanSource source;
-  const auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
+  auto plan = ParseClusterPlan(*text, is_of_files ? "" : path, names_in, &source);
+  // A command may only mention the device's daemons, as `grep` does.
+  if (source.device_starter == PlanSource::kCommands &&
+      (!plan || (builds && !MayRegisterDevice(*plan, *builds)))) {
+    source = {.device_starter = PlanSource::kCmapsim};
+    plan = ParseClusterPlan(*text, path, names_in, &source);
+  }
   if (!plan) return Error(plan.error());
   auto notes = CheckStack(*plan);
   if (!notes) return Error(notes.error());

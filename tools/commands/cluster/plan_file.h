@@ -1,6 +1,6 @@
 // A cluster's plan as the user gave it.
 //
-//   const auto file = ReadClusterPlan({"a.yaml"});
+//   const auto file = ReadClusterPlan({"a.yaml"}, builds);
 //   SayNotes(*file, builds);
 #pragma once
 
@@ -23,8 +23,9 @@ struct ClusterPlanFile {
   std::vector<std::string> notes = {};  // on the CIB
 };
 // One plan, or the files of a real cluster: its corosync.conf, and perhaps its CIB and the settings
-// of its sbd.
-[[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths);
+// of its sbd. A plan that seems to start its own quorum device runs once, to see whether it does.
+[[nodiscard]] ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
+                                                       const ErrorOr<Builds>& builds);
 
 // Prints a note for each part of the plan that will not have its likely intended effect.
 void SayNotes(const ClusterPlanFile& file, const Builds& builds);

@@ -59,7 +59,7 @@ ClusterPlan NthDrawn(uint64_t seed, int64_t run, DrawOptions options) {
 ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchLine& line, const Builds& builds) {
   std::vector<std::string> paths = {line.plan};
   paths.insert(paths.end(), line.files.begin(), line.files.end());
-  auto file = ReadClusterPlan(paths);
+  auto file = ReadClusterPlan(paths, builds);
   if (file) SayNotes(*file, builds);
   return file;
 }

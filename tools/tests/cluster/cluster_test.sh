@@ -167,6 +167,16 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]] && command -v corosync-qnetd >/dev/null &
   in_order 'beta not quorate: beta' 'beta quorate: beta' '! quorum.split:'
 fi
 
+# A command that only names the device's daemon does not take the device away.
+if command -v corosync-qnetd >/dev/null && command -v corosync-qdevice >/dev/null; then
+  cluster 0 'nodes: [a, b]
+corosync:
+  totem: {transport: udpu, token: 1000}
+  quorum.device: {model: net, votes: 1, net: {host: 10.0.5.5, algorithm: ffsplit, tls: "off"}}
+steps: [{run: echo corosync-qdevice}, {after: 5s, kill: b}]'
+  [[ $(grep ' a .*quorate' <<<"$out" | tail -n 1) == *' a quorate: a' ]] || fail "$last" "$out"
+fi
+
 # --- clusters that never form
 
 cluster 2 "nodes: [a, {name: b, later: true}]
