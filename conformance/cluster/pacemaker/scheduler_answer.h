@@ -41,6 +41,9 @@ class SchedulerAnswer {
   [[nodiscard]] std::optional<bool> HasFailed(const std::string& id) const;
   // Whether the CIB has the primitive, and its meta attributes let it start.
   [[nodiscard]] bool IsEnabled(const std::string& id) const;
+  [[nodiscard]] bool IgnoresQuorum() const {
+    return !IdOfProperty("no-quorum-policy", "ignore").empty();
+  }
   // The property that keeps all resources as they are, or stopped. Empty: there is none.
   [[nodiscard]] std::string WhyAllStopped() const;
   // With the ids of the constraints and settings. `promoted`: it runs, but is not promoted.

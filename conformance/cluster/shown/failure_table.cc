@@ -213,7 +213,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       rest != nullptr ? rest->As<ev::Rest>().rest == Rest::kUnstable : HasUnsettledRing(trace);
   if (is_unstable) sentences.emplace_back("the membership does not settle");
   if (sentences.empty()) sentences = MinorEventsOf(trace);
-  const bool is_down = worst.lasts || !has_quorum;
+  // Resources may run without quorum, as with no-quorum-policy=ignore.
+  const bool is_down = worst.lasts || (!has_quorum && states.all().empty());
   const bool is_ok = clauses.empty() && !is_down && !is_unstable;
   if (clauses.empty()) clauses.emplace_back(is_down ? "down" : is_unstable ? "unstable" : "ok");
   return {failure, sentences.empty() ? "nothing" : fmt::format("{}", fmt::join(sentences, "; ")),

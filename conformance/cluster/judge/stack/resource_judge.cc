@@ -19,7 +19,7 @@ inline namespace cluster {
 namespace {
 
 struct NodeView {
-  bool quorate = false;
+  bool quorate = false;  // or in the end, pacemaker acts as if it were
   NodeSet members = 0;
   std::string output = {};  // of Service::kSimulation
   SchedulerAnswer answer = {};
@@ -207,6 +207,9 @@ class ResourceJudge : public EventJudge {
       return LeaveOutPlaces(
           at, "a node is reset again and again",
           std::ranges::any_of(plan_.resources, has_place) ? Omission::kAsked : Omission::kPartial);
+    }
+    if (Answer().IgnoresQuorum()) {
+      for (NodeView& node : nodes_) node.quorate = node.members != 0;
     }
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {

@@ -30,11 +30,12 @@ class Made : public MadeUpCluster {
     return *this;
   }
   // `proposal`: of crm_simulate on b.
-  std::string AtRest(const std::string& proposal = "", Rest rest = Rest::kAtRest) {
+  std::string AtRest(const std::string& proposal = "", Rest rest = Rest::kAtRest,
+                     const std::string& status = "") {
     constexpr int kIndex = static_cast<int>(Service::kSimulation);
     Event(90, "b",
           ev::Output{Source::kService, kIndex,
-                     "<r><node name='b' online='true'/>" + proposal + "</r>"});
+                     "<r><node name='b' online='true'/>" + proposal + "</r><s>" + status + "</s>"});
     Event(90, "b", ev::Status{Source::kService, kIndex, 0});
     OfAll(90, ev::Rest{rest});
     return Ids("resource.", 90);
@@ -89,6 +90,14 @@ TEST(ResourceJudge, BlamesAFailedStartOnlyIfItWouldWorkNow) {
   EXPECT_EQ(failing.AtRest(), "resource.nowhere/failed-start");
 }
 
+TEST(ResourceJudge, BlamesNoQuorumThatPacemakerIgnores) {
+  Made alone(2);
+  alone.Kill(1, "a").Ring(5, "b", false).Event(6, "b", ev::OperationFails{"start", "vip", "error"});
+  EXPECT_EQ(Made(alone).AtRest(), "");
+  EXPECT_EQ(alone.AtRest("", Rest::kAtRest, "<cluster_options no-quorum-policy='ignore'/>"),
+            "resource.nowhere/failed-start");
+}
+
 TEST(ResourceJudge, HoldsAResourceToWhatThePlanSays) {
   const auto moved = [](const std::string& fields) {
     return Made(2, fields).Vip(5, "a", kStopping).Vip(6, "a", kStopped).Vip(15, "b", kStarted);
@@ -123,6 +132,14 @@ TEST(FailureTable, HasTheLongestOutage) {
                 .outage,
             "3.0 s");
   EXPECT_EQ(RowOf(Made(2)).course, "nothing");
+}
+
+TEST(FailureTable, CallsNoClusterDownWhoseResourcesRunWithoutQuorum) {
+  Made alone(2);
+  alone.Event(0, "a", ev::Coordinator{true}).Kill(1, "b").Ring(3, "a", false);
+  EXPECT_EQ(RowOfFailure("x", alone.Judged(90), "resource.*").verdict, "ok");
+  EXPECT_EQ(RowOfFailure("x", alone.Vip(4, "a", kStopped).Judged(90), "resource.*").verdict,
+            "down");
 }
 
 TEST(FailureTable, TellsOneFencingOnce) {
