@@ -119,18 +119,27 @@ std::string SchedulerAnswer::WhyAllStopped() const {
   return {};
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseInAttributes(Path path, bool promoted) const {
+SchedulerAnswer::Path SchedulerAnswer::MetaAttributesOf(Path path) const {
   if (const XmlElement* const defaults = configuration_.Child("rsc_defaults"))
     path.push_back(defaults);
+  Path pairs;
   std::set<std::string> names;  // an inner attribute overrides an outer one
   for (const XmlElement* const element : path) {
     for (const XmlElement& set : element->children) {
       for (const XmlElement& pair : set.children) {
         if (set.name == "meta_attributes" && set.Child("rule") == nullptr &&
-            names.insert(pair.Get("name")).second && PreventsStart(pair, promoted))
-          return {"it has " + pair.Get("name") + "=" + pair.Get("value"), pair.Get("id")};
+            names.insert(pair.Get("name")).second)
+          pairs.push_back(&pair);
       }
     }
+  }
+  return pairs;
+}
+
+SchedulerAnswer::Cause SchedulerAnswer::CauseInAttributes(const Path& path, bool promoted) const {
+  for (const XmlElement* const pair : MetaAttributesOf(path)) {
+    if (PreventsStart(*pair, promoted))
+      return {"it has " + pair->Get("name") + "=" + pair->Get("value"), pair->Get("id")};
   }
   return {};
 }
@@ -182,9 +191,13 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std:
     for (const XmlElement* const own : history->All("resource_history", "id", path[0]->Get("id"))) {
       const int failures = ScoreIn(own->Get("fail-count"));
       const int most = ScoreIn(own->Get("migration-threshold"));
-      if (most > 0 && failures >= most)
-        return {"it has failed",
-                failures == kInfiniteScore ? "start-failure-is-fatal" : "migration-threshold"};
+      if (most <= 0 || failures < most) continue;
+      if (failures == kInfiniteScore) return {"it has failed", "start-failure-is-fatal"};
+      std::string setting = "migration-threshold";
+      for (const XmlElement* const pair : MetaAttributesOf(path)) {
+        if (pair->Get("name") == "migration-threshold") setting = pair->Get("id");
+      }
+      return {"it has failed", setting};
     }
   }
   return CauseInOthers(path, node, promoted);

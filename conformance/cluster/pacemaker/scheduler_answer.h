@@ -31,9 +31,8 @@ class SchedulerAnswer {
 
   // Whether crm_simulate has answered.
   [[nodiscard]] bool exists() const { return !online_.empty(); }
-  [[nodiscard]] bool Starts(const std::string& id) const {
-    return starts_.contains(id);
-  }  // or promotes
+  // Or promotes.
+  [[nodiscard]] bool Starts(const std::string& id) const { return starts_.contains(id); }
   [[nodiscard]] bool Fences(const std::string& node) const { return fences_.contains(node); }
   // The nodes on which a primitive, a group or a clone runs.
   [[nodiscard]] std::set<std::string> NodesOf(const std::string& id, bool promoted = false) const;
@@ -55,7 +54,8 @@ class SchedulerAnswer {
 
   std::set<std::string> ReadPlaces(const XmlElement& resource, bool promoted);
   [[nodiscard]] std::string IdOfProperty(const std::string& name, const std::string& value) const;
-  [[nodiscard]] Cause CauseInAttributes(Path path, bool promoted) const;
+  [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
+  [[nodiscard]] Cause CauseInAttributes(const Path& path, bool promoted) const;
   [[nodiscard]] Cause CauseEverywhere(const Path& path, bool promoted) const;
   [[nodiscard]] Cause CauseOnNode(const Path& path, const std::string& node, bool promoted) const;
   [[nodiscard]] Cause CauseInOthers(const Path& path, const std::string& node, bool promoted) const;

@@ -10,7 +10,11 @@ tells() { [[ $(tr -s '\n ' ' ' <<<"$out") == *"$1"* ]] || fail "$last" "expected
 # --- each resource has another reason
 
 primitives() { printf '<primitive id="%s" class="ocf" provider="heartbeat" type="Dummy"/>' "$@"; }
-sed -e "s|</resources>|$(primitives near later far ticketed)<group id=\"pair\">$(primitives first second)</group>$(primitives last)&|" \
+with_meta() {
+  primitives "$1" | sed "s|/>|><meta_attributes id=\"$1-m\"><nvpair id=\"$1-set\" name=\"$2\" value=\"$3\"/></meta_attributes></primitive>|"
+}
+sed -e "s|</resources>|$(with_meta spare target-role Stopped)$(with_meta frail migration-threshold 1)&|" \
+  -e "s|</resources>|$(primitives near later far ticketed)<group id=\"pair\">$(primitives first second)</group>$(primitives last)&|" \
   -e 's|<constraints/>|<constraints>\
     <rsc_location id="home" rsc="vip" node="alpha" score="50"/>\
     <rsc_colocation id="with-vip" rsc="near" with-rsc="vip" score="INFINITY"/>\
@@ -20,7 +24,10 @@ sed -e "s|</resources>|$(primitives near later far ticketed)<group id=\"pair\">$
 with_cib 0 many.xml 'steps:
   - {run: crm_resource --ban -r vip -N alpha; crm_resource -r first --meta -p target-role -v Stopped}
   - {after: 1s, run: crm_attribute -N beta -n standby -v on}
-  - {fail: ipmi-beta}'
+  - {fail: ipmi-beta}
+  - {after: 5s, run: crm_resource --fail -r frail -N alpha}'
+tells 'spare stays stopped: it has target-role=Stopped (spare-set)'
+tells 'frail runs nowhere: it has failed on alpha (frail-set)'
 tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha), standby is set on beta (nodes-2-standby)'
 tells 'near runs nowhere: it lacks vip on alpha (with-vip)'
 tells 'far runs nowhere: it must avoid last on alpha (not-with-last)'

@@ -241,7 +241,10 @@ class ResourceJudge : public EventJudge {
       }
       if (runs && (!resource.is_promotable || state.now().promoted != 0)) continue;
       const auto reason = ReasonOfAbsence(resource, state, fencing_fails);
-      if (reason.first.empty() && !resource.is_enabled) continue;
+      if (reason.first.empty() && !resource.is_enabled) {
+        TellOfDisabled(at, resource.id);
+        continue;
+      }
       verdicts_.Note({at, ev::Stopped{.id = resource.id}});
       missing[reason].push_back(runs ? resource.id + " (promoted)" : resource.id);
     }
@@ -262,12 +265,19 @@ class ResourceJudge : public EventJudge {
     GiveUp("pacemaker has started no resource" + (why.empty() ? "" : ", since " + why));
   }
 
+  // It has been so from the start, so it is no outage.
+  void TellOfDisabled(TimeAndNode at, const std::string& id) {
+    if (Answer().exists())
+      verdicts_.Remark(at, id + " stays stopped: " + Answer().WhyStopped(id, false));
+  }
+
   void TellOfDevice(TimeAndNode at, const PlannedResource& resource) {
     const std::string& device = resource.id;
+    if (!resource.is_enabled) return TellOfDisabled(at, device);
     const auto runs = [&](const NodeView& node) { return !node.answer.NodesOf(device).empty(); };
     // Without quorum everything stops, which the summary says anyway.
-    if (resource.is_enabled && Answer().exists() &&
-        std::ranges::any_of(nodes_, &NodeView::quorate) && std::ranges::none_of(nodes_, runs)) {
+    if (Answer().exists() && std::ranges::any_of(nodes_, &NodeView::quorate) &&
+        std::ranges::none_of(nodes_, runs)) {
       verdicts_.Note({at, ev::Stopped{true, Answer().HasFailed(device).value_or(false), device}});
       return verdicts_.Remark(
           at, "the fence device " + device + " is stopped: " + Answer().WhyStopped(device, false));
