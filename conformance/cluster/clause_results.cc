@@ -64,10 +64,11 @@ Verdict VerdictOfRun(const std::vector<ClauseResult>& results) {
                                                                 : Verdict::kSkipped;
 }
 
-std::vector<std::string> FormatClauseResults(const std::vector<ClauseResult>& results) {
+std::vector<std::string> FormatClauseResults(const std::vector<ClauseResult>& results,
+                                             std::string_view glob) {
   InOrder<std::string, std::string> clauses;
   for (const ClauseResult& result : results)
-    AddListed(clauses[WordsOfResult(result)], result.clause);
+    AddListed(clauses[WordsOfResult(result)], SelectedId(result.clause, glob));
   std::vector<std::string> lines;
   for (auto& [words, ids] : clauses) lines.push_back(ids.append(": ").append(words));
   return lines;

@@ -33,8 +33,8 @@ struct ClauseResult {
 // kFail; kSkipped if an expectation of the plan, or each clause, was not judged; or kPass.
 [[nodiscard]] Verdict VerdictOfRun(const std::vector<ClauseResult>& results);
 // One line for all clauses with the same result: "members.prompt, members.stable: held".
-[[nodiscard]] std::vector<std::string> FormatClauseResults(
-    const std::vector<ClauseResult>& results);
+[[nodiscard]] std::vector<std::string> FormatClauseResults(const std::vector<ClauseResult>& results,
+                                                           std::string_view glob = "*");
 // What was left out, for a last line: "the end is not judged: ...". `results`: of the trace.
 [[nodiscard]] std::string FormatOmissions(const ClusterTrace& trace,
                                           const std::vector<ClauseResult>& results);

@@ -52,7 +52,10 @@ TEST(ClauseResults, DecideTheVerdictOfARun) {
   EXPECT_EQ(verdict(Three().Step(2, "run: x, status: 0").Kill(2, "a"), "[cd]*"), Verdict::kSkipped);
   const MadeUpCluster crashed = Three().Event(2, "a", ev::End{SIGSEGV});
   EXPECT_EQ(verdict(crashed, "daemon.*"), Verdict::kFail);
-  EXPECT_EQ(verdict(crashed, "daemon.crash/SIGBUS"), Verdict::kPass);
+  const std::string other = "daemon.crash/SIGBUS";
+  EXPECT_EQ(verdict(crashed, other), Verdict::kPass);
+  EXPECT_EQ(FormatClauseResults(ResultsOfClauses(crashed.Judged(9), other), other).at(0),
+            other + ": held");
   EXPECT_EQ(MadeUpCluster(3, "", "allow: daemon.crash")
                 .Event(2, "a", ev::End{SIGSEGV})
                 .ResultOf("daemon.crash"),

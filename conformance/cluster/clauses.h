@@ -26,6 +26,10 @@ struct ClusterClause {
 [[nodiscard]] inline std::string_view ClauseOfId(std::string_view id) {
   return id.substr(0, id.find('/'));
 }
+// The clause, with the circumstances that the glob selects: "group.gap/were-*".
+[[nodiscard]] inline std::string SelectedId(std::string_view clause, std::string_view glob) {
+  return std::string(clause).append(glob.substr(ClauseOfId(glob).size()));
+}
 // The sentences of votequorum(5). They have a register of their own, because no check of CMAP
 // judges them.
 [[nodiscard]] const ClauseRegister& VotequorumClauses();

@@ -104,8 +104,8 @@ std::vector<std::string> FormatSelectedClauses(const ClusterResults& results) {
   std::vector<std::string> lines;
   if (results.glob == "*") return lines;
   for (const auto& [clause, runs] : results.clauses) {
-    lines.push_back(
-        fmt::format("{}: broken in {} of {}", clause, runs.failing, Count(runs.judged, "run")));
+    lines.push_back(fmt::format("{}: broken in {} of {}", SelectedId(clause, results.glob),
+                                runs.failing, Count(runs.judged, "run")));
     if (runs.judged < results.runs)
       lines.back() +=
           fmt::format("; not judged in {} more, as when {}", results.runs - runs.judged, runs.why);

@@ -99,7 +99,8 @@ void SayResults(const ClusterOptions& options, const ClusterRun& run,
     return options.verdict.clause == "*" &&
            (run.trouble || result.is_judged() || result.verdict == Verdict::kNotReached);
   });
-  for (const std::string& line : FormatClauseResults(results)) Inform("cmapsim: " + line);
+  for (const std::string& line : FormatClauseResults(results, options.verdict.clause))
+    Inform("cmapsim: " + line);
 }
 
 // Writes the trace and the last line, and returns the exit status. `seed`: if it is not the plan's.

@@ -143,7 +143,7 @@ ErrorOr<void> WriteJunit(const VerdictOptions& options, const ClusterResults& re
                                {{"message", cause.id + ": " + cause.detail}, {"type", "finding"}},
                                "# replay: " + cause.replay + "\n" + cause.plan);
     }
-    suite.AddCase(std::string(clause.id), elements);
+    suite.AddCase(SelectedId(clause.id, results.glob), elements);
   }
   const std::string error =
       JunitElement("error", {{"message", results.trouble}, {"type", "not complete"}});
