@@ -126,6 +126,8 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{wait: 5s, heal: all}]\nuntil: 3s", "4:8: this time is before the last step"},
       {"steps: [{kill: beta, for: 1s}]", "3:22: `kill` has no field `for`; expected `kill: NODES`"},
       {"steps: [{freez: beta, for: 1s}]", R"(did you mean "freeze"?)"},
+      {"steps: [{freeze: beta, fro: 1s}]", R"(did you mean "for"?)"},
+      {"steps: [{wehn: gather, cut: beta}]", R"(did you mean "when"?)"},
       {"steps: [{run: x, print: y}]", R"(did you mean "prints"?)"},
       {"steps: [{at: 5s, kill: beta}]", "3:10: `at` belongs to `when`; a time is `after`"},
       {"steps: [{kill: beta, stop: beta}]", "3:9: has kill, stop; expected a step for each"},

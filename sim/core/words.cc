@@ -16,8 +16,13 @@ constexpr size_t kLongestQuoted = 60;
 // No known word is longer, and the time of Distance grows with the product of both lengths.
 constexpr size_t kLongestGuess = 64;
 
-// Levenshtein's distance: how many letters to insert, delete or replace.
+// Levenshtein's distance: how many letters to insert, delete or replace. A word that only has two
+// neighbours swapped has the distance 1.
 size_t Distance(std::string_view left, std::string_view right) {
+  const auto at = static_cast<size_t>(std::ranges::mismatch(left, right).in1 - left.begin());
+  std::string swapped(left);
+  if (at + 1 < left.size()) std::swap(swapped[at], swapped[at + 1]);
+  if (swapped != left && swapped == right) return 1;
   std::vector<size_t> row(right.size() + 1);
   std::iota(row.begin(), row.end(), size_t{0});
   for (size_t i = 0; i < left.size(); ++i) {

@@ -15,6 +15,7 @@ TEST(Words, ATypingMistakeFindsItsWord) {
   EXPECT_EQ(NearestWord("dispatsh", kKnown), "dispatch");
   EXPECT_EQ(NearestWord("trackadd", kKnown), "track_add");
   EXPECT_EQ(NearestWord("slep", kKnown), "sleep");
+  EXPECT_EQ(NearestWord("ste", kKnown), "set");
   EXPECT_EQ(NearestWord("Set", kKnown), "set");
 }
 

@@ -249,7 +249,15 @@ class ClusterReader {
 
   void ReadStep(const YamlNode& node, std::span<const std::string_view> names) {
     if (plan_.steps.size() == kMostSteps) Fail(node, "one step too many; expected at most 2000");
-    const FieldMap map(node, names, "a step");
+    // Of equally near words, the first is suggested. So the step's own fields come first.
+    std::vector<std::string_view> nearest_first;
+    for (size_t i = 0; i < node.children.size(); i += 2) {
+      const StepRow* const named = FindStepRow(node.children[i].text);
+      for (size_t j = 1; named != nullptr && j < named->fields.size(); ++j)
+        AddIfNew(named->fields[j].name, nearest_first);
+    }
+    for (const std::string_view name : names) AddIfNew(name, nearest_first);
+    const FieldMap map(node, nearest_first, "a step");
     const StepRow& row = ReadVerb(node, map);
     for (const std::string_view name : names) {
       if (map[name] == nullptr) continue;
