@@ -79,7 +79,7 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
                 const std::string& overview) {
   auto word = std::make_shared<std::string>();
   CommandLine& help = line.AddSubcommand("help", "Print this help, or the help of a command");
-  help.AddOption("command", *word, "Name of a command").TypeName("COMMAND");
+  help.AddOption("command", "COMMAND", *word, "Name of a command");
   return {&help, [&commands, &overview, word] {
             const Command* command = FindCommand(commands, *word);
             if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);

@@ -152,26 +152,19 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
   CommandLine& check = line.AddSubcommand(
       "check", "Check a client library against the promises of the manual pages");
   AddCheckOptions(check, options->check);
-  check.AddOption("--format", options->format, "Format of the results (default: table)")
-      .OneOf({"table", "json", "junit"});
-  check
-      .AddOption("--output", options->output,
-                 "Write the results to PATH (default: standard output)")
-      .TypeName("PATH");
-  check
-      .AddOption("--findings", options->check.findings_folder,
-                 "Directory for the findings, with a subdirectory for each build and seed "
-                 "(default: cmapsim-findings)")
-      .TypeName("DIR");
-  check
-      .AddOption("--baseline", options->baseline,
-                 "Report what changed since these results (--format=json); only new failures then "
-                 "give status 1")
-      .TypeName("OLD.json");
-  check
-      .AddOption("--update-expectations", options->update_expectations,
-                 "Write new expectations to FILE: those that were used, with what this run showed")
-      .TypeName("FILE");
+  check.AddChoice("--format", {"table", "json", "junit"}, options->format,
+                  "Format of the results (default: table)");
+  check.AddOption("--output", "PATH", options->output,
+                  "Write the results to PATH (default: standard output)");
+  check.AddOption("--findings", "DIR", options->check.findings_folder,
+                  "Directory for the findings, with a subdirectory for each build and seed "
+                  "(default: cmapsim-findings)");
+  check.AddOption("--baseline", "OLD.json", options->baseline,
+                  "Report what changed since these results (--format=json); only new failures then "
+                  "give status 1");
+  check.AddOption(
+      "--update-expectations", "FILE", options->update_expectations,
+      "Write new expectations to FILE: those that were used, with what this run showed");
   check.AddFlag("--bisect", options->bisect,
                 "Exit with 125 instead of 2, so that `git bisect run` skips the commit");
   check.AddFlag("-v", options->verbose,

@@ -283,17 +283,14 @@ class Check {
 
 void AddCheckOptions(CommandLine& command, CheckOptions& options) {
   AddTargetOptions(command, options.target);
-  command.AddOption("--service", options.service, "Service to run against (default: both)")
-      .OneOf({"sim", "corosync", "served", "both"});
-  command.AddOption("--transport", options.transport, "Transport of libqb (default: both)")
-      .OneOf({"shm", "socket", "both"});
-  command
-      .AddOption("--expectations", options.expectations,
-                 "Known departures of the target (default: those of corosync 3.1)")
-      .TypeName("FILE");
-  command
-      .AddOption("--clause", options.clause, "Check only the clauses whose id matches (default: *)")
-      .TypeName("GLOB");
+  command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
+                    "Service to run against (default: both)");
+  command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
+                    "Transport of libqb (default: both)");
+  command.AddOption("--expectations", "FILE", options.expectations,
+                    "Known departures of the target (default: those of corosync 3.1)");
+  command.AddOption("--clause", "GLOB", options.clause,
+                    "Check only the clauses whose id matches (default: *)");
   command
       .AddParsed(
           "--seed", [&options](const std::string& text) { return ParseSeed(text, options.seed); },
@@ -301,16 +298,14 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
       .TypeName("N");
   command
       .AddOption(
-          "--cases", options.cases,
+          "--cases", "N", options.cases,
           "Cases for each target (default: 10000 simulated, 1000 live, and up to a fifth more "
           "where evidence is missing)")
-      .InRange(int64_t{1}, int64_t{1'000'000'000})
-      .TypeName("N");
+      .InRange(int64_t{1}, int64_t{1'000'000'000});
   command
-      .AddOption("--shrink-seconds", options.shrink_seconds,
+      .AddOption("--shrink-seconds", "N", options.shrink_seconds,
                  "Time for shrinking the plans of findings, in seconds (default: 10)")
-      .InRange(0.0, 86400.0)
-      .TypeName("N");
+      .InRange(0.0, 86400.0);
 }
 
 int CheckOutcome::status() const {

@@ -108,20 +108,7 @@ CommandOption& CommandOption::EachTakesOne() {
   return *this;
 }
 
-// The help does not show validators. So the type's name lists the words, and the help text gives
-// the range.
-
-CommandOption& CommandOption::OneOf(std::vector<std::string> words) {
-  TypeName(fmt::to_string(fmt::join(words, "|")));
-  option_->check(CLI::Validator(
-      [words = std::move(words)](const std::string& text) {
-        const std::vector<std::string_view> known(words.begin(), words.end());
-        if (std::find(known.begin(), known.end(), text) != known.end()) return std::string();
-        return Quoted(text) + " is unknown; " + Suggestion(text, known);
-      },
-      ""));
-  return *this;
-}
+// The help does not show validators. So the help text gives the range.
 
 CommandOption& CommandOption::InRange(int64_t least, int64_t most) {
   option_->check(Between(least, most));
@@ -153,6 +140,25 @@ CommandOption CommandLine::AddOption(const std::string& name, Variable value,
                                      const std::string& help) {
   return CommandOption(
       std::visit([&](auto each) { return app_->add_option(name, each.get(), help); }, value));
+}
+
+CommandOption CommandLine::AddOption(const std::string& name, const std::string& type_name,
+                                     Variable value, const std::string& help) {
+  return AddOption(name, value, help).TypeName(type_name);
+}
+
+void CommandLine::AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
+                            const std::string& help) {
+  // The help does not show validators. So the type's name lists the words.
+  CLI::Option* const option =
+      AddOption(name, fmt::to_string(fmt::join(words, "|")), value, help).option_;
+  option->check(CLI::Validator(
+      [words = std::move(words)](const std::string& text) {
+        const std::vector<std::string_view> known(words.begin(), words.end());
+        if (std::find(known.begin(), known.end(), text) != known.end()) return std::string();
+        return Quoted(text) + " is unknown; " + Suggestion(text, known);
+      },
+      ""));
 }
 
 CommandOption CommandLine::AddParsed(const std::string& name,

@@ -2,8 +2,8 @@
 //
 //   CommandLine line("what the command does", "cmapsim");
 //   CommandLine& run = line.AddSubcommand("run", "run a program in a world");
-//   run.AddOption("--plan", options.plan, "faults and first keys").TypeName("FILE");
-//   run.AddOption("program", options.program, "the program").Required().TypeName("PROGRAM ARG...");
+//   run.AddOption("--plan", "FILE", options.plan, "faults and first keys");
+//   run.AddOption("program", "PROGRAM ARG...", options.program, "the program").Required();
 //   if (const auto status = line.Parse(argc, argv)) return *status;
 //   if (run.parsed()) ...
 //
@@ -40,13 +40,12 @@ class CommandOption {
   CommandOption& TypeName(const std::string& name);
   // For a list: each value needs its own option, as in `--env A=1 --env B=2`.
   CommandOption& EachTakesOne();
-  // Its value is one of these words, which the help lists.
-  CommandOption& OneOf(std::vector<std::string> words);
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);
   CommandOption& InRange(double least, double most);
 
  private:
+  friend class CommandLine;
   CLI::Option* option_;
 };
 
@@ -64,8 +63,14 @@ class CommandLine {
   using AnyVariable = std::variant<std::reference_wrapper<T>...>;
   using Variable = AnyVariable<std::string, std::vector<std::string>, int, int64_t,
                                std::optional<uint64_t>, double>;
-  // Parse writes the value. A name without dashes makes a positional argument.
+  // Parse writes the value. A name without dashes makes a positional argument. `type_name` is the name of the value in the help.
+  CommandOption AddOption(const std::string& name, const std::string& type_name, Variable value,
+                          const std::string& help);
+  // The help shows CLI11's name of the type, such as TEXT.
   CommandOption AddOption(const std::string& name, Variable value, const std::string& help);
+  // The value is one of `words`, which the help lists.
+  void AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
+                 const std::string& help);
   // The error of `parse` says what is wrong with the text.
   CommandOption AddParsed(const std::string& name,
                           std::function<ErrorOr<void>(const std::string&)> parse,

@@ -44,12 +44,10 @@ Command AddCompare(CommandLine& line) {
   auto options = std::make_shared<CompareOptions>();
   CommandLine& compare =
       line.AddSubcommand("compare", "Report what changed between the results of two checks");
-  compare.AddOption("OLD.json", options->before, "Results of the earlier check")
-      .Required()
-      .TypeName("OLD.json");
-  compare.AddOption("NEW.json", options->after, "Results of the later check")
-      .Required()
-      .TypeName("NEW.json");
+  compare.AddOption("OLD.json", "OLD.json", options->before, "Results of the earlier check")
+      .Required();
+  compare.AddOption("NEW.json", "NEW.json", options->after, "Results of the later check")
+      .Required();
   compare.SetFooter(
       "Both files are written by `cmapsim check --format=json --output=PATH`.\n"
       "The exit status is 1 if something is newly failing, and 2 if the files cannot be compared "

@@ -202,26 +202,20 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   options->findings_folder = findings_folder;
   CommandLine& fuzz =
       line.AddSubcommand("fuzz", "Search for combinations of faults that break a program");
-  fuzz.AddOption("--runs", options->runs,
-                 "How many runs (default: as many as --for allows, which is 1m)")
-      .TypeName("N");
-  fuzz.AddOption("--seed", options->given_seed, "Seed of the generated faults (default: 1)")
-      .TypeName("N");
-  fuzz.AddOption("--jobs", options->jobs, "Runs at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256})
-      .TypeName("N");
+  fuzz.AddOption("--runs", "N", options->runs,
+                 "How many runs (default: as many as --for allows, which is 1m)");
+  fuzz.AddOption("--seed", "N", options->given_seed, "Seed of the generated faults (default: 1)");
+  fuzz.AddOption("--jobs", "N", options->jobs, "Runs at a time (default: 2)")
+      .InRange(int64_t{1}, int64_t{256});
   fuzz.AddOption(
-          "--corpus", options->corpus,
-          "Directory of cases that showed new behaviour; it is read at the start, and extended")
-      .TypeName("DIR");
-  fuzz.AddOption("--output", options->output,
-                 "Directory for the findings (default: cmapsim-findings)")
-      .TypeName("DIR");
+      "--corpus", "DIR", options->corpus,
+      "Directory of cases that showed new behaviour; it is read at the start, and extended");
+  fuzz.AddOption("--output", "DIR", options->output,
+                 "Directory for the findings (default: cmapsim-findings)");
   AddProgramOptions(fuzz, options->program);
   AddWritableOption(fuzz);
-  fuzz.AddOption("--expectations", options->program.expectations.file,
-                 "What is expected of every run, and known findings")
-      .TypeName("FILE");
+  fuzz.AddOption("--expectations", "FILE", options->program.expectations.file,
+                 "What is expected of every run, and known findings");
   fuzz.SetFooter(
       "The same seed and the same corpus give the same runs.\n\n"
       "Examples:\n"

@@ -37,15 +37,12 @@ ErrorOr<std::string> VersionOfInstalled() {
 }  // namespace
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options) {
-  command.AddOption("plan", options.plan, "File of the plan; - reads standard input")
-      .Required()
-      .TypeName("PLAN");
+  command.AddOption("plan", "PLAN", options.plan, "File of the plan; - reads standard input")
+      .Required();
   AddTargetOptions(command, options.target);
   command.AllowAlone("--corosync", kMachinesCorosync);
-  command
-      .AddOption("--service", options.service,
-                 "Service to run against (default: sim; with --corosync[=BUILD] corosync)")
-      .OneOf({"sim", "corosync", "served"});
+  command.AddChoice("--service", {"sim", "corosync", "served"}, options.service,
+                    "Service to run against (default: sim; with --corosync[=BUILD] corosync)");
 }
 
 ErrorOr<Plan> ReadPlan(const std::string& path) {

@@ -189,20 +189,15 @@ Command AddReplay(CommandLine& line) {
   options->run.target.versioned = false;
   CommandLine& replay = line.AddSubcommand("replay", "Run a plan and print its trace and digest");
   AddPlanOptions(replay, options->run);
-  replay
-      .AddOption("--level", options->level,
-                 "Level of the trace: api, or host, which adds interposed calls and the schedule "
-                 "(default: host)")
-      .OneOf({"host", "api"});
-  replay
-      .AddOption("--expect", options->expect,
-                 "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "
-                 "status is 1 for any other")
-      .TypeName("ENDING|DIGEST");
-  replay
-      .AddOption("--config", options->configuration,
-                 "For programs: the configuration of --corosync")
-      .TypeName("FILE");
+  replay.AddChoice("--level", {"host", "api"}, options->level,
+                   "Level of the trace: api, or host, which adds interposed calls and the schedule "
+                   "(default: host)");
+  replay.AddOption(
+      "--expect", "ENDING|DIGEST", options->expect,
+      "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "
+      "status is 1 for any other");
+  replay.AddOption("--config", "FILE", options->configuration,
+                   "For programs: the configuration of --corosync");
   AddDebugOptions(replay, options->debug);
   replay.TakeProgram(options->program);
   replay.SetFooter(

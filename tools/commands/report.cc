@@ -71,14 +71,11 @@ Command AddReport(CommandLine& line) {
   auto options = std::make_shared<ReportOptions>();
   CommandLine& report =
       line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
-  report.AddOption("results", options->results, "Files of results")
-      .Required()
-      .TypeName("RESULT.json...");
-  report.AddOption("--format", options->format, "Format of the report (default: html)")
-      .OneOf({"html", "markdown", "perfetto"});
-  report
-      .AddOption("--output", options->output, "Write the report to PATH (default: standard output)")
-      .TypeName("PATH");
+  report.AddOption("results", "RESULT.json...", options->results, "Files of results").Required();
+  report.AddChoice("--format", {"html", "markdown", "perfetto"}, options->format,
+                   "Format of the report (default: html)");
+  report.AddOption("--output", "PATH", options->output,
+                   "Write the report to PATH (default: standard output)");
   report.SetFooter(
       "The results are written by `cmapsim check --format=json --output=PATH`,\n"
       "and by `cmapsim sweep` and `cmapsim fuzz` of a program with --json=PATH.\n"

@@ -260,18 +260,16 @@ int Run(const RunOptions& options) {
 Command AddRun(CommandLine& line) {
   auto options = std::make_shared<RunOptions>();
   CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on a virtual clock");
-  run.AddOption("--plan", options->plan,
-                "Plan with faults, initial keys, and the steps of others; - reads standard input")
-      .TypeName("FILE");
-  run.AddOption("--seed", options->seed, "Seed, instead of the plan's").TypeName("N");
-  run.AddOption("--trace", options->trace, "Write the trace to PATH, with interposed calls")
-      .TypeName("PATH");
+  run.AddOption("--plan", "FILE", options->plan,
+                "Plan with faults, initial keys, and the steps of others; - reads standard input");
+  run.AddOption("--seed", "N", options->seed, "Seed, instead of the plan's");
+  run.AddOption("--trace", "PATH", options->trace,
+                "Write the trace to PATH, with interposed calls");
   run.AddFlag("--nth", options->list_calls,
               "Number each interposed call in the trace, as `nth` of a fault counts it");
-  run.AddOption("--env", options->variables,
+  run.AddOption("--env", "NAME=VALUE", options->variables,
                 "Give the program this variable; NAME alone takes its value here. Repeatable")
-      .EachTakesOne()
-      .TypeName("NAME=VALUE");
+      .EachTakesOne();
   run.AddFlag("--real-time", options->real_time, "Let virtual time pass no faster than real time");
   AddBoundOptions(run, options->bounds);
   run.AddFlag("--pass-status", options->pass_status,
@@ -283,16 +281,15 @@ Command AddRun(CommandLine& line) {
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
   run.Ignore({"--world", "--virtual-host"});
-  run.AddOption("--world-log", options->world_log, "Write each system call of a world to PATH")
-      .TypeName("PATH");
-  run.AddOption("--same-as", options->same_as,
-                "Name the first system call that differs from an earlier --world-log")
-      .TypeName("FILE");
+  run.AddOption("--world-log", "PATH", options->world_log,
+                "Write each system call of a world to PATH");
+  run.AddOption("--same-as", "FILE", options->same_as,
+                "Name the first system call that differs from an earlier --world-log");
   AddDebugOptions(run, options->debug);
   AddCorosyncOptions(run, options->corosync);
-  run.AddOption("program", options->program, "After --: the program and its arguments")
-      .Required()
-      .TypeName("PROGRAM ARG...");
+  run.AddOption("program", "PROGRAM ARG...", options->program,
+                "After --: the program and its arguments")
+      .Required();
   run.SetFooter(
       "Standard error says how the run ended.\n\n"
       "Examples:\n"

@@ -190,26 +190,18 @@ int Run(const ServeOptions& options) {
 Command AddServe(CommandLine& line) {
   auto options = std::make_shared<ServeOptions>();
   CommandLine& serve = line.AddSubcommand("serve", "Serve CMAP to real clients, as corosync does");
-  serve
-      .AddOption("--plan", options->plan,
-                 "Plan with initial keys, service faults, and the steps of other clients; - reads "
-                 "standard input")
-      .TypeName("FILE");
-  serve.AddOption("--transport", options->transport, "Transport of libqb (default: the plan's)")
-      .OneOf({"shm", "socket"});
-  serve.AddOption("--name", options->name, "Name of the service (default: cmap)").TypeName("NAME");
-  serve
-      .AddOption("--control", options->control,
-                 "Create a socket at PATH that accepts steps, faults and `dump`, one per line")
-      .TypeName("PATH");
-  serve
-      .AddOption("--tell", options->tell,
-                 "Do not serve: send LINE to the control socket and print the answer")
-      .TypeName("LINE");
-  serve
-      .AddOption("command", options->command,
-                 "After --: a command that runs beside the service, in namespaces of its own")
-      .TypeName("COMMAND ARG...");
+  serve.AddOption("--plan", "FILE", options->plan,
+                  "Plan with initial keys, service faults, and the steps of other clients; - reads "
+                  "standard input");
+  serve.AddChoice("--transport", {"shm", "socket"}, options->transport,
+                  "Transport of libqb (default: the plan's)");
+  serve.AddOption("--name", "NAME", options->name, "Name of the service (default: cmap)");
+  serve.AddOption("--control", "PATH", options->control,
+                  "Create a socket at PATH that accepts steps, faults and `dump`, one per line");
+  serve.AddOption("--tell", "LINE", options->tell,
+                  "Do not serve: send LINE to the control socket and print the answer");
+  serve.AddOption("command", "COMMAND ARG...", options->command,
+                  "After --: a command that runs beside the service, in namespaces of its own");
   serve.SetFooter(
       "With a command, the service ends with it, and the exit status is the command's.\n\n"
       "Examples:\n"

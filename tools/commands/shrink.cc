@@ -194,24 +194,18 @@ Command AddShrink(CommandLine& line) {
   CommandLine& shrink = line.AddSubcommand(
       "shrink", "Make a plan that shows a finding as small as possible, and print it");
   AddPlanOptions(shrink, options->run);
-  shrink
-      .AddOption("--expectations", options->expectations,
-                 "Known departures of the target (default: those of corosync 3.1)")
-      .TypeName("FILE");
-  shrink
-      .AddOption("--clause", options->clause,
-                 "Clause that the small plan must still break (default: the most severe finding)")
-      .TypeName("GLOB");
-  shrink.AddOption("--seconds", options->seconds, "Time limit in seconds (default: 60)")
-      .InRange(0.0, 86400.0)
-      .TypeName("N");
-  shrink.AddOption("--output", options->output, "Write the plan to PATH (default: standard output)")
-      .TypeName("PATH");
-  shrink
-      .AddOption(
-          "--c-program", options->c_program,
-          "Also write a C program to PATH that shows the finding with libcmap alone, if possible")
-      .TypeName("PATH");
+  shrink.AddOption("--expectations", "FILE", options->expectations,
+                   "Known departures of the target (default: those of corosync 3.1)");
+  shrink.AddOption(
+      "--clause", "GLOB", options->clause,
+      "Clause that the small plan must still break (default: the most severe finding)");
+  shrink.AddOption("--seconds", "N", options->seconds, "Time limit in seconds (default: 60)")
+      .InRange(0.0, 86400.0);
+  shrink.AddOption("--output", "PATH", options->output,
+                   "Write the plan to PATH (default: standard output)");
+  shrink.AddOption(
+      "--c-program", "PATH", options->c_program,
+      "Also write a C program to PATH that shows the finding with libcmap alone, if possible");
   shrink.SetFooter(
       "Examples:\n"
       "  cmapsim shrink --library=BUILD/lib/libcmap.so.4 found.yaml >small.yaml\n"

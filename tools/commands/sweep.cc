@@ -236,22 +236,15 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   options->findings_folder = findings_folder;
   CommandLine& sweep = line.AddSubcommand(
       "sweep", "Inject every fault at every point of a program's run, or of a plan");
-  sweep.AddOption("plan", options->plans, "Files of plans; - reads standard input")
-      .TypeName("PLAN");
-  sweep
-      .AddOption("--library", options->target.library,
-                 "Client library to test (default: the machine's libcmap.so.4)")
-      .TypeName("PATH");
+  sweep.AddOption("plan", "PLAN", options->plans, "Files of plans; - reads standard input");
+  sweep.AddOption("--library", "PATH", options->target.library,
+                  "Client library to test (default: the machine's libcmap.so.4)");
   sweep.AddFlag("--pairs", options->of_program.pairs,
                 "Also inject two faults in one run, in every ordered pair");
-  sweep
-      .AddOption("--scenario", options->scenario,
-                 "Sweep the conformance scenarios whose name matches")
-      .TypeName("GLOB");
-  sweep
-      .AddOption("--transport", options->transport,
-                 "Transport of libqb (default: both; for programs: the plan's, or shm)")
-      .OneOf({"shm", "socket", "both"});
+  sweep.AddOption("--scenario", "GLOB", options->scenario,
+                  "Sweep the conformance scenarios whose name matches");
+  sweep.AddChoice("--transport", {"shm", "socket", "both"}, options->transport,
+                  "Transport of libqb (default: both; for programs: the plan's, or shm)");
   sweep.AddFlag("--documented-only", options->documented_only,
                 "Inject only the errnos that the manual pages of the calls list");
   sweep.AddFlag("--wrong-service", options->wrong_service,
@@ -259,18 +252,13 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   sweep.AddFlag("--every-point", options->of_program.every_point,
                 "For programs, and plans with more than 100 steps: include the points that repeat "
                 "others; for daemons: inject all faults, not a sample");
-  sweep
-      .AddOption("--expectations", options->expectations,
-                 "Known findings of the target (default: those of corosync 3.1); for programs: "
-                 "what is expected of every run, and known findings")
-      .TypeName("FILE");
-  sweep
-      .AddOption("--output", options->output,
-                 "Directory for the plans of findings (default: cmapsim-findings)")
-      .TypeName("DIR");
-  sweep.AddOption("--jobs", options->jobs, "Worker processes at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256})
-      .TypeName("N");
+  sweep.AddOption("--expectations", "FILE", options->expectations,
+                  "Known findings of the target (default: those of corosync 3.1); for programs: "
+                  "what is expected of every run, and known findings");
+  sweep.AddOption("--output", "DIR", options->output,
+                  "Directory for the plans of findings (default: cmapsim-findings)");
+  sweep.AddOption("--jobs", "N", options->jobs, "Worker processes at a time (default: 2)")
+      .InRange(int64_t{1}, int64_t{256});
   AddWritableOption(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.SetFooter(

@@ -9,10 +9,9 @@ inline namespace tools {
 
 inline void AddWritableOption(CommandLine& line) {
   line.AddOption(
-          "--writable", WritableDirectories(),
+          "--writable", "DIR", WritableDirectories(),
           "Let runs write to this real directory, for example for sanitizer logs. Repeatable")
-      .EachTakesOne()
-      .TypeName("DIR");
+      .EachTakesOne();
 }
 
 }  // namespace tools

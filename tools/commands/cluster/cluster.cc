@@ -328,35 +328,29 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   CommandLine& cluster =
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
-      .AddOption("plan", options->files,
+      .AddOption("plan", "PLAN|FILE...", options->files,
                  "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
                  "optionally sbd's settings, to try each single failure")
-      .Required()
-      .TypeName("PLAN|FILE...");
+      .Required();
   AddBuildOptions(cluster, options->builds);
   AddVerdictOptions(cluster, options->verdict);
+  cluster.AddOption("--seed", "N", options->seed,
+                    "Seed of random delays and losses, instead of the plan's");
   cluster
-      .AddOption("--seed", options->seed, "Seed of random delays and losses, instead of the plan's")
-      .TypeName("N");
-  cluster
-      .AddOption("--runs", options->runs,
+      .AddOption("--runs", "N", options->runs,
                  "Run this many times, each with a different seed, until something is found")
-      .InRange(int64_t{1}, int64_t{1'000'000'000})
-      .TypeName("N");
-  cluster.AddOption("--trace", options->trace, "Write the events to PATH, for `cmapsim report`")
-      .TypeName("PATH");
-  cluster.AddOption("--world-log", options->log, "Write each system call of all nodes to PATH")
-      .TypeName("PATH");
+      .InRange(int64_t{1}, int64_t{1'000'000'000});
+  cluster.AddOption("--trace", "PATH", options->trace,
+                    "Write the events to PATH, for `cmapsim report`");
+  cluster.AddOption("--world-log", "PATH", options->log,
+                    "Write each system call of all nodes to PATH");
   cluster.AddFlag("-v", options->verbose,
                   "Also show the daemons' logs, and who is in the CPG group");
   AddDebugOptions(cluster, options->debug);
-  cluster.AddOption("--jobs", options->jobs, "Without a plan: failures at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256})
-      .TypeName("N");
-  cluster
-      .AddOption("--findings", options->folder,
-                 "Without a plan: where the plans of the rows go (default: cmapsim-findings)")
-      .TypeName("DIR");
+  cluster.AddOption("--jobs", "N", options->jobs, "Without a plan: failures at a time (default: 2)")
+      .InRange(int64_t{1}, int64_t{256});
+  cluster.AddOption("--findings", "DIR", options->folder,
+                    "Without a plan: where the plans of the rows go (default: cmapsim-findings)");
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
       "docs/guides/pacemaker.md is about your own cluster, with its corosync.conf and its CIB.\n\n"

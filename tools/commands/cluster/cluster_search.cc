@@ -100,23 +100,22 @@ ErrorOr<int> Tell(const ClusterSearchOptions& options, const ClusterResults& res
 }  // namespace
 
 void AddBuildOptions(CommandLine& line, BuildOptions& options) {
-  line.AddOption("--corosync", options.corosync,
-                 "A build of corosync: a program or a directory (default: the machine's)")
-      .TypeName("BUILD");
-  line.AddOption("--other", options.other, "A second build, for nodes with `build: other`")
-      .TypeName("BUILD");
+  line.AddOption("--corosync", "BUILD", options.corosync,
+                 "A build of corosync: a program or a directory (default: the machine's)");
+  line.AddOption("--other", "BUILD", options.other,
+                 "A second build, for nodes with `build: other`");
   AddWritableOption(line);
 }
 
 void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
-  line.AddOption("--clause", options.clause, "Only findings whose id matches count (default: *)")
-      .TypeName("GLOB");
+  line.AddOption("--clause", "GLOB", options.clause,
+                 "Only findings whose id matches count (default: *)");
   line.AddFlag("--bisect", options.bisect, "broken",
                "For `git bisect run`: stop at the first finding, and exit with 125 instead of 2; "
                "--bisect=mended swaps 0 and 1, to find a fix")
       .TypeName("mended");
-  line.AddOption("--junit", options.junit, "Also write each clause's result there, as JUnit XML")
-      .TypeName("FILE");
+  line.AddOption("--junit", "FILE", options.junit,
+                 "Also write each clause's result there, as JUnit XML");
 }
 
 ErrorOr<void> CheckVerdictOptions(const VerdictOptions& options,
@@ -161,19 +160,16 @@ int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status) {
 void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options) {
   AddBuildOptions(line, options.builds);
   AddVerdictOptions(line, options.verdict);
-  line.AddOption("--jobs", options.jobs, "Runs at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256})
-      .TypeName("N");
-  line.AddOption("--for", options.duration, "How long to search, in real time, before shrinking")
-      .TypeName("DURATION");
-  line.AddOption("--shard", options.shard, "Only this shard of the runs, such as 2/4")
-      .TypeName("N/M");
-  line.AddOption("--shrink-runs", options.shrink_runs, "Runs to shrink each finding (default: 40)")
-      .InRange(int64_t{0}, int64_t{100'000})
-      .TypeName("N");
-  line.AddOption("--format", options.format, "Format of the results (default: text)")
-      .OneOf({"text", "json"})
-      .TypeName("text|json");
+  line.AddOption("--jobs", "N", options.jobs, "Runs at a time (default: 2)")
+      .InRange(int64_t{1}, int64_t{256});
+  line.AddOption("--for", "DURATION", options.duration,
+                 "How long to search, in real time, before shrinking");
+  line.AddOption("--shard", "N/M", options.shard, "Only this shard of the runs, such as 2/4");
+  line.AddOption("--shrink-runs", "N", options.shrink_runs,
+                 "Runs to shrink each finding (default: 40)")
+      .InRange(int64_t{0}, int64_t{100'000});
+  line.AddChoice("--format", {"text", "json"}, options.format,
+                 "Format of the results (default: text)");
 }
 
 ErrorOr<int> SearchClusters(const ClusterSearchOptions& options, const Builds& builds,

@@ -183,26 +183,23 @@ ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {
 
 void AddRuns(CommandLine& command, const std::string& name, SearchLine& line,
              const std::string& help) {
-  command.AddOption(name, line.runs, help).InRange(int64_t{1}, kMostRuns).TypeName("N");
+  command.AddOption(name, "N", line.runs, help).InRange(int64_t{1}, kMostRuns);
 }
 
 void AddSeed(CommandLine& command, SearchLine& line) {
-  command.AddOption("--seed", line.seed, "Seed of the generated plans (default: 1)").TypeName("N");
+  command.AddOption("--seed", "N", line.seed, "Seed of the generated plans (default: 1)");
 }
 
 void AddFolder(CommandLine& command, const std::string& name, SearchLine& line) {
-  command
-      .AddOption(name, line.common.folder, "Directory for the findings (default: cmapsim-findings)")
-      .TypeName("DIR");
+  command.AddOption(name, "DIR", line.common.folder,
+                    "Directory for the findings (default: cmapsim-findings)");
 }
 
 void AddClusterFuzz(CommandLine& command, SearchLine& line) {
-  command.AddOption("plan", line.plan, "Your cluster (default: clusters are generated, too)")
-      .TypeName("PLAN");
-  command
-      .AddOption("files", line.files,
-                 "If the first is a corosync.conf: its CIB, and the settings of sbd")
-      .TypeName("FILE...");
+  command.AddOption("plan", "PLAN", line.plan,
+                    "Your cluster (default: clusters are generated, too)");
+  command.AddOption("files", "FILE...", line.files,
+                    "If the first is a corosync.conf: its CIB, and the settings of sbd");
   AddRuns(command, "--runs", line, "How many runs (default: as many as --for allows, which is 1m)");
   AddSeed(command, line);
   AddFolder(command, "--output", line);
@@ -210,7 +207,7 @@ void AddClusterFuzz(CommandLine& command, SearchLine& line) {
 }
 
 void AddClusterSweep(CommandLine& command, SearchLine& line) {
-  command.AddOption("plan", line.plan, "The cluster and its steps").Required().TypeName("PLAN");
+  command.AddOption("plan", "PLAN", line.plan, "The cluster and its steps").Required();
   AddFolder(command, "--output", line);
   AddClusterSearchOptions(command, line.common);
 }
@@ -220,22 +217,19 @@ void AddClusterCheck(CommandLine& command, SearchLine& line) {
           "How many runs, the fixed plans included (default: 500, or 220 without udpu)");
   AddSeed(command, line);
   AddFolder(command, "--findings", line);
-  command.AddOption("--output", line.common.output, "Write the results to PATH").TypeName("PATH");
-  command
-      .AddOption("--baseline", line.common.baseline,
-                 "Earlier results (--format=json); only what is newly failing gives status 1")
-      .TypeName("OLD.json");
+  command.AddOption("--output", "PATH", line.common.output, "Write the results to PATH");
+  command.AddOption("--baseline", "OLD.json", line.common.baseline,
+                    "Earlier results (--format=json); only what is newly failing gives status 1");
   AddClusterSearchOptions(command, line.common);
 }
 
 void AddClusterShrink(CommandLine& command, SearchLine& line) {
   line.runs = 200;
-  command.AddOption("plan", line.plan, "A plan that shows a finding").Required().TypeName("PLAN");
+  command.AddOption("plan", "PLAN", line.plan, "A plan that shows a finding").Required();
   AddRuns(command, "--runs", line, "Maximum number of runs (default: 200)");
-  command
-      .AddOption("--clause", line.common.verdict.clause, "The finding to keep (default: the first)")
-      .TypeName("GLOB");
-  command.AddOption("--output", line.common.output, "Write the plan to PATH").TypeName("PATH");
+  command.AddOption("--clause", "GLOB", line.common.verdict.clause,
+                    "The finding to keep (default: the first)");
+  command.AddOption("--output", "PATH", line.common.output, "Write the plan to PATH");
   AddBuildOptions(command, line.common.builds);
 }
 

@@ -70,8 +70,8 @@ void AddDebugOptions(CommandLine& line, DebugOptions& options) {
           "such as 12.5s, line=N of the trace, or clause=ID of a library's plan; add ,node=NAME "
           "and ,process=NAME to choose")
       .TypeName("PLACE");
-  line.AddOption("--core", options.core, "Write a core of the process that crashes to PATH")
-      .TypeName("PATH");
+  line.AddOption("--core", "PATH", options.core,
+                 "Write a core of the process that crashes to PATH");
 }
 
 Debugger::Debugger(DebugOptions options) : options_(std::move(options)), core_(&ReadCore) {}

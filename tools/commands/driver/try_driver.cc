@@ -92,8 +92,8 @@ Command AddDriverTest(CommandLine& line) {
   CommandLine& test = line.AddSubcommand(
       "driver-test", "Report what a driver for another language does not do yet");
   test.TakeProgram(options->program);
-  test.AddOption("--transport", options->transport, "Transport of the service (default: shm)")
-      .OneOf({"shm", "socket"});
+  test.AddChoice("--transport", {"shm", "socket"}, options->transport,
+                 "Transport of the service (default: shm)");
   test.AddFlag("-v", options->verbose, "Show the lines of both sides for all functions");
   test.SetFooter(
       "Examples:\n"

@@ -20,9 +20,8 @@ void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddFlag("--corosync", options.build, kMachinesCorosync,
                "The real corosync serves the program: the machine's, or --corosync=BUILD")
       .TypeName("BUILD");
-  line.AddOption("--config", options.configuration,
-                 "The configuration of that corosync; each of its nodes is in the world")
-      .TypeName("FILE");
+  line.AddOption("--config", "FILE", options.configuration,
+                 "The configuration of that corosync; each of its nodes is in the world");
 }
 
 ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options) {

@@ -114,44 +114,34 @@ ErrorOr<void> WriteReports(const ProgramSearch& search, const ProgramFindings& f
 
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
-  line.AddOption("--plan", options.plan,
-                 "For programs: initial keys, steps of others, and faults for every run")
-      .TypeName("FILE");
+  line.AddOption("--plan", "FILE", options.plan,
+                 "For programs: initial keys, steps of others, and faults for every run");
   line.AddFlag("--unfair", options.unfair,
                "For programs: also faults that no correct kernel and service show");
-  line.AddOption("--env", options.variables,
+  line.AddOption("--env", "NAME=VALUE", options.variables,
                  "For programs: give it this variable; NAME alone takes its value here. Repeatable")
-      .EachTakesOne()
-      .TypeName("NAME=VALUE");
+      .EachTakesOne();
   line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);
-  line.AddOption("--baseline", options.known,
-                 "For programs: an earlier directory of findings; only new ones are findings")
-      .TypeName("DIR");
-  line.AddOption("--for", options.duration, "How long to search, in real time")
-      .TypeName("DURATION");
-  line.AddOption("--snapshot", options.snapshot,
+  line.AddOption("--baseline", "DIR", options.known,
+                 "For programs: an earlier directory of findings; only new ones are findings");
+  line.AddOption("--for", "DURATION", options.duration, "How long to search, in real time");
+  line.AddOption("--snapshot", "PLACE", options.snapshot,
                  "For programs: where runs fork, so that what comes before is done once: main, "
-                 "first-cmap-call, or a function of the program (default: first-cmap-call)")
-      .TypeName("PLACE");
-  line.AddOption("--cpu-limit", options.cpu_limit,
-                 "For programs: processor time between two calls (default: 2s)")
-      .TypeName("DURATION");
-  line.AddOption("--memory-limit", options.memory_limit,
-                 "For programs: memory of each process (default: 2GiB)")
-      .TypeName("SIZE");
-  line.AddOption("--output-limit", options.output_limit,
-                 "For programs: what one run can print (default: 16MiB)")
-      .TypeName("SIZE");
-  line.AddOption("--format", options.format,
-                 "For programs: form of the report on standard output (default: text)")
-      .OneOf({"text", "json", "junit"});
-  line.AddOption("--json", options.json, "For programs: also write the report there, as JSON")
-      .TypeName("FILE");
-  line.AddOption("--junit", options.junit,
-                 "For programs: also write the report there, as JUnit XML")
-      .TypeName("FILE");
+                 "first-cmap-call, or a function of the program (default: first-cmap-call)");
+  line.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
+                 "For programs: processor time between two calls (default: 2s)");
+  line.AddOption("--memory-limit", "SIZE", options.memory_limit,
+                 "For programs: memory of each process (default: 2GiB)");
+  line.AddOption("--output-limit", "SIZE", options.output_limit,
+                 "For programs: what one run can print (default: 16MiB)");
+  line.AddChoice("--format", {"text", "json", "junit"}, options.format,
+                 "For programs: form of the report on standard output (default: text)");
+  line.AddOption("--json", "FILE", options.json,
+                 "For programs: also write the report there, as JSON");
+  line.AddOption("--junit", "FILE", options.junit,
+                 "For programs: also write the report there, as JUnit XML");
 }
 
 std::vector<ProgramRunner*> ProgramSearch::runners() const {

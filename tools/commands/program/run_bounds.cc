@@ -93,27 +93,22 @@ std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_
 
 void AddBoundOptions(CommandLine& run, BoundOptions& options) {
   run.AddOption(
-         "--until", options.until,
-         "End the run after this much virtual time, with status 0 (default: the plan's horizon or "
-         "30d, with status 1)")
-      .TypeName("DURATION");
-  run.AddOption("--call-limit", options.call_limit,
+      "--until", "DURATION", options.until,
+      "End the run after this much virtual time, with status 0 (default: the plan's horizon or "
+      "30d, with status 1)");
+  run.AddOption("--call-limit", "N", options.call_limit,
                 "End the run as a livelock after this many calls without a wait; 0 for no limit "
-                "(default: 20000000)")
-      .TypeName("N");
-  run.AddOption("--cpu-limit", options.cpu_limit,
+                "(default: 20000000)");
+  run.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
                 "End the run when the program has computed this long without a call; 0 for no "
-                "limit (default: 1m)")
-      .TypeName("DURATION");
+                "limit (default: 1m)");
   run.AddOption(
-         "--real-limit", options.real_limit,
-         "End the run after this much real time, with status 2; 0 for no limit (default: 10m; with "
-         "--real-time no limit)")
-      .TypeName("DURATION");
-  run.AddOption("--output-limit", options.output_limit,
+      "--real-limit", "DURATION", options.real_limit,
+      "End the run after this much real time, with status 2; 0 for no limit (default: 10m; with "
+      "--real-time no limit)");
+  run.AddOption("--output-limit", "SIZE", options.output_limit,
                 "End the run when it and its children have written more than this; 0 for no limit "
-                "(default: 1GiB)")
-      .TypeName("SIZE");
+                "(default: 1GiB)");
 }
 
 ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool real_time) {

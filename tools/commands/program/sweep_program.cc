@@ -183,17 +183,14 @@ ErrorOr<int> SweepProgramCommand(const ProgramSweepLine& options, int jobs,
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   AddProgramOptions(line, options.program);
-  line.AddOption("--again", options.again,
+  line.AddOption("--again", "DIR", options.again,
                  "For programs: inject only the faults of a finding, or of a directory of them, to "
-                 "check a fix")
-      .TypeName("DIR");
+                 "check a fix");
   line.AddOption(
-          "--faults", options.faults,
-          "For programs: inject only the faults that match, such as 'service.*' (default: *)")
-      .TypeName("GLOB");
-  line.AddOption("--shard", options.shard,
-                 "For programs: inject only this shard of the faults, such as 2/4")
-      .TypeName("N/M");
+      "--faults", "GLOB", options.faults,
+      "For programs: inject only the faults that match, such as 'service.*' (default: *)");
+  line.AddOption("--shard", "N/M", options.shard,
+                 "For programs: inject only this shard of the faults, such as 2/4");
 }
 
 }  // namespace tools

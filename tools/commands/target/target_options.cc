@@ -62,29 +62,19 @@ ErrorOr<void> CheckProgram(const std::string& path) {
 }  // namespace
 
 void AddTargetOptions(CommandLine& command, TargetOptions& options) {
-  command
-      .AddOption(
-          "--library", options.library,
-          "Client library to test, or the tree of a build (default: the machine's libcmap.so.4)")
-      .TypeName("PATH");
-  command
-      .AddOption("--driver", options.driver,
-                 "Program to test that calls libcmap by another language's binding, or without "
-                 "libcmap (docs/guides/porting.md)")
-      .TypeName("COMMAND");
-  command
-      .AddOption("--corosync", options.corosync,
-                 "Daemon to run live, or the tree of a build, whose library is then tested too "
-                 "(default: the machine's)")
-      .TypeName("PATH");
-  command
-      .AddOption("--corosync-library-dir", options.corosync_library_dir,
-                 "Directory with the libraries of that daemon (default: the system's)")
-      .TypeName("DIR");
-  command
-      .AddOption("--service-command", options.service_command,
-                 "Shell command that starts a service other than corosync, listening as cmap")
-      .TypeName("COMMAND");
+  command.AddOption(
+      "--library", "PATH", options.library,
+      "Client library to test, or the tree of a build (default: the machine's libcmap.so.4)");
+  command.AddOption("--driver", "COMMAND", options.driver,
+                    "Program to test that calls libcmap by another language's binding, or without "
+                    "libcmap (docs/guides/porting.md)");
+  command.AddOption("--corosync", "PATH", options.corosync,
+                    "Daemon to run live, or the tree of a build, whose library is then tested too "
+                    "(default: the machine's)");
+  command.AddOption("--corosync-library-dir", "DIR", options.corosync_library_dir,
+                    "Directory with the libraries of that daemon (default: the system's)");
+  command.AddOption("--service-command", "COMMAND", options.service_command,
+                    "Shell command that starts a service other than corosync, listening as cmap");
   command.AddFlag("--real-time", options.real_time,
                   "Run the service on the real clock, if it cannot run in a world");
   AddWritableOption(command);
