@@ -301,11 +301,11 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
           "--cases", "N", options.cases,
           "Cases for each target (default: 10000 simulated, 1000 live, and up to a fifth more "
           "where evidence is missing)")
-      .InRange(int64_t{1}, int64_t{1'000'000'000});
+      .InRange(1, 1'000'000'000);
   command
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
                  "Time for shrinking the plans of findings, in seconds (default: 10)")
-      .InRange(0.0, 86400.0);
+      .InRealRange(0, 86400);
 }
 
 int CheckOutcome::status() const {

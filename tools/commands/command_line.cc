@@ -115,7 +115,7 @@ CommandOption& CommandOption::InRange(int64_t least, int64_t most) {
   return *this;
 }
 
-CommandOption& CommandOption::InRange(double least, double most) {
+CommandOption& CommandOption::InRealRange(double least, double most) {
   option_->check(Between(least, most));
   return *this;
 }

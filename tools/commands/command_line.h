@@ -42,7 +42,7 @@ class CommandOption {
   CommandOption& EachTakesOne();
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);
-  CommandOption& InRange(double least, double most);
+  CommandOption& InRealRange(double least, double most);
 
  private:
   friend class CommandLine;

@@ -205,8 +205,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_folder) {
   fuzz.AddOption("--runs", "N", options->runs,
                  "How many runs (default: as many as --for allows, which is 1m)");
   fuzz.AddOption("--seed", "N", options->given_seed, "Seed of the generated faults (default: 1)");
-  fuzz.AddOption("--jobs", "N", options->jobs, "Runs at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256});
+  fuzz.AddOption("--jobs", "N", options->jobs, "Runs at a time (default: 2)").InRange(1, 256);
   fuzz.AddOption(
       "--corpus", "DIR", options->corpus,
       "Directory of cases that showed new behaviour; it is read at the start, and extended");

@@ -200,7 +200,7 @@ Command AddShrink(CommandLine& line) {
       "--clause", "GLOB", options->clause,
       "Clause that the small plan must still break (default: the most severe finding)");
   shrink.AddOption("--seconds", "N", options->seconds, "Time limit in seconds (default: 60)")
-      .InRange(0.0, 86400.0);
+      .InRealRange(0, 86400);
   shrink.AddOption("--output", "PATH", options->output,
                    "Write the plan to PATH (default: standard output)");
   shrink.AddOption(

@@ -258,7 +258,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_folder) {
   sweep.AddOption("--output", "DIR", options->output,
                   "Directory for the plans of findings (default: cmapsim-findings)");
   sweep.AddOption("--jobs", "N", options->jobs, "Worker processes at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256});
+      .InRange(1, 256);
   AddWritableOption(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.SetFooter(

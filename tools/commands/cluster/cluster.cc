@@ -339,7 +339,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
   cluster
       .AddOption("--runs", "N", options->runs,
                  "Run this many times, each with a different seed, until something is found")
-      .InRange(int64_t{1}, int64_t{1'000'000'000});
+      .InRange(1, 1'000'000'000);
   cluster.AddOption("--trace", "PATH", options->trace,
                     "Write the events to PATH, for `cmapsim report`");
   cluster.AddOption("--world-log", "PATH", options->log,
@@ -348,7 +348,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_folder) {
                   "Also show the daemons' logs, and who is in the CPG group");
   AddDebugOptions(cluster, options->debug);
   cluster.AddOption("--jobs", "N", options->jobs, "Without a plan: failures at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256});
+      .InRange(1, 256);
   cluster.AddOption("--findings", "DIR", options->folder,
                     "Without a plan: where the plans of the rows go (default: cmapsim-findings)");
   cluster.SetFooter(

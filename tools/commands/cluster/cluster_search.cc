@@ -160,14 +160,13 @@ int StatusFor(const VerdictOptions& options, const ErrorOr<int>& status) {
 void AddClusterSearchOptions(CommandLine& line, ClusterSearchOptions& options) {
   AddBuildOptions(line, options.builds);
   AddVerdictOptions(line, options.verdict);
-  line.AddOption("--jobs", "N", options.jobs, "Runs at a time (default: 2)")
-      .InRange(int64_t{1}, int64_t{256});
+  line.AddOption("--jobs", "N", options.jobs, "Runs at a time (default: 2)").InRange(1, 256);
   line.AddOption("--for", "DURATION", options.duration,
                  "How long to search, in real time, before shrinking");
   line.AddOption("--shard", "N/M", options.shard, "Only this shard of the runs, such as 2/4");
   line.AddOption("--shrink-runs", "N", options.shrink_runs,
                  "Runs to shrink each finding (default: 40)")
-      .InRange(int64_t{0}, int64_t{100'000});
+      .InRange(0, 100'000);
   line.AddChoice("--format", {"text", "json"}, options.format,
                  "Format of the results (default: text)");
 }

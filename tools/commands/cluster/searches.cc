@@ -183,7 +183,7 @@ ErrorOr<int> ShrinkCluster(SearchLine& line, const Builds& builds) {
 
 void AddRuns(CommandLine& command, const std::string& name, SearchLine& line,
              const std::string& help) {
-  command.AddOption(name, "N", line.runs, help).InRange(int64_t{1}, kMostRuns);
+  command.AddOption(name, "N", line.runs, help).InRange(1, kMostRuns);
 }
 
 void AddSeed(CommandLine& command, SearchLine& line) {
