@@ -291,11 +291,9 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
                     "Known departures of the target (default: those of corosync 3.1)");
   command.AddOption("--clause", "GLOB", options.clause,
                     "Check only the clauses whose id matches (default: *)");
-  command
-      .AddParsed(
-          "--seed", [&options](const std::string& text) { return ParseSeed(text, options.seed); },
-          "Seed of the generated cases (default: 1)")
-      .TypeName("N");
+  command.AddParsed(
+      "--seed", "N", [&options](const std::string& text) { return ParseSeed(text, options.seed); },
+      "Seed of the generated cases (default: 1)");
   command
       .AddOption(
           "--cases", "N", options.cases,

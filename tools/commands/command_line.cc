@@ -161,26 +161,26 @@ void CommandLine::AddChoice(const std::string& name, std::vector<std::string> wo
       ""));
 }
 
-CommandOption CommandLine::AddParsed(const std::string& name,
+CommandOption CommandLine::AddParsed(const std::string& name, const std::string& type_name,
                                      std::function<ErrorOr<void>(const std::string&)> parse,
                                      const std::string& help) {
-  return CommandOption(app_->add_option_function<std::string>(
-      name,
-      [name, parse = std::move(parse)](const std::string& text) {
-        if (const auto parsed = parse(text); !parsed) {
-          throw CLI::ValidationError(name, parsed.error());
-        }
-      },
-      help));
+  const auto take = [name, parse = std::move(parse)](const std::string& text) {
+    if (const auto parsed = parse(text); !parsed) {
+      throw CLI::ValidationError(name, parsed.error());
+    }
+  };
+  return CommandOption(app_->add_option_function<std::string>(name, take, help))
+      .TypeName(type_name);
 }
 
 CommandOption CommandLine::AddFlag(const std::string& name, bool& value, const std::string& help) {
   return CommandOption(app_->add_flag(name, value, help));
 }
 
-CommandOption CommandLine::AddFlag(const std::string& name, std::string& value,
-                                   const std::string& alone, const std::string& help) {
-  return CommandOption(app_->add_flag(name + "{" + alone + "}", value, help));
+CommandOption CommandLine::AddFlag(const std::string& name, const std::string& type_name,
+                                   std::string& value, const std::string& alone,
+                                   const std::string& help) {
+  return CommandOption(app_->add_flag(name + "{" + alone + "}", value, help)).TypeName(type_name);
 }
 
 void CommandLine::Ignore(const std::vector<std::string>& names) {

@@ -72,13 +72,13 @@ class CommandLine {
   void AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
                  const std::string& help);
   // The error of `parse` says what is wrong with the text.
-  CommandOption AddParsed(const std::string& name,
+  CommandOption AddParsed(const std::string& name, const std::string& type_name,
                           std::function<ErrorOr<void>(const std::string&)> parse,
                           const std::string& help);
   CommandOption AddFlag(const std::string& name, bool& value, const std::string& help);
   // --name gives `value` the text `alone`, and --name=TEXT another one.
-  CommandOption AddFlag(const std::string& name, std::string& value, const std::string& alone,
-                        const std::string& help);
+  CommandOption AddFlag(const std::string& name, const std::string& type_name, std::string& value,
+                        const std::string& alone, const std::string& help);
   // Flags that have no effect, and that older scripts may have. The help does not show them.
   void Ignore(const std::vector<std::string>& names);
 

@@ -110,10 +110,9 @@ void AddBuildOptions(CommandLine& line, BuildOptions& options) {
 void AddVerdictOptions(CommandLine& line, VerdictOptions& options) {
   line.AddOption("--clause", "GLOB", options.clause,
                  "Only findings whose id matches count (default: *)");
-  line.AddFlag("--bisect", options.bisect, "broken",
+  line.AddFlag("--bisect", "mended", options.bisect, "broken",
                "For `git bisect run`: stop at the first finding, and exit with 125 instead of 2; "
-               "--bisect=mended swaps 0 and 1, to find a fix")
-      .TypeName("mended");
+               "--bisect=mended swaps 0 and 1, to find a fix");
   line.AddOption("--junit", "FILE", options.junit,
                  "Also write each clause's result there, as JUnit XML");
 }

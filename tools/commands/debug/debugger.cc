@@ -65,11 +65,10 @@ DebugPlace WithStepAsFault(const Plan& plan, DebugPlace place) {
 
 void AddDebugOptions(CommandLine& line, DebugOptions& options) {
   line.AddFlag(
-          "--gdb", options.place, kWhereItGoesWrong,
-          "Open gdb where the run goes wrong, or with --gdb=PLACE at crash, fault, end, a time "
-          "such as 12.5s, line=N of the trace, or clause=ID of a library's plan; add ,node=NAME "
-          "and ,process=NAME to choose")
-      .TypeName("PLACE");
+      "--gdb", "PLACE", options.place, kWhereItGoesWrong,
+      "Open gdb where the run goes wrong, or with --gdb=PLACE at crash, fault, end, a time "
+      "such as 12.5s, line=N of the trace, or clause=ID of a library's plan; add ,node=NAME "
+      "and ,process=NAME to choose");
   line.AddOption("--core", "PATH", options.core,
                  "Write a core of the process that crashes to PATH");
 }

@@ -17,9 +17,8 @@ std::string RealCorosyncOptions::Words() const {
 }
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
-  line.AddFlag("--corosync", options.build, kMachinesCorosync,
-               "The real corosync serves the program: the machine's, or --corosync=BUILD")
-      .TypeName("BUILD");
+  line.AddFlag("--corosync", "BUILD", options.build, kMachinesCorosync,
+               "The real corosync serves the program: the machine's, or --corosync=BUILD");
   line.AddOption("--config", "FILE", options.configuration,
                  "The configuration of that corosync; each of its nodes is in the world");
 }
