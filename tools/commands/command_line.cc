@@ -103,11 +103,6 @@ CommandOption& CommandOption::TypeName(const std::string& name) {
   return *this;
 }
 
-CommandOption& CommandOption::EachTakesOne() {
-  option_->type_size(1)->allow_extra_args(false);
-  return *this;
-}
-
 // The help does not show validators. So the help text gives the range.
 
 CommandOption& CommandOption::InRange(int64_t least, int64_t most) {
@@ -145,6 +140,11 @@ CommandOption CommandLine::AddOption(const std::string& name, Variable value,
 CommandOption CommandLine::AddOption(const std::string& name, const std::string& type_name,
                                      Variable value, const std::string& help) {
   return AddOption(name, value, help).TypeName(type_name);
+}
+
+void CommandLine::AddRepeatable(const std::string& name, const std::string& type_name,
+                                std::vector<std::string>& values, const std::string& help) {
+  AddOption(name, type_name, values, help).option_->type_size(1)->allow_extra_args(false);
 }
 
 void CommandLine::AddChoice(const std::string& name, std::vector<std::string> words, Variable value,

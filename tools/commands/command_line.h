@@ -38,8 +38,6 @@ class CommandOption {
   CommandOption& Required();
   // The name of its value in the help.
   CommandOption& TypeName(const std::string& name);
-  // For a list: each value needs its own option, as in `--env A=1 --env B=2`.
-  CommandOption& EachTakesOne();
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);
   CommandOption& InRealRange(double least, double most);
@@ -68,6 +66,9 @@ class CommandLine {
                           const std::string& help);
   // The help shows CLI11's name of the type, such as TEXT.
   CommandOption AddOption(const std::string& name, Variable value, const std::string& help);
+  // Each value needs its own option, as in `--env A=1 --env B=2`.
+  void AddRepeatable(const std::string& name, const std::string& type_name,
+                     std::vector<std::string>& values, const std::string& help);
   // The value is one of `words`, which the help lists.
   void AddChoice(const std::string& name, std::vector<std::string> words, Variable value,
                  const std::string& help);

@@ -267,9 +267,8 @@ Command AddRun(CommandLine& line) {
                 "Write the trace to PATH, with interposed calls");
   run.AddFlag("--nth", options->list_calls,
               "Number each interposed call in the trace, as `nth` of a fault counts it");
-  run.AddOption("--env", "NAME=VALUE", options->variables,
-                "Give the program this variable; NAME alone takes its value here. Repeatable")
-      .EachTakesOne();
+  run.AddRepeatable("--env", "NAME=VALUE", options->variables,
+                    "Give the program this variable; NAME alone takes its value here. Repeatable");
   run.AddFlag("--real-time", options->real_time, "Let virtual time pass no faster than real time");
   AddBoundOptions(run, options->bounds);
   run.AddFlag("--pass-status", options->pass_status,

@@ -8,10 +8,9 @@ namespace cmapsim {
 inline namespace tools {
 
 inline void AddWritableOption(CommandLine& line) {
-  line.AddOption(
-          "--writable", "DIR", WritableDirectories(),
-          "Let runs write to this real directory, for example for sanitizer logs. Repeatable")
-      .EachTakesOne();
+  line.AddRepeatable(
+      "--writable", "DIR", WritableDirectories(),
+      "Let runs write to this real directory, for example for sanitizer logs. Repeatable");
 }
 
 }  // namespace tools

@@ -118,9 +118,9 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                  "For programs: initial keys, steps of others, and faults for every run");
   line.AddFlag("--unfair", options.unfair,
                "For programs: also faults that no correct kernel and service show");
-  line.AddOption("--env", "NAME=VALUE", options.variables,
-                 "For programs: give it this variable; NAME alone takes its value here. Repeatable")
-      .EachTakesOne();
+  line.AddRepeatable(
+      "--env", "NAME=VALUE", options.variables,
+      "For programs: give it this variable; NAME alone takes its value here. Repeatable");
   line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
   AddExpectationOptions(line, options.expectations);

@@ -80,22 +80,19 @@ ErrorOr<void> ReadFileOf(ExpectationOptions& options, KnownFindings& known) {
 }  // namespace
 
 void AddExpectationOptions(CommandLine& line, ExpectationOptions& options) {
-  line.AddOption("--expect-output", "RE", options.output,
-                 "For programs: every run must print a line that matches; repeatable")
-      .EachTakesOne();
-  line.AddOption("--expect-key", "KEY=VALUE", options.keys,
-                 "For programs: the key must have this value at the end of every run; repeatable")
-      .EachTakesOne();
-  line.AddOption("--expect-exit", "N", options.exits,
-                 "For programs: the expected exit status of every run; repeatable (default: 0 "
-                 "without a fault, and any that reports an error with one)")
-      .EachTakesOne();
+  line.AddRepeatable("--expect-output", "RE", options.output,
+                     "For programs: every run must print a line that matches; repeatable");
+  line.AddRepeatable(
+      "--expect-key", "KEY=VALUE", options.keys,
+      "For programs: the key must have this value at the end of every run; repeatable");
+  line.AddRepeatable("--expect-exit", "N", options.exits,
+                     "For programs: the expected exit status of every run; repeatable (default: 0 "
+                     "without a fault, and any that reports an error with one)");
   line.AddOption("--check", "COMMAND", options.check,
                  "For programs: a shell command that checks every run; status 0 is a pass. "
                  "$CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE name its files");
-  line.AddOption("--ignore", "RE", options.ignored,
-                 "For programs: do not compare output lines that match; repeatable")
-      .EachTakesOne();
+  line.AddRepeatable("--ignore", "RE", options.ignored,
+                     "For programs: do not compare output lines that match; repeatable");
 }
 
 ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
