@@ -102,7 +102,7 @@ struct OwnThread {
 // Makes this thread the one with that index.
 void BecomeThread(int index);
 
-// A free thread, or -1: then the world has ended.
+// The index of a free thread. If there is none, this ends the world and does not return.
 [[nodiscard]] int NewThread();
 
 // Whether its process is stopped, or its node frozen.
