@@ -63,12 +63,6 @@ NetworkSocket* SocketOfLink(int link) {
   return link == 0 ? nullptr : &TheNetwork().sockets[static_cast<size_t>(link - 1)];
 }
 
-void AddToPort(NetworkSocket& socket) {
-  if (socket.protocol != IPPROTO_UDP) return;
-  socket.next_at_port =
-      std::exchange(ListAtPort(socket.node, socket.local.port), IndexOf(socket) + 1);
-}
-
 void RemoveFromPort(const NetworkSocket& socket) {
   int* link = &ListAtPort(socket.node, socket.local.port);
   while (*link != 0 && SocketOfLink(*link) != &socket) link = &SocketOfLink(*link)->next_at_port;
@@ -103,7 +97,10 @@ bool IsPortFree(const NetworkSocket& socket) {
 
 bool TakePortIfFree(NetworkSocket& socket) {
   if (!IsPortFree(socket)) return false;
-  AddToPort(socket);
+  if (socket.protocol == IPPROTO_UDP) {
+    socket.next_at_port =
+        std::exchange(ListAtPort(socket.node, socket.local.port), IndexOf(socket) + 1);
+  }
   return true;
 }
 
