@@ -93,11 +93,8 @@ void SaveGivenFiles() {
 }
 
 SavedFile* FindGivenFile(uint64_t identity) {
-  for (SavedFile& file : TheImage().files.All()) {
-    if (file.kind != SavedFile::kGiven) break;
-    if (file.identity == identity) return &file;
-  }
-  return nullptr;
+  SavedFile* const file = FindFile(identity);
+  return file != nullptr && file->kind == SavedFile::kGiven ? file : nullptr;
 }
 
 SavedFile& SaveOpenFile(int fd, std::string_view name) {
