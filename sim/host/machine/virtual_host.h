@@ -97,7 +97,6 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   }
 
   [[nodiscard]] const Plan& plan() const { return *plan_; }
-  [[nodiscard]] TraceWriter& trace() { return trace_; }
   [[nodiscard]] HostLines& lines() { return lines_; }
   [[nodiscard]] Injector& injector() { return injector_; }
   [[nodiscard]] Timeline& time() { return time_; }

@@ -169,7 +169,6 @@ size_t Arena::SizeOf(const void* block) const {
 }
 
 void* Arena::Reallocate(void* block, size_t size) {
-  if (block == nullptr) return Allocate(size);
   void* fresh = Allocate(size);
   if (fresh == nullptr) return nullptr;
   std::memcpy(fresh, block, std::min(size, SizeOf(block)));

@@ -38,7 +38,7 @@ class Arena {
 
   [[nodiscard]] void* Allocate(size_t size, size_t alignment = 16);
   [[nodiscard]] void* AllocateZeroed(size_t size);
-  [[nodiscard]] void* Reallocate(void* block, size_t size);
+  [[nodiscard]] void* Reallocate(void* block, size_t size);  // of a block that it owns
   void Free(void* block);
   [[nodiscard]] bool Owns(const void* p) const {
     return p >= begin_ && p < begin_ + kSmallCapacity + kLargeCapacity + kZeroedCapacity;

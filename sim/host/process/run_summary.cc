@@ -75,7 +75,7 @@ void WriteLeft(VirtualHost& host) {
 }  // namespace
 
 void WriteRunSummary(VirtualHost& host) {
-  if (host.lines().Line("counts") == nullptr) return;
+  if (!host.lines().wanted()) return;
   WriteCounts(host);
   WriteLeft(host);
 }

@@ -160,8 +160,6 @@ class VirtualService : private server::Endpoint::Below {
   // If the service is stopped, keeps the entry until Continue and returns true.
   bool KeepWhileStopped(const Scheduler::Entry& entry);
 
-  [[nodiscard]] cmap::Service& map() { return service_; }
-
   // Carries out a step of a peer, of the service itself or of its cluster, at once.
   cmap::CsError CarryOut(const Step& step);
 
