@@ -93,14 +93,10 @@ class Worker {
       if (message.size() < sizeof request) return;
       std::memcpy(&request, message.data(), sizeof request);
       const auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
-      if (!plan) {
-        if (!command_.Send(
-                "Ethe plan could not be decoded: command and worker are of different builds"))
-          return;
-        continue;
-      }
-      RunPlan(*plan, request);
-      if (!command_.Send("D")) return;
+      constexpr std::string_view kUndecoded =
+          "Ethe plan could not be decoded: command and worker are of different builds";
+      if (plan) RunPlan(*plan, request);
+      if (!command_.Send(plan ? "D" : kUndecoded)) return;
     }
   }
 
