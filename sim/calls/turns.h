@@ -23,8 +23,7 @@ class Turns {
  public:
   void Begin(const Plan& plan) {
     switches_ = plan.schedule.switches;
-    std::stable_sort(switches_.begin(), switches_.end(),
-                     [](const Switch& a, const Switch& b) { return a.at < b.at; });
+    std::ranges::stable_sort(switches_, {}, &Switch::at);
     next_ = 0;
     one_in_ = plan.schedule.one_in;
     // A sequence of its own, apart from those of the faults.

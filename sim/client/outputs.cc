@@ -4,8 +4,7 @@ namespace cmapsim {
 inline namespace client {
 
 Outputs::Memory& Outputs::Free() {
-  const auto free = std::find_if(memory_.begin(), memory_.end(),
-                                 [](const Memory& memory) { return !memory.used; });
+  const auto free = std::ranges::find(memory_, false, &Memory::used);
   return free != memory_.end() ? *free : memory_.emplace_back();
 }
 

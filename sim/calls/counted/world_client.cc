@@ -25,20 +25,10 @@ namespace {
 
 // Calls whose result is a descriptor that the virtual host would have made.
 bool Opens(LibcCall call) {
-  switch (call) {
-    case LibcCall::socket:
-    case LibcCall::accept:
-    case LibcCall::open:
-    case LibcCall::dup:
-    case LibcCall::eventfd:
-    case LibcCall::timerfd_create:
-    case LibcCall::signalfd:
-    case LibcCall::epoll_create:
-    case LibcCall::epoll_create1:
-      return true;
-    default:
-      return false;
-  }
+  using enum LibcCall;
+  constexpr LibcCall kOpening[] = {socket,         accept,   open,         dup,          eventfd,
+                                   timerfd_create, signalfd, epoll_create, epoll_create1};
+  return std::ranges::count(kOpening, call) != 0;
 }
 
 // What epolls wait for: by their descriptor, and the one that they watch.

@@ -116,8 +116,7 @@ int Unmap(VirtualHost& host, void* address, size_t size) {
     return 0;
   }
   auto& mappings = host.client_mappings();
-  const auto at =
-      std::find_if(mappings.begin(), mappings.end(), [p](const auto& m) { return m.begin == p; });
+  const auto at = std::ranges::find(mappings, p, &VirtualHost::Mapping::begin);
   if (at != mappings.end() && size >= at->size) mappings.erase(at);
   return Real().munmap(address, size) == 0 ? 0 : -errno;
 }

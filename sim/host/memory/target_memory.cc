@@ -128,9 +128,7 @@ void TargetMemory::Watch(const std::vector<std::string>& files) {
   dl_iterate_phdr(
       [](struct dl_phdr_info* info, size_t, void* data) {
         auto& s = *static_cast<Search*>(data);
-        const bool wanted =
-            std::find(s.files.begin(), s.files.end(), info->dlpi_name) != s.files.end();
-        if (!wanted) return 0;
+        if (std::ranges::count(s.files, info->dlpi_name) == 0) return 0;
         CollectRanges(*info, s.ranges);
         CollectLocals(*info);
         return 0;
