@@ -154,6 +154,15 @@ std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part
   return lacking;
 }
 
+std::vector<std::string> LinesNotIn(const LineCounts& lines, const LineCounts& one,
+                                    const LineCounts& other) {
+  std::vector<std::string> rest;
+  for (const auto& [line, count] : lines) {
+    if (!one.contains(line) && !other.contains(line)) rest.push_back(line);
+  }
+  return rest;
+}
+
 std::string FirstDifference(std::string_view a, std::string_view b, const IgnoredLines& ignored) {
   const auto of_a = Counted(a, ignored);
   const auto of_b = Counted(b, ignored);

@@ -67,6 +67,9 @@ struct IgnoredLines {
 [[nodiscard]] LineCounts CountLines(std::string_view text, const IgnoredLines& ignored);
 // Returns the lines that `part` has less often than `whole`, each as often as it is missing.
 [[nodiscard]] std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part);
+// Returns the lines that neither of the others has at all, each once.
+[[nodiscard]] std::vector<std::string> LinesNotIn(const LineCounts& lines, const LineCounts& one,
+                                                  const LineCounts& other = {});
 // Returns how often the line occurs.
 [[nodiscard]] inline int64_t CountOf(const LineCounts& lines, std::string_view line) {
   const auto at = lines.find(line);

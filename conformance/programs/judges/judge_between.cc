@@ -116,10 +116,7 @@ MaybeFinding JudgeReads(const Baseline& baseline, const Between& moment,
   if (moment.change().op == Op::kDelete) return {};
   const auto before = Lacking(baseline.lines, moment.from_start);
   const auto after = Lacking(moment.from_start, baseline.lines);
-  std::vector<std::string> odd;
-  for (const auto& [line, count] : output) {
-    if (baseline.lines.count(line) == 0 && moment.from_start.count(line) == 0) odd.push_back(line);
-  }
+  const auto odd = LinesNotIn(output, baseline.lines, moment.from_start);
   const std::string& now = moment.change().value->bytes;
   if (moment.calls == BetweenCalls::kAgain) {
     const std::string mixed =
@@ -251,10 +248,7 @@ MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const 
     return twin == nullptr || twin->ending != run.ending ? LineCounts() : baseline.Done(*twin);
   };
   const LineCounts done = baseline.Done(run);
-  std::vector<std::string> lacking;
-  for (const auto& [line, count] : Common(done_with(0), done_with(later_ns))) {
-    if (!done.contains(line)) lacking.push_back(line);
-  }
+  const auto lacking = LinesNotIn(Common(done_with(0), done_with(later_ns)), done);
   if (lacking.empty()) return {};
   return ProgramFinding{
       baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,

@@ -113,12 +113,8 @@ class GoneJudge {
   // program may report the loss by one: "corosync_up 0".
   [[nodiscard]] std::vector<std::string> NewLines(const std::string& text,
                                                   const std::string& usual_text) const {
-    const LineCounts usual = CountLines(usual_text, baseline_.ignored);
-    std::vector<std::string> lines;
-    for (const auto& [line, count] : CountLines(text, baseline_.ignored)) {
-      if (!usual.contains(line)) lines.push_back(line);
-    }
-    return lines;
+    return LinesNotIn(CountLines(text, baseline_.ignored),
+                      CountLines(usual_text, baseline_.ignored));
   }
 
   [[nodiscard]] bool IsSilent() const {

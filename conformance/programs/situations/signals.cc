@@ -44,14 +44,8 @@ std::vector<int> SignalsAtEnd(const Plan& plan, Nanos at_ns) {
 
 // Returns lines of `run` that neither of the others has.
 std::vector<std::string> OnlyIn(const ProgramOutcome& run, const ProgramOutcome& one,
-                                const ProgramOutcome& other, const IgnoredLines& ignored) {
-  const LineCounts a = DoneIn(one, ignored);
-  const LineCounts b = DoneIn(other, ignored);
-  std::vector<std::string> lines;
-  for (const auto& [line, count] : DoneIn(run, ignored)) {
-    if (a.count(line) == 0 && b.count(line) == 0) lines.push_back(line);
-  }
-  return lines;
+                                const ProgramOutcome& other, const Baseline& baseline) {
+  return LinesNotIn(baseline.Done(run), baseline.Done(one), baseline.Done(other));
 }
 
 // Tells whether the program waits as long each time, and does nothing else that takes time. Then it
@@ -141,7 +135,7 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
   const auto usual =
       runner.Run(PlanOf(baseline.plan, {{}, JustBefore(*last, signal, kSoon).steps}));
   if (!usual || usual->ending != run.ending) return {};
-  const auto lacking = OnlyIn(*usual, baseline.run, run, baseline.ignored_in_responses);
+  const auto lacking = OnlyIn(*usual, baseline.run, run, baseline);
   if (lacking.empty()) return {};
   return ProgramFinding{FindingKind::kStopped, "it " + NotDone(baseline, lacking) + when,
                         "lost signal"};
@@ -161,7 +155,7 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   const Trial before = JustBefore(*cut, fault.number, 2 * kMillisecond);
   if (before.size() == 0) return {};
   const bool early = cut->TimedOut() && !IsPeriodic(waits, cut) && IsEarly(baseline, *cut, run);
-  const bool more = !OnlyIn(run, baseline.run, baseline.run, baseline.ignored_in_responses).empty();
+  const bool more = !OnlyIn(run, baseline.run, baseline.run, baseline).empty();
   if (!early && !more) return {};
   const auto whole = runner.Run(PlanOf(baseline.plan, before));
   if (!whole || whole->ending != run.ending) return {};
@@ -172,7 +166,7 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   if (early && !IsEarly(baseline, *cut, *whole)) {
     return WrongAnswer("it goes on" + why, "cut wait");
   }
-  const auto odd = OnlyIn(run, baseline.run, *whole, baseline.ignored_in_responses);
+  const auto odd = OnlyIn(run, baseline.run, *whole, baseline);
   if (odd.empty()) return {};
   return WrongAnswer("it does " + QuotedLines(odd) + why, "cut wait", odd.front());
 }
