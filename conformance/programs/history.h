@@ -50,6 +50,7 @@ struct Call {
   [[nodiscard]] bool Reads() const { return EffectOf(op) == OpEffect::kReads; }
   [[nodiscard]] bool Finds() const { return Reads() || op == Op::kIterNext; }
   [[nodiscard]] bool Changes() const { return ChangesKey(op); }
+  [[nodiscard]] bool Connected() const { return MakesConnection(op) && IsOk(); }
 };
 
 // Of a tracker.

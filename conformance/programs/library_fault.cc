@@ -117,7 +117,7 @@ class LibraryJudge {
     std::set<std::string_view> trusted;
     bool knows = false;
     for (const Call& call : run_.history().calls) {
-      if (MakesConnection(call.op) && call.IsOk() && call.begin_ns <= over_ns) {
+      if (call.Connected() && call.begin_ns <= over_ns) {
         trusted.insert(call.handle);
       }
       const bool is_broken = call.Failed() && call.result != "CS_ERR_TRY_AGAIN";

@@ -162,8 +162,7 @@ const Between* MomentOf(const Baseline& baseline, const Trial& trial) {
 // Tells whether the program has connected after this time, and went on for a while.
 bool ConnectedAfter(Nanos at_ns, const ProgramOutcome& run) {
   return std::ranges::any_of(run.history().calls, [&](const Call& call) {
-    return MakesConnection(call.op) && call.IsOk() && call.end_ns >= at_ns &&
-           run.end_ns - call.end_ns >= kSecond;
+    return call.Connected() && call.end_ns >= at_ns && run.end_ns - call.end_ns >= kSecond;
   });
 }
 

@@ -126,7 +126,7 @@ MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
   const Nanos over_ns = TroubleEnd(baseline, trial, run);
   const std::vector<Call>& calls = run.history().calls;
   const auto again = std::find_if(calls.begin(), calls.end(), [over_ns](const Call& call) {
-    return MakesConnection(call.op) && call.IsOk() && call.begin_ns >= over_ns;
+    return call.Connected() && call.begin_ns >= over_ns;
   });
   if (again == calls.end() || run.end_ns - again->end_ns < kSettle) return {};
   const Nanos lost_ns = LostAt(trial, run);
