@@ -375,9 +375,8 @@ class Judge {
     const std::vector<std::string> fresh = SplitLines(baseline_.steady_keys);
     for (const std::string& line : SplitLines(run_.keys)) {
       const std::string key = line.substr(0, line.find(' ') + 1);
-      const auto owed = std::find_if(fresh.begin(), fresh.end(), [&key](const std::string& one) {
-        return one.starts_with(key);
-      });
+      const auto owed = std::ranges::find_if(
+          fresh, [&key](const std::string& one) { return one.starts_with(key); });
       if (owed == fresh.end() || *owed == line || !sets(line) || !sets(*owed)) continue;
       if (SetsLater(line)) continue;
       return ProgramFinding{FindingKind::kLostChange,

@@ -192,8 +192,7 @@ std::string QuotedLines(const std::vector<std::string>& lines) {
 std::string DiffOf(std::string_view before, std::string_view after) {
   const auto a = SplitLines(before);
   const auto b = SplitLines(after);
-  size_t begin = 0;
-  while (begin < a.size() && begin < b.size() && a[begin] == b[begin]) ++begin;
+  const auto begin = static_cast<size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
   size_t end_a = a.size();
   size_t end_b = b.size();
   while (end_a > begin && end_b > begin && a[end_a - 1] == b[end_b - 1]) {

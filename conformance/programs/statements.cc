@@ -141,9 +141,8 @@ void Statements::Compare(const LineCounts& other) {
   std::vector<std::string> texts;
   for (const std::string& line : gone) {
     const std::string shape = ShapeOf(line).text;
-    const auto twin = std::find_if(come.begin(), come.end(), [&shape](const std::string& one) {
-      return ShapeOf(one).text == shape;
-    });
+    const auto twin = std::ranges::find_if(
+        come, [&shape](const std::string& one) { return ShapeOf(one).text == shape; });
     if (twin == come.end()) {
       texts.push_back(line);
       continue;

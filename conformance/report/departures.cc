@@ -60,9 +60,8 @@ std::string Places(const Expectation& e, const std::string& plan) {
 
 // Returns the expectation with the shortest plan, the first one if several are equal.
 const Expectation* Shortest(const Alike& group, const ReadPlanText& read) {
-  return *std::min_element(group.begin(), group.end(), [&](const auto* a, const auto* b) {
-    return read(a->evidence).size() < read(b->evidence).size();
-  });
+  return *std::ranges::min_element(group, {},
+                                   [&](const auto* a) { return read(a->evidence).size(); });
 }
 
 std::string Promise(const Expectation& e) {

@@ -129,14 +129,14 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
     for (const Response& response : baseline.responses) {
       if (response.key != step.key || response.at_ns != TimeOf(step)) continue;
       const auto shows = [&](const std::string& text) {
-        return std::find_if(response.lines.begin(), response.lines.end(),
-                            [&](const auto& one) { return Shows(one.first, response.key, text); });
+        return std::ranges::find_if(
+            response.lines, [&](const auto& one) { return Shows(one.first, response.key, text); });
       };
       const auto old = shows(TextOf(*before));
       if (old == response.lines.end() || shows(TextOf(*step.value)) != response.lines.end())
         continue;
       // The program must have printed this line before, when the old value was new.
-      if (baseline.lines.count(old->first) == 0 || baseline.lines.at(old->first) < 2) continue;
+      if (CountOf(baseline.lines, old->first) < 2) continue;
       // The old value can be a word that the line has anyway.
       if (!baseline.statements.IsOfMap(old->first)) continue;
       return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +

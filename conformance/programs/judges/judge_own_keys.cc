@@ -125,9 +125,8 @@ MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
   if (keys.empty()) return {};
   const Nanos over_ns = TroubleEnd(baseline, trial, run);
   const std::vector<Call>& calls = run.history().calls;
-  const auto again = std::find_if(calls.begin(), calls.end(), [over_ns](const Call& call) {
-    return call.Connected() && call.begin_ns >= over_ns;
-  });
+  const auto again = std::ranges::find_if(
+      calls, [over_ns](const Call& call) { return call.Connected() && call.begin_ns >= over_ns; });
   if (again == calls.end() || run.end_ns - again->end_ns < kSettle) return {};
   const Nanos lost_ns = LostAt(trial, run);
   for (const std::string& key : keys) {

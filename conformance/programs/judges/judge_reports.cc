@@ -41,7 +41,7 @@ MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
   if (meaning.exhausts || meaning.signals) return {};
   const std::vector<std::string> usual = SplitLines(baseline.run.errors);
   const std::vector<std::string> errors = SplitLines(run.errors);
-  const auto lost = std::find_if(errors.begin(), errors.end(), &IsLost);
+  const auto lost = std::ranges::find_if(errors, &IsLost);
   if (lost == errors.end() || std::ranges::any_of(usual, &IsLost)) return {};
   const auto what = std::find_if_not(lost + 1, errors.end(), &IsTrace);
   return ProgramFinding{FindingKind::kStopped,

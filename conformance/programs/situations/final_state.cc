@@ -211,7 +211,7 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   const auto compare = [&](const auto& now, const auto& then, const auto& before,
                            const auto& begun) -> MaybeFinding {
     if (before.empty() || before != begun || then.empty() || then == now) return {};
-    const auto [a, b] = std::mismatch(now.begin(), now.end(), then.begin(), then.end());
+    const auto [a, b] = std::ranges::mismatch(now, then);
     return WrongAnswer(
         "it leaves " + (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes of " + key +
             ", but " + (b == then.end() ? "nothing" : QuotedLine(*b)) + " if it starts after them",

@@ -28,7 +28,7 @@ constexpr Nanos kSoon = 600 * kSecond;
 
 // Returns the wait that the last signal of the plan ends.
 const Wait* LastWait(const Baseline& baseline, const std::vector<Wait>& waits) {
-  const auto last = std::find_if(waits.begin(), waits.end(), [&baseline](const Wait& wait) {
+  const auto last = std::ranges::find_if(waits, [&baseline](const Wait& wait) {
     return wait.begin_ns < baseline.signal_ns && wait.end_ns >= baseline.signal_ns;
   });
   return last == waits.end() ? nullptr : &*last;
@@ -148,7 +148,7 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   if (fault.kind != FaultKind::kHostSignal || !IsListed(fault.number, baseline.survived)) return {};
   if (run.ending != baseline.run.ending) return {};
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);
-  const auto cut = std::find_if(waits.begin(), waits.end(), [&fault](const Wait& wait) {
+  const auto cut = std::ranges::find_if(waits, [&fault](const Wait& wait) {
     return wait.call == fault.call && wait.nth == fault.nth;
   });
   if (cut == waits.end() || cut->timeout_ns < kSecond) return {};

@@ -183,7 +183,7 @@ class Finder {
     for (auto at = calls_.begin(); at != calls_.end() && met.size() < kKeysMost; ++at) {
       if (at->op != Op::kTrackAdd || !at->IsOk() || at->key.empty()) continue;
       if (Ends(at) || !met.insert(at->key).second) continue;
-      const auto read = std::find_if(calls_.begin(), calls_.end(), [&](const Call& call) {
+      const auto read = std::ranges::find_if(calls_, [&](const Call& call) {
         return call.Reads() && at->Covers(call.key) && !Owns(call.key) && Follows(*at, call.key);
       });
       const bool reads = read != calls_.end();

@@ -236,7 +236,7 @@ class Data {
         if (plan == nullptr || NeedOf(*columns_[i].report, sum) != need) continue;
         Json& cell = ClauseOf(sum.clause)["cells"][i];
         EnterPlan(*plan, need, i, cell);
-        const auto seen = std::find_if(all.begin(), all.end(), [plan](const Result& result) {
+        const auto seen = std::ranges::find_if(all, [plan](const Result& result) {
           return result.plan == plan->plan && !result.outcome.empty();
         });
         if (seen != all.end()) cell["seen"] = Short(seen->detail);

@@ -164,8 +164,8 @@ class Updating {
     const auto at = shown_.find({e.clause, e.situation.Id()});
     ++left_;
     if (at == shown_.end()) return true;
-    const bool holds = std::any_of(at->second.outcomes.begin(), at->second.outcomes.end(),
-                                   [&e](const std::string& outcome) { return e.Accepts(outcome); });
+    const bool holds = std::ranges::any_of(at->second.outcomes,
+                                           [&e](const std::string& one) { return e.Accepts(one); });
     const std::string place = PlaceWords(at->first);
     if (!holds && (at->second.mended || !at->second.passes.empty())) {
       // Other failures in this situation are new.

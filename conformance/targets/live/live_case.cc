@@ -53,7 +53,7 @@ bool RunningCase::OthersPending() const {
   if (state.service_returns_ns != 0) return true;
   if (orders != nullptr && orders->next_due_ns != 0 && !daemon.stopped()) return true;
   if (!daemon.stopped()) return at_peer || !others.empty();
-  return std::any_of(others.begin(), others.end(), [](const Other& other) {
+  return std::ranges::any_of(others, [](const Other& other) {
     return other.step->op == Op::kService || other.due_ns > MonotonicNow();
   });
 }
@@ -404,9 +404,7 @@ void LiveCase::Hear(const std::string& message) {
   if (message[0] == 'L' && message.size() == 1 + sizeof id + sizeof(int64_t)) {
     memcpy(&other.due_ns, message.data() + 1 + sizeof id, sizeof(int64_t));
   }
-  const auto later =
-      std::upper_bound(case_.others.begin(), case_.others.end(), other.due_ns,
-                       [](Nanos due_ns, const Other& waiting) { return due_ns < waiting.due_ns; });
+  const auto later = std::ranges::upper_bound(case_.others, other.due_ns, {}, &Other::due_ns);
   case_.others.insert(later, other);
 }
 

@@ -10,8 +10,8 @@ namespace cmapsim {
 inline namespace targets {
 
 bool HasServiceFaults(const Plan& plan) {
-  return std::any_of(plan.faults.begin(), plan.faults.end(),
-                     [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); });
+  return std::ranges::any_of(plan.faults,
+                             [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); });
 }
 
 ErrorOr<void> CheckLiveFaults(const Plan& plan, bool real_time) {
