@@ -26,8 +26,8 @@ inline namespace fixed {
 
 inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 
-// For simulated targets only. The plans run in the order of their names, so a later one also shows
-// what an earlier one left behind.
+// A live target runs only the plans that it can. The plans run in the order of their names, so a
+// later one also shows what an earlier one left behind.
 [[nodiscard]] ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target);
 
 // Returns the recording of a trace: its lines without times, or their digest if there are too many.

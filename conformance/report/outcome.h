@@ -58,8 +58,8 @@ struct Outcome {
 
 [[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const Asking& asking);
 
-// One clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: not seen
-// enough: 3 characters". Names at most `parts` of its parts, and then the number of the others; 0:
+// One clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen too
+// rarely: 3 characters". Names at most `parts` of its parts, and then the number of the others; 0:
 // all.
 [[nodiscard]] std::string DescribeLacking(const search::Lacking& lacking, size_t parts);
 

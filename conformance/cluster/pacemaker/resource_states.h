@@ -71,7 +71,7 @@ class ResourceStates {
   std::map<int, Nanos> frozen_until_;
 };
 
-// "time away: vip 7.5 s, db 0.0 s". Empty: the run has no resources.
+// "downtime: vip 7.5 s, db 0.0 s". Empty: the run has no resources.
 [[nodiscard]] std::string FormatTimesAway(const ClusterTrace& trace);
 
 }  // namespace cluster
