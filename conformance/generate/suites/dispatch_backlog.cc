@@ -58,14 +58,10 @@ void LargeValues(Script& s) {
 }  // namespace
 
 void AddBacklogSituations(std::vector<Property>& out) {
-  AddForEachMode(out, &LargeBacklog,
-                 {.name = "large-backlog",
-                  .sentence = "up to thousands of events are pending",
-                  .clauses = CallbackClauses()});
-  AddForEachMode(out, &LargeValues,
-                 {.name = "large-values",
-                  .sentence = "what is pending fills the rings, several times",
-                  .clauses = CallbackClauses()});
+  AddForEachMode(out, "large-backlog", "up to thousands of events are pending", CallbackClauses(),
+                 &LargeBacklog);
+  AddForEachMode(out, "large-values", "what is pending fills the rings, several times",
+                 CallbackClauses(), &LargeValues);
 }
 
 }  // namespace suite

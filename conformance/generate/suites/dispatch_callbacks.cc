@@ -92,34 +92,23 @@ void CallbackDispatches(Script& s) {
 }  // namespace
 
 void AddCallbackSituations(std::vector<Property>& out) {
-  AddForEachMode(out, &CallbackFinalizes,
-                 {.name = "callback-finalizes",
-                  .sentence = "a callback finalizes",
-                  .clauses = CallbackClauses({"cmap_finalize.no_more_callbacks",
-                                              "undocumented.dispatch.finalize_in_callback"}),
-                  .promise = Promise::kNone});
-  AddForEachMode(out, &CallbackDeletesItsTracker,
-                 {.name = "callback-deletes-its-tracker",
-                  .sentence = "a callback deletes its own tracker",
-                  .clauses = CallbackClauses({"cmap_track_delete.removes"})});
-  AddForEachMode(out, &CallbackDeletesAnother,
-                 {.name = "callback-deletes-another-tracker",
-                  .sentence = "a callback deletes another tracker that has events pending",
-                  .clauses = CallbackClauses({"cmap_track_delete.removes"})});
-  AddForEachMode(out, &CallbackAddsTracker,
-                 {.name = "callback-adds-tracker",
-                  .sentence = "a callback adds a tracker",
-                  .clauses = CallbackClauses(),
-                  .in_all = {"undocumented.dispatch_all.caused_by_callbacks"}});
-  AddForEachMode(out, &CallbackSets,
-                 {.name = "callback-sets",
-                  .sentence = "callbacks change keys that are tracked",
-                  .clauses = CallbackClauses({"cmap_set.returns"}),
-                  .in_all = {"undocumented.dispatch_all.caused_by_callbacks"}});
-  AddForEachMode(out, &CallbackDispatches,
-                 {.name = "callback-dispatches",
-                  .sentence = "a callback calls dispatch in any mode",
-                  .clauses = CallbackClauses()});
+  AddForEachMode(out, "callback-finalizes", "a callback finalizes",
+                 CallbackClauses({"cmap_finalize.no_more_callbacks",
+                                  "undocumented.dispatch.finalize_in_callback"}),
+                 &CallbackFinalizes, {.promise = Promise::kNone});
+  AddForEachMode(out, "callback-deletes-its-tracker", "a callback deletes its own tracker",
+                 CallbackClauses({"cmap_track_delete.removes"}), &CallbackDeletesItsTracker);
+  AddForEachMode(out, "callback-deletes-another-tracker",
+                 "a callback deletes another tracker that has events pending",
+                 CallbackClauses({"cmap_track_delete.removes"}), &CallbackDeletesAnother);
+  AddForEachMode(out, "callback-adds-tracker", "a callback adds a tracker", CallbackClauses(),
+                 &CallbackAddsTracker,
+                 {.in_all = {"undocumented.dispatch_all.caused_by_callbacks"}});
+  AddForEachMode(out, "callback-sets", "callbacks change keys that are tracked",
+                 CallbackClauses({"cmap_set.returns"}), &CallbackSets,
+                 {.in_all = {"undocumented.dispatch_all.caused_by_callbacks"}});
+  AddForEachMode(out, "callback-dispatches", "a callback calls dispatch in any mode",
+                 CallbackClauses(), &CallbackDispatches);
 }
 
 }  // namespace suite

@@ -56,22 +56,14 @@ void PollFirst(Script& s) {
 }  // namespace
 
 void AddDelaySituations(std::vector<Property>& out) {
-  AddForEachMode(out, &EventsDelayed,
-                 {.name = "events-delayed",
-                  .sentence = "events are late on their way",
-                  .clauses = CallbackClauses()});
-  AddForEachMode(out, &RepliesDelayed,
-                 {.name = "replies-delayed",
-                  .sentence = "the reply to a request comes late, its event before it",
-                  .clauses = CallbackClauses({"cmap_set.returns"})});
-  AddForEachMode(out, &AcceptDelayed,
-                 {.name = "accept-delayed",
-                  .sentence = "the connection is answered late",
-                  .clauses = CallbackClauses({"cmap_initialize.returns"})});
-  AddForEachMode(out, &PollFirst,
-                 {.name = "poll-first",
-                  .sentence = "the descriptor is polled before",
-                  .clauses = CallbackClauses({"cmap_fd_get.poll", "cmap_fd_get.returns"})});
+  AddForEachMode(out, "events-delayed", "events are late on their way", CallbackClauses(),
+                 &EventsDelayed);
+  AddForEachMode(out, "replies-delayed", "the reply to a request comes late, its event before it",
+                 CallbackClauses({"cmap_set.returns"}), &RepliesDelayed);
+  AddForEachMode(out, "accept-delayed", "the connection is answered late",
+                 CallbackClauses({"cmap_initialize.returns"}), &AcceptDelayed);
+  AddForEachMode(out, "poll-first", "the descriptor is polled before",
+                 CallbackClauses({"cmap_fd_get.poll", "cmap_fd_get.returns"}), &PollFirst);
 }
 
 }  // namespace suite

@@ -77,10 +77,9 @@ void ReceiveFails(Script& s) {
 
 void AddErrorSituations(std::vector<Property>& out) {
   const size_t first = out.size();
-  AddForEachMode(
-      out, &ReceiveFails,
-      {.name = "receive-fails",
-       .sentence = "a call of the C library fails with the errno that causes an error code"});
+  AddForEachMode(out, "receive-fails",
+                 "a call of the C library fails with the errno that causes an error code", {},
+                 &ReceiveFails);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].live = false;
     out[i].in_world = true;

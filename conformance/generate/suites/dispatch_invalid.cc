@@ -73,17 +73,13 @@ void AddInvalidSituations(std::vector<Property>& out) {
       {"cmap_dispatch.possible_types"}, &InvalidTypeEventsPending);
   add("bad-handle", "a dispatch type that there is not, on a handle that is none",
       {"cmap_dispatch.returns", "undocumented.invalid_handle"}, &InvalidTypeOnBadHandle);
-  AddForEachMode(out, &DispatchOnBadHandle,
-                 {.name = "bad-handle",
-                  .sentence = "the handle never was one",
-                  .clauses = {"cmap_dispatch.returns", "undocumented.invalid_handle"},
-                  .promise = Promise::kNone});
-  AddForEachMode(out, &DispatchOnFinalized,
-                 {.name = "finalized-handle",
-                  .sentence = "the handle has been finalized",
-                  .clauses = {"cmap_finalize.no_more_callbacks", "cmap_finalize.handle_not_reused",
-                              "undocumented.invalid_handle"},
-                  .promise = Promise::kNone});
+  AddForEachMode(out, "bad-handle", "the handle never was one",
+                 {"cmap_dispatch.returns", "undocumented.invalid_handle"}, &DispatchOnBadHandle,
+                 {.promise = Promise::kNone});
+  AddForEachMode(out, "finalized-handle", "the handle has been finalized",
+                 {"cmap_finalize.no_more_callbacks", "cmap_finalize.handle_not_reused",
+                  "undocumented.invalid_handle"},
+                 &DispatchOnFinalized, {.promise = Promise::kNone});
 }
 
 }  // namespace suite

@@ -97,32 +97,20 @@ void EventsNowAndLater(Script& s) {
 }  // namespace
 
 void AddPendingSituations(std::vector<Property>& out) {
-  AddForEachMode(out, &NothingTracked,
-                 {.name = "nothing-tracked",
-                  .sentence = "no tracker was ever added",
-                  .clauses = {"cmap_dispatch.tracking_needed"},
-                  .promise = Promise::kNothing});
-  AddForEachMode(out, &NothingPending,
-                 {.name = "nothing-pending",
-                  .sentence = "a tracker has nothing to report",
-                  .promise = Promise::kNothing});
-  AddForEachMode(
-      out, &OnePending,
-      {.name = "one-pending", .sentence = "one event is pending", .clauses = CallbackClauses()});
-  AddForEachMode(out, &ManyPending,
-                 {.name = "many-pending",
-                  .sentence = "several events are pending",
-                  .clauses = CallbackClauses({"cmap_delete.returns", "cmap_inc.returns",
-                                              "cmap_dec.returns", "undocumented.order.changes"}),
-                  .in_one = {"undocumented.dispatch_one.callbacks"}});
-  AddForEachMode(out, &EventsLater,
-                 {.name = "events-later",
-                  .sentence = "events come only after microseconds to days",
-                  .clauses = CallbackClauses()});
-  AddForEachMode(out, &EventsNowAndLater,
-                 {.name = "events-now-and-later",
-                  .sentence = "some events are pending and more come later",
-                  .clauses = CallbackClauses()});
+  AddForEachMode(out, "nothing-tracked", "no tracker was ever added",
+                 {"cmap_dispatch.tracking_needed"}, &NothingTracked,
+                 {.promise = Promise::kNothing});
+  AddForEachMode(out, "nothing-pending", "a tracker has nothing to report", {}, &NothingPending,
+                 {.promise = Promise::kNothing});
+  AddForEachMode(out, "one-pending", "one event is pending", CallbackClauses(), &OnePending);
+  AddForEachMode(out, "many-pending", "several events are pending",
+                 CallbackClauses({"cmap_delete.returns", "cmap_inc.returns", "cmap_dec.returns",
+                                  "undocumented.order.changes"}),
+                 &ManyPending, {.in_one = {"undocumented.dispatch_one.callbacks"}});
+  AddForEachMode(out, "events-later", "events come only after microseconds to days",
+                 CallbackClauses(), &EventsLater);
+  AddForEachMode(out, "events-now-and-later", "some events are pending and more come later",
+                 CallbackClauses(), &EventsNowAndLater);
 }
 
 }  // namespace suite

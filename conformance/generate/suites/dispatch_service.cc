@@ -106,42 +106,25 @@ void KilledAndStarted(Script& s) {
 void AddServiceSituations(std::vector<Property>& out) {
   const std::string gone = "cmap_dispatch.errors.CS_ERR_LIBRARY";
   const std::string waiting = "undocumented.dispatch.waiting_when_service_died";
-  AddForEachMode(out, &KilledBefore,
-                 {.name = "killed-before",
-                  .sentence = "the service was killed before",
-                  .clauses = {gone},
-                  .promise = Promise::kNone});
-  AddForEachMode(out, &KilledWithEventsPending,
-                 {.name = "killed-with-events-pending",
-                  .sentence = "the service was killed while events were pending",
-                  .clauses = {gone, waiting},
-                  .promise = Promise::kNone});
-  AddForEachMode(out, &KilledDuring,
-                 {.name = "killed-during",
-                  .sentence = "the service is killed while a dispatch waits, or between two",
-                  .clauses = {gone},
-                  .promise = Promise::kNone});
-  AddForEachMode(
-      out, &KilledAtRequest,
-      {.name = "killed-at-request",
-       .sentence = "the service dies at one of the client's requests",
-       .clauses = {gone, "cmap_set.errors.CS_ERR_LIBRARY", "cmap_delete.errors.CS_ERR_LIBRARY",
-                   "cmap_inc.errors.CS_ERR_LIBRARY", "cmap_dec.errors.CS_ERR_LIBRARY"},
-       .promise = Promise::kNone});
-  AddForEachMode(out, &KilledInCallback,
-                 {.name = "killed-in-callback",
-                  .sentence = "the service is killed inside a callback",
-                  .clauses = CallbackClauses({gone}),
-                  .promise = Promise::kNone});
-  AddForEachMode(out, &StoppedAndContinued,
-                 {.name = "stopped-and-continued",
-                  .sentence = "the service is stopped, and may go on",
-                  .clauses = CallbackClauses({"undocumented.stopped_service"})});
-  AddForEachMode(
-      out, &KilledAndStarted,
-      {.name = "killed-and-started",
-       .sentence = "the service is killed and started again",
-       .clauses = CallbackClauses({"cmap_initialize.returns", "cmap_finalize.returns"})});
+  AddForEachMode(out, "killed-before", "the service was killed before", {gone}, &KilledBefore,
+                 {.promise = Promise::kNone});
+  AddForEachMode(out, "killed-with-events-pending",
+                 "the service was killed while events were pending", {gone, waiting},
+                 &KilledWithEventsPending, {.promise = Promise::kNone});
+  AddForEachMode(out, "killed-during",
+                 "the service is killed while a dispatch waits, or between two", {gone},
+                 &KilledDuring, {.promise = Promise::kNone});
+  AddForEachMode(out, "killed-at-request", "the service dies at one of the client's requests",
+                 {gone, "cmap_set.errors.CS_ERR_LIBRARY", "cmap_delete.errors.CS_ERR_LIBRARY",
+                  "cmap_inc.errors.CS_ERR_LIBRARY", "cmap_dec.errors.CS_ERR_LIBRARY"},
+                 &KilledAtRequest, {.promise = Promise::kNone});
+  AddForEachMode(out, "killed-in-callback", "the service is killed inside a callback",
+                 CallbackClauses({gone}), &KilledInCallback, {.promise = Promise::kNone});
+  AddForEachMode(out, "stopped-and-continued", "the service is stopped, and may go on",
+                 CallbackClauses({"undocumented.stopped_service"}), &StoppedAndContinued);
+  AddForEachMode(out, "killed-and-started", "the service is killed and started again",
+                 CallbackClauses({"cmap_initialize.returns", "cmap_finalize.returns"}),
+                 &KilledAndStarted);
 }
 
 }  // namespace suite

@@ -85,34 +85,23 @@ void CallbackArguments(Script& s) {
 }  // namespace
 
 void AddTrackerSituations(std::vector<Property>& out) {
-  AddForEachMode(out, &DeletedTracker,
-                 {.name = "deleted-tracker",
-                  .sentence = "all that is pending is for a tracker deleted meanwhile",
-                  .clauses = {"cmap_track_delete.removes"},
-                  .promise = Promise::kNothing});
-  AddForEachMode(out, &DeletedAmongLive,
-                 {.name = "deleted-among-live",
-                  .sentence = "some of what is pending is for trackers deleted meanwhile",
-                  .clauses = CallbackClauses({"cmap_track_delete.removes"})});
-  AddForEachMode(out, &SeveralTrackers,
-                 {.name = "several-trackers",
-                  .sentence = "several trackers are on keys and prefixes, with any mask",
-                  .clauses = CallbackClauses(
-                      {"cmap_track_add.several_keys", "cmap_track_add.several_times",
-                       "cmap_track_add.track_type.prefix", "undocumented.order.trackers"})});
-  AddForEachMode(out, &TrackersOfOneKey,
-                 {.name = "trackers-of-one-key",
-                  .sentence = "one key is tracked several times",
-                  .clauses = CallbackClauses({"cmap_track_add.several_times"})});
-  AddForEachMode(out, &SeveralConnections,
-                 {.name = "several-connections",
-                  .sentence = "events are pending on several connections",
-                  .clauses = CallbackClauses(
-                      {"cmap_initialize.several", "cmap_initialize.handle_identifies"})});
-  AddForEachMode(out, &CallbackArguments,
-                 {.name = "arguments",
-                  .sentence = "values of all types and sizes are set, changed and deleted",
-                  .clauses = CallbackClauses({"cmap_track_add.callback.unset_fields"})});
+  AddForEachMode(out, "deleted-tracker", "all that is pending is for a tracker deleted meanwhile",
+                 {"cmap_track_delete.removes"}, &DeletedTracker, {.promise = Promise::kNothing});
+  AddForEachMode(out, "deleted-among-live",
+                 "some of what is pending is for trackers deleted meanwhile",
+                 CallbackClauses({"cmap_track_delete.removes"}), &DeletedAmongLive);
+  AddForEachMode(
+      out, "several-trackers", "several trackers are on keys and prefixes, with any mask",
+      CallbackClauses({"cmap_track_add.several_keys", "cmap_track_add.several_times",
+                       "cmap_track_add.track_type.prefix", "undocumented.order.trackers"}),
+      &SeveralTrackers);
+  AddForEachMode(out, "trackers-of-one-key", "one key is tracked several times",
+                 CallbackClauses({"cmap_track_add.several_times"}), &TrackersOfOneKey);
+  AddForEachMode(out, "several-connections", "events are pending on several connections",
+                 CallbackClauses({"cmap_initialize.several", "cmap_initialize.handle_identifies"}),
+                 &SeveralConnections);
+  AddForEachMode(out, "arguments", "values of all types and sizes are set, changed and deleted",
+                 CallbackClauses({"cmap_track_add.callback.unset_fields"}), &CallbackArguments);
 }
 
 }  // namespace suite

@@ -1,7 +1,7 @@
 // Functions by which the files of the suite add their properties.
 //
 //   void AddPendingSituations(std::vector<Property>& out) {
-//     AddForEachMode(out, &NothingTracked, {.name = "nothing-tracked", .sentence = "..."});
+//     AddForEachMode(out, "nothing-tracked", "sentence", {clauses}, &NothingTracked);
 //   }
 //
 // A situation becomes one property for each of the four dispatch modes:
@@ -29,17 +29,15 @@ enum class Promise {
   kNone,      // none: other clauses judge the situation
 };
 
-struct DispatchSituation {
-  std::string_view name;
-  std::string_view sentence;
-  Clauses clauses = {};  // exercised in every mode
+// The clauses of a situation that depend on the mode.
+struct ModeClauses {
   Promise promise = Promise::kDispatch;
   Clauses in_one = {};  // also exercised in ONE
   Clauses in_all = {};  // also exercised in ALL
 };
 
-void AddForEachMode(std::vector<Property>& out, void (*write)(Script&),
-                    const DispatchSituation& situation);
+void AddForEachMode(std::vector<Property>& out, std::string_view name, std::string_view sentence,
+                    const Clauses& in_each, void (*write)(Script&), const ModeClauses& modes = {});
 
 // Adds properties of one topic.
 //

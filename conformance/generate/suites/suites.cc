@@ -19,31 +19,30 @@ Clauses CallbackClauses(Clauses more) {
   return clauses;
 }
 
-void AddForEachMode(std::vector<Property>& out, void (*write)(Script&),
-                    const DispatchSituation& situation) {
+void AddForEachMode(std::vector<Property>& out, std::string_view name, std::string_view sentence,
+                    const Clauses& in_each, void (*write)(Script&), const ModeClauses& modes) {
   struct ModeRow {
     int32_t mode;
     std::string word;
     std::string clause;
     Clauses more = {};
   };
-  const bool nothing = situation.promise == Promise::kNothing;
+  const bool nothing = modes.promise == Promise::kNothing;
   const ModeRow rows[] = {
-      {kDispatchOne, "one", "cmap_dispatch.one", situation.in_one},
-      {kDispatchAll, "all", "cmap_dispatch.all", situation.in_all},
+      {kDispatchOne, "one", "cmap_dispatch.one", modes.in_one},
+      {kDispatchAll, "all", "cmap_dispatch.all", modes.in_all},
       {kDispatchBlocking, "blocking", "cmap_dispatch.blocking"},
       {kDispatchOneNonblocking, "one-nonblocking",
        nothing ? "cmap_dispatch.one_nonblocking.try_again" : "cmap_dispatch.one_nonblocking"}};
   for (const ModeRow& row : rows) {
-    Clauses clauses = situation.clauses;
-    if (situation.promise != Promise::kNone) clauses.insert(clauses.begin(), row.clause);
+    Clauses clauses = in_each;
+    if (modes.promise != Promise::kNone) clauses.insert(clauses.begin(), row.clause);
     clauses.insert(clauses.end(), row.more.begin(), row.more.end());
-    out.push_back(
-        {.name = "dispatch/" + row.word + "/" + std::string(situation.name),
-         .clauses = std::move(clauses),
-         .sentence = DispatchModeName(row.mode) + " where " + std::string(situation.sentence),
-         .write = write,
-         .mode = row.mode});
+    out.push_back({.name = "dispatch/" + row.word + "/" + std::string(name),
+                   .clauses = std::move(clauses),
+                   .sentence = DispatchModeName(row.mode) + " where " + std::string(sentence),
+                   .write = write,
+                   .mode = row.mode});
   }
 }
 
