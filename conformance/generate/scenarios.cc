@@ -160,9 +160,7 @@ void CallsBetween(Script& s) {
   s.Add(SetNext(s, "test.a"));
   s.Add(OnKey(Op::kInc, "test.a"));
   s.Add(Get("test.a", 64));
-  s.Add(IterInit(0, "test."));
-  s.AddTimes(2, IterNext(0));
-  s.Add(IterFinalize(0));
+  s.Iterate(0, "test.", 2);
   s.Add(FdGet());
   DispatchIt(s);
   s.Add(Delete("test.a"));

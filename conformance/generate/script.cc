@@ -126,6 +126,13 @@ void Script::React(int64_t nth, std::vector<Step> steps) {
   plan_.steps[latest_tracker_].on_callback.push_back({.nth = nth, .steps = std::move(steps)});
 }
 
+void Script::Iterate(int32_t iterator, std::optional<std::string> prefix, size_t nexts,
+                     int32_t connection) {
+  Add(IterInit(iterator, std::move(prefix), connection));
+  AddTimes(nexts, IterNext(iterator, connection));
+  Add(IterFinalize(iterator, connection));
+}
+
 void Script::Start() {
   Add(OfService(ServiceAction::kStart));
   keys_.clear();

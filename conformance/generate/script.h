@@ -109,6 +109,9 @@ class Script : public Choices {
   [[nodiscard]] int32_t trackers() const { return trackers_; }
   // The latest tracker takes these steps in its nth callback; 0: in each.
   void React(int64_t nth, std::vector<Step> steps);
+  // Adds an iterator, so many calls of cmap_iter_next, and its cmap_iter_finalize.
+  void Iterate(int32_t iterator, std::optional<std::string> prefix, size_t nexts,
+               int32_t connection = 0);
   void Kill() { Add(OfService(ServiceAction::kKill)); }
   // Starts the service after a kill. It has its first keys again.
   void Start();

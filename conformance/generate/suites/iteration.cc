@@ -61,9 +61,8 @@ void AllKeys(Script& s) {
   if (!s.live()) s.plan().keys = std::move(first);
   s.Connect();
   SetAnyKeys(s, 0, 1 << kReadOnly);
-  s.Add(IterInit(0, s.Pick<std::optional<std::string>>({std::nullopt, ""})));
-  s.AddTimes(s.live() ? kKeysOfDaemon : kIteratedKeys + 2, IterNext(0));
-  s.Add(IterFinalize(0));
+  s.Iterate(0, s.Pick<std::optional<std::string>>({std::nullopt, ""}),
+            s.live() ? kKeysOfDaemon : kIteratedKeys + 2);
 }
 
 // Four iterators on two connections take turns.

@@ -45,9 +45,7 @@ void UseName(Script& s, const std::string& name, uint32_t number, int32_t iterat
   s.Add(OnKey(Op::kDec, name));
   s.Add(Dispatch(kDispatchAll));
   s.Add(TrackDelete(s.trackers() - 1));
-  s.Add(IterInit(iterator, name));
-  s.Add(IterNext(iterator));
-  s.Add(IterFinalize(iterator));
+  s.Iterate(iterator, name, 1);
   s.Add(Delete(name));
   s.Add(Get(name, 8));
 }
@@ -205,9 +203,7 @@ void IteratedTypes(Script& s) {
     s.Add(ByPeerIf(peer, Set("test.i" + type, MakeValue(i + first, i % kSizeCount, number))));
   }
   for (const std::string_view prefix : {"test.", "test.int8", "test.iu", "tes", "test.x"}) {
-    s.Add(IterInit(0, std::string(prefix)));
-    s.AddTimes(kTypeCount + 1, IterNext(0));
-    s.Add(IterFinalize(0));
+    s.Iterate(0, std::string(prefix), kTypeCount + 1);
   }
 }
 
@@ -224,9 +220,7 @@ void Maps(Script& s) {
                                             "stats.none."};
   for (const int32_t map : {kIcmap, kStatsMap}) {
     for (uint32_t i = 0; i < std::size(kPrefixes); ++i) {
-      s.Add(IterInit(0, std::string(kPrefixes[(i + first) % std::size(kPrefixes)]), map));
-      s.AddTimes(4, IterNext(0, map));
-      s.Add(IterFinalize(0, map));
+      s.Iterate(0, std::string(kPrefixes[(i + first) % std::size(kPrefixes)]), 4, map);
     }
     s.Add(Get("test.a", 8, map));
   }

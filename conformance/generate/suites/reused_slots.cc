@@ -49,9 +49,7 @@ void IteratorSlot(Script& s) {
     s.Add(Set(key, Small(s.NextNumber())));
   }
   for (const Step& with_old : {IterNext(0), IterFinalize(0)}) {
-    s.Add(IterInit(0, "test.a."));
-    s.AddTimes(s.Between(1, 2), IterNext(0));
-    s.Add(IterFinalize(0));
+    s.Iterate(0, "test.a.", s.Between(1, 2));
     s.Add(IterInit(1, "test.b."));
     s.Add(IterNext(1));
     s.Add(with_old);

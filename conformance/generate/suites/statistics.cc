@@ -49,10 +49,7 @@ void IteratedStatistics(Script& s) {
   s.ConnectTo(kStatsMap, 0);
   constexpr std::string_view kPrefixes[] = {"stats.srp.", "stats.knet.node", "stats.ipcs."};
   for (size_t i = 0; i < std::size(kPrefixes); ++i) {
-    const std::string_view prefix = kPrefixes[(i + first) % std::size(kPrefixes)];
-    s.Add(IterInit(0, std::string(prefix)));
-    s.AddTimes(kNexts, IterNext(0));
-    s.Add(IterFinalize(0));
+    s.Iterate(0, std::string(kPrefixes[(i + first) % std::size(kPrefixes)]), kNexts);
   }
 }
 
