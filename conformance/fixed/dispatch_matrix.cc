@@ -23,8 +23,6 @@ extern const EmbeddedTexts kDispatchRecordTexts;
 namespace {
 
 constexpr char kKey[] = "test.a";
-constexpr int32_t kModes[] = {kDispatchOne, kDispatchAll, kDispatchBlocking,
-                              kDispatchOneNonblocking};
 
 Plan BasePlan(int32_t mode, bool pending) {
   Plan plan;
@@ -110,11 +108,7 @@ std::string DispatchCell::Columns(Transport transport) const {
 
 Plan DispatchCell::MakePlan() const {
   Plan plan = BasePlan(mode, pending);
-  Fault& fault = plan.faults.emplace_back();
-  fault.kind = FaultKind::kHostErrno;
-  fault.call = call;
-  fault.nth = nth;
-  fault.number = error;
+  plan.faults = {{.kind = FaultKind::kHostErrno, .call = call, .nth = nth, .number = error}};
   return plan;
 }
 
@@ -149,7 +143,7 @@ ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
 ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
   static const std::map<std::string, CellOutcome> record = ReadRecord(kDispatchRecordTexts[0].text);
   std::vector<DispatchCell> cells;
-  for (const int32_t mode : kModes) {
+  for (const int32_t mode : suite::kDispatchModes) {
     for (const bool pending : {true, false}) {
       const Plan plan = BasePlan(mode, pending);
       const auto trace = target.Run(plan, TraceLevel::kHost);

@@ -28,9 +28,6 @@ namespace cmapsim {
 inline namespace generate {
 namespace suite {
 
-inline constexpr int32_t kDispatchModes[] = {kDispatchOne, kDispatchAll, kDispatchBlocking,
-                                             kDispatchOneNonblocking};
-
 // The number of keys that changes choose from, of types, and of sizes for strings and binaries.
 inline constexpr uint32_t kKeyCount = 6;
 inline constexpr uint32_t kTypeCount = 12;

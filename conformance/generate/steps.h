@@ -16,6 +16,9 @@ namespace cmapsim {
 inline namespace generate {
 namespace suite {
 
+inline constexpr int32_t kDispatchModes[] = {kDispatchOne, kDispatchAll, kDispatchBlocking,
+                                             kDispatchOneNonblocking};
+
 // The mask that asks for all events.
 inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
 
