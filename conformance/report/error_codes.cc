@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/search/lists.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -22,21 +23,10 @@ constexpr std::string_view kCommon[] = {"TRY_AGAIN", "INVALID_PARAM", "ACCESS", 
                                         "INTERRUPT", "NOT_SUPPORTED", "MESSAGE_ERROR", "NO_MEMORY"};
 
 std::string_view CellOf(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::kPass:
-      return "witnessed";
-    case Verdict::kFail:
-    case Verdict::kExpectedFail:
-    case Verdict::kUnexpectedPass:
-    case Verdict::kInconclusive:
-      return "departs";
-    case Verdict::kFlaky:
-      return "flaky";
-    case Verdict::kNotReached:
-      return "not reached";
-    default:
-      return "skipped";
-  }
+  if (verdict == Verdict::kPass) return "witnessed";
+  if (verdict == Verdict::kFlaky) return "flaky";
+  if (verdict == Verdict::kNotReached) return "not reached";
+  return verdict == Verdict::kSkipped ? "skipped" : "departs";
 }
 
 // One cell: all results about one code of one function.
@@ -80,11 +70,9 @@ class ErrorCodes {
 
  private:
   void Enter(const Result& result) {
-    std::string_view name = result.property;
-    name.remove_prefix(kProperty.size());
-    const std::string function(name.substr(0, name.find('/')));
-    std::string_view code = name.substr(std::min(function.size() + 1, name.size()));
-    code = code.substr(0, code.find('/'));
+    std::string_view name = std::string_view(result.property).substr(kProperty.size());
+    const std::string function(TakeTo(name, "/"));
+    std::string_view code = TakeTo(name, "/");
     if (code.starts_with(kPrefix)) code.remove_prefix(kPrefix.size());
     auto at = std::ranges::find_if(
         pairs_, [&](const Pair& pair) { return pair.function == function && pair.code == code; });

@@ -260,9 +260,8 @@ std::string LineAt(const PlanTrace& trace, size_t index) {
 }
 
 TraceChange ChangeOf(const std::string& target, const PlanTrace& before, const PlanTrace& after) {
-  const size_t common = std::min(before.lines.size(), after.lines.size());
-  size_t first = 0;
-  while (first < common && before.lines[first] == after.lines[first]) ++first;
+  const auto differing = std::ranges::mismatch(before.lines, after.lines).in1;
+  const auto first = static_cast<size_t>(differing - before.lines.begin());
   TraceChange change = {.target = target, .plan = after.plan, .line = first + 1, .rows = {}};
   const size_t end = std::min(std::max(before.lines.size(), after.lines.size()), first + kRows);
   for (size_t i = first == 0 ? 0 : first - 1; i < end; ++i) {

@@ -39,8 +39,7 @@ RecordedId RecordOf(const RecordedTarget& report, const std::string& id) {
 bool IsCleanIn(const RecordedTarget& other, const RecordedId& record) {
   const std::vector<std::string> theirs = RecordOf(other, record.id).fixed_plans;
   return std::ranges::any_of(record.fixed_plans, [&](const std::string& plan) {
-    return std::ranges::count(other.fixed_plans, plan) != 0 &&
-           std::ranges::count(theirs, plan) == 0;
+    return IsListed(plan, other.fixed_plans) && !IsListed(plan, theirs);
   });
 }
 
