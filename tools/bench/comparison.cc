@@ -27,7 +27,7 @@ double Median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-void Measure(benchmark::State& state, const Comparison& comparison) {
+void MeasurePairs(benchmark::State& state, const Comparison& comparison) {
   const auto sides = comparison.open();
   if (!sides) return state.SkipWithError(sides.error().c_str());
   std::vector<double> ours;
@@ -58,11 +58,8 @@ std::string Short(double value) {
 
 }  // namespace
 
-void Compare(Comparison comparison) {
-  const std::string figure = comparison.figure;
-  benchmark::RegisterBenchmark(
-      figure.c_str(),
-      [comparison = std::move(comparison)](benchmark::State& state) { Measure(state, comparison); })
+void Compare(const Comparison& comparison) {
+  benchmark::RegisterBenchmark(comparison.figure.c_str(), MeasurePairs, comparison)
       ->Iterations(brief_benchmark ? 1 : kPairs)
       ->UseRealTime()
       ->Unit(benchmark::kMillisecond);

@@ -45,7 +45,7 @@ struct Comparison {
 };
 
 // Registers the comparison with the benchmark library, under the name of its figure.
-void Compare(Comparison comparison);
+void Compare(const Comparison& comparison);
 
 // `count` things in this many seconds, as a rate.
 [[nodiscard]] Rate PerSecond(double count, double seconds);

@@ -23,9 +23,7 @@ Plan GetOneKey(const char* fault_name, int error_number) {
   if (!ParseFaultName(fault_name, fault)) std::abort();
   fault.number = error_number;
   plan.faults = {fault};
-  Step get = suite::OnKey(Op::kGet, "totem.version");
-  get.buffer_size = 8;
-  plan.steps = {suite::Initialize(), std::move(get), suite::Finalize()};
+  plan.steps = {suite::Initialize(), suite::Get("totem.version", 8), suite::Finalize()};
   NumberSteps(plan);
   return plan;
 }

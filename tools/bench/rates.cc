@@ -25,10 +25,8 @@ void JudgedOperations(benchmark::State& state, Transport transport) {
   plan.steps = {suite::Initialize(),
                 suite::TrackAdd(0, "test.", kTrackAdd | kTrackModify | kTrackPrefix)};
   for (int i = 0; i < kRounds; ++i) {
-    Step get = suite::OnKey(Op::kGet, "test.a");
-    get.buffer_size = 8;
     plan.steps.push_back(suite::Set("test.a", Value::Integer(ValueType::kUInt32, i)));
-    plan.steps.push_back(std::move(get));
+    plan.steps.push_back(suite::Get("test.a", 8));
     plan.steps.push_back(suite::OnKey(Op::kInc, "test.a"));
     plan.steps.push_back(suite::Dispatch(kDispatchAll));
   }
@@ -88,10 +86,8 @@ ErrorOr<void> PrintCaseCosts() {
   }
   std::printf("system calls a scenario: %g\npage faults a scenario: %g\n", most.system_calls,
               most.page_faults);
-  std::printf(
-      "system calls of the worker for one plan sent and one trace returned: "
-      "%lld\n",
-      static_cast<long long>(most.exchange_calls));
+  std::printf("system calls of the worker for one plan sent and one trace returned: %lld\n",
+              static_cast<long long>(most.exchange_calls));
   return {};
 }
 

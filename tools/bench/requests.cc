@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/generate/steps.h"
 #include "sim/trace/trace.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
@@ -36,12 +37,8 @@ Rate BareLoop(const std::string& service, Transport transport) {
 Plan Requests(Transport transport) {
   Plan plan;
   plan.transport = transport;
-  Step step;
-  step.op = Op::kInitialize;
-  plan.steps.push_back(step);
-  step.op = Op::kGetUInt32;
-  step.key = kKey;
-  plan.steps.insert(plan.steps.end(), kRequests, step);
+  plan.steps = {suite::Initialize()};
+  plan.steps.insert(plan.steps.end(), kRequests, suite::OnKey(Op::kGetUInt32, kKey));
   NumberSteps(plan);
   return plan;
 }

@@ -35,9 +35,7 @@ Plan Finish(Plan plan) {
 Plan Steps(int count) {
   Plan plan;
   plan.steps = {suite::Initialize()};
-  Step get = suite::OnKey(Op::kGet, "totem.version");
-  get.buffer_size = 8;
-  plan.steps.insert(plan.steps.end(), static_cast<size_t>(count), get);
+  plan.steps.insert(plan.steps.end(), static_cast<size_t>(count), suite::Get("totem.version", 8));
   return Finish(std::move(plan));
 }
 
@@ -70,36 +68,21 @@ Plan Keys(int count) {
 
 Plan Connections(int count) {
   Plan plan;
-  for (int i = 0; i < count; ++i) {
-    plan.steps.push_back(suite::Initialize());
-    plan.steps.back().connection = i;
-  }
-  for (int i = 0; i < count; ++i) {
-    plan.steps.push_back(suite::Finalize());
-    plan.steps.back().connection = i;
-  }
+  for (int i = 0; i < count; ++i) plan.steps.push_back(suite::Initialize(i));
+  for (int i = 0; i < count; ++i) plan.steps.push_back(suite::Finalize(i));
   NumberSteps(plan);
   return plan;
 }
 
 Plan Tasks(int count) {
   Plan plan;
-  for (int i = 1; i <= count; ++i) {
-    Step start;
-    start.op = Op::kStart;
-    start.task = i;
-    plan.steps.push_back(start);
-    Task task;
-    task.task = i;
-    task.steps = {suite::Initialize(), suite::OnKey(Op::kInc, "test.a"), suite::Finalize()};
-    for (Step& step : task.steps) step.connection = i;
-    plan.tasks.push_back(std::move(task));
+  for (const Op op : {Op::kStart, Op::kJoin}) {
+    for (int i = 1; i <= count; ++i) plan.steps.emplace_back(suite::On(op, 0)).task = i;
   }
   for (int i = 1; i <= count; ++i) {
-    Step join;
-    join.op = Op::kJoin;
-    join.task = i;
-    plan.steps.push_back(join);
+    Task& task = plan.tasks.emplace_back();
+    task.task = i;
+    task.steps = {suite::Initialize(i), suite::OnKey(Op::kInc, "test.a", i), suite::Finalize(i)};
   }
   NumberSteps(plan);
   return plan;

@@ -156,44 +156,32 @@ Rate LiveRate(Transport transport, Timed timed) {
   });
 }
 
-ErrorOr<Sides> Sets(Transport transport) {
+// The time of events is what their dispatch adds to a run.
+ErrorOr<Sides> Batches(Timed timed, Transport transport) {
   auto opened = OpenSimulated(transport);
   if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
-  const auto simulate = [target]() -> Rate {
-    const auto seconds = Repeat(*target, Changes(false), kSimulatedBatches);
+  const auto simulate = [target, timed]() -> Rate {
+    const auto seconds = Repeat(*target, Changes(timed == Timed::kEvents), kSimulatedBatches);
     if (!seconds) return Error(seconds.error());
-    return PerSecond(kBatch * kSimulatedBatches, *seconds);
+    if (timed == Timed::kSets) return PerSecond(kBatch * kSimulatedBatches, *seconds);
+    const auto of_sets = Repeat(*target, Changes(false), kSimulatedBatches);
+    if (!of_sets) return Error(of_sets.error());
+    return PerSecond(kBatch * kSimulatedBatches, *seconds - *of_sets);
   };
-  return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, Timed::kSets); }};
-}
-
-// Measures what a dispatch of pending events adds to a run.
-ErrorOr<Sides> Dispatches(Transport transport) {
-  auto opened = OpenSimulated(transport);
-  if (!opened) return Error(opened.error());
-  const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
-  const auto simulate = [target]() -> Rate {
-    const auto with = Repeat(*target, Changes(true), kSimulatedBatches);
-    if (!with) return Error(with.error());
-    const auto without = Repeat(*target, Changes(false), kSimulatedBatches);
-    if (!without) return Error(without.error());
-    return PerSecond(kBatch * kSimulatedBatches, *with - *without);
-  };
-  return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, Timed::kEvents); }};
+  return Sides{.ours = simulate, .instead = [=] { return LiveRate(transport, timed); }};
 }
 
 }  // namespace
 
 void CompareScenarios() {
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
-    for (const auto& [figure, open] : {std::pair("whole scenarios, ", &Scenarios),
-                                       {"sets, ", &Sets},
-                                       {"pending events dispatched, ", &Dispatches}}) {
-      Compare({.figure = figure + std::string(TransportName(transport)),
-               .instead = "with corosync",
-               .open = std::bind_front(open, transport)});
-    }
+    const auto add = [transport](const char* figure, std::function<ErrorOr<Sides>()> open) {
+      Compare({figure + std::string(TransportName(transport)), "with corosync", std::move(open)});
+    };
+    add("whole scenarios, ", [=] { return Scenarios(transport); });
+    add("sets, ", [=] { return Batches(Timed::kSets, transport); });
+    add("pending events dispatched, ", [=] { return Batches(Timed::kEvents, transport); });
   }
 }
 

@@ -34,20 +34,13 @@ double CommandRate(const std::string& command, int times, bool any_status) {
 }  // namespace
 
 ErrorOr<std::unique_ptr<SimulatedTarget>> OpenSimulated(Transport transport) {
-  return SimulatedTarget::Open({.worker = kSimWorker,
-                                .library = kLibrary,
-                                .library_sha256 = {},
-                                .version = {},
-                                .transport = transport});
+  return SimulatedTarget::Open({.worker = kSimWorker, .library = kLibrary, .transport = transport});
 }
 
 ErrorOr<std::unique_ptr<LiveTarget>> OpenLive(Transport transport) {
   return LiveTarget::Open({.worker = kLiveWorker,
                            .library = kLibrary,
-                           .library_sha256 = {},
-                           .version = {},
                            .corosync = kCorosync,
-                           .corosync_library_dir = {},
                            .transport = transport,
                            .real_time = true});
 }

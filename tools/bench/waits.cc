@@ -110,7 +110,7 @@ Rate RateOf(const std::string& words, const Unit& unit) {
 }
 
 // The label has the unit, and what it is compared with.
-void Measure(benchmark::State& state, const Wait& wait) {
+void MeasureWait(benchmark::State& state, const Wait& wait) {
   while (state.KeepRunning()) {
     const auto waited = WaitFor(wait.words, wait.unit);
     if (!waited) return state.SkipWithError(waited.error().c_str());
@@ -125,10 +125,8 @@ void Measure(benchmark::State& state, const Wait& wait) {
   state.SetLabel(std::string(wait.unit.name) + "; " + wait.instead);
 }
 
-void Register(Wait wait) {
-  const std::string figure = wait.figure;
-  benchmark::RegisterBenchmark(
-      figure.c_str(), [wait = std::move(wait)](benchmark::State& state) { Measure(state, wait); })
+void Register(const Wait& wait) {
+  benchmark::RegisterBenchmark(wait.figure.c_str(), MeasureWait, wait)
       ->Iterations(1)
       ->UseManualTime()
       ->Unit(benchmark::kSecond);
