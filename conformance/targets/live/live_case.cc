@@ -284,8 +284,7 @@ void LiveCase::KillClient() {
   if (case_.client > 0) {
     EndClientGroup();
     kill(case_.client, SIGKILL);
-    while (waitpid(case_.client, &client_status_, 0) < 0 && errno == EINTR) {
-    }
+    TEMP_FAILURE_RETRY(waitpid(case_.client, &client_status_, 0));
   }
   case_.client = -1;
   client_.reset();
@@ -505,7 +504,7 @@ void LiveCase::Finish(const std::string& ending) {
   for (uint32_t i = state_.written; i < state_.carried_out; ++i) {
     const LiveOtherStep& other = state_.others[i];
     AppendStrikes(other.strikes);
-    AppendLine("@" + OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result));
+    AppendLine("@ " + OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result));
   }
   AppendStrikes(ServiceOrders::kLinesMax);
   NoteDaemonEnd();

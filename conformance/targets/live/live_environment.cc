@@ -61,9 +61,8 @@ void StopCalling(LiveState& state) {
 }
 
 std::string OtherStepText(const Step& step, int32_t result) {
-  std::string text = " " + std::to_string(step.id) + " " + std::string(OpName(step.op)) + " ";
-  text += step.op == Op::kService ? "CS_OK" : CsErrorName(result);
-  return text;
+  const std::string said = step.op == Op::kService ? "CS_OK" : CsErrorName(result);
+  return std::to_string(step.id) + " " + std::string(OpName(step.op)) + " " + said;
 }
 
 Nanos LiveEnvironment::Now() {
@@ -158,7 +157,7 @@ void LiveEnvironment::WriteOtherSteps() {
     const LiveOtherStep& other = state_.others[written];
     WriteStrikes(other.strikes);
     const std::string text = OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result);
-    trace_.Begin(Now(), '@').Word(std::string_view(text).substr(1)).End();
+    trace_.Begin(Now(), '@').Word(text).End();
     state_.written = ++written;
   }
   WriteStrikes(ServiceOrders::kLinesMax);

@@ -82,7 +82,7 @@ class LiveEnvironment : public ClientEnvironment {
 // Stops the client until the worker ends the case.
 [[noreturn]] void StopCalling(LiveState& state);
 
-// " <step> <operation> <result>", the rest of an "@" line.
+// "<step> <operation> <result>", the rest of an "@" line.
 [[nodiscard]] std::string OtherStepText(const Step& step, int32_t result);
 
 }  // namespace targets

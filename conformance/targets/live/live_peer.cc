@@ -31,9 +31,7 @@ namespace {
 ErrorOr<void> LivePeer::Start() {
   End();
   ErrorOr<void> launched = Launch({});
-  if (!launched && !daemon_library_dir_.empty()) {
-    if (Launch(daemon_library_dir_)) return {};
-  }
+  if (!launched && !daemon_library_dir_.empty() && Launch(daemon_library_dir_)) return {};
   return launched;
 }
 

@@ -94,18 +94,12 @@ cs_error_t Peer::Request(Operation operation) {
 std::optional<Value> Peer::Read(const std::string& key) {
   size_t size = 0;
   cmap_value_types_t type{};
-  if (Request([&] { return api_.cmap_get(handle_, key.c_str(), nullptr, &size, &type); }) !=
-      CS_OK) {
-    return std::nullopt;
-  }
-  Value value;
-  value.type = static_cast<ValueType>(type);
-  value.bytes.resize(size);
-  if (Request([&] {
-        return api_.cmap_get(handle_, key.c_str(), value.bytes.data(), &size, &type);
-      }) != CS_OK) {
-    return std::nullopt;
-  }
+  const auto get = [&](void* buffer) {
+    return Request([&] { return api_.cmap_get(handle_, key.c_str(), buffer, &size, &type); });
+  };
+  if (get(nullptr) != CS_OK) return std::nullopt;
+  Value value = {static_cast<ValueType>(type), std::string(size, '\0')};
+  if (get(value.bytes.data()) != CS_OK) return std::nullopt;
   // cmap_get counts the NUL of a string in its length, cmap_set does not.
   if (value.type == ValueType::kString && value.bytes.ends_with('\0')) value.bytes.pop_back();
   return value;
@@ -149,15 +143,14 @@ ErrorOr<void> Peer::Prepare(std::string_view plan_bytes) {
   for (const Step* step : steps_) {
     if (step->key && ChangesKey(step->op)) keys.insert(*step->key);
   }
-  if (plan_.keys) {
-    for (const FirstKey& first : *plan_.keys) keys.insert(first.key);
-  }
+  const std::vector<FirstKey> first_keys = plan_.keys.value_or(std::vector<FirstKey>());
+  for (const FirstKey& first : first_keys) keys.insert(first.key);
   before_.clear();
   for (const std::string& key : keys) {
     const bool deleted = has_cleaned_ && key.starts_with(kScratchPrefix);
     before_[key] = deleted ? std::nullopt : Read(key);
   }
-  for (const FirstKey& first : plan_.keys.value_or(std::vector<FirstKey>())) {
+  for (const FirstKey& first : first_keys) {
     if (auto set = SetFirstKey(first); !set) return set;
   }
   return {};
