@@ -220,18 +220,14 @@ class CheckRun {
 
   [[nodiscard]] bool live() const { return options_.generate.live; }
   [[nodiscard]] bool real_time() const { return live() && !options_.generate.in_world; }
-  [[nodiscard]] JudgeOptions judging() const {
-    return {.live = live(), .in_world = options_.generate.in_world};
-  }
 
   // Tells whether to stop drawing live cases: some were left out because they cost too much, and
   // there is a failure already. More cases would show nothing new.
   [[nodiscard]] bool IsBeyondHelp() const {
-    const bool lost = std::any_of(jobs_.begin(), jobs_.end(),
-                                  [](const SearchJob& job) { return job.lost_daemons > 0; });
-    return live() && (lost || AnythingFails()) &&
-           std::any_of(jobs_.begin(), jobs_.end(),
-                       [this](const SearchJob& job) { return job.cases_run < CasesOfShard(job); });
+    const auto has_lost = [](const SearchJob& job) { return job.lost_daemons > 0; };
+    const auto is_cut = [this](const SearchJob& job) { return job.cases_run < CasesOfShard(job); };
+    return live() && (std::ranges::any_of(jobs_, has_lost) || AnythingFails()) &&
+           std::ranges::any_of(jobs_, is_cut);
   }
 
   [[nodiscard]] bool AnythingFails() const {
@@ -382,7 +378,8 @@ class CheckRun {
       const bool late = live() && kept_ >= kFindingsShown && Clock::now() > shrunk.deadline;
       // The words about a finding must be those of the plan that is shown.
       if (const std::string* trace = late ? nullptr : TraceOf(shrunk.plan.plan)) {
-        const auto observations = options_.judge(shrunk.plan.plan, *trace, judging());
+        const JudgeOptions judging = {.live = live(), .in_world = options_.generate.in_world};
+        const auto observations = options_.judge(shrunk.plan.plan, *trace, judging);
         if (auto seen = SeenAgain(observations, failing.seen)) failing.seen = *seen;
       }
       CaseFinding small(job.property->name, failing);

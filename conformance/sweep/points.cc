@@ -225,8 +225,7 @@ std::string FaultText(const Fault& fault) {
   }
   if (row.Takes(FaultField::kJump)) text += fault.delay_ns < 0 ? " back" : " forward";
   if (row.Takes(FaultField::kSize) || row.Takes(FaultField::kNumber)) {
-    text += ' ';
-    AppendNumber(fault.size, text);
+    text += " " + std::to_string(fault.size);
   }
   if (fault.process[0] != '\0') text.append(" in ").append(fault.process.data());
   return text;

@@ -12,14 +12,6 @@ namespace cmapsim {
 inline namespace sweep {
 namespace {
 
-std::string FormatClasses(const UnitReport& report) {
-  std::string text;
-  for (const auto& [name, counts] : report.classes) {
-    text += fmt::format("  {:<27} {:>8} {:>9}\n", name, counts.points, counts.faults);
-  }
-  return text;
-}
-
 // Findings that differ only in their error are told together, under this name.
 std::string WithoutErrors(const SweptFinding& found) {
   std::string group = found.id;
@@ -137,7 +129,9 @@ std::string FormatSweep(const UnitReport& report) {
     }
   }
   std::string text = "call or fault                   points    faults\n";
-  text += FormatClasses(report);
+  for (const auto& [name, counts] : report.classes) {
+    text += fmt::format("  {:<27} {:>8} {:>9}\n", name, counts.points, counts.faults);
+  }
   text += FormatSweepCounts("one at a time", report.singles);
   if (report.pairs.faults > 0) text += FormatSweepCounts("two at a time", report.pairs);
   SweepCounts all = report.singles;

@@ -135,9 +135,7 @@ std::string TypeOf(ValueType type) {
   if (type == ValueType::kUnset || name.empty()) {
     return fmt::format("(cmap_value_types_t){}", static_cast<int>(type));
   }
-  std::transform(name.begin(), name.end(), name.begin(), [](char c) {
-    return 'a' <= c && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  });
+  for (char& c : name) c = 'a' <= c && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
   return "CMAP_VALUETYPE_" + name;
 }
 

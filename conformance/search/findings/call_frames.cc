@@ -1,7 +1,8 @@
 #include "conformance/search/findings/call_frames.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <charconv>
 #include <span>
 
 namespace cmapsim {
@@ -31,9 +32,7 @@ bool IsOfLanguage(const CallFrame& frame) {
 }
 
 std::string OffsetOf(const CallFrame& frame) {
-  char digits[16];
-  const char* const end = std::to_chars(digits, digits + sizeof digits, frame.offset, 16).ptr;
-  return FileNameIn(frame.module) + "+0x" + std::string(static_cast<const char*>(digits), end);
+  return fmt::format("{}+{:#x}", FileNameIn(frame.module), frame.offset);
 }
 
 std::string SourceOf(const CallFrame& frame) {

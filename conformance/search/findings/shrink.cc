@@ -68,8 +68,7 @@ std::vector<Nanos> SmallerTimes(Nanos now) {
 // Measures how far a value is from the simplest one. A new value must weigh less, so that shrinking
 // ends.
 size_t Weight(const Value& value) {
-  const auto plain = std::count(value.bytes.begin(), value.bytes.end(), 'a') +
-                     std::count(value.bytes.begin(), value.bytes.end(), '\0');
+  const auto plain = std::ranges::count(value.bytes, 'a') + std::ranges::count(value.bytes, '\0');
   const bool smallest = value == Value::Integer(ValueType::kUInt8, 1);
   return smallest ? 0 : 2 * value.bytes.size() + 1 - static_cast<size_t>(plain);
 }
