@@ -70,10 +70,8 @@ std::string PlainId(const ProgramCause& cause) {
 }
 
 std::string Headline(const ProgramCause& cause) {
-  std::string text(FindingKindName(cause.finding.kind));
   const std::string called = Called(cause);
-  if (!called.empty()) text += ": " + called;
-  return text;
+  return std::string(FindingKindName(cause.finding.kind)) + (called.empty() ? "" : ": " + called);
 }
 
 // Returns what the faults do, in the words of `explain`.
@@ -136,11 +134,6 @@ void RemoveOld(const std::string& folder, const std::vector<ProgramCause>& cause
   for (const std::string& id : old) fs::remove_all(fs::path(folder) / id, error);
 }
 
-// Returns the trial alone, as a plan. `sweep --again` adds it to the plan of a new baseline run.
-std::string TrialText(const ProgramCause& cause) {
-  return FormatPlan(TrialPlan(cause.trial, cause.plan.transport));
-}
-
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                        const std::string& folder) {
   // With these, the directory stays below 5 MB.
@@ -150,7 +143,8 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
   const std::pair<std::string, std::string> files[] = {
       {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
                         FormatPlan(cause.plan)},
-      {std::string(kTrialFile), TrialText(cause)},
+      // The trial alone. `sweep --again` adds it to the plan of a new baseline run.
+      {std::string(kTrialFile), FormatPlan(TrialPlan(cause.trial, cause.plan.transport))},
       {std::string(kText), Describe(cause, command, folder)},
       {"output.diff",
        WithoutMiddle("--- without the fault, standard output\n+++ with it\n" +

@@ -165,10 +165,9 @@ std::string SentenceOnInjection(const ProgramCause& cause) {
 }
 
 std::string SentenceOnWrongPlace(const ProgramCause& cause) {
-  const ProcessPlace* const wrong = WhereWrong(cause);
+  const auto [wrong, verb] = WrongPlaceOf(cause);
   const std::string place = TextOfPlace(wrong);
-  return place.empty() ? ""
-                       : wrong->stack.program + " " + WrongPlaceOf(cause).verb + " in " + place;
+  return place.empty() ? "" : wrong->stack.program + " " + verb + " in " + place;
 }
 
 std::string FormatPlaces(const ProgramCause& cause) {

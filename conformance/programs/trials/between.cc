@@ -272,10 +272,8 @@ class Finder {
   void AddAfterList(const Call& listed, const Call& tracked) {
     Call end = listed;
     end.key = tracked.key + "cmapsim";
-    if (std::ranges::any_of(found_,
-                            [&end](const Between& one) { return one.change().key == end.key; })) {
-      return;
-    }
+    const auto is_same = [&end](const Between& one) { return one.change().key == end.key; };
+    if (std::ranges::any_of(found_, is_same)) return;
     for (const Call* call = &listed; call != &tracked; ++call) {
       if (call->op != Op::kIterNext || call->request == 0) continue;
       end.request = call->request;

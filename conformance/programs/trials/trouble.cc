@@ -31,10 +31,8 @@ void AddFault(const Fault& fault, TroubleMeaning& meaning) {
       meaning.service_goes = true;
       break;
     case FaultMeaning::kRestarts:
-      meaning.service_goes = meaning.loses_state = true;
-      break;
     case FaultMeaning::kKills:
-      meaning.service_goes = meaning.loses_state = meaning.service_gone = true;
+      meaning.service_goes = meaning.loses_state = true;
       break;
     case FaultMeaning::kStops:
       meaning.service_waits = true;
