@@ -124,12 +124,11 @@ ErrorOr<Tried> Try(const Lesson& lesson, Target& target) {
     const std::string_view wanted = TakeTo(expected, "\n");
     const std::string_view answer = i < got.size() ? got[i] : "nothing";
     if (answer == wanted) continue;
-    Tried tried = {
+    return Tried{
         .outcome = answer.ends_with(" NOT_OFFERED") ? Tried::kNotOffered : Tried::kOtherwise,
         .step = std::string(CallOf(wanted.empty() ? answer : wanted, calls)),
         .expected = std::string(WithoutNumber(wanted)),
         .got = std::string(WithoutNumber(answer))};
-    return tried;
   }
   return Tried{};
 }
