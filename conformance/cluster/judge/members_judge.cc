@@ -54,11 +54,7 @@ class MembersJudge : public EventJudge {
  private:
   NodeState& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
   [[nodiscard]] NodeSet Running() const {
-    NodeSet running = 0;
-    for (int i = 0; i < plan_.size(); ++i) {
-      running |= nodes_[static_cast<size_t>(i)].runs ? Only(i) : 0;
-    }
-    return running;
+    return plan_.Where([this](size_t i) { return nodes_[i].runs; });
   }
   [[nodiscard]] std::string WithOptions(const std::string& clause) const {
     return rules_.options.empty() ? clause : clause + "/" + rules_.options;

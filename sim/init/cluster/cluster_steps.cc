@@ -116,16 +116,11 @@ class ClusterSteps {
     AwaitCommands();
   }
 
-  NodeSet Where(const std::function<bool(int)>& holds) const {
-    NodeSet found = 0;
-    for (int i = 0; i < plan_.size(); ++i) found |= holds(i) ? Only(i) : 0;
-    return found;
-  }
   NodeSet Running() {
-    return Where([&](int i) { return At(i).runs(); });
+    return plan_.Where([&](int i) { return At(i).runs(); });
   }
   bool ForAllRunning(const std::function<bool(int)>& holds) {
-    return Where([&](int i) { return At(i).runs() && !holds(i); }) == 0;
+    return plan_.Where([&](int i) { return At(i).runs() && !holds(i); }) == 0;
   }
 
   // Returns whether it came true in time.
@@ -191,7 +186,7 @@ class ClusterSteps {
       node.LookForSpinning();
     }
     for (size_t i = 0; i < plan_.once.size(); ++i) {
-      const NodeSet with = Where(
+      const NodeSet with = plan_.Where(
           [&](int node) { return machines_[static_cast<size_t>(node)].HasFile(plan_.once[i]); });
       if (std::exchange(with_file_[i], with) == with || std::popcount(with) < 2) continue;
       Note(kNoNode, ev::Twice{i, with});
@@ -365,7 +360,7 @@ class ClusterSteps {
       return StatusOfNode(i).is_busy || At(i).services().is_starting() ||
              (At(i).runs() && !At(i).is_ready());
     };
-    return TheClock().now >= since + quiet && !power_.is_busy() && Where(is_busy) == 0;
+    return TheClock().now >= since + quiet && !power_.is_busy() && plan_.Where(is_busy) == 0;
   }
 
   // Until no node is going to be reset or to boot, and pacemaker has nothing to do.
@@ -458,7 +453,7 @@ class ClusterSteps {
   // which those of a reload are compared.
   void SwitchOff() {
     constexpr int kMostRestarts = 8;
-    NodeSet reloaded = Where([&](int i) { return At(i).reloaded_keys().has_reloaded(); });
+    NodeSet reloaded = plan_.Where([&](int i) { return At(i).reloaded_keys().has_reloaded(); });
     if (reloaded == 0 && scenario_.coverage_directory.empty()) return;
     Note(kNoNode, ev::Over());
     for (Node& node : machines_) node.PowerOff();

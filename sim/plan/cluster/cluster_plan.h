@@ -125,17 +125,19 @@ struct ClusterPlan {
     const ClusterStep& first = steps.front();
     return first.after == 0 && first.when == Phase::kNone ? first.wait : first.after;
   }
+  // The nodes for whose index it holds.
+  [[nodiscard]] NodeSet Where(const auto& holds) const {
+    NodeSet found = 0;
+    for (int i = 0; i < size(); ++i) found |= holds(i) ? Only(i) : 0;
+    return found;
+  }
   // Those with a corosync.
   [[nodiscard]] NodeSet members() const {
-    NodeSet found = 0;
-    for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].member ? Only(i) : 0;
-    return found;
+    return Where([this](size_t i) { return nodes[i].member; });
   }
   // Those that the nodelist lacks in the beginning.
   [[nodiscard]] NodeSet unlisted() const {
-    NodeSet found = 0;
-    for (int i = 0; i < size(); ++i) found |= nodes[static_cast<size_t>(i)].listed ? 0 : Only(i);
-    return found;
+    return Where([this](size_t i) { return !nodes[i].listed; });
   }
   // Null: the CIB has none.
   [[nodiscard]] const PlannedResource* FindResource(std::string_view id) const {

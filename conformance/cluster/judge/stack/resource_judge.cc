@@ -282,9 +282,7 @@ class ResourceJudge : public EventJudge {
       return verdicts_.Remark(
           at, "the fence device " + device + " is stopped: " + Answer().WhyStopped(device, false));
     }
-    NodeSet nodes = 0;
-    for (int i = 0; i < plan_.size(); ++i)
-      nodes |= At(i).failed_starts.contains(device) ? Only(i) : 0;
+    const NodeSet nodes = plan_.Where([&](int i) { return At(i).failed_starts.contains(device); });
     if (nodes == 0) return;
     verdicts_.Remark(
         at, "the fence device " + device + " failed to start earlier, on " + trace_.NamesOf(nodes));
