@@ -98,11 +98,6 @@ CommandOption& CommandOption::Required() {
   return *this;
 }
 
-CommandOption& CommandOption::TypeName(const std::string& name) {
-  option_->type_name(name);
-  return *this;
-}
-
 // The help does not show validators. So the help text gives the range.
 
 CommandOption& CommandOption::InRange(int64_t least, int64_t most) {
@@ -131,15 +126,10 @@ CommandLine& CommandLine::AddSubcommand(const std::string& name, const std::stri
   return *subcommands_.back();
 }
 
-CommandOption CommandLine::AddOption(const std::string& name, Variable value,
-                                     const std::string& help) {
-  return CommandOption(
-      std::visit([&](auto each) { return app_->add_option(name, each.get(), help); }, value));
-}
-
 CommandOption CommandLine::AddOption(const std::string& name, const std::string& type_name,
                                      Variable value, const std::string& help) {
-  return AddOption(name, value, help).TypeName(type_name);
+  const auto add = [&](auto each) { return app_->add_option(name, each.get(), help); };
+  return CommandOption(std::visit(add, value)->type_name(type_name));
 }
 
 void CommandLine::AddRepeatable(const std::string& name, const std::string& type_name,
@@ -169,8 +159,8 @@ CommandOption CommandLine::AddParsed(const std::string& name, const std::string&
       throw CLI::ValidationError(name, parsed.error());
     }
   };
-  return CommandOption(app_->add_option_function<std::string>(name, take, help))
-      .TypeName(type_name);
+  return CommandOption(
+      app_->add_option_function<std::string>(name, take, help)->type_name(type_name));
 }
 
 CommandOption CommandLine::AddFlag(const std::string& name, bool& value, const std::string& help) {
@@ -180,7 +170,7 @@ CommandOption CommandLine::AddFlag(const std::string& name, bool& value, const s
 CommandOption CommandLine::AddFlag(const std::string& name, const std::string& type_name,
                                    std::string& value, const std::string& alone,
                                    const std::string& help) {
-  return CommandOption(app_->add_flag(name + "{" + alone + "}", value, help)).TypeName(type_name);
+  return CommandOption(app_->add_flag(name + "{" + alone + "}", value, help)->type_name(type_name));
 }
 
 void CommandLine::Ignore(const std::vector<std::string>& names) {

@@ -36,8 +36,6 @@ class CommandOption {
   explicit CommandOption(CLI::Option* option) : option_(option) {}
 
   CommandOption& Required();
-  // The name of its value in the help.
-  CommandOption& TypeName(const std::string& name);
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);
   CommandOption& InRealRange(double least, double most);
@@ -61,11 +59,10 @@ class CommandLine {
   using AnyVariable = std::variant<std::reference_wrapper<T>...>;
   using Variable = AnyVariable<std::string, std::vector<std::string>, int, int64_t,
                                std::optional<uint64_t>, double>;
-  // Parse writes the value. A name without dashes makes a positional argument. `type_name` is the name of the value in the help.
+  // Parse writes the value. A name without dashes makes a positional argument.
+  // `type_name` is the name of the value in the help.
   CommandOption AddOption(const std::string& name, const std::string& type_name, Variable value,
                           const std::string& help);
-  // The help shows CLI11's name of the type, such as TEXT.
-  CommandOption AddOption(const std::string& name, Variable value, const std::string& help);
   // Each value needs its own option, as in `--env A=1 --env B=2`.
   void AddRepeatable(const std::string& name, const std::string& type_name,
                      std::vector<std::string>& values, const std::string& help);

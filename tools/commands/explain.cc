@@ -206,11 +206,10 @@ Command AddExplain(CommandLine& line) {
   CommandLine& explain = line.AddSubcommand("explain", "Explain a clause, a situation or a fault");
   explain
       .AddOption(
-          "clause-situation-or-fault", *word,
+          "clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
           "Id of a clause or a situation, or name of a fault, a finding or a cluster's step; a "
           "glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
-      .Required()
-      .TypeName("CLAUSE|SITUATION|FAULT");
+      .Required();
   explain.SetFooter(
       "Examples:\n"
       "  cmapsim explain cmap_dispatch.one\n"

@@ -293,19 +293,18 @@ int Main(int argc, char** argv) {
   CommandLine& compare = line.AddSubcommand("compare", "say what two baselines differ in");
   for (CommandLine* writing : {&plans, &check}) {
     AddTargetOptions(*writing, options.target);
-    writing->AddOption("--output", options.output, "the file to write").Required();
+    writing->AddOption("--output", "FILE", options.output, "the file to write").Required();
   }
-  plans.AddOption("plan", options.plans, "plans' files").Required();
-  check.AddOption("--expectations", options.expectations, "what is known of the library");
-  check.AddOption("--clause", options.clause, "check only clauses that fit (*)");
-  check.AddOption("--seeds", options.seeds, "seeds 1 to this (5)")
-      .InRange(int64_t{1}, int64_t{1000});
-  check.AddOption("--cases", options.cases, "cases for each seed and transport (300)")
-      .InRange(int64_t{1}, int64_t{1'000'000});
+  plans.AddOption("plan", "FILE...", options.plans, "plans' files").Required();
+  check.AddOption("--expectations", "FILE", options.expectations, "what is known of the library");
+  check.AddOption("--clause", "GLOB", options.clause, "check only clauses that fit (*)");
+  check.AddOption("--seeds", "N", options.seeds, "seeds 1 to this (5)").InRange(1, 1000);
+  check.AddOption("--cases", "N", options.cases, "cases for each seed and transport (300)")
+      .InRange(1, 1'000'000);
   check.AddFlag("--drawn-alone", options.drawn_alone,
                 "leave out the cases that are written down: error codes, errnos of cmap_dispatch");
-  compare.AddOption("before", options.before, "a baseline").Required();
-  compare.AddOption("after", options.after, "another").Required();
+  compare.AddOption("before", "DIR", options.before, "a baseline").Required();
+  compare.AddOption("after", "DIR", options.after, "another").Required();
   if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
   if (compare.parsed()) return Compare(options);
   const Written written = plans.parsed() ? NotePlans(options) : NoteChecks(options);
