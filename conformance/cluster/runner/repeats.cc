@@ -32,17 +32,10 @@ class Repeater {
  public:
   explicit Repeater(int jobs) : jobs_(jobs) {}
 
-  // The plan itself and its variations, until one shows the id.
-  Repeats Seek(const std::string& id, const std::string& plan, const Builds& builds) {
-    return Repeat(id, plan, builds, /*seeks=*/true);
-  }
-  // All variations of a plan that has shown the id.
-  Repeats Vary(const std::string& id, const std::string& plan, const Builds& builds) {
-    return Repeat(id, plan, builds, /*seeks=*/false);
-  }
   [[nodiscard]] const ErrorOr<void>& done() const { return done_; }
 
- private:
+  // Runs all variations of a plan that has shown the id. With `seeks` it runs the plan itself and
+  // its variations, until one shows the id.
   Repeats Repeat(const std::string& id, const std::string& text, const Builds& builds, bool seeks) {
     Repeats repeats;
     const auto plan = ParseClusterPlan(
@@ -71,6 +64,7 @@ class Repeater {
     return repeats;
   }
 
+ private:
   const int jobs_;
   Progress progress_{stderr};
   ErrorOr<void> done_;
@@ -96,10 +90,10 @@ ErrorOr<void> RepeatFindings(ClusterResults& results, const Builds& builds,
     // Only a fixed plan can show that a known defect is back.
     if (cause.is_expected && !(is_fixed && old_builds)) continue;
     if (cause.is_expected || (!is_fixed && cause.runs < kCommonRuns)) {
-      cause.repeats = repeater.Vary(cause.id, cause.plan, builds);
+      cause.repeats = repeater.Repeat(cause.id, cause.plan, builds, /*seeks=*/false);
     }
     if (!old_builds) continue;
-    cause.on_baseline = repeater.Seek(cause.id, cause.plan, *old_builds);
+    cause.on_baseline = repeater.Repeat(cause.id, cause.plan, *old_builds, /*seeks=*/true);
     results.baseline_sha256 = old_builds->sha256;
   }
   if (baseline == nullptr) return repeater.done();
@@ -107,7 +101,7 @@ ErrorOr<void> RepeatFindings(ClusterResults& results, const Builds& builds,
     for (const std::string& id : plan.clauses) {
       const bool is_judged = results.clauses.contains(ClauseOfId(id));
       if (!is_judged || std::ranges::count(results.causes, id, &ClusterCause::id) != 0) continue;
-      results.absent[id] = repeater.Seek(id, plan.text, builds);
+      results.absent[id] = repeater.Repeat(id, plan.text, builds, /*seeks=*/true);
     }
   }
   return repeater.done();

@@ -10,9 +10,9 @@ inline namespace cluster {
 int ReadChoice(const YamlNode& node, std::string_view what,
                std::span<const std::string_view> words) {
   const std::string_view word = ReadScalar(node, "one of " + JoinWords(words));
-  const auto found = std::ranges::find(words, word);
-  if (found == words.end()) FailUnknown(node, what, word, words);
-  return static_cast<int>(found - words.begin());
+  const auto found = FindWord(word, words);
+  if (!found) FailUnknown(node, what, word, words);
+  return static_cast<int>(*found);
 }
 
 std::string ReadText(const YamlNode& node, std::string_view what) {
