@@ -4,7 +4,6 @@
 #include <bit>
 #include <map>
 #include <utility>
-#include <vector>
 
 #include "sim/core/text.h"
 #include "sim/plan/cluster/client_calls.h"

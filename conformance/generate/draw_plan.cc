@@ -6,7 +6,6 @@
 #include <csignal>
 #include <map>
 #include <span>
-#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>

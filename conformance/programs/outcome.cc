@@ -1,7 +1,5 @@
 #include "conformance/programs/outcome.h"
 
-#include <algorithm>
-#include <array>
 #include <csignal>
 #include <map>
 #include <utility>

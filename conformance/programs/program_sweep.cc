@@ -1,6 +1,5 @@
 #include "conformance/programs/program_sweep.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <mutex>
 #include <set>

@@ -1,6 +1,5 @@
 #include "conformance/programs/subject.h"
 
-#include <algorithm>
 #include <csignal>
 #include <string_view>
 

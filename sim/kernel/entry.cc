@@ -32,7 +32,6 @@
 #include "sim/kernel/files/landlock.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/log.h"
-#include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/program.h"
 #include "sim/kernel/scheduler.h"

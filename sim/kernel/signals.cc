@@ -15,7 +15,6 @@
 #include "sim/kernel/calls/calls.h"
 #include "sim/kernel/calls/processes.h"
 #include "sim/kernel/clock.h"
-#include "sim/kernel/names.h"
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/proc/process_table.h"
 #include "sim/kernel/scheduler.h"

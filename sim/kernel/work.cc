@@ -9,7 +9,6 @@
 #include "sim/kernel/closing.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/stops.h"
-#include "sim/kernel/syscall.h"
 
 namespace cmapsim {
 inline namespace kernel {

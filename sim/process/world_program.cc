@@ -8,7 +8,6 @@
 #include <cstdio>
 #include <functional>
 #include <numeric>
-#include <string>
 #include <string_view>
 
 #include "sim/calls/counted/real_calls.h"

@@ -1,6 +1,5 @@
 #include "sim/testing/test_result.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "sim/trace/ending.h"

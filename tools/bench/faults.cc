@@ -5,7 +5,6 @@
 #include <memory>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "conformance/generate/steps.h"
 #include "sim/trace/ending.h"

@@ -11,7 +11,6 @@
 
 #include <cstdio>
 #include <filesystem>
-#include <string>
 #include <string_view>
 #include <system_error>
 

@@ -4,7 +4,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <optional>
 
 #include "sim/core/process/files.h"
 #include "sim/corosync/local/daemon.h"

@@ -5,7 +5,6 @@
 #include <functional>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "conformance/report/results/result_file.h"
 #include "sim/core/error_or.h"

@@ -5,7 +5,6 @@
 #include <deque>
 #include <map>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "conformance/cluster/judge/sanitizer_lines.h"

@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <map>
-#include <utility>
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/core/text.h"

@@ -1,6 +1,5 @@
 #include "conformance/cluster/judge/sanitizer_lines.h"
 
-#include <algorithm>
 #include <string_view>
 #include <utility>
 

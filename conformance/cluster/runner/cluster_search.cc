@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <map>
-#include <utility>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"

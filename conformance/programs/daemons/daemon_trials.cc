@@ -5,7 +5,6 @@
 #include <csignal>
 #include <iterator>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -1,7 +1,6 @@
 #include "conformance/programs/daemons/sample.h"
 
 #include <algorithm>
-#include <array>
 #include <csignal>
 #include <map>
 #include <set>

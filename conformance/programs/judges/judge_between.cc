@@ -1,9 +1,7 @@
 #include <algorithm>
 #include <cctype>
-#include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "conformance/programs/findings/call_site.h"

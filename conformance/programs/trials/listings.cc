@@ -1,6 +1,5 @@
 #include "conformance/programs/trials/listings.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string>

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <map>
 #include <string_view>
-#include <utility>
 
 #include "conformance/fixed/project_plans.h"
 #include "conformance/search/findings/c_program.h"

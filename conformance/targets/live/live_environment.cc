@@ -4,7 +4,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <cstring>
 #include <optional>
 #include <string>
 

@@ -3,7 +3,6 @@
 #include <cxxabi.h>
 
 #include <algorithm>
-#include <cstdint>
 
 #include "sim/calls/caller.h"
 #include "sim/host/calls/real_calls.h"

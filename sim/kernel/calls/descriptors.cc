@@ -35,7 +35,6 @@
 #include "sim/kernel/files/changes.h"
 #include "sim/kernel/files/copies.h"
 #include "sim/kernel/files/files.h"
-#include "sim/kernel/names.h"
 #include "sim/kernel/network.h"
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/scheduler.h"

@@ -6,7 +6,6 @@
 #include <sys/ioctl.h>
 
 #include <cerrno>
-#include <cstddef>
 #include <cstring>
 #include <string_view>
 

@@ -16,7 +16,6 @@
 #include "sim/kernel/calls/exchange.h"
 #include "sim/kernel/calls/network_calls.h"
 #include "sim/kernel/calls/socket_buffers.h"
-#include "sim/kernel/clock.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/nodes/command_events.h"
 #include "sim/kernel/nodes/users.h"

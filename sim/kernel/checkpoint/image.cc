@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "sim/kernel/scheduler.h"

@@ -13,7 +13,6 @@
 #include "sim/kernel/files/files.h"
 #include "sim/kernel/files/layer.h"
 #include "sim/kernel/files/syncs.h"
-#include "sim/kernel/scheduler.h"
 #include "sim/kernel/shared/mounts.h"
 
 namespace cmapsim {

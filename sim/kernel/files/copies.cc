@@ -9,7 +9,6 @@
 #include "sim/kernel/descriptors/known.h"
 #include "sim/kernel/devices/disks.h"
 #include "sim/kernel/files/layer.h"
-#include "sim/kernel/scheduler.h"
 
 namespace cmapsim {
 inline namespace kernel {

@@ -6,7 +6,6 @@
 #include <cerrno>
 
 #include "sim/kernel/files/copies.h"
-#include "sim/kernel/files/files.h"
 #include "sim/kernel/files/syncs.h"
 #include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"

@@ -14,7 +14,6 @@
 #include <string_view>
 
 #include "sim/kernel/files/files.h"
-#include "sim/kernel/names.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/kernel/syscall.h"
 

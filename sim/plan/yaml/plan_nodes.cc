@@ -1,7 +1,5 @@
 #include "sim/plan/yaml/plan_nodes.h"
 
-#include <algorithm>
-
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"

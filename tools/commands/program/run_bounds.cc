@@ -1,6 +1,5 @@
 #include "tools/commands/program/run_bounds.h"
 
-#include <algorithm>
 #include <csignal>
 #include <utility>
 
