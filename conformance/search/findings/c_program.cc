@@ -165,14 +165,14 @@ std::string MaskOf(int32_t mask) {
   std::string text;
   const auto add = [&](int32_t bit, std::string_view name) {
     if ((mask & bit) == 0) return;
-    AddListed(text, name, " | ");
+    AddListed(text, name, /*between=*/" | ");
     mask &= ~bit;
   };
   add(kTrackDelete, "CMAP_TRACK_DELETE");
   add(kTrackModify, "CMAP_TRACK_MODIFY");
   add(kTrackAdd, "CMAP_TRACK_ADD");
   add(kTrackPrefix, "CMAP_TRACK_PREFIX");
-  if (mask != 0 || text.empty()) AddListed(text, std::to_string(mask), " | ");
+  if (mask != 0 || text.empty()) AddListed(text, std::to_string(mask), /*between=*/" | ");
   return text;
 }
 
