@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <utility>
@@ -73,7 +74,7 @@ std::vector<Response> ChangesOf(const Plan& plan, Nanos end_ns) {
 // Keeps the last changes of keys first, because the program must know them at the end.
 void KeepFew(std::vector<Response>& changes) {
   if (changes.size() <= kResponsesMax) return;
-  std::ranges::stable_partition(changes, &Response::last);
+  std::ranges::stable_sort(changes, std::greater(), &Response::last);
   changes.resize(kResponsesMax);
 }
 
