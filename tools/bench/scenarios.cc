@@ -164,7 +164,9 @@ ErrorOr<Sides> Batches(Timed timed, Transport transport) {
   const auto simulate = [target, timed]() -> Rate {
     const auto seconds = Repeat(*target, Changes(timed == Timed::kEvents), kSimulatedBatches);
     if (!seconds) return Error(seconds.error());
-    if (timed == Timed::kSets) return PerSecond(kBatch * kSimulatedBatches, *seconds);
+    // On a busy machine the difference can be negative, which must not fail CI.
+    if (timed == Timed::kSets || brief_benchmark)
+      return PerSecond(kBatch * kSimulatedBatches, *seconds);
     const auto of_sets = Repeat(*target, Changes(false), kSimulatedBatches);
     if (!of_sets) return Error(of_sets.error());
     return PerSecond(kBatch * kSimulatedBatches, *seconds - *of_sets);
