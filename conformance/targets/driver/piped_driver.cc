@@ -143,13 +143,16 @@ void PipedDriver::Refuse(const std::string& why) {
 }
 
 int PipedDriver::Import(int fd) {
-  const auto [at, is_new] = imported_.try_emplace(fd, fd);
-  if (!is_new || fd < 0) return at->second;
+  if (fd < 0) return fd;
   const auto process = static_cast<int>(syscall(SYS_pidfd_open, pid_, 0));
   const auto own = static_cast<int>(syscall(SYS_pidfd_getfd, process, fd, 0));
   close(process);
   // If the number is no descriptor of the driver, return one that is none here either.
-  return at->second = own >= 0 ? own : INT32_MAX;
+  if (own < 0) return INT32_MAX;
+  // A number stays the same here too, but the driver may have reused it for another connection.
+  const auto [at, is_new] = imported_.try_emplace(fd, own);
+  if (!is_new && dup3(own, at->second, O_CLOEXEC) >= 0) close(own);
+  return at->second;
 }
 
 }  // namespace targets
