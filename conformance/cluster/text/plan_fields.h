@@ -23,7 +23,10 @@ class FieldMap {
   FieldMap(const YamlNode& node, std::span<const std::string_view> names, std::string_view what)
       : names_(names), fields_(node, names, what) {}
 
-  const YamlNode* operator[](std::string_view name) const { return fields_.Value(IndexOf(name)); }
+  // nullptr also for a field that such a map cannot have.
+  const YamlNode* operator[](std::string_view name) const {
+    return IndexOf(name) < names_.size() ? fields_.Value(IndexOf(name)) : nullptr;
+  }
   [[nodiscard]] const YamlNode& Name(std::string_view name) const {
     return *fields_.Name(IndexOf(name));
   }

@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <span>
@@ -102,12 +104,11 @@ class ClusterReader {
     if (const YamlNode* files = map["files"])
       ReadFiles(*files, planned.files, /*may_choose=*/false);
     if (const YamlNode* later = map["later"]) planned.later = ReadBool(*later);
-    if (member && map["corosync"] != nullptr)
+    if (map["corosync"] != nullptr)
       planned.corosync = units::Sections().read(*map["corosync"], reading_);
-    if (member && map["build"] != nullptr)
-      planned.build = ReadChoice(*map["build"], "build", units::kBuilds);
-    if (member && map["listed"] != nullptr) planned.listed = ReadBool(*map["listed"]);
-    if (!member && map["address"] != nullptr) {
+    if (map["build"] != nullptr) planned.build = ReadChoice(*map["build"], "build", units::kBuilds);
+    if (map["listed"] != nullptr) planned.listed = ReadBool(*map["listed"]);
+    if (map["address"] != nullptr) {
       planned.address = ReadText(*map["address"], "an address");
       if (!IsIpAddress(planned.address))
         FailExpected(*map["address"], "an address such as 10.0.0.9");
@@ -191,30 +192,31 @@ class ClusterReader {
         Fail(*from, file.from + ": is not a file; expected its path from the plan's directory");
     }
     if (const YamlNode* mode = map["mode"]) file.mode = ReadMode(*mode);
-    if (!may_choose || map["on"] == nullptr) return files.push_back(std::move(file));
+    if (map["on"] == nullptr) return files.push_back(std::move(file));
     const NodeSet nodes = ReadNodeSet(plan_, *map["on"], plan_.all());
     for (int i = 0; i < plan_.size(); ++i) {
       if (Has(nodes, i)) plan_.nodes[static_cast<size_t>(i)].files.push_back(file);
     }
   }
 
-  static const StepRow& ReadVerb(const YamlNode& node, const FieldMap& map) {
-    std::vector<std::string_view> all;
+  // `names`: the fields of all steps.
+  static const StepRow& ReadVerb(const YamlNode& node, std::span<const std::string_view> names) {
     std::vector<std::string_view> given;
-    for (const StepRow& row : StepRows()) {
-      if (map[all.emplace_back(row.name())] != nullptr) given.push_back(row.name());
+    for (size_t i = 0; node.kind == YamlNode::Kind::kMap && i < node.children.size(); i += 2) {
+      if (FindStepRow(node.children[i].text) != nullptr) AddIfNew(node.children[i].text, given);
     }
-    if (given.empty()) Fail(node, "does nothing; expected one of " + JoinWords(all));
+    if (given.size() == 1) return *FindStepRow(given[0]);
     if (given.size() > 1) Fail(node, "has " + JoinWords(given) + "; expected a step for each");
-    return *FindStepRow(given[0]);
+    const FieldMap finds_misspelt_name(node, names, "a step");
+    Fail(node, "does nothing; expected one of " + JoinWords(names.first(StepRows().size())));
   }
 
   // Into the last step.
   void ReadFields(const FieldMap& map, std::span<const NamedField> fields) {
     for (const NamedField& one : fields) {
-      if (!one.is_needed && map[one.name] == nullptr) continue;
+      if (map[one.name] == nullptr) continue;
       units::VisitField(one.field, [&](const auto& unit, auto member) {
-        unit.Read(map.Needed(one.name), reading_, plan_.steps.back().*member);
+        unit.Read(*map[one.name], reading_, plan_.steps.back().*member);
       });
     }
   }
@@ -249,26 +251,33 @@ class ClusterReader {
 
   void ReadStep(const YamlNode& node, std::span<const std::string_view> names) {
     if (plan_.steps.size() == kMostSteps) Fail(node, "one step too many; expected at most 2000");
-    // Of equally near words, the first is suggested. So the step's own fields come first.
-    std::vector<std::string_view> nearest_first;
+    const StepRow& row = ReadVerb(node, names);
+    const auto refuse = [&](const YamlNode& place, std::string_view what, std::string_view name) {
+      Fail(place,
+           fmt::format("`{}` {} `{:.60}`; expected {}", row.name(), what, name, FormatUsage(row)));
+    };
+    // Of equally near words, the first is suggested: `wait` before `at`.
+    std::vector<std::string_view> own;
+    for (const NamedField& field : kMomentFields) own.insert(own.begin(), field.name);
+    for (const NamedField& field : row.fields) own.insert(own.begin(), field.name);
     for (size_t i = 0; i < node.children.size(); i += 2) {
-      const StepRow* const named = FindStepRow(node.children[i].text);
-      for (size_t j = 1; named != nullptr && j < named->fields.size(); ++j)
-        AddIfNew(named->fields[j].name, nearest_first);
+      const std::string& name = node.children[i].text;
+      const YamlNode& value = node.children[i + 1];
+      if (!FindWord(name.substr(0, name.find(':')), own)) {
+        if (FindWord(name, names) || !NearestWord(name, own))
+          refuse(node.children[i], "has no field", name);
+      } else if (name == row.name() && IsNull(value) && value.text.empty()) {
+        refuse(node.children[i], "has nothing after", name + ":");
+      }
     }
-    for (const std::string_view name : names) AddIfNew(name, nearest_first);
-    const FieldMap map(node, nearest_first, "a step");
-    const StepRow& row = ReadVerb(node, map);
-    for (const std::string_view name : names) {
-      if (map[name] == nullptr) continue;
-      const std::string field = "`" + std::string(name) + "`";
-      if ((name == "at" || name == "nth") && map["when"] == nullptr)
-        Fail(map.Name(name), field + " belongs to `when`; a time is `after`");
-      if (std::ranges::count(row.fields, name, &NamedField::name) +
-              std::ranges::count(kMomentFields, name, &NamedField::name) ==
-          0)
-        Fail(map.Name(name), "`" + std::string(row.name()) + "` has no field " + field +
-                                 "; expected " + FormatUsage(row));
+    const FieldMap map(node, own, "a step");
+    for (const std::string name : {"at", "nth"}) {
+      if (map[name] != nullptr && map["when"] == nullptr)
+        Fail(map.Name(name), "`" + name + "` belongs to `when`; a time is `after`");
+    }
+    for (const NamedField& field : row.fields) {
+      if (field.is_needed && map[field.name] == nullptr)
+        refuse(node, "lacks the field", field.name);
     }
     ClusterStep& step = plan_.steps.emplace_back(ClusterStep{row.verb});
     source_.steps.push_back(node.line);
@@ -277,7 +286,7 @@ class ClusterReader {
     ReadFields(map, row.fields);
     if (step.has(StepRow::kIsCommand) && step.nodes == 0) step.nodes = Only(0);
     if (step.has(StepRow::kNeedsTalk) && plan_.talk == Talk::kNone)
-      Fail(*map[row.name()], "nobody is in the CPG group; expected no `talk: none`");
+      Fail(*map[row.name()], "nobody is in the CPG group; expected `talk: little` or `talk: much`");
     if (step.changes_links()) ReadEnds(*map[row.name()], map, step);
   }
 

@@ -243,7 +243,8 @@ Unit<std::string> Operation() {
 Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check) {
   const auto read = [=](const YamlNode& node) {
     std::vector<std::string> texts = ReadTexts(&node, what);
-    for (size_t i = 0; check != nullptr && i < texts.size(); ++i) check(node, texts[i]);
+    for (size_t i = 0; check != nullptr && i < texts.size(); ++i)
+      check(node.children.empty() ? node : node.children[i], texts[i]);
     return texts;
   };
   return {"TEXTS", kTextsSchema, Alone(read), Alone(FormatScalars)};
