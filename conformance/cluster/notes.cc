@@ -103,7 +103,9 @@ std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& 
   return notes;
 }
 
-std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSource& source) {
+std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSource& source,
+                                         std::string_view configuration) {
+  const auto first = ConfigurationFile(configuration).Keys();
   std::vector<std::string> notes;
   NodeSet unlisted = plan.unlisted();
   for (size_t i = 0; i < plan.steps.size(); ++i) {
@@ -120,18 +122,17 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
     if (step.has(StepRow::kStartsDaemon) && step.nodes != plan.all()) {
       note(step.nodes & unlisted, " is not in the nodelist, so it does not start; expected `add`");
     }
-    const auto listed = ConfigurationFile(step.sections).Nodes();
-    for (const auto& node : listed) {
-      if (!step.reloads() || node.position >= std::popcount(plan.members())) continue;
-      const std::map<std::string, std::string> keys(node.settings.begin(), node.settings.end());
-      const bool is_new =
-          keys.contains("name")
-              ? keys.at("name") != plan.NameOf(node.position)
-              : keys.contains("ring0_addr") && std::ssize(listed) < std::popcount(plan.members());
-      if (is_new)
-        note(Only(node.position),
+    const auto keys = ConfigurationFile(step.reloads() ? step.sections : "").Keys();
+    for (int node = 0; node < std::popcount(plan.members()); ++node) {
+      // The first of these that both files have says whether it is the same node.
+      for (const char* const name : {".name", ".nodeid", ".ring0_addr"}) {
+        const std::string key = "nodelist.node." + std::to_string(node) + name;
+        if (!keys.contains(key) || !first.contains(key)) continue;
+        note(keys.at(key) == first.at(key) ? 0 : Only(node),
              " is replaced by this `node`, because corosync counts each nodelist from its first "
              "node; expected the step `add`, for a node with `listed: false`");
+        break;
+      }
     }
     unlisted = step.Unlisted(unlisted);
   }

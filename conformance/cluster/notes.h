@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/cluster/plan_source.h"
@@ -20,8 +21,10 @@ inline namespace cluster {
 [[nodiscard]] std::vector<std::string> NotesOnCuts(const ClusterPlan& plan,
                                                    const PlanSource& source, int rings);
 // On steps that take a node for listed that is not, or the other way round.
+// `configuration`: what all nodes begin with.
 [[nodiscard]] std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan,
-                                                       const PlanSource& source);
+                                                       const PlanSource& source,
+                                                       std::string_view configuration);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "conformance/cluster/plan_text.h"
+#include "sim/corosync/configuration.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -24,10 +25,11 @@ ClusterPlan PlanOf(const std::string& text, PlanSource* source = nullptr) {
 std::string NotesOn(const std::string& text) {
   PlanSource source;
   const ClusterPlan plan = PlanOf(text, &source);
+  const std::string first = ClusterConfigurationOf({"a", "b", "c", "d"}, plan.rings, "");
   std::string all;
   const auto is_new = [](const std::string& key) { return key == "totem.newer"; };
   for (const Lines& notes : {NotesOnSettings(source, is_new), NotesOnCuts(plan, source, plan.rings),
-                             NotesOnNodelist(plan, source)}) {
+                             NotesOnNodelist(plan, source, first)}) {
     for (const std::string& note : notes) all += note + "\n";
   }
   return all;
@@ -47,6 +49,10 @@ TEST(ClusterNotes, NameAReloadThatReplacesANode) {
   };
   EXPECT_TRUE(reload("name: new, nodeid: 9").starts_with("p:4: a is replaced by this `node`"));
   EXPECT_NE(reload("ring0_addr: 10.0.0.9").find("the step `add`"), std::string::npos);
+  EXPECT_NE(reload("nodeid: 9"), "");
+  EXPECT_EQ(reload("nodeid: 1, ring0_addr: 10.0.0.1, quorum_votes: 2"), "");
+  EXPECT_EQ(reload("ring0_addr: 10.0.0.1, ring1_addr: 10.0.1.1"), "");
+  EXPECT_TRUE(NotesOn("steps:\n- reload: {nodelist.node.3.nodeid: 9}").starts_with("p:4: d is"));
   EXPECT_EQ(reload("name: a, quorum_votes: 2"), "");
   EXPECT_EQ(reload("quorum_votes: 2"), "");
 }

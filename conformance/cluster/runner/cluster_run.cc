@@ -41,20 +41,6 @@ constexpr std::string_view kLogging =
     "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
     "  logger_subsys {\n    subsys: SYNC\n    debug: on\n  }\n}\n";
 
-ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
-  if (!plan.configuration.empty()) {
-    const auto text = ReadFile(plan.configuration);
-    if (!text) return Error(plan.configuration + ": " + text.error());
-    return *text + "\n" + plan.corosync;
-  }
-  std::vector<std::string> names;
-  for (const PlannedNode& node : plan.nodes) {
-    if (node.member) names.push_back(node.name);
-  }
-  const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
-  return ClusterConfigurationOf(names, plan.rings, strictest.encryption) + plan.corosync;
-}
-
 std::vector<std::string> VariablesOfNodes(const CorosyncBuild& corosync) {
   std::vector<std::string> variables = ProgramEnvironment({});
   std::erase_if(variables, [](const std::string& variable) {
@@ -153,8 +139,18 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options) {
   return CheckWritable().map([&] { return builds; });
 }
 
-ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds) {
-  return ConfigurationFor(plan, builds).map([&](const auto& text) { return RulesOf(plan, text); });
+ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
+  if (!plan.configuration.empty()) {
+    const auto text = ReadFile(plan.configuration);
+    if (!text) return Error(plan.configuration + ": " + text.error());
+    return *text + "\n" + plan.corosync;
+  }
+  std::vector<std::string> names;
+  for (const PlannedNode& node : plan.nodes) {
+    if (node.member) names.push_back(node.name);
+  }
+  const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
+  return ClusterConfigurationOf(names, plan.rings, strictest.encryption) + plan.corosync;
 }
 
 ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,

@@ -37,7 +37,8 @@ struct Builds {
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options);
 
-[[nodiscard]] ErrorOr<ClusterRules> RulesOfPlan(const ClusterPlan& plan, const Builds& builds);
+// The corosync.conf with which all nodes begin.
+[[nodiscard]] ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds);
 
 struct ClusterRunOptions {
   PlanSource source = {};

@@ -142,7 +142,7 @@ void SayNotes(const ClusterPlanFile& file, const Builds& builds) {
   say(NotesOnSettings(file.source, build_knows));
   say(file.notes);
   say(NotesOnCuts(plan, file.source, file.rings));
-  say(NotesOnNodelist(plan, file.source));
+  say(NotesOnNodelist(plan, file.source, ConfigurationFor(plan, builds).value_or("")));
   if (NeedsOtherBuild(plan) && !builds.has_other) {
     say({"without --other=BUILD, the other build is the first one"});
   }

@@ -95,7 +95,9 @@ ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
   if (!line.plan.empty()) {
     const auto file = ReadWithNotes(line, builds);
     if (!file) return Error(file.error());
-    const auto rules = RulesOfPlan(file->plan, builds);
+    const auto rules = ConfigurationFor(file->plan, builds).map([&](const std::string& text) {
+      return RulesOf(file->plan, text);
+    });
     if (!rules) return Error(rules.error());
     const auto word = WordForPlan(line, file->plan);
     if (!word) return Error(word.error());
