@@ -72,17 +72,18 @@ class ClusterReader {
     for (const YamlNode& child : ReadList(node, "a list of names")) ReadNode(child, false);
   }
 
-  void Add(const YamlNode& place, PlannedNode node) {
+  // `file`: how a message begins, if the name is not in the plan.
+  void Add(const YamlNode& place, PlannedNode node, const std::string& file = {}) {
     constexpr std::string_view kLetters =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     const std::string& name = node.name;
     if (name.size() > 63 || name.find_first_not_of(kLetters) != name.npos || name == "all") {
-      Fail(place, Quoted(name) +
+      Fail(place, file + Quoted(name) +
                       " cannot name a node; expected at most 63 letters, digits, dots and dashes, "
                       "and not \"all\"");
     }
     if (std::ranges::find(plan_.nodes, name, &PlannedNode::name) != plan_.nodes.end()) {
-      Fail(place, "there is already a node " + Quoted(name));
+      Fail(place, file + "there is already a node " + Quoted(name));
     }
     if (plan_.size() == kMostPlannedNodes) Fail(place, "one node too many; expected at most 64");
     plan_.nodes.push_back(std::move(node));
@@ -140,7 +141,7 @@ class ClusterReader {
     plan_.configuration = BesidePlan(source_.file, name);
     const auto names = names_in_(plan_.configuration);
     if (!names) Fail(node, path.string() + ": " + names.error());
-    for (const std::string& one : *names) Add(node, {one});
+    for (const std::string& one : *names) Add(node, {one}, path.string() + ": ");
   }
 
   void ReadKeys(const YamlNode& node) {

@@ -55,7 +55,7 @@ class SectionsReader {
     if (text_.empty() || text_.size() > kLongestText || text_.find('\0') != text_.npos) {
       FailExpected(node, std::string(kSectionsForm) + ", of 1 to 65536 bytes, none of them zero");
     }
-    if (auto fits = ConfigurationFile::CheckLimits(text_); !fits) Fail(node, fits.error());
+    if (auto fits = ConfigurationFile::Check(text_); !fits) Fail(node, fits.error());
     for (Setting& setting : ConfigurationFile(text_).settings()) {
       setting.line = LineOf(node, NameOfSetting(setting.key), setting.value);
       settings.push_back(std::move(setting));
@@ -157,15 +157,13 @@ class SectionsReader {
       const std::string_view line = Trimmed(whole);
       const auto [kind, name, value] = ConfigurationLine(line);
       if (kind == ConfigurationLine::kComment) {
-      } else if (kind == ConfigurationLine::kOpens && line.find('{') == line.size() - 1) {
+      } else if (kind == ConfigurationLine::kOpens) {
         path.emplace_back(name);
       } else if (kind == ConfigurationLine::kCloses) {
         if (path.size() == outer.size()) FailBraces(node);
         path.pop_back();
       } else if (line.find_first_of("{}") != line.npos || kind == ConfigurationLine::kInvalid) {
-        FailAt(node, line,
-               "has the line " + Quoted(line) +
-                   "; expected `section {`, `key: value` or `}`, each on a line of its own");
+        FailAt(node, line, "has the line " + Quoted(line) + std::string(kExpectedLine));
       } else if (IsDotted(path, name)) {
         dotted += InSections(
             Extended(path, SectionOfSetting(name)),

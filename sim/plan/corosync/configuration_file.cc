@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/text.h"
+#include "sim/core/words.h"
 
 namespace cmapsim {
 inline namespace plan {
@@ -86,7 +87,8 @@ std::string TextOf(const Section& outer, const std::string& indent) {
 
 ConfigurationLine::ConfigurationLine(std::string_view line) {
   line = Trimmed(line);
-  if (line.find_first_of(":{") != line.npos) kind = line.ends_with('{') ? kOpens : kSets;
+  if (line.find(':') < line.find('{')) kind = kSets;
+  if (line.size() > 1 && line.find('{') == line.size() - 1) kind = kOpens;
   if (line == "}") kind = kCloses;
   if (line.empty() || line.starts_with('#')) kind = kComment;
   name = Trimmed(TakeTo(line, ":{"));
@@ -101,30 +103,45 @@ ConfigurationFile::ConfigurationFile(std::string_view text) {
 void ConfigurationFile::Read(std::string_view& text, Section& section, const std::string& path,
                              int depth) {
   section.first_line = lines_;
-  is_too_deep_ = depth > kDeepestSection || path.size() > kLongestSectionPath;
-  while (!text.empty() && !is_too_deep_) {
-    const ConfigurationLine line(TakeTo(text, "\n"));
+  const auto complain = [&](int line, const std::string& what) {
+    if (problem_.empty()) problem_ = "line " + std::to_string(line) + " " + what;
+  };
+  if (depth > kDeepestSection || path.size() > kLongestSectionPath) {
+    complain(lines_,
+             "is nested too deeply; expected at most 16 levels of sections with names of 255 bytes "
+             "in all, and a `}` for each `{`");
+    text = {};
+  }
+  bool is_open = true;
+  while (!text.empty() && is_open) {
+    const std::string_view whole = Trimmed(TakeTo(text, "\n"));
+    const ConfigurationLine line(whole);
     const std::string name(line.name);
     ++lines_;
-    if (line.kind == ConfigurationLine::kCloses && depth > 0) break;
-    if (line.kind == ConfigurationLine::kOpens) {
+    if (line.kind == ConfigurationLine::kCloses) {
+      is_open = depth == 0;
+      if (is_open) complain(lines_, "closes no section; expected a `{` for each `}`");
+    } else if (line.kind == ConfigurationLine::kOpens) {
       section.sections.emplace_back().name = name;
       Read(text, section.sections.back(), path + name + ".", depth + 1);
     } else if (line.kind == ConfigurationLine::kSets) {
       section.settings.emplace_back(name, line.value);
       settings_.push_back({path + name, std::string(line.value), lines_});
+    } else if (line.kind == ConfigurationLine::kInvalid) {
+      complain(lines_, "is " + Quoted(whole) + std::string(kExpectedLine));
     }
   }
+  if (is_open && depth > 0)
+    complain(section.first_line, "opens a section that never closes; expected a `}` for each `{`");
   section.last_line = lines_;
 }
 
-ErrorOr<void> ConfigurationFile::CheckLimits(std::string_view text) {
+ErrorOr<void> ConfigurationFile::Check(std::string_view text) {
   if (text.size() > kLargestConfiguration) return Error("is too large; expected at most 1 MiB");
+  if (text.starts_with("\xef\xbb\xbf") || text.starts_with("\xff\xfe"))
+    return Error("begins with a byte order mark; expected ASCII, or UTF-8 without that mark");
   const ConfigurationFile file(text);
-  if (!file.is_too_deep_) return {};
-  return Error("the section in line " + std::to_string(file.lines_) +
-               " is nested too deeply; expected at most 16 levels with names of 255 bytes in all, "
-               "and a `}` for each `{`");
+  return file.problem_.empty() ? ErrorOr<void>() : Error(file.problem_);
 }
 
 std::map<std::string, std::string> ConfigurationFile::Keys() const {

@@ -5,7 +5,7 @@
 //   file.Set("totem.token", "5000");
 //   file.Text();                            // without the comments
 //
-// It checks only its limits. The daemon itself reports what it does not understand.
+// It checks only the syntax and its limits. The daemon itself reports wrong names and values.
 #pragma once
 
 #include <cstdint>
@@ -44,6 +44,9 @@ struct ConfigurationLine {
   std::string_view value;
 };
 
+inline constexpr std::string_view kExpectedLine =
+    "; expected `section {`, `key: value` or `}`, each on a line of its own";
+
 class ConfigurationFile {
  public:
   struct Section {
@@ -58,8 +61,8 @@ class ConfigurationFile {
 
   // It stops at a section that is nested too deeply.
   explicit ConfigurationFile(std::string_view text);
-  // Fails if a user's file is beyond the limits.
-  [[nodiscard]] static ErrorOr<void> CheckLimits(std::string_view text);
+  // Fails with the first mistake in the syntax of a user's file, or if it is beyond the limits.
+  [[nodiscard]] static ErrorOr<void> Check(std::string_view text);
 
   // In the order of the text, and without the changes of Delete and Set.
   [[nodiscard]] std::vector<Setting> settings() const { return settings_; }
@@ -77,8 +80,8 @@ class ConfigurationFile {
 
   Section top_;
   std::vector<Setting> settings_;
-  int lines_ = 0;  // that it has read
-  bool is_too_deep_ = false;
+  int lines_ = 0;        // that it has read
+  std::string problem_;  // the first one
 };
 
 struct TokenTimeouts {

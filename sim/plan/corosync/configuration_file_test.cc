@@ -52,13 +52,28 @@ TEST(ConfigurationFile, KeepsLineNumbers) {
 
 TEST(ConfigurationFile, RefusesAFileBeyondItsLimits) {
   std::string nested;
-  for (int i = 0; i < 16; ++i) nested += "a {\n";
-  EXPECT_TRUE(ConfigurationFile::CheckLimits(nested));
+  for (int i = 0; i < 16; ++i) nested = "a {\n" + nested + "}\n";
+  EXPECT_TRUE(ConfigurationFile::Check(nested));
+  nested.clear();
   for (int i = 0; i < 200'000; ++i) nested += "a {\n";
-  EXPECT_TRUE(ConfigurationFile::CheckLimits(nested).error().starts_with("the section in line 17"));
-  EXPECT_FALSE(ConfigurationFile::CheckLimits(std::string(300, 'a') + " {\n}\n"));
-  EXPECT_TRUE(ConfigurationFile::CheckLimits(std::string(1 << 20, '\n')));
-  EXPECT_FALSE(ConfigurationFile::CheckLimits(std::string((1 << 20) + 1, '\n')));
+  EXPECT_TRUE(ConfigurationFile::Check(nested).error().starts_with("line 17 is nested too"));
+  EXPECT_FALSE(ConfigurationFile::Check(std::string(300, 'a') + " {\n}\n"));
+  EXPECT_TRUE(ConfigurationFile::Check(std::string(1 << 20, '\n')));
+  EXPECT_FALSE(ConfigurationFile::Check(std::string((1 << 20) + 1, '\n')));
+}
+
+TEST(ConfigurationFile, NamesTheLineOfAMistake) {
+  EXPECT_TRUE(ConfigurationFile::Check("# {\r\ntotem {\r\n\ttoken: 1\r\n}"));
+  const std::pair<std::string, std::string> mistakes[] = {
+      {"\ntotem {\nnodelist {\n}\n", "line 2 opens a section that never closes"},
+      {"totem {\n}\n}\n", "line 3 closes no section"},
+      {"nodelist { # id: 1\n}\n", "line 1 is \"nodelist { # id: 1\"; expected `section {`"},
+      {"totem\n{\n}\n", "line 1 is \"totem\""},
+      {"\xef\xbb\xbftotem {\n}\n", "begins with a byte order mark"}};
+  for (const auto& [text, message] : mistakes) {
+    const auto checked = ConfigurationFile::Check(text);
+    EXPECT_TRUE(!checked && checked.error().starts_with(message)) << text;
+  }
 }
 
 TEST(ConfigurationFile, HasOnlyIntegersAndLines) {

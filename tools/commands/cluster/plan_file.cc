@@ -103,7 +103,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (is_of_files && !(text = PlanForFiles(paths))) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
     return ReadFile(configuration).and_then([](const std::string& all) {
-      return ConfigurationFile::CheckLimits(all).map([&] { return NamesInNodelist(all); });
+      return ConfigurationFile::Check(all).map([&] { return NamesInNodelist(all); });
     });
   };
   PlanSource source;

@@ -4,6 +4,7 @@
 
 #include "conformance/fixed/read_file.h"
 #include "sim/corosync/configuration.h"
+#include "sim/plan/corosync/configuration_file.h"
 #include "sim/world/bounds.h"
 #include "tools/commands/target/own_command.h"
 
@@ -36,6 +37,7 @@ ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options
   const std::string option = "--config=" + options.configuration + ": ";
   const auto text = ReadFile(options.configuration);
   if (!text) return Error(option + text.error());
+  if (auto valid = ConfigurationFile::Check(*text); !valid) return Error(option + valid.error());
   std::fprintf(stderr, "cmapsim: %sas it is, but log, state and watchdog are the world's\n",
                option.c_str());
   auto setup = SetUpCorosync(*build, *text);

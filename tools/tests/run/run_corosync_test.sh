@@ -48,6 +48,10 @@ printf 'cmapsim: 1\nsteps: [{op: member, node: 7, status: left}]\n' >"$work/plan
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'step 0 (member): there is no node 7'
 
+printf 'totem {\n  version: 2\nnodelist {\n}\n' >"$work/open.conf"
+run 2 --corosync --config="$work/open.conf" -- true
+says 'open.conf: line 1 opens a section that never closes'
+
 # A reload reaches all nodes, and a restart keeps it.
 configuration knet one two >"$work/two.conf"
 printf 'cmapsim: 1\n%s\n' 'steps:
