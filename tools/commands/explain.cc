@@ -126,12 +126,14 @@ std::string ListClusterClauses(const std::string& word) {
   return WrapLines(text, kWidth);
 }
 
-std::string ExplainStep(const std::string& word) {
-  const StepRow* const row = FindStepRow(word);
-  if (row == nullptr) return {};
-  return WrapLines(word + ", a step of a cluster's plan\n  " + FormatUsage(*row) + "\n  " +
-                       std::string(row->help) + "\n",
-                   80);
+std::string ListSteps(const Glob& glob) {
+  std::string text;
+  for (const StepRow& row : StepRows()) {
+    if (!glob.Matches(row.name())) continue;
+    text += std::string(row.name()) + ", a step of a cluster's plan\n  " + FormatUsage(row) +
+            "\n  " + std::string(row.help) + "\n";
+  }
+  return WrapLines(text, 80);
 }
 
 // The message for an unknown word: similar words, and what can be explained.
@@ -189,13 +191,12 @@ int Run(const std::string& word) {
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return FailWith("explain " + word + ": " + glob.error());
-  } else if (text = ListClauses(word) + ListClusterClauses(word) +
+  } else if (text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
                     ListProgramFindings(word, *glob) + ListFaults(*glob);
-             text.empty() && FindStepRow(word) == nullptr) {
+             text.empty()) {
     return FailWith(Unknown(word));
   }
-  if (auto written = WriteText(text + ExplainStep(word)); !written)
-    return FailWith(written.error());
+  if (auto written = WriteText(text); !written) return FailWith(written.error());
   return kConforms;
 }
 

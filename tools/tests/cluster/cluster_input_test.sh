@@ -78,6 +78,7 @@ while read -r clause; do
   prints "$clause, of clusters"
 done < <(sed -n '/^| clause/,/^$/p' docs/reference/cluster-plans.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
 call 0 explain '*'
+prints "heal, a step of a cluster's plan"
 while read -r clause; do
   grep -qF "\`$clause\`" docs/reference/cluster-plans.md || fail "$last" "docs/reference/cluster-plans.md lacks $clause"
 done < <(sed -n 's/, of clusters$//p' "$work/out")
