@@ -13,6 +13,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/settings.h"
 #include "sim/core/text.h"
+#include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 
 namespace cmapsim {
@@ -189,7 +190,7 @@ class StackReader {
   }
 
   void ReadSbd(const YamlNode* node) {
-    plan_.refuses_sbd = node != nullptr && node->text == "false";
+    plan_.refuses_sbd = node != nullptr && ParseTruth(node->text) == false;
     if (plan_.refuses_sbd ||
         (node == nullptr && (!cib_ || !cib_->needs_sbd || IsStartedByPrograms("sbd"))))
       return;
@@ -197,13 +198,12 @@ class StackReader {
     std::map<std::string, std::string> variables = UsualSbd();
     if (node != nullptr && node->kind == YamlNode::Kind::kMap) {
       ReadSbdMap(*node, variables);
-    } else if (node != nullptr && node->text != "true") {
+    } else if (node != nullptr && !ParseTruth(node->text)) {
       ReadSbdFile(*node, variables);
     }
     // sbd refuses to wait for a pacemaker that it does not watch.
-    const std::string watches = LowerCase(variables["SBD_PACEMAKER"]);
-    const bool is_alone =
-        watches == "no" || watches == "false" || watches == "0" || watches == "off";
+    const std::string watches = variables["SBD_PACEMAKER"];
+    const bool is_alone = ParseTruth(watches) == false || watches == "0";
     variables.emplace("SBD_SYNC_RESOURCE_STARTUP", is_alone ? "no" : "yes");
     std::string& devices = variables["SBD_DEVICE"];
     if (devices.empty() && cib_ && cib_->needs_sbd_disk)

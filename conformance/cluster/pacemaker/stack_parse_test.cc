@@ -53,6 +53,7 @@ TEST(StackParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
                 SbdOf(*plan, "SBD_DELAY_START"),
             "/dev/a;/dev/b 30 71");
   EXPECT_TRUE(Parse("sbd: false")->sbd.empty());
+  EXPECT_EQ(*Parse("sbd: No"), *Parse("sbd: false"));
   EXPECT_TRUE(Parse("programs: sbd -d /dev/sdb watch")->sbd.empty());
 }
 
