@@ -29,10 +29,6 @@ constexpr std::array<Nanos, kDelayCount> kLiveDelays = {
     kMillisecond,     kMicrosecond, 100 * kMicrosecond, 250 * kMicrosecond, 3 * kMillisecond,
     2 * kMillisecond, kMillisecond, 500 * kMicrosecond, kMillisecond,       3 * kMillisecond};
 
-bool IsInteger(ValueType type) {
-  return FixedValueSize(type) != 0 && type != ValueType::kFloat && type != ValueType::kDouble;
-}
-
 // corosync 3.1.7 accepts a handle whose upper half is all ones without comparing it.
 constexpr uint64_t kUpperHalf = uint64_t{UINT32_MAX} << 32;
 
@@ -147,7 +143,7 @@ Step Script::StepFor(const Change& change, int32_t connection) {
     keys_.erase(at);
     return Delete(key, connection);
   }
-  if ((change.kind == 2 || change.kind == 3) && exists && IsInteger(at->second.type)) {
+  if ((change.kind == 2 || change.kind == 3) && exists && IsIntegerType(at->second.type)) {
     at->second.bytes.clear();  // the new number is unknown here
     return OnKey(change.kind == 2 ? Op::kInc : Op::kDec, key, connection);
   }

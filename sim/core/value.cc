@@ -38,8 +38,6 @@ const TypeRow* FindRow(ValueType type) {
   return number < kTypes.size() ? &kTypes[number] : nullptr;
 }
 
-bool IsInteger(ValueType type) { return type >= ValueType::kInt8 && type <= ValueType::kUInt64; }
-
 // For integer types: signed and unsigned ones take turns.
 bool IsSigned(ValueType type) { return static_cast<int>(type) % 2 == 1; }
 
@@ -95,7 +93,7 @@ void AppendValue(ValueType type, std::string_view bytes, std::string& out) {
   const size_t size = FixedValueSize(type);
   if (size != 0 && size == bytes.size()) {
     out += ':';
-    return IsInteger(type) ? AppendInteger(type, bytes, out) : AppendBitPattern(bytes, out);
+    return IsIntegerType(type) ? AppendInteger(type, bytes, out) : AppendBitPattern(bytes, out);
   }
   if (type == ValueType::kString) {
     out += ':';
@@ -205,8 +203,8 @@ std::optional<Value> ParseValue(std::string_view text) {
   const std::string_view rest = text.substr(separator + 1);
 
   if (text[separator] == ':') {
-    if (IsInteger(*type) && IsSigned(*type)) return ParseInteger<int64_t>(*type, rest);
-    if (IsInteger(*type)) return ParseInteger<uint64_t>(*type, rest);
+    if (IsIntegerType(*type) && IsSigned(*type)) return ParseInteger<int64_t>(*type, rest);
+    if (IsIntegerType(*type)) return ParseInteger<uint64_t>(*type, rest);
     if (FixedValueSize(*type) != 0) return ParseBitPattern(*type, rest);
     if (*type != ValueType::kString && *type != ValueType::kBinary) return std::nullopt;
   }

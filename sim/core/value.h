@@ -37,6 +37,10 @@ enum class ValueType : uint8_t {
 [[nodiscard]] std::string_view ValueTypeName(ValueType type);
 [[nodiscard]] std::optional<ValueType> ParseValueType(std::string_view name);
 
+[[nodiscard]] constexpr bool IsIntegerType(ValueType type) {
+  return type >= ValueType::kInt8 && type <= ValueType::kUInt64;
+}
+
 // 1, 2, 4 or 8 for numbers; 0 for string, binary and everything unknown.
 [[nodiscard]] size_t FixedValueSize(ValueType type);
 

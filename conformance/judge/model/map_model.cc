@@ -75,10 +75,6 @@ std::optional<HeldValue> Hold(const Value& value) {
   return held;
 }
 
-bool IsIntegerType(ValueType type) {
-  return type >= ValueType::kInt8 && type <= ValueType::kUInt64;
-}
-
 bool KeyLengthFits(std::string_view key) {
   return key.size() >= kKeyLengthMin && key.size() <= kLongestKey;
 }

@@ -41,7 +41,6 @@ struct HeldValue {
 // Returns how the map stores a value that is passed to cmap_set. Nothing: the value does not fit.
 [[nodiscard]] std::optional<HeldValue> Hold(const Value& value);
 
-[[nodiscard]] bool IsIntegerType(ValueType type);
 // Tells whether an increment (`up`) or a decrement that gives this value must have wrapped around.
 [[nodiscard]] bool IsWrapped(const HeldValue& value, bool up);
 

@@ -140,7 +140,6 @@ std::string TypeOf(ValueType type) {
 }
 
 bool IsFloating(ValueType type) { return type == ValueType::kFloat || type == ValueType::kDouble; }
-bool IsInteger(ValueType type) { return FixedValueSize(type) > 0 && !IsFloating(type); }
 
 // Returns the number as a C constant. The smallest int64 has no literal, so it needs its name.
 std::string NumberOf(const Value& value) {
@@ -183,7 +182,7 @@ struct Passed {
 };
 
 Passed ForSet(const Value& value) {
-  if (!IsInteger(value.type) || value.bytes.size() != FixedValueSize(value.type)) {
+  if (!IsIntegerType(value.type) || value.bytes.size() != FixedValueSize(value.type)) {
     return {
         fmt::format("{}, {}, {}", Literal(value.bytes), value.bytes.size(), TypeOf(value.type))};
   }
