@@ -38,17 +38,6 @@ constexpr std::array<std::string_view, 6> kStandardFolders = {"/lib/x86_64-linux
                                                               "/usr/lib64",
                                                               "/usr/lib"};
 
-std::vector<std::string> FoldersOfLibraryPath() {
-  std::vector<std::string> folders;
-  const char* variable = std::getenv("LD_LIBRARY_PATH");
-  std::string_view text = variable == nullptr ? "" : variable;
-  while (!text.empty()) {
-    const std::string_view folder = TakeTo(text, ":;");
-    if (!folder.empty()) folders.emplace_back(folder);
-  }
-  return folders;
-}
-
 // The linker's cache: "\tlibcmap.so.4 (libc6,x86-64) => /lib/x86_64-linux-gnu/libcmap.so.4".
 std::optional<std::string> InLinkerCache() {
   const auto cache = OutputOf({"/sbin/ldconfig", "-p"});
@@ -163,14 +152,14 @@ Versions VersionsByOwner(const std::vector<std::string>& paths) {
   search.insert(search.end(), paths.begin(), paths.end());
   // "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0"
   std::vector<std::pair<std::string, std::string>> owners;
+  std::vector<std::string> names;
   std::istringstream lines(Said(std::move(search)));
   for (std::string line; std::getline(lines, line);) {
     const size_t end = line.find(": ");
-    if (end != line.npos) owners.emplace_back(line.substr(0, end), line.substr(end + 2));
+    if (end == line.npos) continue;
+    names.push_back(line.substr(0, end));
+    owners.emplace_back(names.back(), line.substr(end + 2));
   }
-  std::vector<std::string> names;
-  names.reserve(owners.size());
-  for (const auto& [package, path] : owners) names.push_back(package);
   if (names.empty()) return {};
   const auto packages = PackagesLike(names);
   Versions versions;
@@ -242,10 +231,11 @@ std::string FileSha256(const std::string& path) {
 }
 
 ErrorOr<std::string> FindLibcmap() {
-  std::vector<std::string> folders = FoldersOfLibraryPath();
-  for (const std::string& folder : folders) {
-    std::string path = folder + "/" + std::string(kName);
-    if (IsFile(path)) return path;
+  const char* const variable = std::getenv("LD_LIBRARY_PATH");
+  for (std::string_view folders = variable == nullptr ? "" : variable; !folders.empty();) {
+    const std::string_view folder = TakeTo(folders, ":;");
+    std::string path = std::string(folder) + "/" + std::string(kName);
+    if (!folder.empty() && IsFile(path)) return path;
   }
   if (auto cached = InLinkerCache(); cached && IsFile(*cached)) return *cached;
   for (const std::string_view folder : kStandardFolders) {
