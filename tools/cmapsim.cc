@@ -47,9 +47,8 @@ constexpr const char* kFooter =
     "  cmapsim help check";
 
 const Command* FindCommand(const std::vector<Command>& commands, const std::string& name) {
-  const auto found = std::find_if(commands.begin(), commands.end(), [&](const Command& command) {
-    return command.line->name() == name;
-  });
+  const auto found =
+      std::ranges::find(commands, name, [](const Command& one) { return one.line->name(); });
   return found == commands.end() ? nullptr : &*found;
 }
 

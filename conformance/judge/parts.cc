@@ -275,9 +275,7 @@ void AddShownParts(const Observation& seen, const Step* step, std::vector<size_t
   const Sink show = [&](std::string_view part) {
     const auto place = entry.places.find(part);
     if (place == entry.places.end()) return;
-    if (std::find(shown.begin(), shown.end(), place->second) == shown.end()) {
-      shown.push_back(place->second);
-    }
+    if (std::ranges::find(shown, place->second) == shown.end()) shown.push_back(place->second);
   };
   for (const Dimension* dimension : entry.dimensions) dimension->shown(seen, step, show);
 }

@@ -13,7 +13,7 @@ Iterator* Iterators::Named(const Step& step, const Connection* connection) {
 }
 
 bool Iterators::IsTaken(const Connection* connection, std::string_view name) const {
-  return std::any_of(list_.begin(), list_.end(), [&](const Iterator& i) {
+  return std::ranges::any_of(list_, [&](const Iterator& i) {
     return !i.finalized && i.connection == connection && i.name == name;
   });
 }
@@ -53,17 +53,17 @@ void Iterators::Finalize(const Connection* connection) {
 
 bool Iterators::MayHold(std::string_view key) const {
   if (stuck_.contains(key)) return true;
-  return std::any_of(list_.begin(), list_.end(),
-                     [key](const Iterator& i) { return !i.finalized && i.on == key; });
+  return std::ranges::any_of(list_,
+                             [key](const Iterator& i) { return !i.finalized && i.on == key; });
 }
 
 bool Iterators::MayTakeAway(std::string_view key) const {
   const auto begins = [key](std::string_view other) {
     return other.size() > key.size() && other.starts_with(key);
   };
-  return std::any_of(stuck_.begin(), stuck_.end(), begins) ||
-         std::any_of(list_.begin(), list_.end(),
-                     [&](const Iterator& i) { return !i.finalized && i.on && begins(*i.on); });
+  return std::ranges::any_of(stuck_, begins) || std::ranges::any_of(list_, [&](const Iterator& i) {
+           return !i.finalized && i.on && begins(*i.on);
+         });
 }
 
 }  // namespace judge
