@@ -12,6 +12,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -207,66 +208,44 @@ class Results {
   std::map<std::string, Passing> passing_;
 };
 
-class Checks {
- public:
-  Checks(const Options& options, TestSetup bench, Expectations expectations)
-      : options_(options), bench_(std::move(bench)), expectations_(std::move(expectations)) {}
-
-  Written Note(uint64_t seed, Transport transport, std::vector<std::string>& lines) {
-    Seen seen(expectations_, {bench_.library.version, bench_.library.libqb});
-    RunnerOptions runner;
-    runner.seed = seed;
-    runner.cases = options_.cases;
-    runner.clause_glob = options_.clause;
-    // One thread keeps the order of the runs the same.
-    runner.threads = 1;
-    runner.shrink_limit = std::chrono::milliseconds(0);
-    runner.findings_folder = scratch_.path();
-    runner.judge = [&seen](const Plan& plan, std::string_view trace, const JudgeOptions& judging) {
-      return seen.Judge(plan, trace, judging);
-    };
-    // Fixed cases are the same for each seed, so they run only once.
-    if (seed == 1 && !options_.drawn_alone) runner.fixed_cases = &RunFixedCases;
-    runner.generate = {.transport = transport};
-    runner.expectations = &expectations_;
-    runner.open = [this, transport] { return bench_.OpenSimulated(transport); };
-    const auto report = CheckTarget(AllProperties(), runner);
-    if (!report) return Error(report.error());
-    if (!report->trouble.empty()) return Error(report->trouble);
-    const std::string seed_field = "seed " + std::to_string(seed) + "\t";
-    const std::string transport_field = std::string(TransportName(transport)) + "\t";
-    seen.Note(seed_field + transport_field, lines);
-    for (const Result& result : report->results) {
-      results_.Add(seed_field, transport_field, result, lines);
-    }
-    return {};
-  }
-
-  void NotePassing(std::vector<std::string>& lines) const { results_.Note(lines); }
-
- private:
-  const Options& options_;
-  TestSetup bench_;
-  Expectations expectations_;
-  ScratchFolder scratch_;
-  Results results_;
-};
-
 Written NoteChecks(const Options& options) {
   auto bench = PrepareBench(options.target);
   if (!bench) return Error(bench.error());
   auto expectations = ReadExpectations(options.expectations);
   if (!expectations) return Error(expectations.error());
   TakeVersions(*expectations, bench->library);
-  Checks checks(options, std::move(*bench), std::move(*expectations));
+  const ScratchFolder scratch;
+  Results results;
   std::vector<std::string> lines;
   for (int64_t seed = 1; seed <= options.seeds; ++seed) {
     for (const Transport transport : kTransports) {
-      auto noted = checks.Note(static_cast<uint64_t>(seed), transport, lines);
-      if (!noted) return noted;
+      Seen seen(*expectations, {bench->library.version, bench->library.libqb});
+      RunnerOptions runner;
+      runner.seed = static_cast<uint64_t>(seed);
+      runner.cases = options.cases;
+      runner.clause_glob = options.clause;
+      // One thread keeps the order of the runs the same.
+      runner.threads = 1;
+      runner.shrink_limit = std::chrono::milliseconds(0);
+      runner.findings_folder = scratch.path();
+      runner.judge = std::bind_front(&Seen::Judge, &seen);
+      // Fixed cases are the same for each seed, so they run only once.
+      if (seed == 1 && !options.drawn_alone) runner.fixed_cases = &RunFixedCases;
+      runner.generate = {.transport = transport};
+      runner.expectations = &*expectations;
+      runner.open = [&] { return bench->OpenSimulated(transport); };
+      const auto report = CheckTarget(AllProperties(), runner);
+      if (!report) return Error(report.error());
+      if (!report->trouble.empty()) return Error(report->trouble);
+      const std::string seed_field = "seed " + std::to_string(seed) + "\t";
+      const std::string transport_field = std::string(TransportName(transport)) + "\t";
+      seen.Note(seed_field + transport_field, lines);
+      for (const Result& result : report->results) {
+        results.Add(seed_field, transport_field, result, lines);
+      }
     }
   }
-  checks.NotePassing(lines);
+  results.Note(lines);
   return WriteSorted(options.output, std::move(lines));
 }
 
