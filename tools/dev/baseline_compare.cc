@@ -8,6 +8,8 @@
 #include <set>
 #include <vector>
 
+#include "conformance/search/lists.h"
+
 namespace cmapsim {
 inline namespace tools {
 namespace {
@@ -46,10 +48,6 @@ Lines Without(const Lines& lines, const Lines& others) {
   return left;
 }
 
-std::string Counted(size_t count, const char* what) {
-  return std::to_string(count) + (count == 1 ? " line " : " lines ") + what;
-}
-
 void Show(const Lines& lines, const char* mark, std::string& text) {
   for (size_t i = 0; i < std::min(lines.size(), kLinesShown); ++i) text += mark + lines[i] + "\n";
   if (lines.size() > kLinesShown) {
@@ -84,15 +82,14 @@ ErrorOr<BaselineComparison> CompareBaselines(const std::string& before, const st
     lines_same += was->second.size() - gone.size();
     if (gone.empty() && added.empty()) continue;
     ++differing;
-    comparison.text +=
-        name + ": " + Counted(gone.size(), "gone") + ", " + Counted(added.size(), "new") + "\n";
+    comparison.text += name + ": " + Count(gone.size(), "line") + " gone, " +
+                       Count(added.size(), "line") + " new\n";
     Show(gone, "  - ", comparison.text);
     Show(added, "  + ", comparison.text);
   }
   comparison.equal = differing == 0;
-  const std::string same = std::to_string(names.size()) +
-                           (names.size() == 1 ? " file, " : " files, ") +
-                           Counted(lines_same, "equal");
+  const std::string same =
+      Count(names.size(), "file") + ", " + Count(lines_same, "line") + " equal";
   comparison.text += comparison.equal
                          ? "equal: " + same + "\n"
                          : "differ: " + std::to_string(differing) + " of " + same + "\n";
