@@ -22,6 +22,7 @@ struct PowerRequest {
 struct NodeStatus {
   Nanos boots_at;       // 0: it does not by itself
   bool has_crashed;     // that has ended its last life
+  bool is_killed;       // and not started since, though a command may run there
   bool lacks_storage;   // a fence device has taken it away
   bool is_coordinator;  // pacemaker's DC
   bool is_busy;         // its pacemaker runs, and has not joined or has something to do

@@ -159,7 +159,7 @@ bool NodeSteps::NeedsReload() const {
 
 void NodeSteps::Start(const ClusterStep& step) {
   node_.PowerOn();
-  is_reset_ = false;
+  is_reset_ = StatusOfNode(index_).is_killed = false;
   if (!planned_.member) return StartPrograms();
   if (stops_ || services_.shuts_down()) {
     next_start_ = step;
@@ -222,6 +222,7 @@ void NodeSteps::StartPrograms() {
 
 void NodeSteps::Kill(bool loses_unsynced) {
   Note(index_, ev::Kill());
+  StatusOfNode(index_).is_killed = planned_.member;
   EndProbe();
   node_.PowerOff(loses_unsynced);
   services_.NotePowerOff();

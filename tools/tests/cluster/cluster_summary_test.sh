@@ -66,4 +66,10 @@ for command in 'stonith_admin -B beta' 'sbd message beta reset' 'attrd_updater -
   prints 'beta is off'
 done
 
+# --- a command on a killed node does not revive the fence device that depends on it
+
+with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
+steps: [{after: 1s, kill: alpha}, {after: 2s, run: "true"}]'
+prints '! fencing.fails'
+
 finish

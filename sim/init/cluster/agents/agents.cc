@@ -142,7 +142,7 @@ int MachineNamed(const std::string& name) {
 
 bool Reaches(int machine) {
   return !TheNetwork().nodes[static_cast<size_t>(machine)].off &&
-         Has(ReachOf(RunningThread().node), machine);
+         !StatusOfNode(machine).is_killed && Has(ReachOf(RunningThread().node), machine);
 }
 
 int CountAnswering(std::string_view hosts) {
