@@ -14,6 +14,7 @@ struct PartFault {
   bool fails = false;
   bool hangs = false;
   Nanos delay = 0;
+  bool operator==(const PartFault&) const = default;
 };
 
 // Whether the step is about this primitive or disk.

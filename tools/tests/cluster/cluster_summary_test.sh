@@ -72,4 +72,17 @@ with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
 steps: [{after: 1s, kill: alpha}, {after: 2s, run: "true"}]'
 prints '! fencing.fails'
 
+# --- a harmless command does not explain a monitor that the plan makes fail
+
+sed 's/name="monitor" interval="10s"/name="monitor" interval="2s" on-fail="fence"/' "$examples/fence-race.xml" >"$work/fences.xml"
+cluster 1 "nodes: [alpha, beta]
+corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
+cib: fences.xml
+boot: 5s
+steps:
+  - {run: crm_resource --ban -r vip -N alpha}
+  - {after: 5s, fail: vip, operation: monitor}$(printf '\n  - {after: %ss, run: date}' {10..50..5})
+  - {repair: vip}"
+prints '! fencing.loop'
+
 finish

@@ -6,6 +6,7 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
+#include "sim/plan/cluster/part_faults.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -19,7 +20,7 @@ class PowerJudge : public EventJudge {
     if (std::exchange(now_, event.at) != event.at && std::exchange(has_changed_, false))
       MarkOutvoted();
     if (event.kind == EventKind::kFormed) has_changed_ = has_formed_ = true;
-    if (event.kind == EventKind::kStep) OnStep(StepOf(event));
+    if (event.kind == EventKind::kStep) OnStep(event);
     // A command ends a loop only by an effect.
     if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
     if (event.node == kNoNode) return;
@@ -74,14 +75,20 @@ class PowerJudge : public EventJudge {
   }
 
   // Whether a command may have made something fail that had worked since the last boot.
-  static bool MayBeOfCommand(const ClusterEvent& event) {
-    if (const auto* failed = event.If<ev::OperationFails>())
-      return failed->operation == "monitor" || failed->operation == "asyncmon";
+  [[nodiscard]] bool MayBeOfCommand(const ClusterEvent& event) const {
+    if (const auto* failed = event.If<ev::OperationFails>()) {
+      const auto& [operation, instance, result] = *failed;
+      const PartFault injected =
+          FaultAfter(plan_, steps_, instance.substr(0, instance.find(':')), operation, event.node);
+      return (operation == "monitor" && injected == PartFault()) || operation == "asyncmon";
+    }
     const auto* const done = event.If<ev::Effect>();
     return done ? AsksDaemonToEnd(*done) || done->signal != 0 : event.kind == EventKind::kSignal;
   }
 
-  void OnStep(const ClusterStep& step) {
+  void OnStep(const ClusterEvent& event) {
+    const ClusterStep& step = StepOf(event);
+    steps_ = event.As<ev::Step>().index + 1;
     has_new_command_ = step.has(StepRow::kIsCommand);
     if (!has_new_command_) resets_.clear();
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
@@ -160,6 +167,7 @@ class PowerJudge : public EventJudge {
   std::map<int, int> fenced_by_;
   std::string doubt_;  // why any node may have to reset itself; empty: there is no such effect
   bool has_new_command_ = false;  // since the last reset
+  size_t steps_ = 0;
   Nanos now_ = 0;
   bool has_formed_ = false;
   bool has_changed_ = false;  // who reaches whom, at this instant

@@ -337,8 +337,7 @@ class ResourceJudge : public EventJudge {
         !resource.forgets_failures && Answer().HasFailed(resource.id).value_or(true);
     for (int i = 0; i < plan_.size() && is_remembered; ++i) {
       const auto is_sound = [&](const char* operation) {
-        const PartFault fault = FaultAfter(plan_, steps_, resource.id, operation, i);
-        return !fault.fails && !fault.hangs && fault.delay == 0;
+        return FaultAfter(plan_, steps_, resource.id, operation, i) == PartFault();
       };
       if (At(i).quorate && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
           is_sound("promote") && state.instances.empty()) {
