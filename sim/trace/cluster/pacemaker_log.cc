@@ -56,7 +56,8 @@ std::optional<ClusterEvent> EventOfScheduler(std::string_view line, NodeNames na
   const int target = Skip(line, ": Cluster node ") ? TakeNode(line, names) : kNoNode;
   if (target == kNoNode || !Skip(line, "will be fenced: ")) return std::nullopt;
   ev::FenceWanted wanted = {target, FenceReason::kOfNode, Sentence(line)};
-  if (wanted.why.ends_with(" failed there")) wanted.reason = FenceReason::kOfResource;
+  if (wanted.why.ends_with(" failed there") || wanted.why.ends_with(" ticket was lost"))
+    wanted.reason = FenceReason::kOfResource;
   if (wanted.why.ends_with(" was requested")) wanted.reason = FenceReason::kOfAdministrator;
   return ClusterEvent({}, wanted);
 }

@@ -85,4 +85,11 @@ steps:
   - {repair: vip}"
 prints '! fencing.loop'
 
+# --- a lost ticket may demand fencing
+
+sed 's|<constraints/>|<constraints><rsc_ticket id="t" rsc="vip" ticket="site" loss-policy="fence"/></constraints>|' \
+  "$examples/fence-race.xml" >"$work/ticket.xml"
+with_cib 0 ticket.xml 'steps: [{run: crm_ticket -t site -g --force}, {after: 5s, run: crm_ticket -t site -r --force}]'
+prints ' is off: fenced by'
+
 finish
