@@ -98,10 +98,25 @@ bool SchedulerAnswer::IsEnabled(const std::string& id) const {
   return FindPrimitive(configuration_, id, path) && CauseInAttributes(path, false).first.empty();
 }
 
-std::optional<bool> SchedulerAnswer::HasFailed(const std::string& id) const {
+std::optional<bool> SchedulerAnswer::HasFailed(const std::string& id,
+                                               const std::string& operation) const {
   if (status_.Child("nodes") == nullptr) return std::nullopt;
-  return std::ranges::any_of(status_.All("resource_history", "id", id),
-                             [](auto* one) { return ScoreIn(one->Get("fail-count")) > 0; });
+  if (operation.empty()) {
+    return std::ranges::any_of(status_.All("resource_history", "id", id),
+                               [](auto* one) { return ScoreIn(one->Get("fail-count")) > 0; });
+  }
+  return std::ranges::any_of(status_.All("failure"), [&](const XmlElement* one) {
+    const std::string task = one->Get("task");
+    return one->Get("op_key").starts_with(id + "_" + task + "_") &&
+           (task == "asyncmon" ? "monitor" : task) == operation;
+  });
+}
+
+bool SchedulerAnswer::Excludes(const std::string& id, const std::string& node) const {
+  Path path;
+  if (!FindPrimitive(configuration_, id, path)) return !configuration_.children.empty();
+  return !CauseInAttributes(path, false).first.empty() ||
+         (online_.contains(node) && !CauseInSettings(path, node, false).first.empty());
 }
 
 // Empty: the property has another value.
@@ -146,20 +161,13 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseInAttributes(const Path& path, bool
 
 SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool promoted) const {
   if (Cause cause = CauseInAttributes(path, promoted); !cause.first.empty()) return cause;
-  for (const XmlElement* const operation : path[0]->All("op", "on-fail", "stop")) {
-    if (HasFailed(path[0]->Get("id")).value_or(false))
-      return {"it has failed, and has on-fail=stop", operation->Get("id")};
+  for (const std::string response : {"stop", "block", "ignore"}) {
+    for (const XmlElement* const operation : path[0]->All("op", "on-fail", response)) {
+      if (HasFailed(path[0]->Get("id"), operation->Get("name")).value_or(false))
+        return {"it has failed, and has on-fail=" + response, operation->Get("id")};
+    }
   }
   for (const XmlElement& one : constraints_.children) {
-    const std::string action = one.Get("first-action");
-    const std::string then = one.Get("then-action").empty() ? action : one.Get("then-action");
-    const bool is_order =
-        IsInPath(path, one.Get("then")) &&
-        (one.Get("kind").empty() ? one.Get("score") != "0" : one.Get("kind") == "Mandatory") &&
-        action != "stop" && action != "demote";
-    if (is_order && promoted == (then == "promote") &&
-        NodesOf(one.Get("first"), action == "promote").empty())
-      return {"it waits for " + one.Get("first"), one.Get("id")};
     if (one.name != "rsc_ticket" || !IsInPath(path, one.Get("rsc")) ||
         promoted != IsPromotedRole(one.Get("rsc-role")))
       continue;
@@ -170,8 +178,13 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseEverywhere(const Path& path, bool p
   return {};
 }
 
-SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std::string& node,
-                                                    bool promoted) const {
+SchedulerAnswer::Cause SchedulerAnswer::CauseInSettings(const Path& path, const std::string& node,
+                                                        bool promoted) const {
+  if (online_.at(node).Get("standby_onfail") == "true") {
+    const Path operations = configuration_.All("op", "on-fail", "standby");
+    return {"a failure has set standby",
+            operations.size() == 1 ? operations[0]->Get("id") : "on-fail"};
+  }
   for (const std::string mode : {"standby", "maintenance"}) {
     if (online_.at(node).Get(mode) != "true") continue;
     const auto nodes = configuration_.All("node", "uname", node);
@@ -187,6 +200,12 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std:
     if (!path.back()->All("primitive", "id", banned).empty())
       return {banned + " of its group is banned", ban->Get("id")};
   }
+  return {};
+}
+
+SchedulerAnswer::Cause SchedulerAnswer::CauseOnNode(const Path& path, const std::string& node,
+                                                    bool promoted) const {
+  if (Cause cause = CauseInSettings(path, node, promoted); !cause.first.empty()) return cause;
   for (const XmlElement* const history : status_.All("node", "name", node)) {
     for (const XmlElement* const own : history->All("resource_history", "id", path[0]->Get("id"))) {
       const int failures = ScoreIn(own->Get("fail-count"));
@@ -212,6 +231,15 @@ SchedulerAnswer::Cause SchedulerAnswer::CauseInOthers(const Path& path, const st
   }
   bool may_have_location = false;
   for (const XmlElement& one : constraints_.children) {
+    const std::string action = one.Get("first-action");
+    const std::string then = one.Get("then-action").empty() ? action : one.Get("then-action");
+    const bool is_order =
+        IsInPath(path, one.Get("then")) &&
+        (one.Get("kind").empty() ? one.Get("score") != "0" : one.Get("kind") == "Mandatory") &&
+        action != "stop" && action != "demote";
+    if (is_order && promoted == (then == "promote") &&
+        NodesOf(one.Get("first"), action == "promote").empty())
+      return {"it waits for " + one.Get("first"), one.Get("id")};
     const bool is_own = IsInPath(path, one.Get("rsc"));
     may_have_location |= one.name == "rsc_location" && (is_own || one.Get("rsc").empty()) &&
                          (one.Get("node").empty() || one.Get("node") == node);
@@ -245,6 +273,8 @@ std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) co
   std::string text;
   for (const auto& [cause, names] : nodes)
     AddListed(text, WithId(cause.first + " on " + names, cause.second));
+  for (const XmlElement* const node : status_.All("node", "unclean", "true"))
+    AddListed(text, node->Get("name") + " is not fenced");
   return text;
 }
 

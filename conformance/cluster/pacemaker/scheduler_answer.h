@@ -36,8 +36,11 @@ class SchedulerAnswer {
   [[nodiscard]] bool Fences(const std::string& node) const { return fences_.contains(node); }
   // The nodes on which a primitive, a group or a clone runs.
   [[nodiscard]] std::set<std::string> NodesOf(const std::string& id, bool promoted = false) const;
-  // Nothing: crm_mon has not answered.
-  [[nodiscard]] std::optional<bool> HasFailed(const std::string& id) const;
+  // By default in any operation. Nothing: crm_mon has not answered.
+  [[nodiscard]] std::optional<bool> HasFailed(const std::string& id,
+                                              const std::string& operation = {}) const;
+  // Whether the CIB keeps the primitive from the node, even after a cleanup.
+  [[nodiscard]] bool Excludes(const std::string& id, const std::string& node) const;
   // Whether the CIB has the primitive, and its meta attributes let it start.
   [[nodiscard]] bool IsEnabled(const std::string& id) const;
   [[nodiscard]] bool IgnoresQuorum() const {
@@ -57,6 +60,8 @@ class SchedulerAnswer {
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
   [[nodiscard]] Cause CauseInAttributes(const Path& path, bool promoted) const;
   [[nodiscard]] Cause CauseEverywhere(const Path& path, bool promoted) const;
+  [[nodiscard]] Cause CauseInSettings(const Path& path, const std::string& node,
+                                      bool promoted) const;
   [[nodiscard]] Cause CauseOnNode(const Path& path, const std::string& node, bool promoted) const;
   [[nodiscard]] Cause CauseInOthers(const Path& path, const std::string& node, bool promoted) const;
 

@@ -31,7 +31,7 @@ tells 'frail runs nowhere: it has failed on alpha (frail-set)'
 tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha), standby is set on beta (nodes-2-standby)'
 tells 'near runs nowhere: it lacks vip on alpha (with-vip)'
 tells 'far runs nowhere: it must avoid last on alpha (not-with-last)'
-tells 'later runs nowhere: it waits for vip (after-vip)'
+tells 'later runs nowhere: it waits for vip on alpha (after-vip)'
 tells 'ticketed runs nowhere: the ticket site is not granted (by-ticket)'
 tells 'first runs nowhere: it has target-role=Stopped (first-meta_attributes-target-role)'
 tells 'second runs nowhere: it lacks first on alpha (pair)'
@@ -91,5 +91,27 @@ sed 's|<constraints/>|<constraints><rsc_ticket id="t" rsc="vip" ticket="site" lo
   "$examples/fence-race.xml" >"$work/ticket.xml"
 with_cib 0 ticket.xml 'steps: [{run: crm_ticket -t site -g --force}, {after: 5s, run: crm_ticket -t site -r --force}]'
 prints ' is off: fenced by'
+
+# --- a resource's own reason comes first, and a start that has failed earlier is none
+
+sed -e "s|</resources>|$(primitives web)<primitive id=\"held\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\">\
+<operations><op id=\"held-check\" name=\"monitor\" interval=\"2s\" on-fail=\"block\"/></operations></primitive>&|" \
+  -e 's|<constraints/>|<constraints><rsc_order id="web-first" first="web" then="vip"/>\
+    <rsc_colocation id="with-vip" rsc="web" with-rsc="vip" score="INFINITY"/></constraints>|' \
+  "$examples/fence-race.xml" >"$work/circle.xml"
+with_cib 0 circle.xml 'steps:
+  - {fail: held}
+  - {fail: vip, operation: start}
+  - {fail: vip}
+  - {after: 15s, repair: vip}
+  - {run: crm_resource --ban -r vip -N alpha; crm_resource --ban -r vip -N beta}'
+tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha)'
+tells 'held runs nowhere: it has failed, and has on-fail=block (held-check)'
+
+with_cib 0 "$examples/fence-race.xml" 'steps:
+  - {run: crm_resource --move -r vip -N beta; crm_resource -D -r ipmi-beta -t primitive}
+  - {after: 5s, run: crm_resource -D -r ipmi-alpha -t primitive}
+  - {after: 10s, kill: beta}'
+tells 'beta is not fenced'
 
 finish

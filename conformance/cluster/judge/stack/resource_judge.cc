@@ -340,7 +340,8 @@ class ResourceJudge : public EventJudge {
         return FaultAfter(plan_, steps_, resource.id, operation, i) == PartFault();
       };
       if (At(i).quorate && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
-          is_sound("promote") && state.instances.empty()) {
+          is_sound("promote") && state.instances.empty() &&
+          !Answer().Excludes(resource.id, trace_.NameOf(i))) {
         return {"failed-start", ": its start has failed on " + trace_.NameOf(i) +
                                     ", and pacemaker does not try again without a cleanup"};
       }
