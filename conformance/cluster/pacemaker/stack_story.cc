@@ -87,8 +87,10 @@ std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& even
     case EventKind::kKill:
       return EndWishes(trace, Only(event.node), "it has lost its own power first");
     case EventKind::kBoot:
-      std::erase_if(wishes_, [](const auto& wish) { return !wish.second; });
       return node + " boots";
+    case EventKind::kStart:
+      std::erase_if(wishes_, [](const auto& wish) { return !wish.second; });
+      return {};
     case EventKind::kFence: {
       const auto& fence = event.As<ev::Fence>();
       for (auto& [ends, is_open] : wishes_) is_open = is_open && ends.second != fence.target;

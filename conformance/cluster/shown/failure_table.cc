@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <set>
+#include <utility>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/outages.h"
@@ -22,20 +22,18 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   std::vector<std::string> sentences;
   std::map<std::string, int> counts;
   const Nanos formed = trace.formed();
-  std::set<std::pair<int, int>> fencing;  // who is fencing whom, perhaps with several devices
+  NodeSet fenced = 0;  // right now, perhaps by several nodes and devices
   StackStory story;
   for (const ClusterEvent& event : trace.events) {
     const std::string told = story.Take(trace, event);
     if (event.at < formed) continue;
     const std::string node = trace.NameOf(event.node);
     const auto* const result = event.If<ev::FenceResult>();
-    std::erase_if(fencing, [&](const auto& ends) {
-      return result ? result->succeeds && ends.second == result->target
-                    : event.kind == EventKind::kStart && ends.second == event.node;
-    });
+    if (result != nullptr && result->succeeds) fenced &= ~Only(result->target);
+    if (event.kind == EventKind::kStart) fenced &= ~Only(event.node);
     std::string sentence;
     if (const auto* fence = event.If<ev::Fence>(); fence && FencesNode(fence->effect)) {
-      if (fencing.emplace(event.node, fence->target).second)
+      if (!Has(std::exchange(fenced, fenced | Only(fence->target)), fence->target))
         sentence = node + " fences " + trace.NameOf(fence->target);
     } else if (result != nullptr && !result->succeeds) {
       // Each node reports it, so it is not counted.
@@ -102,6 +100,8 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
   if (others != 0 && is_promotable) return {"is promoted", "are promoted", "on " + to};
   if (first == 0) return {"starts", "start", "on " + to};
+  if (std::ranges::all_of(places, [&](NodeSet nodes) { return (first & ~nodes) == 0; }))
+    return {"also starts", "also start", "on " + trace.NamesOf(others)};
   if (others != 0) return {"moves", "move", "to " + to};
   return {"comes", "come",
           "back on " + trace.NamesOf(last) +

@@ -150,14 +150,28 @@ TEST(FailureTable, TellsOneFencingOnce) {
   EXPECT_EQ(RowOf(cluster).course, "a fences b");
   EXPECT_EQ(RowOf(cluster.Event(9, "a", ev::Fence{1, FenceEffect::kOff})).course,
             "a fences b 2 times");
+  Made three(3);
+  three.Event(5, "a", ev::Fence{2, FenceEffect::kOff})
+      .Event(6, "b", ev::Fence{2, FenceEffect::kOff});
+  EXPECT_EQ(RowOf(three).course, "a fences c");
 }
 
 TEST(FailureTable, TellsWhatFollowsAWishToFence) {
   MadeUpCluster wants = Made(2).Event(5, "a", ev::FenceWanted{1});
   EXPECT_EQ(RowOf(MadeUpCluster(wants).Event(5, "a", ev::FenceDeclined{"so"})).course,
             "a does not fence b: so");
+  MadeUpCluster twice = MadeUpCluster(wants).Event(5, "a", ev::FenceDeclined{"so"});
+  twice.Event(9, "b", ev::Start()).Event(20, "a", ev::FenceWanted{1});
+  EXPECT_EQ(RowOf(twice.Event(20, "a", ev::FenceDeclined{"so"})).course,
+            "a does not fence b: so 2 times");
   EXPECT_EQ(RowOf(wants.OfAll(80, ev::Rest())).course,
             "a does not fence b: the run ends, and pacemaker has logged no reason");
+}
+
+TEST(FailureTable, CallsASecondInstanceNoMove) {
+  Made cluster(2);
+  cluster.Vip(0, "a", kStarted).Vip(5, "b", kStarted);
+  EXPECT_EQ(RowOf(cluster).course, "vip also starts on b");
 }
 
 TEST(FailureTable, NamesAnInstanceThatStopsOrRestarts) {
