@@ -257,10 +257,12 @@ class GoneJudge {
     const auto shown = NewLines(ShownBy(run_), ShownBy(quiet_));
     auto said = NewLines(run_.errors, quiet_.errors);
     said.insert(said.end(), shown.begin(), shown.end());
-    const auto is_error = [&](const auto& line) {
-      return baseline_.words.Says(Topic::kError, line);
+    // A change of the role is announced once, and a failed call each time.
+    const LineCounts counts = CountLines(ShownBy(run_), baseline_.ignored);
+    const auto may_resign = [&](const auto& line) {
+      return CountOfShape(counts, line) == 1 && !baseline_.words.Says(Topic::kError, line);
     };
-    if (!std::ranges::all_of(shown, is_error)) return false;
+    if (std::ranges::any_of(shown, may_resign)) return false;
     const ProgramOutcome* const replaced = twins_(RivalFrom(gone_ns_, key).plan);
     if (replaced == nullptr) return false;
     const auto announced = NewLines(AllTextOf(*replaced), AllTextOf(quiet_));

@@ -45,6 +45,10 @@ reacts_elsewhere||service kill, start|does not log "syslog: limit 7"
 reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limit 7"
 END
 
+# A complaint that comes with each failed call is no resignation, whatever its words.
+sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- sh -c \
+  '"$0" app 2>&1 | sed -u "s/^app: .*/cmap has returned 2/"' $clients/named_leader_wrong
+
 # A word in a name does not admit that a value is unknown.
 for name in stale-watch unknown; do
   sweep 1 "but shows \"$name: limit 0" "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
