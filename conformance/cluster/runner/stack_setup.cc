@@ -157,6 +157,9 @@ ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {
   if (auto fits = CheckSchema(WithStandIns(*cib, plan, schema, {}).text, schema, plan.cib); !fits)
     return Error(fits.error());
   std::vector<std::string> notes = NotesOnStandIns(*cib, plan);
+  if (cib->needs_sbd && plan.sbd.empty() && !plan.refuses_sbd)
+    notes.emplace_back(
+        "`programs` seem to start sbd, so cmapsim does not; if they do not, expected `sbd: true`");
   if (const std::string own = cib->root.Get("validate-with");
       own.starts_with("pacemaker-") && own != schema) {
     notes.push_back(

@@ -114,4 +114,9 @@ with_cib 0 "$examples/fence-race.xml" 'steps:
   - {after: 10s, kill: beta}'
 tells 'beta is not fenced'
 
+# --- a guess is marked as one
+
+with_cib 1 "$examples/diskless-sbd.xml" 'programs: logger about sbd'
+says 'seem to start sbd'
+
 finish
