@@ -38,11 +38,8 @@ sh_test(
 )
 
 cc_binary(
-    name = "baseline",
-    srcs = glob([
-        "baseline*.cc",
-        "baseline*.h",
-    ]),
+    name = "write_baseline",
+    srcs = ["baseline.cc"],
     data = ["//sim/host:worker"],
     deps = ["//tools/commands"],
 )
@@ -51,7 +48,8 @@ sh_test(
     name = "baseline_test",
     srcs = ["baseline_test.sh"],
     data = LIVE + [
-        ":baseline",
+        "baseline",
+        ":write_baseline",
         "//fixtures/wrong:same_handle.so",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",

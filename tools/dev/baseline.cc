@@ -1,9 +1,8 @@
-// The program behind tools/dev/baseline: writes the results of plans and checks, and compares them.
+// The program behind tools/dev/baseline: writes the results of plans and checks.
 //
 //   baseline plans --output=FILE [--library=PATH] PLAN...
 //   baseline check --output=FILE [--library=PATH] [--expectations=FILE] [--clause=GLOB] [--seeds=N]
 //                  [--cases=N] [--drawn-alone]
-//   baseline compare BEFORE AFTER
 //
 // All lines are sorted, so two runs give the same bytes. Tabs separate the fields.
 
@@ -34,7 +33,6 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/search/expectations_file.h"
 #include "tools/commands/target/target_options.h"
-#include "tools/dev/baseline_compare.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -53,8 +51,6 @@ struct Options {
   int64_t cases = 300;
   bool drawn_alone = false;
   std::vector<std::string> plans;
-  std::string before;
-  std::string after;
 };
 
 Written WriteSorted(const std::string& path, std::vector<std::string> lines) {
@@ -256,20 +252,12 @@ int Refuse(const std::string& problem) {
   return 2;
 }
 
-int Compare(const Options& options) {
-  const auto comparison = CompareBaselines(options.before, options.after);
-  if (!comparison) return Refuse(comparison.error());
-  std::fputs(comparison->text.c_str(), stdout);
-  return comparison->equal ? 0 : 1;
-}
-
 int Main(int argc, char** argv) {
   RememberCommand(argc > 0 ? argv[0] : "");
   Options options;
-  CommandLine line("writes what plans and checks come to, and compares", "baseline");
+  CommandLine line("writes what plans and checks come to", "baseline");
   CommandLine& plans = line.AddSubcommand("plans", "note what each plan gives");
   CommandLine& check = line.AddSubcommand("check", "note what checks at some seeds give");
-  CommandLine& compare = line.AddSubcommand("compare", "say what two baselines differ in");
   for (CommandLine* writing : {&plans, &check}) {
     AddTargetOptions(*writing, options.target);
     writing->AddOption("--output", "FILE", options.output, "the file to write").Required();
@@ -282,10 +270,7 @@ int Main(int argc, char** argv) {
       .InRange(1, 1'000'000);
   check.AddFlag("--drawn-alone", options.drawn_alone,
                 "leave out the cases that are written down: error codes, errnos of cmap_dispatch");
-  compare.AddOption("before", "DIR", options.before, "a baseline").Required();
-  compare.AddOption("after", "DIR", options.after, "another").Required();
   if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
-  if (compare.parsed()) return Compare(options);
   const Written written = plans.parsed() ? NotePlans(options) : NoteChecks(options);
   return written ? 0 : Refuse(written.error());
 }

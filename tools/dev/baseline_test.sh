@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 # It looks for its worker where the command would, as in the copy that the script makes.
-mkdir -p "$work/root/tools" && cp -L tools/dev/baseline "$work/root/tools/" && ln -s "$PWD/sim" "$work/root/"
+mkdir -p "$work/root/tools" && cp -L tools/dev/write_baseline "$work/root/tools/baseline" && ln -s "$PWD/sim" "$work/root/"
 program=$work/root/tools/baseline
 library=../system/lib/x86_64-linux-gnu/libcmap.so.4
 wrong=fixtures/wrong/same_handle.so
@@ -25,14 +25,14 @@ note() {
     --cases=60 || fail "check of $2"
 }
 # compare STATUS BEFORE AFTER
-compare() { expect "$1" '' "$program" compare "$work/$2" "$work/$3"; }
+compare() { expect "$1" '' tools/dev/baseline --compare "$work/$2" "$work/$3"; }
 
 note first "$library"
 note second "$library"
 cmp -s "$work/first/plans.txt" "$work/second/plans.txt" || fail "plans: two runs differ"
 cmp -s "$work/first/check.txt" "$work/second/check.txt" || fail "check: two runs differ"
 compare 0 first second
-prints 'equal: 2 files, '
+prints equal
 for kind in api host seen sweep; do
   grep -q "	$kind	" "$work/first/plans.txt" || fail "plans: no line of kind $kind"
 done
@@ -44,22 +44,22 @@ done
 cp -r "$work/first" "$work/planted"
 sed -i '0,/	seen	.*	conforms	pass	pass/s/	conforms	pass	/	departs	fail	/' "$work/planted/plans.txt"
 compare 1 first planted
-prints 'plans.txt: 1 line gone, 1 line new'
+prints 'planted/plans.txt'
 prints '	departs	fail	pass'
-prints 'differ: 1 of 2 files'
+[[ $out != *check.txt* ]] || fail "$last" "$out"
 
 # One is missing.
 cp -r "$work/first" "$work/less"
 sed -i '$d' "$work/less/check.txt"
 compare 1 first less
-prints 'check.txt: 1 line gone, 0 lines new'
+prints "-$(tail -n 1 "$work/first/check.txt")"
 
 # Another library gives other results.
 note wrong "$wrong"
 compare 1 first wrong
 grep -q '	cmap_initialize.handle_identifies	.*	departs	fail	' "$work/wrong/check.txt" ||
   fail "a library that is wrong departs from nothing"
-prints 'check.txt: '
+prints 'wrong/check.txt'
 
 compare 2 first nothing
 mkdir "$work/empty"
