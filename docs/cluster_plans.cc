@@ -61,7 +61,8 @@ Json Definitions() {
   const std::string text = Text("", "").schema;
   const std::string texts = Texts("").schema;
   Json all = Json::parse(R"({
-    "nodes": {"type": ["string", "array"], "minItems": 1, "items": {"$ref": "#/definitions/nodes"}},
+    "nodes": {"type": ["string", "integer", "array"], "minItems": 1,
+      "items": {"$ref": "#/definitions/nodes"}},
     "files": {"type": "object", "propertyNames": {"pattern": "^/."}, "additionalProperties": {"anyOf":
       [{"$ref": "#/definitions/file"}, {"type": "array", "items": {"$ref": "#/definitions/file"}}]}}})");
   all["file"] = MapSchema(

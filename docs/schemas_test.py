@@ -92,6 +92,8 @@ def check_clusters():
     expect(len(files) >= 8, f"only {len(files)} plans of clusters are there")
     for file in files:
         accept(schema, yaml.load(file.read_text(), Loader), file)
+    typed = "{cmapsim: 1, nodes: 2, steps: [{wait: 1.5s, run: true}, {clock: node1, by: -1h30m}]}"
+    accept(schema, yaml.load(typed, Loader), typed)
     steps = ("{kil: a}", "{freeze: a}", "{kill: a, stop: a}", "{when: soon, cut: a}", "{loss: 5}",
              "{kill: a, for: 1s}")
     check_wrong(schema, {step: "{cmapsim: 1, nodes: [a, b], steps: [" + step + "]}" for step in steps})

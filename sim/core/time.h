@@ -27,6 +27,9 @@ inline constexpr Nanos kDay = 24 * kHour;
 // Returns nothing for any other text, or if the duration does not fit into 62 bits.
 [[nodiscard]] std::optional<Nanos> ParseDuration(std::string_view text);
 
+// The same for a JSON schema, without "0". There are more names of units than it should list.
+inline constexpr char kDurationPattern[] = "([0-9]+([.][0-9]+)? ?[dhmnsu\u00b5\u03bc][a-z]* ?)+";
+
 // The shortest exact text that ParseDuration reads back. Requires duration_ns >= 0.
 [[nodiscard]] std::string FormatDuration(Nanos duration_ns);
 

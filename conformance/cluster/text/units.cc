@@ -93,7 +93,9 @@ std::string ZeroOrPattern(std::string_view pattern) {
                      pattern);
 }
 
-constexpr char kTextsSchema[] = R"({"type": ["string", "array"], "items": {"type": "string"}})";
+// YAML reads the command `true` as a boolean.
+constexpr char kTextsSchema[] =
+    R"({"type": ["string", "boolean", "array"], "items": {"type": ["string", "boolean"]}})";
 
 }  // namespace
 
@@ -175,14 +177,14 @@ Unit<int64_t> Rate() {
 }
 
 Unit<Nanos> Duration() {
-  return {"DURATION", ZeroOrPattern("0|[0-9]+(ns|us|ms|s|m|h|d)"), Alone(ReadTime),
+  return {"DURATION", ZeroOrPattern(std::string("0|") + kDurationPattern), Alone(ReadTime),
           Alone(FormatDuration)};
 }
 
 Unit<Nanos> Instant() { return {"DURATION", Duration().schema, ReadInstant, Duration().format}; }
 
 Unit<Nanos> Jump() {
-  return {"DURATION", ZeroOrPattern("[-+]?[0-9]+(ns|us|ms|s|m|h|d)"), Alone(ReadJump),
+  return {"DURATION", ZeroOrPattern(std::string("[-+]?") + kDurationPattern), Alone(ReadJump),
           [](Nanos by, auto&) { return (by < 0 ? "-" : "") + FormatDuration(std::abs(by)); }};
 }
 
@@ -214,7 +216,7 @@ Unit<NodeSet> Nodes(Among among) {
 }
 
 Unit<std::string> Text(const std::string& form, std::string_view what) {
-  return {form, R"({"type": ["string", "number"]})",
+  return {form, R"({"type": ["string", "number", "boolean"]})",
           [what](auto& node, auto&) { return ReadText(node, what); }, Alone(FormatScalar)};
 }
 

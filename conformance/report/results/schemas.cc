@@ -63,11 +63,9 @@ const Json kNumber = {{"type", "integer"}};
 const Json kText = {{"type", "string"}};
 const Json kCount = {{"type", "integer"}, {"minimum", 0}};
 
-// Numbers with their units. cmapsim knows more names of units than a pattern should list.
-const std::string kParts = "([0-9]+([.][0-9]+)? ?[dhmnsu\u00b5\u03bc][a-z]* ?)+";
-
 Json Duration() {
-  return AnyOf({{{"const", 0}}, {{"type", "string"}, {"pattern", "^(0|" + kParts + ")$"}}});
+  return AnyOf({{{"const", 0}},
+                {{"type", "string"}, {"pattern", std::string("^(0|") + kDurationPattern + ")$"}}});
 }
 
 // The definitions to which the rest of a plan's schema refers.
@@ -89,7 +87,9 @@ Json SchemaOf(const form::Null&) { return kNull; }
 Json SchemaOf(const form::Joined&) { return {{"enum", {"joined", "left"}}}; }
 Json SchemaOf(const form::Duration&) { return Ref("duration"); }
 Json SchemaOf(const form::Timeout&) { return AnyOf({{{"const", "forever"}}, Ref("duration")}); }
-Json SchemaOf(const form::Jump&) { return {{"type", "string"}, {"pattern", "^-?" + kParts + "$"}}; }
+Json SchemaOf(const form::Jump&) {
+  return {{"type", "string"}, {"pattern", std::string("^-?") + kDurationPattern + "$"}};
+}
 Json SchemaOf(const form::Key&) { return Ref("key"); }
 Json SchemaOf(const form::Name&) { return kText; }
 Json SchemaOf(const form::Errno&) { return Words(ErrnoNames()); }
