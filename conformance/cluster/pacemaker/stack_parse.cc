@@ -12,6 +12,7 @@
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/settings.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
@@ -48,9 +49,7 @@ std::vector<std::string_view> NamesOfParts(const ClusterPlan& plan, bool with_di
   std::vector<std::string_view> names;
   for (const PlannedResource& resource : plan.resources) {
     names.emplace_back(resource.id);
-    for (const std::string& parent : resource.parents) {
-      if (std::ranges::count(names, parent) == 0) names.emplace_back(parent);
-    }
+    for (const std::string& parent : resource.parents) AddIfNew(parent, names);
   }
   if (with_disks) names.insert(names.end(), plan.disks.begin(), plan.disks.end());
   return names;

@@ -52,13 +52,10 @@ bool StandInNeeds(const PlannedResource& resource, std::string_view name) {
   constexpr std::string_view kOfPacemaker[] = {"target-role", "is-managed", "resource-stickiness"};
   constexpr std::string_view kWithAttributes[] = {"ocf:pacemaker:ping", "ocf:heartbeat:ethmonitor",
                                                   "ocf:pacemaker:attribute"};
-  const auto has = [](const auto& words, std::string_view word) {
-    return std::ranges::count(words, word) != 0;
-  };
   if (resource.agent == "stonith:fence_cmapsim") return !LooksSecret(name, {});
-  if (resource.is_fence_device()) return name.starts_with("pcmk_") || has(kOfFencing, name);
-  return has(kOfPacemaker, name) ||
-         (has(kWithAttributes, resource.agent) && has(kOfAttributes, name));
+  if (resource.is_fence_device()) return name.starts_with("pcmk_") || IsListed(name, kOfFencing);
+  return IsListed(name, kOfPacemaker) ||
+         (IsListed(resource.agent, kWithAttributes) && IsListed(name, kOfAttributes));
 }
 
 class CibRewriter {
@@ -131,10 +128,8 @@ class CibRewriter {
       const std::string line(TakeTo(lines, "\n"));
       if (line.empty()) continue;
       secrets_.push_back(line);
-      for (const bool with_apostrophe : {false, true}) {
-        std::string escaped = EscapedForXml(line, with_apostrophe);
-        if (std::ranges::count(secrets_, escaped) == 0) secrets_.push_back(std::move(escaped));
-      }
+      for (const bool with_apostrophe : {false, true})
+        AddIfNew(EscapedForXml(line, with_apostrophe), secrets_);
     }
   }
 

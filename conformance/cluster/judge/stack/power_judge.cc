@@ -107,11 +107,8 @@ class PowerJudge : public EventJudge {
     for (int node = 0; node < plan_.size(); ++node) {
       const NodeSet reach = reach_[static_cast<size_t>(node)];
       const NodeSet part = reach & running_;
-      bool is_whole = Has(running_, node);
-      for (int other = 0; other < plan_.size(); ++other) {
-        if (Has(part, other))
-          is_whole = is_whole && (reach_[static_cast<size_t>(other)] & running_) == part;
-      }
+      const NodeSet others = plan_.Where([&](size_t i) { return (reach_[i] & running_) != part; });
+      const bool is_whole = Has(running_, node) && (part & others) == 0;
       const bool has_device = plan_.qnetd < 0 || Has(reach & ~troubled_, plan_.qnetd);
       const bool is_enough = 2 * std::popcount(part) > all ||
                              (2 * std::popcount(part) == all && part == running_ && has_device);

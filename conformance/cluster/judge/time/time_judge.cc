@@ -87,13 +87,9 @@ class TimeJudge : public EventJudge {
         (reason_at_ && undisturbed() < timing_.detect)) {
       return false;
     }
-    for (int i = 0; i < plan_.size(); ++i) {
-      const TimedNode& node = At(i);
-      if (Has(running_, i) && (node.stalled_at || node.members != (node.reach & running_))) {
-        return false;
-      }
-    }
-    return true;
+    const NodeSet unsettled = plan_.Where(
+        [&](int i) { return At(i).stalled_at || At(i).members != (At(i).reach & running_); });
+    return (unsettled & running_) == 0;
   }
 
   // Something is a reason for new memberships, until this instant.
