@@ -78,13 +78,12 @@ class MembersJudge : public EventJudge {
         const std::string text =
             "split brain: two partitions are quorate: " + trace_.NamesOf(one.members) + " | " +
             trace_.NamesOf(other.members);
-        if (rules_.may_split.empty() && (one.has_old_vote || other.has_old_vote)) {
-          verdicts_.Find({now}, "quorum.split/old-vote", text, one.members | other.members);
-        } else if (rules_.may_split.empty()) {
+        if (rules_.may_split.empty()) {
           // The known defects of the options need a second change of membership.
           const bool is_first = one.rings == 1 && other.rings == 1;
-          verdicts_.Find({now}, is_first ? "quorum.split" : WithOptions("quorum.split"), text,
-                         one.members | other.members);
+          std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
+          if (one.has_old_vote || other.has_old_vote) id = "quorum.split/old-vote";
+          verdicts_.Find({now}, id, text, one.members | other.members);
         } else if (case_.rules.may_split.empty()) {
           verdicts_.Remark({now}, text);
           verdicts_.Suspend(now, "quorum.split", rules_.may_split, "a part of quorum.split");
@@ -258,35 +257,33 @@ class MembersJudge : public EventJudge {
     const NodeSet running = Running();
     const std::string late =
         FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last failure it ";
+    const auto find = [&](int node, const std::string& id, const std::string& text) {
+      verdicts_.FindIn(AnyNode::kBlockedDaemon, {event.at, node}, id, late + text);
+    };
     // The first reason that any node has is the likely cause of the others.
     for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
       for (int i = 0; i < plan_.size(); ++i) {
         const NodeState& node = At(i);
-        const TimeAndNode at = {event.at, i};
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         if (!node.runs) continue;
         if (reason == "stop" && node.stops) {
-          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "daemon.hang/at-stop",
-                                  late + "has not ended after SIGTERM");
+          return find(i, "daemon.hang/at-stop", "has not ended after SIGTERM");
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
           const std::string how = recoveries_.keeps_node_out() ? "failed-list"
                                   : alone                      ? "forming-alone"
                                                                : "forming";
-          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "members.return/" + how,
-                                  late + "still forms memberships");
+          return find(i, "members.return/" + how, "still forms memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
-          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "members.return/synchronising",
-                                  late + "still synchronises");
+          return find(i, "members.return/synchronising", "still synchronises");
         }
         if (reason == "apart" && node.members != (node.reach & running)) {
           const bool more = (node.members & ~(node.reach & running)) != 0;
-          return verdicts_.FindIn(AnyNode::kBlockedDaemon, at,
-                                  more ? "members.return/stale" : "members.return/apart",
-                                  late + "has the members " + trace_.NamesOf(node.members) +
-                                      ", but reaches " + trace_.NamesOf(node.reach & running));
+          return find(i, more ? "members.return/stale" : "members.return/apart",
+                      "has the members " + trace_.NamesOf(node.members) + ", but reaches " +
+                          trace_.NamesOf(node.reach & running));
         }
       }
     }

@@ -10,23 +10,16 @@ namespace {
 
 std::string FenceSentence(const std::string& node, const std::string& target,
                           const ev::Fence& fence) {
+  using enum FenceEffect;
+  constexpr std::pair<FenceEffect, std::string_view> kSentences[] = {
+      {kReboot, "{} fences {}: reboot"}, {kOff, "{} fences {}: off"},
+      {kOn, "{} switches {} on"},        {kStorageOff, "{} fences {}: from the storage"},
+      {kStorageOn, "{} unfences {}"},    {kNothing, "{} hears that {} writes a dump"}};
   const std::string device = fence.device.empty() ? "" : ", with " + fence.device;
-  switch (fence.effect) {
-    case FenceEffect::kReboot:
-      return fmt::format("{} fences {}: reboot{}", node, target, device);
-    case FenceEffect::kOff:
-      return fmt::format("{} fences {}: off{}", node, target, device);
-    case FenceEffect::kOn:
-      return fmt::format("{} switches {} on{}", node, target, device);
-    case FenceEffect::kStorageOff:
-      return fmt::format("{} fences {}: from the storage{}", node, target, device);
-    case FenceEffect::kStorageOn:
-      return fmt::format("{} unfences {}{}", node, target, device);
-    case FenceEffect::kNothing:
-      return fmt::format("{} hears that {} writes a dump{}", node, target, device);
-    default:
-      return fmt::format("{} fails to fence {}: {}", node, target, fence.device);
+  for (const auto& [effect, sentence] : kSentences) {
+    if (effect == fence.effect) return fmt::format(fmt::runtime(sentence), node, target) + device;
   }
+  return fmt::format("{} fails to fence {}: {}", node, target, fence.device);
 }
 
 std::string_view VerbOfChange(ResourceChange change) {

@@ -190,11 +190,9 @@ class Picture {
 
   void EndBand(int node, Nanos at) {
     const Lane& lane = At(node);
-    if (lane.shown == 0 || at <= begin_) return;
-    const std::string members = trace_.NamesOf(lane.shown);
-    const std::string title = (lane.look == "alone" ? "not quorate: " : "quorate: ") + members;
-    below_ += Box(lane.look, lane.since, at, Y(node), kBand, title);
-    below_ += Label(X(lane.since), Y(node), std::max(X(at) - X(lane.since) - 3, 0.0), members);
+    const std::string state = lane.look == "alone" ? "not quorate: " : "quorate: ";
+    if (lane.shown != 0)
+      Band(lane.look, lane.since, at, Y(node), trace_.NamesOf(lane.shown), state);
   }
 
   void EndForming(int node, Nanos at) {
@@ -202,9 +200,10 @@ class Picture {
     if (since >= 0) above_ += Box("forming", since, at, Y(node) + kBand, 4, "forms a membership");
   }
 
-  void Band(std::string_view look, Nanos from, Nanos to, double y, const std::string& text) {
+  void Band(std::string_view look, Nanos from, Nanos to, double y, const std::string& text,
+            const std::string& title_prefix = {}) {
     if (to <= begin_) return;
-    below_ += Box(look, from, to, y, kBand, text);
+    below_ += Box(look, from, to, y, kBand, title_prefix + text);
     below_ += Label(X(from), y, std::max(X(to) - X(from) - 3, 0.0), text);
   }
 
