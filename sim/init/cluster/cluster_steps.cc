@@ -429,13 +429,10 @@ class ClusterSteps {
         ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : TheClock().now);
     if (!awaits_rest && power_.is_in_use()) return End();  // a command has just begun with it
     for (const NodeSteps& node : nodes_) node.ShowIfHanging();
-    if (!comes_back) {
-      if (!Reorders(Running())) return Note(kNoNode, ev::Restless());
-      return Note(
-          kNoNode,
-          ev::Unjudged{
-              "the cluster has not come back, but jitter without `ordered: true` reorders"});
-    }
+    constexpr char kReordered[] =
+        "the cluster has not come back, but jitter without `ordered: true` reorders";
+    if (!comes_back && Reorders(Running())) return Note(kNoNode, ev::Unjudged{kReordered});
+    if (!comes_back) return Note(kNoNode, ev::Restless());
     for (int i = 0; i < plan_.size(); ++i) {
       const Nanos spinning = At(i).Spinning();
       if (spinning >= timing_.token) At(i).NoteSpin(spinning, Spin::kAtEnd);

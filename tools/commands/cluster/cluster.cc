@@ -160,7 +160,6 @@ ErrorOr<DebugPlace> PlaceInTrace(const ClusterTrace& trace, DebugPlace place) {
                  Suggestion(place.node,
                             std::vector<std::string_view>(trace.names.begin(), trace.names.end())));
   }
-  std::optional<ClusterEvent> event;
   if (place.kind == DebugPlace::kWrong) {
     const auto is_crash = [](const ClusterEvent& one) {
       return one.kind == EventKind::kFinding && MatchesId("*.crash", one.As<ev::Finding>().id);
@@ -175,15 +174,12 @@ ErrorOr<DebugPlace> PlaceInTrace(const ClusterTrace& trace, DebugPlace place) {
     if (!place.node.empty() || !place.process.empty()) found.process = place.process;
     return found;
   }
-  if (place.kind == DebugPlace::kFault) {
-    const ClusterEvent* const step = trace.First(EventKind::kStep);
-    if (step == nullptr) return Error("the plan has no step");
-    event = *step;
-  } else if (place.kind == DebugPlace::kLine) {
-    if (!(event = EventInLine(trace, place.line))) return Error(WhyNotReached(place));
-  } else {
-    return place;
-  }
+  if (place.kind != DebugPlace::kFault && place.kind != DebugPlace::kLine) return place;
+  const bool is_line = place.kind == DebugPlace::kLine;
+  const auto in_line = is_line ? EventInLine(trace, place.line) : std::nullopt;
+  const ClusterEvent* const event = in_line ? &*in_line : trace.First(EventKind::kStep);
+  if (is_line && !in_line) return Error(WhyNotReached(place));
+  if (event == nullptr) return Error("the plan has no step");
   place.kind = DebugPlace::kTime;
   place.at = event->at - trace.formed();
   if (place.node.empty() && event->node != kNoNode) place.node = trace.NameOf(event->node);

@@ -95,14 +95,12 @@ ErrorOr<int> FuzzClusters(SearchLine& line, const Builds& builds) {
   if (!line.plan.empty()) {
     const auto file = ReadWithNotes(line, builds);
     if (!file) return Error(file.error());
-    const auto rules = ConfigurationFor(file->plan, builds).map([&](const std::string& text) {
-      return RulesOf(file->plan, text);
-    });
-    if (!rules) return Error(rules.error());
+    const auto configuration = ConfigurationFor(file->plan, builds);
+    if (!configuration) return Error(configuration.error());
     const auto word = WordForPlan(line, file->plan);
     if (!word) return Error(word.error());
     draw.base = file->plan;
-    draw.timing = rules->timing;
+    draw.timing = RulesOf(file->plan, *configuration).timing;
     draw.rings = file->rings;
     source = file->source;
     words += " " + *word;
