@@ -14,7 +14,6 @@
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/real_machine.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
