@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -23,20 +25,14 @@ std::string FenceSentence(const std::string& node, const std::string& target,
 }
 
 std::string_view VerbOfChange(ResourceChange change) {
-  switch (change) {
-    case ResourceChange::kStarted:
-      return "starts";
-    case ResourceChange::kPromoted:
-      return "is promoted";
-    case ResourceChange::kDemoted:
-      return "is demoted";
-    case ResourceChange::kStopped:
-      return "stops";
-    case ResourceChange::kCrashed:
-      return "fails";
-    default:
-      return {};
-  }
+  using enum ResourceChange;
+  constexpr std::pair<ResourceChange, std::string_view> kVerbs[] = {{kStarted, "starts"},
+                                                                    {kStopped, "stops"},
+                                                                    {kCrashed, "fails"},
+                                                                    {kPromoted, "is promoted"},
+                                                                    {kDemoted, "is demoted"}};
+  const auto* const found = std::ranges::find(kVerbs, change, [](auto& one) { return one.first; });
+  return found == std::end(kVerbs) ? "" : found->second;
 }
 
 }  // namespace

@@ -288,14 +288,12 @@ ErrorOr<int> Cluster(const ClusterOptions& options) {
   auto file = ReadClusterPlan(options.files, builds);
   if (!file) return Error(file.error());
   ClusterPlan& plan = file->plan;
+  const std::vector<std::string> inputs = {options.files[0], plan.configuration, plan.cib,
+                                           file->source.sbd_file};
   for (const auto& [option, path] :
        {std::pair("--trace", options.trace), std::pair("--world-log", options.log),
         std::pair("--junit", options.verdict.junit)}) {
-    if (auto ready = CheckOutput(
-            option, path, {options.files[0], plan.configuration, plan.cib, file->source.sbd_file});
-        !ready) {
-      return Error(ready.error());
-    }
+    if (auto ready = CheckOutput(option, path, inputs); !ready) return Error(ready.error());
   }
   if (file->is_of_files && (options.runs != 1 || options.verbose ||
                             !(options.trace + options.log + options.verdict.junit).empty())) {
