@@ -14,51 +14,37 @@ std::string FindingsFolderIn(const std::string& folder) {
   return folder.empty() ? "cmapsim-findings" : folder + "/cmapsim-findings";
 }
 
-class Variables {
- public:
-  explicit Variables(const Variable& variable) : variable_(variable) {}
-
-  std::string Text(const char* name) {
-    const char* value = variable_(name);
-    return value == nullptr ? "" : value;
-  }
-
-  // Returns nothing if the variable is absent or empty.
-  template <typename Number>
-  std::optional<Number> NumberOf(const char* name) {
-    const std::string text = Text(name);
-    if (text.empty()) return std::nullopt;
-    const auto number = ParseNumber<Number>(text);
-    if (!number && error_.empty()) {
-      error_.append(name).append("=").append(text).append(": is no number that it can hold");
-    }
-    return number;
-  }
-
-  [[nodiscard]] const std::string& error() const { return error_; }
-
- private:
-  const Variable& variable_;
-  std::string error_;
-};
+std::string TextOf(const Variable& variable, const char* name) {
+  const char* value = variable(name);
+  return value == nullptr ? "" : value;
+}
 
 }  // namespace
 
 ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
-  Variables variables(variable);
+  std::string error;
+  // Returns nothing if the variable is absent or empty.
+  const auto number_of = [&]<typename Number>(const char* name, Number /*type*/) {
+    const std::string text = TextOf(variable, name);
+    const auto number = ParseNumber<Number>(text);
+    if (!number && !text.empty() && error.empty()) {
+      error.append(name).append("=").append(text).append(": is no number that it can hold");
+    }
+    return number;
+  };
   BazelTest bazel;
-  bazel.seed = variables.NumberOf<uint64_t>("TEST_RANDOM_SEED");
+  bazel.seed = number_of("TEST_RANDOM_SEED", uint64_t());
   // A test without shards has no such variables, or 0 in both.
-  bazel.shard_total = variables.NumberOf<int32_t>("TEST_TOTAL_SHARDS").value_or(0);
-  bazel.shard_index = variables.NumberOf<int32_t>("TEST_SHARD_INDEX").value_or(0);
-  bazel.shard_status_file = variables.Text("TEST_SHARD_STATUS_FILE");
-  bazel.filter = variables.Text("TESTBRIDGE_TEST_ONLY");
-  bazel.xml_output_file = variables.Text("XML_OUTPUT_FILE");
-  bazel.outputs_dir = variables.Text("TEST_UNDECLARED_OUTPUTS_DIR");
-  bazel.tmpdir = variables.Text("TEST_TMPDIR");
-  bazel.timeout = std::chrono::seconds(variables.NumberOf<int32_t>("TEST_TIMEOUT").value_or(0));
-  bazel.infrastructure_failure_file = variables.Text("TEST_INFRASTRUCTURE_FAILURE_FILE");
-  if (!variables.error().empty()) return Error(variables.error());
+  bazel.shard_total = number_of("TEST_TOTAL_SHARDS", int32_t()).value_or(0);
+  bazel.shard_index = number_of("TEST_SHARD_INDEX", int32_t()).value_or(0);
+  bazel.shard_status_file = TextOf(variable, "TEST_SHARD_STATUS_FILE");
+  bazel.filter = TextOf(variable, "TESTBRIDGE_TEST_ONLY");
+  bazel.xml_output_file = TextOf(variable, "XML_OUTPUT_FILE");
+  bazel.outputs_dir = TextOf(variable, "TEST_UNDECLARED_OUTPUTS_DIR");
+  bazel.tmpdir = TextOf(variable, "TEST_TMPDIR");
+  bazel.timeout = std::chrono::seconds(number_of("TEST_TIMEOUT", int32_t()).value_or(0));
+  bazel.infrastructure_failure_file = TextOf(variable, "TEST_INFRASTRUCTURE_FAILURE_FILE");
+  if (!error.empty()) return Error(error);
   if (bazel.shard_total == 0) bazel.shard_total = 1;
   if (bazel.shard_index < 0 || bazel.shard_total < 0 || bazel.shard_index >= bazel.shard_total) {
     return Error("TEST_SHARD_INDEX=" + std::to_string(bazel.shard_index) +
@@ -89,7 +75,7 @@ void ReportMachineFailure(const BazelTest& bazel, const std::string& what) {
 }
 
 std::string FindingsFolder(const Variable& variable) {
-  return FindingsFolderIn(Variables(variable).Text("TEST_UNDECLARED_OUTPUTS_DIR"));
+  return FindingsFolderIn(TextOf(variable, "TEST_UNDECLARED_OUTPUTS_DIR"));
 }
 
 }  // namespace tools
