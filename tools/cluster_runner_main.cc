@@ -62,68 +62,52 @@ ErrorOr<EndedProcess> RunAndShow(const std::vector<std::string>& words) {
   return ended;
 }
 
-class ClusterTest {
- public:
-  ClusterTest(const BazelTest& bazel, char** argv, char** end)
-      : bazel_(bazel), command_(argv[1]), mode_(argv[2]), given_(argv + 3, end) {}
-
-  ErrorOr<int> Run() {
-    auto ended = RunAndShow(Words());
-    if (!ended) return Error(ended.error());
-    if (!IsSearch() && ended->status != kConforms) {
-      std::string again = "again: cmapsim cluster";
-      for (const std::string& word : given_) again += " " + ShellWord(word);
-      ended->output += again + "\n";
-      if (auto written = WriteOutput({}, again + "\n"); !written) return Error(written.error());
-    }
-    if (bazel_.xml_output_file.empty() || fs::exists(bazel_.xml_output_file)) return ended->status;
-    return WriteOutput(bazel_.xml_output_file, Junit(*ended)).map([&] { return ended->status; });
+// `mode`: cluster, sweep or fuzz.
+std::vector<std::string> WordsOf(const BazelTest& bazel, const std::string& command,
+                                 const std::string& mode, const std::vector<std::string>& given) {
+  std::vector<std::string> words = {command, mode};
+  if (mode == "cluster") {
+    words.push_back("--trace=" +
+                    fs::path(bazel.FindingsFolder()).replace_filename("cluster.trace").string());
+  } else {
+    words.insert(words.end(), {"--cluster", "--jobs=1", "--output=" + bazel.FindingsFolder(),
+                               "--shard=" + std::to_string(bazel.shard_index + 1) + "/" +
+                                   std::to_string(bazel.shard_total)});
   }
+  if (!bazel.xml_output_file.empty()) words.push_back("--junit=" + bazel.xml_output_file);
+  if (mode == "fuzz") words.push_back("--seed=" + std::to_string(bazel.seed.value_or(1)));
+  words.insert(words.end(), given.begin(), given.end());
+  return words;
+}
 
- private:
-  [[nodiscard]] bool IsSearch() const { return mode_ != "cluster"; }
-
-  [[nodiscard]] std::string TracePath() const {
-    return fs::path(bazel_.FindingsFolder()).replace_filename("cluster.trace");
-  }
-
-  [[nodiscard]] std::vector<std::string> Words() const {
-    std::vector<std::string> words = {command_, mode_};
-    if (IsSearch()) {
-      words.insert(words.end(), {"--cluster", "--jobs=1", "--output=" + bazel_.FindingsFolder(),
-                                 "--shard=" + std::to_string(bazel_.shard_index + 1) + "/" +
-                                     std::to_string(bazel_.shard_total)});
-    } else {
-      words.push_back("--trace=" + TracePath());
-    }
-    if (!bazel_.xml_output_file.empty()) words.push_back("--junit=" + bazel_.xml_output_file);
-    if (mode_ == "fuzz") words.push_back("--seed=" + std::to_string(bazel_.seed.value_or(1)));
-    words.insert(words.end(), given_.begin(), given_.end());
-    return words;
-  }
-
-  // For a command that has ended before it could write its own.
-  static std::string Junit(const EndedProcess& ended) {
-    JunitSuite suite("cluster", "cluster");
-    const std::string message = "cmapsim ended with status " + std::to_string(ended.status);
-    const std::string error =
-        JunitElement("error", {{"message", message}, {"type", "not complete"}}, ended.output);
-    suite.AddCase("complete", error);
-    return JunitDocument(suite.Text());
-  }
-
-  const BazelTest& bazel_;
-  std::string command_;
-  std::string mode_;  // cluster, sweep or fuzz
-  std::vector<std::string> given_;
-};
+// For a command that has ended before it could write its own.
+std::string Junit(const EndedProcess& ended) {
+  JunitSuite suite("cluster", "cluster");
+  const std::string message = "cmapsim ended with status " + std::to_string(ended.status);
+  const std::string error =
+      JunitElement("error", {{"message", message}, {"type", "not complete"}}, ended.output);
+  suite.AddCase("complete", error);
+  return JunitDocument(suite.Text());
+}
 
 int Main(int argc, char** argv) {
   TakeSigpipe();
   if (argc < 4) return FailWith("expected CMAPSIM cluster|sweep|fuzz [OPTION]... PLAN");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
-  return StatusOrFail(ClusterTest(*bazel, argv, argv + argc).Run());
+  const std::string mode = argv[2];
+  const std::vector<std::string> given(argv + 3, argv + argc);
+  auto ended = RunAndShow(WordsOf(*bazel, argv[1], mode, given));
+  if (!ended) return FailWith(ended.error());
+  if (mode == "cluster" && ended->status != kConforms) {
+    std::string again = "again: cmapsim cluster";
+    for (const std::string& word : given) again += " " + ShellWord(word);
+    ended->output += again + "\n";
+    if (auto written = WriteOutput({}, again + "\n"); !written) return FailWith(written.error());
+  }
+  if (bazel->xml_output_file.empty() || fs::exists(bazel->xml_output_file)) return ended->status;
+  const auto written = WriteOutput(bazel->xml_output_file, Junit(*ended));
+  return written ? ended->status : FailWith(written.error());
 }
 
 }  // namespace
