@@ -61,13 +61,6 @@ int RefuseCommand(const std::vector<Command>& commands, const std::string& word)
   return FailWith("unknown command " + Quoted(word) + "; " + Suggestion(word, known));
 }
 
-// CLI11's own message for an unknown command says only that one is required.
-std::optional<int> CheckCommand(const std::vector<Command>& commands, int argc, char** argv) {
-  const std::string word = argc > 1 ? argv[1] : "";
-  if (word.starts_with("-") || FindCommand(commands, word) != nullptr) return std::nullopt;
-  return RefuseCommand(commands, word);
-}
-
 int Refuse(const std::string& problem) {
   return FailWith(problem + "\nRun cmapsim help, or cmapsim help COMMAND, for the options.");
 }
@@ -133,7 +126,7 @@ int Main(int argc, char** argv) {
   };
   // The options of all commands take longer to make than a short run takes: where one is named, it
   // is enough.
-  const std::string_view word = argc > 1 ? argv[1] : "";
+  const std::string word = argc > 1 ? argv[1] : "";
   const bool named =
       std::any_of(std::begin(all), std::end(all), [&](const auto& c) { return c.first == word; });
   std::vector<Command> commands;
@@ -147,7 +140,9 @@ int Main(int argc, char** argv) {
   if (!named) commands.push_back(AddHelp(line, commands, overview));
   line.SetFooter(kFooter);  // only now: subcommands inherit it
   if (!named) overview = line.help();
-  if (const auto status = CheckCommand(commands, argc, argv)) return *status;
+  // CLI11's own message for an unknown command says only that one is required.
+  if (!word.starts_with("-") && FindCommand(commands, word) == nullptr)
+    return RefuseCommand(commands, word);
   if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
   for (const Command& command : commands) {
     if (command.line->parsed()) return command.run();

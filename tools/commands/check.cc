@@ -48,11 +48,6 @@ std::string Format(const CheckCommandOptions& options, const CheckOutcome& outco
   return options.format == "junit" ? FormatJunit(outcome) : FormatJson(RecordsWithPlans(outcome));
 }
 
-// The status for `git bisect run`, which then skips a commit that cannot be judged.
-int ForBisect(const CheckCommandOptions& options, int status) {
-  return options.bisect && status == kTrouble ? kSkipCommit : status;
-}
-
 // Whether the results are a table on standard output, whose last line is the result.
 bool EndsWithResult(const CheckCommandOptions& options) {
   return options.format == "table" && options.output.empty();
@@ -176,7 +171,11 @@ Command AddCheck(CommandLine& line, const std::string& findings_folder) {
       "  cmapsim check --library=BUILD/lib/libcmap.so.4\n"
       "  cmapsim check --clause='cmap_dispatch.*' --transport=shm --format=json "
       "--output=result.json");
-  return {&check, [options] { return ForBisect(*options, Run(*options)); }};
+  return {&check, [options] {
+            const int status = Run(*options);
+            // `git bisect run` skips a commit that cannot be judged.
+            return options->bisect && status == kTrouble ? kSkipCommit : status;
+          }};
 }
 
 }  // namespace tools

@@ -31,14 +31,6 @@ class HelpFormatter : public CLI::Formatter {
   }
 };
 
-std::vector<std::string> OptionNames(const CLI::App& app) {
-  std::vector<std::string> names;
-  for (const CLI::Option* const option : app.get_options()) {
-    for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
-  }
-  return names;
-}
-
 // Names the unknown word, and suggests a similar one.
 std::string DescribeUnexpected(const CLI::App& app) {
   const std::vector<std::string> words = app.remaining();
@@ -50,7 +42,10 @@ std::string DescribeUnexpected(const CLI::App& app) {
     return "unknown option " + Quoted(word) + "; options of the program go after --, as in " +
            app.get_name() + " -- " + program->results().front() + " " + word;
   }
-  const std::vector<std::string> names = OptionNames(app);
+  std::vector<std::string> names;
+  for (const CLI::Option* const option : app.get_options()) {
+    for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
+  }
   const std::vector<std::string_view> known(names.begin(), names.end());
   return "unknown option " + Quoted(word) + "; " + Suggestion(word, known);
 }

@@ -168,12 +168,6 @@ std::string Unknown(const std::string& word) {
 
 constexpr std::string_view kAllSituations = "situations";
 
-// An id without parentheses stands for the situation with each parameter.
-ErrorOr<Situation> FindSituation(std::string_view word) {
-  if (const SituationRow* row = FindSituationRow(word)) return Situation(row->situation);
-  return ParseSituation(word);
-}
-
 int Run(const std::string& word) {
   std::string text;
   if (FindFaultRow(word) != nullptr) {
@@ -186,7 +180,9 @@ int Run(const std::string& word) {
   } else if (word == kAllSituations) {
     text = ListSituations();
   } else if (FindSituationRow(word.substr(0, word.find('('))) != nullptr) {
-    const auto situation = FindSituation(word);
+    // An id without parentheses stands for the situation with each parameter.
+    const SituationRow* const row = FindSituationRow(word);
+    const auto situation = row != nullptr ? Situation(row->situation) : ParseSituation(word);
     if (!situation) return FailWith(situation.error());
     text = ExplainSituation(*situation, CorosyncExpectations());
   } else if (const auto glob = Glob::Parse(word); !glob) {

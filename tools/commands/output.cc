@@ -13,14 +13,6 @@
 
 namespace cmapsim {
 inline namespace tools {
-namespace {
-
-ErrorOr<void> WriteToStandardOutput(std::string_view text) {
-  if (WriteAll(STDOUT_FILENO, text) || errno == EPIPE) return {};
-  return SystemError("standard output");
-}
-
-}  // namespace
 
 // Installs a handler instead of SIG_IGN, because programs would inherit SIG_IGN.
 void TakeSigpipe() {
@@ -53,11 +45,13 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
 }
 
 ErrorOr<void> WriteOutput(const std::string& path, std::string_view text) {
-  return path.empty() ? WriteToStandardOutput(text) : WriteFileAtomically(path, text);
+  if (!path.empty()) return WriteFileAtomically(path, text);
+  if (WriteAll(STDOUT_FILENO, text) || errno == EPIPE) return {};
+  return SystemError("standard output");
 }
 
 ErrorOr<void> WriteText(const std::string& text) {
-  return WriteToStandardOutput(WrapLines(text, OutputWidth()));
+  return WriteOutput({}, WrapLines(text, OutputWidth()));
 }
 
 size_t OutputWidth() { return TerminalWidth(STDOUT_FILENO); }

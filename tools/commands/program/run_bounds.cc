@@ -28,17 +28,11 @@ bool Is(const RunResult& run, EndingKind kind) { return run.ending.kind == kind;
 
 std::string ExplainUntil(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
-  switch (bounds.until_by) {
-    case UntilBy::kUser:
-      return "it was still running: --until=" + until;
-    case UntilBy::kPlan:
-      return "it was still running at the plan's horizon of " + until +
-             "; set --until=DURATION to the time that it should run";
-    case UntilBy::kDefault:
-      return "it was still running after " + until +
-             ", the default of --until; set --until=DURATION to the time that it should run";
-  }
-  return {};
+  if (bounds.until_by == UntilBy::kUser) return "it was still running: --until=" + until;
+  const std::string when = bounds.until_by == UntilBy::kPlan
+                               ? "at the plan's horizon of " + until
+                               : "after " + until + ", the default of --until";
+  return "it was still running " + when + "; set --until=DURATION to the time that it should run";
 }
 
 std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
