@@ -133,9 +133,7 @@ std::string Known(const Clause& clause, const Expectations& expectations) {
 
 // Returns the globs of the situation's clauses, one on each line.
 std::string ClausesOf(const SituationRow& row) {
-  std::string out = "  ";
-  for (const char c : row.clauses) out += c == ' ' ? "\n  " : std::string(1, c);
-  return out + "\n";
+  return fmt::format("  {}\n", fmt::join(SplitAt(row.clauses, ' '), "\n  "));
 }
 
 // "handle.finalized(FUNCTION)"

@@ -6,7 +6,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
-#include <sstream>
 #include <string_view>
 #include <utility>
 
@@ -69,11 +68,7 @@ std::string DescribeEmptyArgument(const CLI::App& app) {
 }
 
 std::string TextOf(int64_t number) { return std::to_string(number); }
-std::string TextOf(double number) {
-  std::ostringstream text;
-  text << number;
-  return text.str();
-}
+std::string TextOf(double number) { return fmt::format("{:g}", number); }
 
 // CLI11's own message names neither the given text nor the expected one.
 template <typename Number>

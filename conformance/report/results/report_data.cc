@@ -299,12 +299,8 @@ std::string ReportData(const std::vector<ResultFile>& files) {
   // In JSON, "<" can only occur in strings, where an escape can replace it.
   std::string safe;
   safe.reserve(text.size() + text.size() / 64);
-  for (const char c : text) {
-    if (c == '<') {
-      safe += "\\u003c";
-    } else {
-      safe += c;
-    }
+  for (const std::string_view part : SplitAt(text, '<')) {
+    safe.append(part.data() == text.data() ? "" : "\\u003c").append(part);
   }
   return safe;
 }

@@ -9,6 +9,7 @@
 #include "conformance/targets/driver/driver_target.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/shell.h"
+#include "sim/core/text.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/driver/lessons.h"
 #include "tools/commands/exit_status.h"
@@ -34,14 +35,9 @@ std::string LastSession(const std::string& talk) {
   return begin == talk.npos ? talk : talk.substr(begin - kMark);
 }
 
-std::string Indented(std::string text) {
-  if (text.ends_with('\n')) text.pop_back();
-  std::string indented = "      ";
-  for (const char c : text) {
-    indented += c;
-    if (c == '\n') indented += "      ";
-  }
-  return indented;
+std::string Indented(std::string_view text) {
+  if (text.ends_with('\n')) text.remove_suffix(1);
+  return fmt::format("      {}", fmt::join(SplitAt(text, '\n'), "\n      "));
 }
 
 std::string Told(const Lesson& lesson, const Tried& tried) {

@@ -29,10 +29,8 @@ constexpr int32_t kMostShards = 10'000;
 // Parses "2/4" to the part, counted from 0, and the number of parts.
 std::optional<std::pair<int32_t, int32_t>> ParseShard(std::string_view text) {
   if (text.empty()) return std::pair(0, 1);
-  const size_t slash = text.find('/');
-  if (slash == std::string_view::npos) return std::nullopt;
-  const auto one = ParseNumber<int32_t>(text.substr(0, slash));
-  const auto all = ParseNumber<int32_t>(text.substr(slash + 1));
+  const auto one = ParseNumber<int32_t>(TakeTo(text, "/"));
+  const auto all = ParseNumber<int32_t>(text);
   if (!one || !all || *one < 1 || *one > *all || *all > kMostShards) return std::nullopt;
   return std::pair(*one - 1, *all);
 }
