@@ -38,11 +38,6 @@ struct ReplayOptions {
   std::vector<std::string> program;  // the client, in place of the plan's steps
 };
 
-struct Replayed {
-  std::string trace;
-  std::string digest;
-};
-
 constexpr size_t kDigestSize = 64;
 
 bool IsDigest(std::string_view text) {
@@ -64,14 +59,14 @@ bool Fits(std::string_view words, std::string_view expected) {
 }
 
 // Describes a result that differs from the expected one. Empty if it is as expected.
-std::string Unexpected(const ReplayOptions& options, const Replayed& run) {
+std::string Unexpected(const ReplayOptions& options, const std::string& trace,
+                       const std::string& digest) {
   if (options.expect.empty()) return {};
   if (IsDigest(options.expect)) {
-    return run.digest == options.expect
-               ? ""
-               : "expected the digest " + options.expect + ", got " + run.digest;
+    return digest == options.expect ? ""
+                                    : "expected the digest " + options.expect + ", got " + digest;
   }
-  const auto ending = EndingOf(run.trace);
+  const auto ending = EndingOf(trace);
   const std::string words = ending ? std::string(ending->words) : "no ending";
   return Fits(words, options.expect)
              ? ""
@@ -93,7 +88,7 @@ std::string_view WhyLimit(std::string_view limit) {
 }
 
 // What the program prints goes to standard error.
-ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
+ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return Error(debugger.error());
   const TargetOptions& target = options.run.target;
@@ -129,10 +124,10 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
     const TraceLine line = TakeLine(rest);
     if (line.mark != '|' || options.level != "api") trace.append(line.text) += '\n';
   }
-  return Replayed{trace, TraceDigest(trace)};
+  return trace;
 }
 
-ErrorOr<Replayed> Replay(const ReplayOptions& options) {
+ErrorOr<std::string> Replay(const ReplayOptions& options) {
   if (!options.program.empty()) return ReplayProgram(options);
   if (!options.debug.core.empty())
     return Error("--core: is for a program after --; expected --gdb for a library");
@@ -157,17 +152,18 @@ ErrorOr<Replayed> Replay(const ReplayOptions& options) {
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
     Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
   }
-  return Replayed{*trace, TraceDigest(*trace)};
+  return *trace;
 }
 
 int Run(const ReplayOptions& options) {
   if (auto known = CheckExpectation(options.expect); !known) return FailWith(known.error());
-  const auto run = Replay(options);
-  if (!run) return FailWith(run.error());
-  if (auto written = WriteOutput({}, run->trace + "digest " + run->digest + "\n"); !written) {
+  const auto trace = Replay(options);
+  if (!trace) return FailWith(trace.error());
+  const std::string digest = TraceDigest(*trace);
+  if (auto written = WriteOutput({}, *trace + "digest " + digest + "\n"); !written) {
     return FailWith(written.error());
   }
-  const auto ending = EndingOf(run->trace);
+  const auto ending = EndingOf(*trace);
   if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
     return FailWith(options.run.plan + ": the run is not complete: it ended as " +
                     std::string(ending->words));
@@ -176,7 +172,7 @@ int Run(const ReplayOptions& options) {
     Inform("cmapsim: note: " + options.run.plan + ": the run ended as " +
            std::string(ending->words) + "; replay judges the ending only with --expect");
   }
-  const std::string unexpected = Unexpected(options, *run);
+  const std::string unexpected = Unexpected(options, *trace, digest);
   if (unexpected.empty()) return kConforms;
   static_cast<void>(FailWith(options.run.plan + ": " + unexpected));
   return kFinding;
