@@ -11,7 +11,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
-#include <functional>
 #include <iterator>
 #include <limits>
 #include <memory>
@@ -71,16 +70,15 @@ const Measured kMeasured[] = {
      }},
 };
 
-// Nanoseconds for each call. `enter` and `leave` are called around every round.
-double Measure(const Measured& measured, Objects& objects, const std::function<void()>& enter,
-               const std::function<void()>& leave) {
+// Nanoseconds for each call. With a `host`, every round is its client code.
+double Measure(const Measured& measured, Objects& objects, VirtualHost* host) {
   using Clock = std::chrono::steady_clock;
   double best = std::numeric_limits<double>::max();
   for (int round = 0; round < kRounds; ++round) {
     const auto begin = Clock::now();
-    enter();
+    if (host != nullptr) host->EnterClient();
     for (int i = 0; i < kCalls; ++i) measured.call(objects);
-    leave();
+    if (host != nullptr) host->LeaveClient();
     const std::chrono::duration<double, std::nano> took = Clock::now() - begin;
     best = std::min(best, took.count() / kCalls);
   }
@@ -104,10 +102,7 @@ std::vector<double> OnVirtualHost(VirtualHost& host, TraceLevel level) {
   const Plan plan;
   host.Run(plan, cmap::FreshCorosyncKeys(), level, [&] {
     Objects objects = VirtualObjects(host);
-    for (const Measured& measured : kMeasured) {
-      costs.push_back(Measure(
-          measured, objects, [&] { host.EnterClient(); }, [&] { host.LeaveClient(); }));
-    }
+    for (const Measured& measured : kMeasured) costs.push_back(Measure(measured, objects, &host));
   });
   return costs;
 }
@@ -120,10 +115,7 @@ std::vector<double> OnRealHost() {
   Objects objects;
   sem_init(&objects.semaphore, 1, 0);
   if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends) == 0) objects.socket = ends[0];
-  for (const Measured& measured : kMeasured) {
-    costs.push_back(Measure(
-        measured, objects, [] {}, [] {}));
-  }
+  for (const Measured& measured : kMeasured) costs.push_back(Measure(measured, objects, nullptr));
   close(ends[0]);
   close(ends[1]);
   return costs;
