@@ -46,8 +46,8 @@ reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limi
 END
 
 # A complaint that comes with each failed call is no resignation, whatever its words.
-sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- sh -c \
-  '"$0" app 2>&1 | sed -u "s/^app: .*/cmap has returned 2/"' $clients/named_leader_wrong
+sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- bash -c \
+  'exec "$0" app 2> >(sed -u "s/^app: error/cmap has returned/")' $clients/named_leader_wrong
 
 # A word in a name does not admit that a value is unknown.
 for name in stale-watch unknown; do
