@@ -37,11 +37,9 @@ cc_binary(
         "-fdata-sections",
         "-ffunction-sections",
         "-fno-exceptions",
-        "-fno-profile-arcs",
         "-fno-rtti",
         "-fno-sanitize=all",
         "-fno-stack-protector",
-        "-fno-test-coverage",
         "-fno-threadsafe-statics",
         # It runs on the stack of the program that it interrupts.
         "-mno-red-zone",
