@@ -232,6 +232,11 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
 
 void QuorumModel::Judge(Nanos at, int node, const std::optional<Demand>& demand) {
   if (is_silent() || !demand || demand->quorate == At(node).quorate) return;
+  // A daemon that ends unloads votequorum first, and may never send its votes to a new membership.
+  if (demand->quorate && (At(node).members & leaving_) != 0) {
+    const auto without = DemandOn(voting_, LooseStanding(At(node).members & ~leaving_));
+    if (!without || !without->quorate) return;
+  }
   breaches_.push_back({at, node, At(node).members, *demand});
 }
 

@@ -38,6 +38,11 @@ TEST(VotesJudge, SeesAWrongVerdictThatLastsNoTime) {
             "quorum.votes/minority");
 }
 
+TEST(VotesJudge, DoesNotCountOnTheVotesOfADaemonThatEnds) {
+  EXPECT_EQ(Demanded(MadeUpCluster(3, "").Event(4, "a", ev::Stop()), 5, "ab"), "");
+  EXPECT_EQ(Demanded(MadeUpCluster(5, "").Event(4, "a", ev::Stop()), 5, "abcd"), "+majority");
+}
+
 TEST(VotesJudge, LeavesTheVoteOfADeviceOpen) {
   const std::string device = "quorum.device.model: net, quorum.device.votes: 1";
   EXPECT_EQ(Demanded({4, device}, 5, "abc"), "+majority");
