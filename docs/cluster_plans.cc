@@ -21,6 +21,7 @@ struct DescribedField {
   std::string help;
 };
 std::vector<DescribedField> DescribedFields() {
+  using units::Among;
   return {
 #define PLAIN(name, unit, help) {#name, (unit).schema, help},
 #define OWN(name, statement, value, schema, help) {#name, schema, help},

@@ -34,6 +34,7 @@ void RemoveLastNode(ClusterPlan& plan) {
     return;
   ClusterPlan fewer = plan;
   fewer.nodes.pop_back();
+  fewer.first &= fewer.all();
   if ((fewer.members() & ~fewer.unlisted()) == 0) return;
   for (ClusterStep& step : fewer.steps) {
     for (NodeSet* const set : {&step.nodes, &step.others, &step.at}) {

@@ -38,6 +38,11 @@ struct DrawOptions {
 // perhaps a quorum device.
 void DrawCalls(uint64_t seed, ClusterPlan& plan);
 
+// The same steps in another cluster of this kind: they come at another moment against the token and
+// the monitors, another node starts first, and the date and the random numbers differ. The run 0
+// is the plan itself.
+[[nodiscard]] ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run);
+
 // The plan with the trouble of one of its steps once more: for each trouble, and for each phase
 // that a node has entered in `baseline`, the plan's own run.
 [[nodiscard]] std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan,

@@ -24,6 +24,25 @@ ClusterPlan Parsed(const std::string& text) {
   return plan.value_or(ClusterPlan());
 }
 
+TEST(VariedPlan, MovesAllStepsAlikeAndCanBeSaved) {
+  const ClusterPlan plan = Parsed(
+      "cmapsim: 1\nnodes: [a, b, {name: c, later: true}]\n"
+      "steps: [{cut: a}, {wait: 1s, heal: all}, {after: 5s, kill: b}]\n");
+  EXPECT_EQ(VariedPlan(plan, {}, 0), plan);
+  std::set<Nanos> moments;
+  std::set<NodeSet> firsts;
+  for (int64_t run = 1; run <= 8; ++run) {
+    const ClusterPlan varied = VariedPlan(plan, {}, run);
+    EXPECT_EQ(Parsed(FormatClusterPlan(varied)), varied);
+    EXPECT_EQ(varied.steps[1], plan.steps[1]);
+    EXPECT_EQ(varied.steps[2].after - varied.steps[0].after, 5 * kSecond);
+    moments.insert(varied.steps[0].after);
+    firsts.insert(varied.first);
+  }
+  EXPECT_EQ(moments.size(), 8U);
+  EXPECT_EQ(firsts, (std::set<NodeSet>{Only(0), Only(1)}));
+}
+
 TEST(ClusterPlans, ReadBackAsTheyAreWritten) {
   const ClusterPlan odd = Parsed(R"(
 cmapsim: 1

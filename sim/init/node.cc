@@ -111,7 +111,7 @@ void Node::SaveCoverage() {
     if (thread->state == State::kFree || thread->process == corosync_.pid()) continue;
     kill(thread->process, SIGKILL);
   }
-  machine().frozen_until = 0;
+  machine().frozen_until = machine().head_start = 0;
   kill(corosync_.pid(), SIGPWR);
   corosync_.Apply(ServiceAction::kContinue);
   const Nanos deadline = Now() + kSecond;

@@ -43,6 +43,9 @@ PLAIN(turns, Share(), "The chance of a thread switch after each system call.")
 PLAIN(seed, Seed(),
       "The random seed, which `--seed` overrides. Only its last nine digits affect how the cluster "
       "forms.")
+PLAIN(first, Nodes(Among::kMembers),
+      "Nodes that start 100ms before the others. One of them becomes pacemaker's DC.")
+PLAIN(clock_offset, Duration(), "How far the wall clock of all nodes is ahead of the usual date.")
 PLAIN(talk, Choice("amount", kTalkNames),
       "The traffic of a test process on each node in the CPG group `cmapsim`: `none` (the default "
       "with `cib`), `little` (3 messages every two seconds, and at changes) or `much` (20 a second).")

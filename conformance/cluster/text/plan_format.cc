@@ -160,6 +160,7 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
   const auto add = [&](std::string_view name, const std::string& value) {
     if (!value.empty()) text += fmt::format("{}:{}{}\n", name, value[0] == '\n' ? "" : " ", value);
   };
+  using units::Among;
   using units::CheckGlob, units::CheckOwnPath;
 #define PLAIN(name, unit, help) \
   if (plan.name != usual.name) add(#name, units::unit.Format(plan.name, plan));

@@ -202,10 +202,11 @@ Unit<uint64_t> Seed() {
 Unit<NodeSet> Nodes(Among among) {
   const auto read = [among](const YamlNode& node, const PlanReading& reading) {
     const ClusterPlan& plan = reading.plan;
-    const StepRow& row = plan.steps.back().row();
-    const bool takes_hosts = among == Among::kTargets
-                                 ? row.changes_network() || row.target == StepRow::kMachine
-                                 : among == Among::kAll;
+    bool takes_hosts = among == Among::kAll;
+    if (among == Among::kTargets) {
+      const StepRow& row = plan.steps.back().row();
+      takes_hosts = row.changes_network() || row.target == StepRow::kMachine;
+    }
     return ReadNodeSet(plan, node, takes_hosts ? plan.all() : plan.members());
   };
   const auto format = [](NodeSet nodes, const ClusterPlan& plan) {

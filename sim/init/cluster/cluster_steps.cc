@@ -38,6 +38,8 @@ constexpr uint64_t kStorm = 20'000;
 // and in the end also the time that sbd and a quorum device take to notice a failure.
 constexpr Nanos kQuietAtStart = 6 * kSecond;
 constexpr Nanos kQuietAtEnd = 12 * kSecond;
+// Of the nodes in `first`. They also report it as processor time, by which pacemaker elects its DC.
+constexpr Nanos kHeadStart = 100 * kMillisecond;
 // pacemaker tries to fence a node ten times, each for a minute by default.
 constexpr Nanos kLongestUnrest = 15 * 60 * kSecond;
 
@@ -49,6 +51,7 @@ class ClusterSteps {
   }
 
   void Run() {
+    for (Node& node : machines_) node.machine().clock_ahead = plan_.clock_offset;
     PutFiles();
     Prepare();
     if (!Form()) {
@@ -204,14 +207,24 @@ class ClusterSteps {
     _exit(0);
   }
 
-  bool Form() {
-    ChangeLinks(plan_, {.verb = Verb::kHeal});
+  // Returns the nodes that run then.
+  NodeSet StartAtOnce(NodeSet nodes) {
     for (int i = 0; i < plan_.size(); ++i) {
       const PlannedNode& node = plan_.nodes[static_cast<size_t>(i)];
+      if (!Has(nodes, i)) continue;
       At(i).Unlist(unlisted_);
       if (!node.later && node.listed) At(i).Take({.verb = Verb::kStart}, 0);
     }
-    const NodeSet started = Running();
+    return Running();
+  }
+
+  bool Form() {
+    ChangeLinks(plan_, {.verb = Verb::kHeal});
+    for (Node& node : machines_)
+      node.machine().head_start = Has(plan_.first, node.index()) ? kHeadStart : 0;
+    NodeSet started = StartAtOnce(plan_.first);
+    if (started != 0) Pass(TheClock().now + kHeadStart);
+    started |= StartAtOnce(~plan_.first);
     const auto has_formed = [&](int i) {
       const ProbeState& probe_state = At(i).probe_state();
       const DaemonStatus status = {At(i).is_ready(), probe_state.quorate,

@@ -83,7 +83,9 @@ long GetTime(Call& call) {
 
 // How much a program computes is the machine's: it is always nothing.
 long GetUsage(Call& call) {
-  *call.Pointer<rusage>(1) = {};
+  rusage usage = {};
+  usage.ru_utime.tv_usec = MachineAt(Me().node).head_start / kMicrosecond;
+  *call.Pointer<rusage>(1) = usage;
   return 0;
 }
 

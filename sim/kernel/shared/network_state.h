@@ -36,6 +36,7 @@ struct Machine {
   uint32_t id;                                             // as the service knows it
   Nanos frozen_until;
   Nanos clock_ahead;  // CLOCK_REALTIME
+  Nanos head_start;   // the processor time that getrusage reports for each process
   bool down;          // eth0 is down, and has no addresses
 };
 

@@ -93,6 +93,8 @@ struct ClusterPlan {
   int64_t loss = 0;   // of a million
   int64_t turns = 0;  // of a million
   uint64_t seed = 1;
+  NodeSet first = 0;       // these start before the others
+  Nanos clock_offset = 0;  // of the wall clock of all nodes
   Talk talk = Talk::kLittle;
   std::vector<PlannedKey> keys;
   std::vector<PlannedFile> files;

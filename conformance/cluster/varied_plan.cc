@@ -1,0 +1,52 @@
+#include <algorithm>
+#include <vector>
+
+#include "conformance/cluster/variations.h"
+#include "sim/core/random.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+// Programs seed their random numbers with the second, so each range has many of those.
+constexpr Nanos kLeastShift = 10 * kSecond;
+// A fence device may be monitored once an hour, and no step waits for that.
+constexpr Nanos kMostShift = 60 * kSecond;
+// Small enough to stay within a rule of the CIB about the hour.
+constexpr Nanos kMostClockOffset = 600 * kSecond;
+
+void ShiftSteps(ClusterPlan& plan, Nanos shift) {
+  for (ClusterStep& step : plan.steps) {
+    if (step.after != 0 || &step == plan.steps.data()) step.after += shift;
+  }
+  if (plan.until != 0 && !plan.steps.empty()) plan.until += shift;
+}
+
+}  // namespace
+
+ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run) {
+  if (run == 0) return plan;
+  Random random(Random(Random(plan.seed).Next() + static_cast<uint64_t>(run)).Next());
+  const auto time_below = [&random](Nanos most) {
+    return static_cast<Nanos>(random.Below(static_cast<uint64_t>(most / kMillisecond))) *
+           kMillisecond;
+  };
+  Nanos period = timing.token;
+  for (const PlannedResource& resource : plan.resources)
+    period = std::max(period, resource.monitor);
+  ShiftSteps(plan, time_below(std::clamp(period, kLeastShift, kMostShift)));
+  plan.clock_offset += time_below(kMostClockOffset);
+  plan.seed = random.Below(kFormingSeeds);
+  std::vector<int> starting;
+  for (int i = 0; i < plan.size(); ++i) {
+    const PlannedNode& node = plan.nodes[static_cast<size_t>(i)];
+    if (node.member && node.listed && !node.later) starting.push_back(i);
+  }
+  // In turns, so that a few runs have each of them.
+  if (plan.first == 0 && starting.size() > 1)
+    plan.first = Only(starting[static_cast<size_t>(run) % starting.size()]);
+  return plan;
+}
+
+}  // namespace cluster
+}  // namespace cmapsim
