@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "conformance/search/findings/atomic_file.h"
+#include "sim/core/sha256.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -41,6 +42,15 @@ std::string FileNameOf(std::string_view text) {
     }
   }
   return name;
+}
+
+std::string FileNames::Of(const std::string& text) {
+  constexpr size_t kLongest = 200;  // a name may have 255 bytes, with its extensions
+  const std::string name = FileNameOf(text).substr(0, kLongest);
+  const bool is_ascii = std::ranges::all_of(text, [](char c) { return isascii(c) != 0; });
+  if (is_ascii && name.size() < kLongest && texts_.try_emplace(name, text).first->second == text)
+    return name;
+  return FileNameOf(name + "-" + Sha256Hex(text).substr(0, 8));
 }
 
 std::string Commented(std::string_view text) {

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -50,6 +51,16 @@ struct KnownFindings {
 
 // Keeps letters, digits, dots and underscores. Each run of other characters becomes one "-".
 [[nodiscard]] std::string FileNameOf(std::string_view text);
+
+// Gives each text of a search a name of its own: that of FileNameOf, and a hash of the text if
+// letters are lost, or if another text has this name.
+class FileNames {
+ public:
+  [[nodiscard]] std::string Of(const std::string& text);
+
+ private:
+  std::map<std::string, std::string> texts_;  // by name
+};
 
 // Makes a comment of each line, for the head of a plan.
 [[nodiscard]] std::string Commented(std::string_view text);
